@@ -141,6 +141,26 @@ class LateGrantTest {
     assertThat(acquire(locks, "another")).isNotDone();
   }
 
+  @Test
+  void acquire_asSoonAsOneOfTheMostWaitsHasEnded_mayWait() {
+    Locks locks = locks(SOME);
+    acquire(locks, "holder");
+    List<Claim> wants = List.of(Claim.exclusive("r"));
+    CompletableFuture<CompletableFuture<LockOutcome>> next =
+        locks
+            .acquire(Owner.NOBODY, "", "waiter", wants, LockTerms.of(LEASE, 100))
+            .thenApply(timedOut -> acquire(locks, "waiter"));
+    for (int i = 1; i < HolderWaitLimit.MOST_ALIKE; i++) {
+      acquire(locks, "waiter");
+    }
+    consensus.clockMillis = 200;
+    locks.submit(new LockCommand.Tick());
+    answers.forEach(Runnable::run);
+    assertThat(next).isDone();
+    assertThat(next.join()).isNotDone();
+    assertThat(waiting()).isEqualTo(HolderWaitLimit.MOST_ALIKE);
+  }
+
   /**
    * Returns a wait that has ended with a grant some ms ago, of which the caller has not learned
    * yet.

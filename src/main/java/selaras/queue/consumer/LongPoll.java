@@ -5,16 +5,57 @@ import java.util.function.BooleanSupplier;
 import selaras.access.Owner;
 import selaras.queue.Consume;
 
-/**
- * A consumer that waits for messages.
- *
- * @param command the consume command, which is repeated until there is a message
- * @param isConnected whether the consumer is still connected; called once, just before it receives
- *     messages
- * @param answer the future that is completed when the wait ends
- */
-record LongPoll(
-    Consume command, BooleanSupplier isConnected, CompletableFuture<ConsumeOutcome> answer) {
+/** A consumer that waits for messages. Thread-safe. */
+final class LongPoll {
+  private final Consume command;
+  private final BooleanSupplier isConnected;
+  private final CompletableFuture<Void> over = new CompletableFuture<>();
+  private final CompletableFuture<ConsumeOutcome> outcome = new CompletableFuture<>();
+
+  /**
+   * @param command the consume command, which is repeated until there is a message
+   * @param isConnected whether the consumer is still connected; called once, just before it
+   *     receives messages
+   */
+  LongPoll(Consume command, BooleanSupplier isConnected) {
+    this.command = command;
+    this.isConnected = isConnected;
+    outcome.whenComplete((any, cancelled) -> over.complete(null));
+  }
+
+  Consume command() {
+    return command;
+  }
+
+  /** Returns the future for the consumer, which cancels it to end the wait. */
+  CompletableFuture<ConsumeOutcome> outcome() {
+    return outcome;
+  }
+
+  /**
+   * Runs the action when the wait ends, and before the consumer gets the outcome. The next wait of
+   * this consumer could otherwise be refused for the place that this one still has.
+   */
+  void whenOver(Runnable action) {
+    over.thenRun(action);
+  }
+
+  /** Ends the wait. Returns false if it has ended before. */
+  boolean end(ConsumeOutcome with) {
+    over.complete(null);
+    return outcome.complete(with);
+  }
+
+  void fail(Throwable failure) {
+    over.complete(null);
+    outcome.completeExceptionally(failure);
+  }
+
+  void cancelIfDisconnected() {
+    if (!isConnected.getAsBoolean()) {
+      outcome.cancel(false);
+    }
+  }
 
   /**
    * Returns whether a shared poll may fetch messages for this consumer together with others that
@@ -30,16 +71,5 @@ record LongPoll(
    */
   Owner placeOwner() {
     return command.watcher().isEmpty() ? command.owner() : Owner.NOBODY;
-  }
-
-  /** Compares by identity: two consumers with the same command are not equal. */
-  @Override
-  public boolean equals(Object other) {
-    return this == other;
-  }
-
-  @Override
-  public int hashCode() {
-    return System.identityHashCode(this);
   }
 }

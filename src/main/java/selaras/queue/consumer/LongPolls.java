@@ -99,14 +99,14 @@ public final class LongPolls implements AutoCloseable {
    */
   public CompletableFuture<ConsumeOutcome> consume(
       String name, Consume command, Duration wait, BooleanSupplier isConnected) {
-    LongPoll waiter = new LongPoll(command.waiting(), isConnected, new CompletableFuture<>());
+    LongPoll waiter = new LongPoll(command.waiting(), isConnected);
     LineState state = state(name);
     (state.nobodyWaits()
             ? consumeOrEmpty(name, waiter.command())
             : CompletableFuture.completedFuture(List.<Delivery>of()))
         .thenAccept(found -> deliverOrJoin(name, waiter, found, state, wait))
         .exceptionally(failure -> fail(waiter, failure));
-    return waiter.answer();
+    return waiter.outcome();
   }
 
   private void deliverOrJoin(
@@ -153,7 +153,7 @@ public final class LongPolls implements AutoCloseable {
       }
     }
     // without the lock, since this may send the response
-    refusal.ifPresentOrElse(waiter.answer()::complete, () -> pollIfDue(name));
+    refusal.ifPresentOrElse(waiter::end, () -> pollIfDue(name));
   }
 
   private Optional<ConsumeOutcome> refusal(WaitingLine line) {
@@ -170,18 +170,16 @@ public final class LongPolls implements AutoCloseable {
 
   private void scheduleTimeout(Duration wait, String name, LongPoll waiter) {
     Future<?> end = timer.schedule(() -> timeOut(waiter), wait.toMillis(), TimeUnit.MILLISECONDS);
-    waiter
-        .answer()
-        .whenComplete(
-            (outcome, failure) -> {
-              end.cancel(false);
-              places.giveBack(waiter.placeOwner());
-              leave(name, waiter);
-            });
+    waiter.whenOver(
+        () -> {
+          end.cancel(false);
+          places.giveBack(waiter.placeOwner());
+          leave(name, waiter);
+        });
   }
 
   private void timeOut(LongPoll waiter) {
-    callbacks.execute(() -> waiter.answer().complete(new ConsumeOutcome.Delivered(List.of())));
+    callbacks.execute(() -> waiter.end(new ConsumeOutcome.Delivered(List.of())));
   }
 
   private void leave(String name, LongPoll waiter) {
@@ -270,14 +268,12 @@ public final class LongPolls implements AutoCloseable {
   }
 
   private void deliverIfConnected(String name, WaitingLine.Handed handed) {
-    if (!handed.waiter().isConnected().getAsBoolean()) {
-      handed.waiter().answer().cancel(false);
-    }
+    handed.waiter().cancelIfDisconnected();
     deliver(name, handed.waiter(), handed.deliveries());
   }
 
   private void deliver(String name, LongPoll waiter, List<Delivery> deliveries) {
-    boolean heard = waiter.answer().complete(new ConsumeOutcome.Delivered(deliveries));
+    boolean heard = waiter.end(new ConsumeOutcome.Delivered(deliveries));
     if (!heard && waiter.command().requestId().isEmpty()) {
       returnToQueue(name, deliveries);
     }
@@ -315,7 +311,7 @@ public final class LongPolls implements AutoCloseable {
   }
 
   private Void fail(LongPoll waiter, Throwable failure) {
-    waiter.answer().completeExceptionally(Futures.causeOf(failure));
+    waiter.fail(Futures.causeOf(failure));
     return null;
   }
 
@@ -338,7 +334,7 @@ public final class LongPolls implements AutoCloseable {
       lines.values().forEach(line -> all.addAll(line.clear()));
       waiting = 0;
     }
-    all.forEach(waiter -> waiter.answer().complete(new ConsumeOutcome.NodeStops()));
+    all.forEach(waiter -> waiter.end(new ConsumeOutcome.NodeStops()));
     timer.shutdownNow();
     polls.shutdown();
   }

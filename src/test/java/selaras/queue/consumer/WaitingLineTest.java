@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
@@ -93,7 +92,7 @@ class WaitingLineTest {
   private static LongPoll waiter(int max) {
     Consume command =
         new Consume(max, Optional.of(Duration.ofSeconds(1)), false, Optional.empty()).waiting();
-    return new LongPoll(command, () -> true, new CompletableFuture<>());
+    return new LongPoll(command, () -> true);
   }
 
   private static List<Delivery> deliveries(int count) {

@@ -270,6 +270,17 @@ class LongPollsIT {
   }
 
   @Test
+  void consume_asSoonAsTheOnlyAllowedWaitHasEnded_mayWait() {
+    WaitingNode small = node(LONG, 1);
+    Consume one = command(1, Optional.empty());
+    CompletableFuture<ConsumeOutcome> next =
+        small
+            .await(queue, one, Duration.ofMillis(300))
+            .thenCompose(empty -> small.await(queue, one, Duration.ofMillis(1)));
+    assertThat(deliveries(next)).isEmpty();
+  }
+
+  @Test
   void consume_twoThousandWaiters_eachServedOnceWithFewCalls() {
     int count = 2_000;
     WaitingNode crowded = node(LONG, count).listening();
