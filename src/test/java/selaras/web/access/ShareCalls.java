@@ -2,11 +2,11 @@ package selaras.web.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -98,31 +98,22 @@ abstract class ShareCalls extends GuardedCalls {
   }
 
   @Test
-  void principalWithHalfOfTheWaitingPlaces_getsNoMore_andOthersDo() {
+  void principalWithHalfOfTheWaitingPlaces_getsNoMore_andOthersDo() throws Exception {
     Api wanda = node.client("wanda");
     String consume = "/queue/consume/" + id + "?wait_ms=";
-    List<CompletableFuture<Answer>> waits =
-        Stream.of(1, 2)
-            .map(i -> CompletableFuture.supplyAsync(() -> untilServed(wanda, consume + 6_000)))
-            .toList();
-    Answer refused =
-        Eventually.found(
-            "both wait",
-            Duration.ofSeconds(30),
-            () -> Optional.of(wanda.get(1, consume + 1)).filter(answer -> answer.status() == 429));
-    isOver("wanda", 2, refused);
-    bob.get(1, consume + 1).ok();
-    waits.forEach(wait -> wait.join().ok());
-    wanda.get(1, consume + 1).ok();
-  }
-
-  /** Repeats a request while another short wait of the same principal takes the place. */
-  private static Answer untilServed(Api api, String path) {
-    Answer answer = api.get(1, path);
-    while (answer.status() == 429) {
-      answer = api.get(1, path);
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      CompletionService<Answer> waits = new ExecutorCompletionService<>(threads);
+      for (int i = 0; i < 3; i++) {
+        waits.submit(() -> wanda.get(1, consume + 14_000));
+      }
+      isOver("wanda", 2, waits.take().get());
+      bob.get(1, consume + 1).ok();
+      for (int i = 0; i < 2; i++) {
+        bob.post(1, "/queue/produce/" + id, "{\"message\":1}").ok();
+        assertThat(waits.take().get().ok().json()).containsKey("receipt");
+        wanda.get(1, consume + 1).ok();
+      }
     }
-    return answer;
   }
 
   @Test
