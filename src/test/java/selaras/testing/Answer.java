@@ -7,6 +7,7 @@ import jakarta.json.JsonObject;
 import java.io.StringReader;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 
 /** The response of a node: status, headers, body text, and how long the caller waited for it. */
@@ -32,15 +33,24 @@ public record Answer(int status, HttpHeaders headers, String text, Duration took
   }
 
   public String string(String member) {
-    return json().getString(member);
+    return withMember(member).getString(member);
   }
 
   public long number(String member) {
-    return json().getJsonNumber(member).longValueExact();
+    return withMember(member).getJsonNumber(member).longValueExact();
   }
 
   public boolean flag(String member) {
-    return json().getBoolean(member);
+    return withMember(member).getBoolean(member);
+  }
+
+  /** Throws no {@link AssertionError}, since {@link Eventually} has to try again after it. */
+  private JsonObject withMember(String member) {
+    JsonObject json = json();
+    if (!json.containsKey(member)) {
+      throw new NoSuchElementException("no member " + member + " in " + status + " " + text);
+    }
+    return json;
   }
 
   /** Fails unless the status is 2xx; returns this response. */
