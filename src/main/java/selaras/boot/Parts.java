@@ -100,8 +100,11 @@ final class Parts {
    */
   @Produces @Singleton final ElasticExecutor callbacks = executor("answers");
 
-  /** The threads that deliver replies of Redis, and start the next calls to it. */
-  final ElasticExecutor redisCallbacks = new ElasticExecutor("redis-answers");
+  /**
+   * The threads that deliver replies of Redis, and start the next calls to it. They also send the
+   * short responses that follow from these replies.
+   */
+  final ElasticExecutor redisCallbacks = executor("redis-answers");
 
   final Optional<JwtTokens> signedTokens = settings.jwt.map(JwtTokens::new);
   @Produces @Singleton final Tokens tokens = tokens();
