@@ -65,7 +65,7 @@ public class Node implements ServletContextListener {
     parts.consensus.start();
     parts.leaseExpirer.start();
     parts.lockMirror.start(parts.settings.mirrorInterval);
-    parts.cacheMessages.start();
+    parts.invalidationListener.start();
     parts.housekeeper.start(parts.settings.sweepInterval);
     parts.transactionKeeper.start(parts.queueTimer);
     parts.messageCounter.start(parts.settings.sweepInterval, parts.queueTimer);
@@ -119,12 +119,12 @@ public class Node implements ServletContextListener {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    parts.webhookCalls.close();
+    parts.webhookClient.close();
     parts.queueTimer.shutdownNow();
     parts.queueNotifications.close();
     // this drops all cached copies; the origin still removes them from the directory, so it is
     // closed later
-    parts.cacheMessages.close();
+    parts.invalidationListener.close();
     parts.cacheOrigin.close();
     parts.lockMirror.close();
     parts.leaseExpirer.close();

@@ -148,7 +148,7 @@ final class Parts {
   final CoherentCache cache =
       new CoherentCache(self, settings.cache, cacheOrigin, System::nanoTime, callbacks);
 
-  final InvalidationListener cacheMessages =
+  final InvalidationListener invalidationListener =
       new InvalidationListener(self, store, settings.cacheChannels, cache.invalidations());
 
   // queues
@@ -214,7 +214,7 @@ final class Parts {
   final RedisWebhooks webhooks =
       new RedisWebhooks(store, webhookLimits.webhooksMax(), share, queueLimits.rememberFor());
 
-  final HttpWebhookClient webhookCalls = new HttpWebhookClient();
+  final HttpWebhookClient webhookClient = new HttpWebhookClient();
 
   /** The node that owns the first partition of a queue makes the webhook calls for all of it. */
   @Produces @Singleton
@@ -225,7 +225,7 @@ final class Parts {
           queue -> partitionOwners.isOwnedHere(new Partition(queue, 0)),
           longPolls,
           workQueue,
-          webhookCalls,
+          webhookClient,
           STATE,
           webhookLimits);
 

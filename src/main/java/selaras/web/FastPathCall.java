@@ -57,14 +57,14 @@ final class FastPathCall {
   }
 
   /** Serves a request for which the router has found this method. */
-  void answer(HttpServletRequest request, RequestTarget address, HttpServletResponse response) {
+  void answer(HttpServletRequest request, RequestTarget target, HttpServletResponse response) {
     long began = System.nanoTime();
-    CompletableFuture<?> answer = begin(request, address);
+    CompletableFuture<?> answer = begin(request, target);
     BiConsumer<Object, Throwable> send =
         (result, failure) ->
             send(
                 failure == null ? result : ProblemMapper.problem(failure),
-                status -> measure(request, address, status, System.nanoTime() - began),
+                status -> measure(request, target, status, System.nanoTime() - began),
                 response);
     if (answer.isDone()) {
       answer.whenComplete(send);
@@ -75,10 +75,10 @@ final class FastPathCall {
     }
   }
 
-  private CompletableFuture<?> begin(HttpServletRequest request, RequestTarget address) {
+  private CompletableFuture<?> begin(HttpServletRequest request, RequestTarget target) {
     try {
       roleCheck.run();
-      Object answer = method.invoke(resource, arguments(request, address));
+      Object answer = method.invoke(resource, arguments(request, target));
       return answer instanceof CompletionStage<?> stage
           ? stage.toCompletableFuture()
           : CompletableFuture.completedFuture(answer);
@@ -89,20 +89,20 @@ final class FastPathCall {
     }
   }
 
-  private Object[] arguments(HttpServletRequest request, RequestTarget address) throws IOException {
+  private Object[] arguments(HttpServletRequest request, RequestTarget target) throws IOException {
     Object[] arguments = new Object[types.length];
     for (int i = 0; i < types.length; i++) {
-      arguments[i] = argument(types[i], request, address);
+      arguments[i] = argument(types[i], request, target);
     }
     return arguments;
   }
 
-  private Object argument(Class<?> type, HttpServletRequest request, RequestTarget address)
+  private Object argument(Class<?> type, HttpServletRequest request, RequestTarget target)
       throws IOException {
     if (type == Body.class) {
       return bodies.read(request.getInputStream(), request.getContentLengthLong(), true, null);
     }
-    return type == RequestTarget.class ? address : request;
+    return type == RequestTarget.class ? target : request;
   }
 
   /** Writes the result of the resource method, or the problem document for its failure. */
@@ -125,9 +125,9 @@ final class FastPathCall {
     };
   }
 
-  private void measure(HttpServletRequest request, RequestTarget address, int status, long nanos) {
+  private void measure(HttpServletRequest request, RequestTarget target, int status, long nanos) {
     boolean waits = request.getAttribute(Hangups.WAITS) != null;
-    meter.apply(request).answered(request.getMethod(), address.path(), status, nanos, waits);
+    meter.apply(request).answered(request.getMethod(), target.path(), status, nanos, waits);
   }
 
   private static void write(Object answer, HttpServletResponse response) throws IOException {

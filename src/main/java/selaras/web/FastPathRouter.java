@@ -117,16 +117,16 @@ public class FastPathRouter {
    *
    * @param isTraced whether requests are traced, which only JAX-RS can do
    */
-  Optional<FastPathCall> find(HttpServletRequest request, RequestTarget address, boolean isTraced) {
-    FastPathCall call = isTraced || !isPlain(request, address) ? null : find(request, address);
-    return call == null && SqsApi.isFor(request, address.path())
+  Optional<FastPathCall> find(HttpServletRequest request, RequestTarget target, boolean isTraced) {
+    FastPathCall call = isTraced || !isPlain(request, target) ? null : find(request, target);
+    return call == null && SqsApi.isFor(request, target.path())
         ? Optional.of(sqs)
         : Optional.ofNullable(call);
   }
 
-  private FastPathCall find(HttpServletRequest request, RequestTarget address) {
-    String operation = request.getMethod() + " " + address.path();
-    return calls.get(literals.contains(address.path()) ? operation : withVariable(operation));
+  private FastPathCall find(HttpServletRequest request, RequestTarget target) {
+    String operation = request.getMethod() + " " + target.path();
+    return calls.get(literals.contains(target.path()) ? operation : withVariable(operation));
   }
 
   /** Returns the name of the operation whose path has a variable as its last part. */
@@ -134,14 +134,14 @@ public class FastPathRouter {
     return operation.substring(0, operation.lastIndexOf('/') + 1) + '{';
   }
 
-  private static boolean isPlain(HttpServletRequest request, RequestTarget address) {
+  private static boolean isPlain(HttpServletRequest request, RequestTarget target) {
     return acceptsJson(request.getHeader("Accept"))
         && sendsJson(request.getContentType(), request.getMethod())
         && request.getHeader("Content-Encoding") == null
-        && !address.path().endsWith("/")
-        && !address.path().contains("/.")
-        && isPlain(address.path())
-        && (address.query() == null || isPlain(address.query()));
+        && !target.path().endsWith("/")
+        && !target.path().contains("/.")
+        && isPlain(target.path())
+        && (target.query() == null || isPlain(target.query()));
   }
 
   /** Returns whether JSON is accepted, if the types have no preferences, which JAX-RS can read. */

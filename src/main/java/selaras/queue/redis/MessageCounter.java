@@ -22,20 +22,21 @@ public final class MessageCounter {
 
   private final RedisStore store;
   private final Supplier<List<Partition>> owned;
-  private final MessageCountLimit room;
+  private final MessageCountLimit messageLimit;
 
   /**
    * @param owned the partitions that this node counts
    */
-  public MessageCounter(RedisStore store, Supplier<List<Partition>> owned, MessageCountLimit room) {
+  public MessageCounter(
+      RedisStore store, Supplier<List<Partition>> owned, MessageCountLimit messageLimit) {
     this.store = store;
     this.owned = owned;
-    this.room = room;
+    this.messageLimit = messageLimit;
   }
 
   /** Starts to count, unless the number of messages is not limited. */
   public void start(Duration interval, ScheduledExecutorService timer) {
-    if (room.isLimited()) {
+    if (messageLimit.isLimited()) {
       RepeatedTask.every(interval, "the count of all messages", this::count, timer);
     }
   }
@@ -56,7 +57,7 @@ public final class MessageCounter {
             messages.computeIfPresent(
                 queueOf(partition), (queue, sum) -> sum + Long.parseLong(depth)));
     creators.keySet().retainAll(queues);
-    room.counted(messages, creators);
+    messageLimit.counted(messages, creators);
     forgetDeleted(depths, messages);
   }
 

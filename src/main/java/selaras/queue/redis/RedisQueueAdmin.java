@@ -36,12 +36,13 @@ public final class RedisQueueAdmin implements QueueAdmin {
   private static final int REDRIVE_AT_ONCE = 100;
 
   private final RedisQueueCatalog catalog;
-  private final PartitionScripts scripts;
+  private final PartitionScripts partitions;
   private final QueueLimits limits;
 
-  public RedisQueueAdmin(RedisQueueCatalog catalog, PartitionScripts scripts, QueueLimits limits) {
+  public RedisQueueAdmin(
+      RedisQueueCatalog catalog, PartitionScripts partitions, QueueLimits limits) {
     this.catalog = catalog;
-    this.scripts = scripts;
+    this.partitions = partitions;
     this.limits = limits;
   }
 
@@ -52,7 +53,7 @@ public final class RedisQueueAdmin implements QueueAdmin {
 
   @Override
   public QueueStats stats(Partition partition) {
-    Object reply = scripts.runAndWait(QueueScripts.STATS, partition);
+    Object reply = partitions.runAndWait(QueueScripts.STATS, partition);
     long[] n = ((List<?>) reply).stream().mapToLong(count -> (Long) count).toArray();
     double seconds = n[9] / 1000.0;
     return new QueueStats(
@@ -88,7 +89,7 @@ public final class RedisQueueAdmin implements QueueAdmin {
     int maxDeliveries =
         catalog.definition(partition.queue()).orElse(limits.defaults()).maxDeliveries();
     Object reply =
-        scripts.runAndWait(
+        partitions.runAndWait(
             QueueScripts.PEEK, partition, max, room, QueueScripts.DUE_AT_ONCE, maxDeliveries);
     return each(
         reply,
@@ -118,7 +119,7 @@ public final class RedisQueueAdmin implements QueueAdmin {
   }
 
   List<DeadLetter> deadLetters(Partition partition, String after, int max, int room) {
-    Object reply = scripts.runAndWait(QueueScripts.DEAD, partition, after, max, room);
+    Object reply = partitions.runAndWait(QueueScripts.DEAD, partition, after, max, room);
     return each(
         reply,
         fields -> {
@@ -198,7 +199,7 @@ public final class RedisQueueAdmin implements QueueAdmin {
     args.add(limits.rememberFor().toMillis());
     List<String> keys = PartitionKeys.of(partition, "redrive", answerId);
     var call = new ScriptCall(QueueScripts.REDRIVE, keys, args);
-    List<?> words = (List<?>) Futures.await(scripts.run(partition, call));
+    List<?> words = (List<?>) Futures.await(partitions.run(partition, call));
     List<String> ids =
         words.stream().skip(1).map(word -> id(partition, (String) word).toString()).toList();
     return new Redriven((String) words.get(0), ids);
@@ -216,7 +217,7 @@ public final class RedisQueueAdmin implements QueueAdmin {
         partition -> {
           var keys = PartitionKeys.of(partition, "purge", request.id());
           var call = new ScriptCall(QueueScripts.PURGE, keys, args);
-          removed.add((Long) Futures.await(scripts.run(partition, call)));
+          removed.add((Long) Futures.await(partitions.run(partition, call)));
         });
     return removed.stream().mapToLong(Long::longValue).sum();
   }

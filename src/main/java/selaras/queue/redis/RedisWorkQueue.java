@@ -42,7 +42,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
   private final int batchBytes;
   private final Fences fences;
   private final ResponseBacklog backlog;
-  private final MessageCountLimit room;
+  private final MessageCountLimit messageLimit;
   private final SettleCalls settling;
   private final HeldMessages held;
 
@@ -56,8 +56,8 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
       QueueLimits limits,
       Fences fences,
       ResponseBacklog backlog,
-      MessageCountLimit room) {
-    this.room = room;
+      MessageCountLimit messageLimit) {
+    this.messageLimit = messageLimit;
     this.catalog = catalog;
     this.partitions = partitions;
     this.limits = limits;
@@ -87,7 +87,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
     if (command.messages().stream().allMatch(NewMessage.REFUSED::equals)) {
       return CompletableFuture.completedFuture(all(command, new AlreadyRefused()));
     }
-    Optional<ProduceOutcome> refusal = room.refusal(queue, command.owner());
+    Optional<ProduceOutcome> refusal = messageLimit.refusal(queue, command.owner());
     if (refusal.isPresent()) {
       return ask(queue, command, request)
           .thenApply(
@@ -134,7 +134,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
    */
   CompletableFuture<Optional<ProduceOutcome>> refusal(
       String queue, Produce command, RequestId request) {
-    Optional<ProduceOutcome> refusal = room.refusal(queue, command.owner());
+    Optional<ProduceOutcome> refusal = messageLimit.refusal(queue, command.owner());
     return refusal.isPresent()
         ? CompletableFuture.completedFuture(refusal)
         : catalog

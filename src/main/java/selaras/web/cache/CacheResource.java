@@ -50,10 +50,10 @@ public class CacheResource {
   private static final String DEFAULT = "default";
 
   @Inject private CoherentCache cache;
-  @Inject private LargeResponses longAnswers;
+  @Inject private LargeResponses largeResponses;
   @Inject private CurrentCaller callers;
-  @Inject private CacheLimits bounds;
-  @Inject private ElasticExecutor completions;
+  @Inject private CacheLimits cacheLimits;
+  @Inject private ElasticExecutor callbacks;
   @Inject private RequestLimits limits;
 
   @POST
@@ -61,10 +61,10 @@ public class CacheResource {
   @FastPath
   @RequiresRole(Role.CLIENT)
   public CompletionStage<JsonAnswer> put(Body body) {
-    Put put = CacheRequests.put(body, bounds, callers.current());
+    Put put = CacheRequests.put(body, cacheLimits, callers.current());
     boolean strict = isStrict(body);
     if (strict) {
-      bounds.checkStrictWaits(cache.strictWaiting());
+      cacheLimits.checkStrictWaits(cache.strictWaiting());
     }
     return answer(put.key(), put.value(), strict, strict ? cache.putStrictly(put) : cache.put(put));
   }
@@ -76,7 +76,7 @@ public class CacheResource {
   private CompletionStage<JsonAnswer> answer(
       String key, String value, boolean strict, CompletableFuture<WriteOutcome> outcome) {
     return outcome.thenApplyAsync(
-        it -> CacheAnswers.written(key, value, it), strict ? completions : Runnable::run);
+        it -> CacheAnswers.written(key, value, it), strict ? callbacks : Runnable::run);
   }
 
   /** Reads several keys in one request. Each key is read independently of the others. */
@@ -85,13 +85,13 @@ public class CacheResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.READER)
   public CompletionStage<JsonAnswer> getAll(Body body) {
-    CacheRequests.Keys keys = CacheRequests.keys(body, bounds);
+    CacheRequests.Keys keys = CacheRequests.keys(body, cacheLimits);
     List<String> possible = keys.possible();
     boolean strict = isStrict(body);
-    int chars = bounds.batchChars();
-    longAnswers.requireRoomForValues();
+    int chars = cacheLimits.batchChars();
+    largeResponses.requireRoomForValues();
     var outcomes = strict ? cache.getAllStrictly(possible, chars) : cache.getAll(possible, chars);
-    return longAnswers
+    return largeResponses
         .ofValues(outcomes, those -> those.values().stream().mapToLong(ReadOutcome::chars).sum())
         .thenApply(those -> CacheAnswers.batch(keys, those));
   }
@@ -107,9 +107,9 @@ public class CacheResource {
   @GET
   @Path("/entries")
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer entries(@Context RequestTarget address) {
-    Query query = new Query(address, limits);
-    int limit = (int) query.number("limit", bounds.batch(), 1, bounds.batch());
+  public JsonAnswer entries(@Context RequestTarget target) {
+    Query query = new Query(target, limits);
+    int limit = (int) query.number("limit", cacheLimits.batch(), 1, cacheLimits.batch());
     String after = query.optionalName("after").orElse("");
     return JsonAnswer.success()
         .with("entries", cache.entries(after, limit).stream().map(CacheAnswers::copy).toList());
@@ -119,10 +119,10 @@ public class CacheResource {
   @Path("/{key: .+}")
   @FastPath
   @RequiresRole(Role.READER)
-  public CompletionStage<JsonAnswer> get(@Context RequestTarget address) {
-    String key = ParameterChecks.afterPath("/cache/", "key", address, limits);
-    return longAnswers
-        .ofValues(read(key, new Query(address, limits)), ReadOutcome::chars)
+  public CompletionStage<JsonAnswer> get(@Context RequestTarget target) {
+    String key = ParameterChecks.afterPath("/cache/", "key", target, limits);
+    return largeResponses
+        .ofValues(read(key, new Query(target, limits)), ReadOutcome::chars)
         .thenApply(outcome -> CacheAnswers.read(key, outcome));
   }
 
@@ -130,7 +130,7 @@ public class CacheResource {
     boolean strict = isStrict(query);
     Optional<Fence> fence = Fencing.of(query, callers.current());
     if (strict || fence.isPresent()) {
-      longAnswers.requireRoomForValues(); // other reads share the copies of this node
+      largeResponses.requireRoomForValues(); // other reads share the copies of this node
     }
     if (fence.isPresent()) {
       return cache.get(key, fence.get());
@@ -141,14 +141,14 @@ public class CacheResource {
   @DELETE
   @Path("/{key: .+}")
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<JsonAnswer> delete(@Context RequestTarget address) {
-    String key = ParameterChecks.afterPath("/cache/", "key", address, limits);
-    Query query = new Query(address, limits);
+  public CompletionStage<JsonAnswer> delete(@Context RequestTarget target) {
+    String key = ParameterChecks.afterPath("/cache/", "key", target, limits);
+    Query query = new Query(target, limits);
     Caller caller = callers.current();
     Delete delete = new Delete(key, query.requestId(caller.owner()), Fencing.of(query, caller));
     boolean strict = isStrict(query);
     if (strict) {
-      bounds.checkStrictWaits(cache.strictWaiting());
+      cacheLimits.checkStrictWaits(cache.strictWaiting());
     }
     return answer(key, null, strict, strict ? cache.deleteStrictly(delete) : cache.delete(delete));
   }

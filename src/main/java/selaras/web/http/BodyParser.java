@@ -21,12 +21,12 @@ import selaras.input.Utf8;
 @ApplicationScoped
 public class BodyParser {
   private final JsonParserFactory parsers = Json.createParserFactory(Map.of());
-  private BodyBytes receiver;
+  private BodyBytes bodyBytes;
   @Inject RequestLimits limits;
 
   @PostConstruct
   void open() {
-    receiver = new BodyBytes(limits.bodyBytes());
+    bodyBytes = new BodyBytes(limits.bodyBytes());
   }
 
   /**
@@ -37,7 +37,7 @@ public class BodyParser {
    * @param encoding the value of Content-Encoding; null without one
    */
   public Body read(InputStream in, long length, boolean isJson, String encoding) {
-    byte[] sent = receiver.receive(in, length);
+    byte[] sent = bodyBytes.receive(in, length);
     if (sent.length == 0) {
       throw Problem.badMember("body", "is required");
     }
@@ -59,11 +59,11 @@ public class BodyParser {
    * @param encoding the value of Content-Encoding; null without one
    */
   public String readText(InputStream in, long length, String encoding) {
-    return text(receiver.receive(in, length), encoding);
+    return text(bodyBytes.receive(in, length), encoding);
   }
 
   private String text(byte[] sent, String encoding) {
-    return decode(receiver.unpack(sent, encoding));
+    return decode(bodyBytes.unpack(sent, encoding));
   }
 
   /**
@@ -71,7 +71,7 @@ public class BodyParser {
    * call.
    */
   public void letGo() {
-    receiver.letGo();
+    bodyBytes.letGo();
   }
 
   private static String decode(byte[] bytes) {

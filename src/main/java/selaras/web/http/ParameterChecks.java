@@ -50,8 +50,8 @@ public final class ParameterChecks {
    * result keeps slashes, semicolons and the text after a semicolon.
    */
   public static String afterPath(
-      String prefix, String member, RequestTarget address, RequestLimits limits) {
-    return between(prefix, "", member, address, limits);
+      String prefix, String member, RequestTarget target, RequestLimits limits) {
+    return between(prefix, "", member, target, limits);
   }
 
   /**
@@ -59,8 +59,8 @@ public final class ParameterChecks {
    * with the suffix.
    */
   public static String between(
-      String prefix, String suffix, String member, RequestTarget address, RequestLimits limits) {
-    String raw = address.path();
+      String prefix, String suffix, String member, RequestTarget target, RequestLimits limits) {
+    String raw = target.path();
     int at = raw.indexOf(prefix);
     if (at < 0 || !raw.endsWith(suffix)) {
       // JAX-RS also matches paths with matrix parameters or a slash at the end

@@ -22,8 +22,8 @@ public final class Query {
   private final Map<String, List<String>> parameters;
   private final RequestLimits limits;
 
-  public Query(RequestTarget address, RequestLimits limits) {
-    this.parameters = address.query() == null ? Map.of() : parameters(address.query());
+  public Query(RequestTarget target, RequestLimits limits) {
+    this.parameters = target.query() == null ? Map.of() : parameters(target.query());
     this.limits = limits;
   }
 

@@ -47,13 +47,13 @@ public class LockEventsResource {
   @Path("lock/{resource_id: .+}/events")
   @RequiresRole(Role.READER)
   public void follow(
-      @Context RequestTarget address,
+      @Context RequestTarget target,
       @HeaderParam("Last-Event-ID") String lastId,
       @Context HttpServletRequest request,
       @Suspended AsyncResponse answer)
       throws IOException {
-    String resource = ParameterChecks.between("/lock/", "/events", "resource_id", address, limits);
-    EventId from = from(new Query(address, limits), lastId);
+    String resource = ParameterChecks.between("/lock/", "/events", "resource_id", target, limits);
+    EventId from = from(new Query(target, limits), lastId);
     follow(request, answer, new LockEventFilter(resource::equals, "", LockEventFilter.ANY), from);
   }
 
@@ -61,12 +61,12 @@ public class LockEventsResource {
   @Path("locks/events")
   @RequiresRole(Role.READER)
   public void followAll(
-      @Context RequestTarget address,
+      @Context RequestTarget target,
       @HeaderParam("Last-Event-ID") String lastId,
       @Context HttpServletRequest request,
       @Suspended AsyncResponse answer)
       throws IOException {
-    Query query = new Query(address, limits);
+    Query query = new Query(target, limits);
     String prefix = query.optionalName("prefix").orElse("");
     LockEventFilter interest =
         new LockEventFilter(

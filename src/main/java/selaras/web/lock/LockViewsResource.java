@@ -37,17 +37,17 @@ public class LockViewsResource {
   private static final int DEFAULT_LIMIT = 100;
 
   @Inject private Locks locks;
-  @Inject private LargeResponses longAnswers;
+  @Inject private LargeResponses largeResponses;
   @Inject private RequestLimits limits;
 
   @GET
   @Path("lock/{resource_id: .+}")
   @FastPath
   @RequiresRole(Role.READER)
-  public CompletionStage<JsonAnswer> look(@Context RequestTarget address) {
-    String resource = ParameterChecks.afterPath("/lock/", "resource_id", address, limits);
+  public CompletionStage<JsonAnswer> look(@Context RequestTarget target) {
+    String resource = ParameterChecks.afterPath("/lock/", "resource_id", target, limits);
     return locks
-        .look(resource, LockRequests.consistency(new Query(address, limits)))
+        .look(resource, LockRequests.consistency(new Query(target, limits)))
         .thenApply(LockViewAnswers::resource);
   }
 
@@ -56,12 +56,12 @@ public class LockViewsResource {
   @Path("lock/{resource_id: .+}/token/{token: [0-9]+}")
   @RequiresRole(Role.READER)
   public CompletionStage<JsonAnswer> check(
-      @Context RequestTarget address, @PathParam("token") String digits) {
+      @Context RequestTarget target, @PathParam("token") String digits) {
     long token = ParameterChecks.inRange("token", new BigDecimal(digits), 0, Long.MAX_VALUE);
     String resource =
-        ParameterChecks.between("/lock/", "/token/" + digits, "resource_id", address, limits);
+        ParameterChecks.between("/lock/", "/token/" + digits, "resource_id", target, limits);
     return locks
-        .current(resource, token, LockRequests.consistency(new Query(address, limits)))
+        .current(resource, token, LockRequests.consistency(new Query(target, limits)))
         .thenApply(holder -> LockViewAnswers.checked(resource, token, holder));
   }
 
@@ -72,10 +72,10 @@ public class LockViewsResource {
   @GET
   @Path("locks")
   @RequiresRole(Role.READER)
-  public CompletionStage<JsonAnswer> list(@Context RequestTarget address) {
-    Query query = new Query(address, limits);
+  public CompletionStage<JsonAnswer> list(@Context RequestTarget target) {
+    Query query = new Query(target, limits);
     int limit = (int) query.number("limit", DEFAULT_LIMIT, 1, MAX_LIMIT);
-    return longAnswers
+    return largeResponses
         .ofList(
             locks.list(
                 query.optionalName("prefix").orElse(""),

@@ -69,8 +69,8 @@ public class LocksResource {
   @Path("semaphore/{name: .+}")
   @RequiresRole(Role.CLIENT)
   public CompletionStage<JsonAnswer> acquirePermits(
-      @Context HttpServletRequest request, @Context RequestTarget address, Body body) {
-    String name = ParameterChecks.afterPath("/semaphore/", "name", address, limits);
+      @Context HttpServletRequest request, @Context RequestTarget target, Body body) {
+    String name = ParameterChecks.afterPath("/semaphore/", "name", target, limits);
     return acquire(request, body, List.of(LockRequests.permits(name, body)), false);
   }
 
@@ -144,9 +144,9 @@ public class LocksResource {
   @Path("lock/{resource_id: .+}")
   @Consumes(MediaType.WILDCARD)
   @RequiresRole(Role.OPERATOR)
-  public CompletionStage<JsonAnswer> force(@Context RequestTarget address) {
-    String resource = ParameterChecks.afterPath("/lock/", "resource_id", address, limits);
-    String requestId = requests.requestId(new Query(address, limits));
+  public CompletionStage<JsonAnswer> force(@Context RequestTarget target) {
+    String resource = ParameterChecks.afterPath("/lock/", "resource_id", target, limits);
+    String requestId = requests.requestId(new Query(target, limits));
     return locks
         .force(
             requestId.isEmpty() ? callers.current().owner().sign(UUID.randomUUID()) : requestId,

@@ -32,7 +32,7 @@ import selaras.web.http.RequestTarget;
 @Produces(MediaType.APPLICATION_JSON)
 public class SessionsResource {
   @Inject private Locks locks;
-  @Inject private LargeResponses longAnswers;
+  @Inject private LargeResponses largeResponses;
   @Inject private CurrentCaller callers;
   @Inject private LockRequests requests;
   @Inject private RequestLimits limits;
@@ -56,32 +56,32 @@ public class SessionsResource {
   @Consumes(MediaType.WILDCARD)
   @RequiresRole(Role.CLIENT)
   public CompletionStage<JsonAnswer> heartbeat(
-      @PathParam("session_id") String sessionId, @Context RequestTarget address) {
+      @PathParam("session_id") String sessionId, @Context RequestTarget target) {
     String own = requests.own("session_id", sessionId);
-    return locks.heartbeat(requestId(address), own).thenApply(LockAnswers::of);
+    return locks.heartbeat(requestId(target), own).thenApply(LockAnswers::of);
   }
 
   @DELETE
   @Path("{session_id}")
   @RequiresRole(Role.CLIENT)
   public CompletionStage<JsonAnswer> close(
-      @PathParam("session_id") String sessionId, @Context RequestTarget address) {
+      @PathParam("session_id") String sessionId, @Context RequestTarget target) {
     String own = requests.own("session_id", sessionId);
-    return locks.closeSession(requestId(address), own).thenApply(LockAnswers::of);
+    return locks.closeSession(requestId(target), own).thenApply(LockAnswers::of);
   }
 
   @GET
   @Path("{session_id}")
   @RequiresRole(Role.CLIENT)
   public CompletionStage<JsonAnswer> look(@PathParam("session_id") String sessionId) {
-    return longAnswers
+    return largeResponses
         .ofList(locks.session(requests.own("session_id", sessionId)))
         .thenApply(
             view ->
                 LockViewAnswers.session(view.orElseThrow(() -> LockAnswers.noSession(sessionId))));
   }
 
-  private String requestId(RequestTarget address) {
-    return requests.requestId(new Query(address, limits));
+  private String requestId(RequestTarget target) {
+    return requests.requestId(new Query(target, limits));
   }
 }

@@ -44,15 +44,15 @@ public class QueueAdminResource {
   @Inject private QueueCatalog catalog;
   @Inject private QueueRemoval removal;
   @Inject private QueueAdmin admin;
-  @Inject private LargeResponses longAnswers;
+  @Inject private LargeResponses largeResponses;
   @Inject private QueueRequests requests;
 
   @PUT
   @Path("/{queue}")
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.OPERATOR)
-  public Response define(@Context RequestTarget address, Body body) {
-    String queue = requests.queue(address, "/queue/");
+  public Response define(@Context RequestTarget target, Body body) {
+    String queue = requests.queue(target, "/queue/");
     QueueDefinition definition =
         requests
             .definition(queue, body)
@@ -81,8 +81,8 @@ public class QueueAdminResource {
   @GET
   @Path("/{queue}")
   @RequiresRole(Role.READER)
-  public JsonAnswer definition(@Context RequestTarget address) {
-    String queue = requests.queue(address, "/queue/");
+  public JsonAnswer definition(@Context RequestTarget target) {
+    String queue = requests.queue(target, "/queue/");
     return catalog
         .definition(queue)
         .map(definition -> QueueAdminAnswers.definition(queue, definition))
@@ -96,9 +96,9 @@ public class QueueAdminResource {
   @DELETE
   @Path("/{queue}")
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer delete(@Context RequestTarget address) {
-    String queue = requests.queue(address, "/queue/");
-    if (!removal.delete(queue, requests.id(address))) {
+  public JsonAnswer delete(@Context RequestTarget target) {
+    String queue = requests.queue(target, "/queue/");
+    if (!removal.delete(queue, requests.id(target))) {
       throw noSuchQueue();
     }
     return QueueAdminAnswers.success(queue);
@@ -111,18 +111,18 @@ public class QueueAdminResource {
   @GET
   @Path("/stats/{queue}")
   @RequiresRole(Role.READER)
-  public JsonAnswer stats(@Context RequestTarget address) {
-    String queue = requests.queue(address, "/queue/stats/");
+  public JsonAnswer stats(@Context RequestTarget target) {
+    String queue = requests.queue(target, "/queue/stats/");
     return QueueAdminAnswers.stats(QueueAdminAnswers.success(queue), admin.stats(queue));
   }
 
   @GET
   @Path("/peek/{queue}")
   @RequiresRole(Role.READER)
-  public CompletionStage<JsonAnswer> peek(@Context RequestTarget address) {
-    String queue = requests.queue(address, "/queue/peek/");
-    int max = requests.max(requests.query(address));
-    return longAnswers.ofList(
+  public CompletionStage<JsonAnswer> peek(@Context RequestTarget target) {
+    String queue = requests.queue(target, "/queue/peek/");
+    int max = requests.max(requests.query(target));
+    return largeResponses.ofList(
         () ->
             QueueAdminAnswers.success(queue)
                 .with(
@@ -133,13 +133,13 @@ public class QueueAdminResource {
   @GET
   @Path("/dead/{queue}")
   @RequiresRole(Role.READER)
-  public CompletionStage<JsonAnswer> dead(@Context RequestTarget address) {
-    String queue = requests.queue(address, "/queue/dead/");
-    Query query = requests.query(address);
+  public CompletionStage<JsonAnswer> dead(@Context RequestTarget target) {
+    String queue = requests.queue(target, "/queue/dead/");
+    Query query = requests.query(target);
     int max = requests.entries(query);
     String after =
         query.optionalName("after").map(id -> QueueRequests.messageId("after", id)).orElse("");
-    return longAnswers.ofList(
+    return largeResponses.ofList(
         () ->
             QueueAdminAnswers.success(queue)
                 .with(
@@ -157,8 +157,8 @@ public class QueueAdminResource {
   @Path("/redrive/{queue}")
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer redrive(@Context RequestTarget address, Body body) {
-    String queue = requests.queue(address, "/queue/redrive/");
+  public JsonAnswer redrive(@Context RequestTarget target, Body body) {
+    String queue = requests.queue(target, "/queue/redrive/");
     Optional<String> messageId =
         body.optionalName("message_id").map(id -> QueueRequests.messageId("message_id", id));
     List<String> ids = admin.redrive(queue, messageId, requests.id(body));
@@ -175,8 +175,8 @@ public class QueueAdminResource {
   @Path("/purge/{queue}")
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer purge(@Context RequestTarget address, Body body) {
-    String queue = requests.queue(address, "/queue/purge/");
+  public JsonAnswer purge(@Context RequestTarget target, Body body) {
+    String queue = requests.queue(target, "/queue/purge/");
     String what = body.choice("what", "messages", "messages", "dead", "all");
     long purged =
         admin.purge(queue, !what.equals("dead"), !what.equals("messages"), requests.id(body));

@@ -71,12 +71,12 @@ class QueueRequests {
    *
    * @param before the part of the path before it, such as {@code /queue/ack/}
    */
-  String queue(RequestTarget address, String before) {
-    return ParameterChecks.afterPath(before, "queue", address, api);
+  String queue(RequestTarget target, String before) {
+    return ParameterChecks.afterPath(before, "queue", target, api);
   }
 
-  Query query(RequestTarget address) {
-    return new Query(address, api);
+  Query query(RequestTarget target) {
+    return new Query(target, api);
   }
 
   Owner owner() {
@@ -87,8 +87,8 @@ class QueueRequests {
     return body.requestId(owner());
   }
 
-  Optional<String> id(RequestTarget address) {
-    return query(address).requestId(owner());
+  Optional<String> id(RequestTarget target) {
+    return query(target).requestId(owner());
   }
 
   Produce produce(List<NewMessage> messages, Body body) {

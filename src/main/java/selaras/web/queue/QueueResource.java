@@ -46,7 +46,7 @@ public class QueueResource {
 
   @Inject private WorkQueue queues;
   @Inject private LongPolls longPolls;
-  @Inject private LargeResponses longAnswers;
+  @Inject private LargeResponses largeResponses;
   @Inject private Hangups hangups;
   @Inject private QueueRequests requests;
 
@@ -55,8 +55,8 @@ public class QueueResource {
   @Path("/produce/{queue}")
   @FastPath
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<Record> produce(@Context RequestTarget address, Body body) {
-    String queue = requests.queue(address, "/queue/produce/");
+  public CompletionStage<Record> produce(@Context RequestTarget target, Body body) {
+    String queue = requests.queue(target, "/queue/produce/");
     if (body.isList("messages", "message")) {
       return produceAll(queue, body);
     }
@@ -87,17 +87,17 @@ public class QueueResource {
   @FastPath
   @RequiresRole(Role.CLIENT)
   public CompletionStage<Record> consume(
-      @Context HttpServletRequest request, @Context RequestTarget address) {
-    String queue = requests.queue(address, "/queue/consume/");
-    Query query = requests.query(address);
+      @Context HttpServletRequest request, @Context RequestTarget target) {
+    String queue = requests.queue(target, "/queue/consume/");
+    Query query = requests.query(target);
     Consume command = requests.consume(query);
     Duration wait = requests.wait(query);
     boolean batch = command.max() > 1;
     return wait.isZero()
-        ? longAnswers
+        ? largeResponses
             .ofMessages(queues.consume(queue, command), Delivery::chars)
             .thenApply(deliveries -> QueueAnswers.consumed(queue, batch, deliveries))
-        : longAnswers
+        : largeResponses
             .ofMessages(consumeOrWait(request, queue, command, wait), ConsumeOutcome::chars)
             .thenApply(outcome -> QueueAnswers.consumed(queue, batch, outcome));
   }
@@ -126,8 +126,8 @@ public class QueueResource {
   @Path("/ack/{queue}")
   @FastPath
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<Record> ack(@Context RequestTarget address, Body body) {
-    String queue = requests.queue(address, "/queue/ack/");
+  public CompletionStage<Record> ack(@Context RequestTarget target, Body body) {
+    String queue = requests.queue(target, "/queue/ack/");
     if (!body.isList("receipts", "receipt")) {
       return settle(queue, requests.ack(body));
     }
@@ -140,15 +140,15 @@ public class QueueResource {
   @POST
   @Path("/nack/{queue}")
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<Record> nack(@Context RequestTarget address, Body body) {
-    return settle(requests.queue(address, "/queue/nack/"), requests.nack(body));
+  public CompletionStage<Record> nack(@Context RequestTarget target, Body body) {
+    return settle(requests.queue(target, "/queue/nack/"), requests.nack(body));
   }
 
   @POST
   @Path("/extend/{queue}")
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<Record> extend(@Context RequestTarget address, Body body) {
-    return settle(requests.queue(address, "/queue/extend/"), requests.extend(body));
+  public CompletionStage<Record> extend(@Context RequestTarget target, Body body) {
+    return settle(requests.queue(target, "/queue/extend/"), requests.extend(body));
   }
 
   private CompletionStage<Record> settle(String queue, LeaseCommand command) {

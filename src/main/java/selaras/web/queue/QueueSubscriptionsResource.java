@@ -61,13 +61,13 @@ public class QueueSubscriptionsResource {
   @RequiresRole(Role.CLIENT)
   @SuppressWarnings("ReturnValueIgnored") // only the call matters
   public void subscribe(
-      @Context RequestTarget address,
+      @Context RequestTarget target,
       @Context HttpServletRequest request,
       @Suspended AsyncResponse answer)
       throws IOException {
-    String queue = requests.queue(address, "/queue/subscribe/");
+    String queue = requests.queue(target, "/queue/subscribe/");
     Subscriber.Options options =
-        requests.options(queue, requests.query(address), () -> definition(queue).visibility());
+        requests.options(queue, requests.query(target), () -> definition(queue).visibility());
     // without Redis, the request is answered with a 503 instead of a stream without messages
     definition(queue);
     BooleanSupplier isConnected = hangups.isConnected(request);

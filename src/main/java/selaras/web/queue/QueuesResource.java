@@ -37,8 +37,8 @@ public class QueuesResource {
 
   @GET
   @RequiresRole(Role.READER)
-  public JsonAnswer list(@Context RequestTarget address) {
-    Query query = requests.query(address);
+  public JsonAnswer list(@Context RequestTarget target) {
+    Query query = requests.query(target);
     int max = requests.entries(query);
     String after = query.optionalName("after").orElse("");
     return lists.run(

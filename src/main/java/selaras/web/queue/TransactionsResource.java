@@ -50,7 +50,7 @@ public class TransactionsResource {
 
   @Inject private Transactions transactions;
   @Inject private QueueCatalog catalog;
-  @Inject private LargeResponses longAnswers;
+  @Inject private LargeResponses largeResponses;
   @Inject private CurrentCaller callers;
   @Inject private QueueLimits limits;
   @Inject private QueueRequests requests;
@@ -64,8 +64,8 @@ public class TransactionsResource {
   @Path("/{transaction_id}")
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<JsonAnswer> prepare(@Context RequestTarget address, Body body) {
-    TransactionId id = new TransactionId(requests.owner(), word(address, ""));
+  public CompletionStage<JsonAnswer> prepare(@Context RequestTarget target, Body body) {
+    TransactionId id = new TransactionId(requests.owner(), word(target, ""));
     return transactions
         .prepare(id, messages(body), receipts(body))
         .thenApply(outcome -> TransactionAnswers.of(id.word(), outcome));
@@ -115,10 +115,10 @@ public class TransactionsResource {
   @POST
   @Path("/{transaction_id}/commit")
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<JsonAnswer> commit(@Context RequestTarget address) {
-    TransactionId id = id(address, "/commit");
+  public CompletionStage<JsonAnswer> commit(@Context RequestTarget target) {
+    TransactionId id = id(target, "/commit");
     boolean isHidden =
-        requests.query(address).choice("visible", "now", "now", "later").equals("later");
+        requests.query(target).choice("visible", "now", "now", "later").equals("later");
     return (isHidden ? transactions.decide(id) : transactions.commit(id))
         .thenApply(outcome -> TransactionAnswers.of(id.word(), outcome));
   }
@@ -126,8 +126,8 @@ public class TransactionsResource {
   @DELETE
   @Path("/{transaction_id}")
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<JsonAnswer> rollBack(@Context RequestTarget address) {
-    TransactionId id = id(address, "");
+  public CompletionStage<JsonAnswer> rollBack(@Context RequestTarget target) {
+    TransactionId id = id(target, "");
     return transactions
         .rollBack(id)
         .thenApply(done -> TransactionAnswers.rolledBack(id.word(), done));
@@ -139,10 +139,10 @@ public class TransactionsResource {
    */
   @GET
   @RequiresRole(Role.READER)
-  public CompletionStage<JsonAnswer> list(@Context RequestTarget address) {
-    boolean isMine = requests.query(address).choice("whose", "all", "all", "mine").equals("mine");
+  public CompletionStage<JsonAnswer> list(@Context RequestTarget target) {
+    boolean isMine = requests.query(target).choice("whose", "all", "all", "mine").equals("mine");
     Optional<Owner> owner = isMine ? Optional.of(requests.owner()) : Optional.empty();
-    return longAnswers.ofList(
+    return largeResponses.ofList(
         () ->
             JsonAnswer.success()
                 .with("messages_max", limits.batchMax())
@@ -155,20 +155,20 @@ public class TransactionsResource {
    * Returns the id of the transaction in the request. Its owner is the caller, or the principal
    * that the request names, which only operators may do.
    */
-  private TransactionId id(RequestTarget address, String suffix) {
-    Optional<String> principal = requests.query(address).optionalName("principal");
+  private TransactionId id(RequestTarget target, String suffix) {
+    Optional<String> principal = requests.query(target).optionalName("principal");
     if (principal.isEmpty()) {
-      return new TransactionId(requests.owner(), word(address, suffix));
+      return new TransactionId(requests.owner(), word(target, suffix));
     }
     callers.require(Role.OPERATOR);
     try {
-      return new TransactionId(new Owner(principal.get()), word(address, suffix));
+      return new TransactionId(new Owner(principal.get()), word(target, suffix));
     } catch (IllegalArgumentException e) {
       throw Problem.badMember("principal", e.getMessage());
     }
   }
 
-  private String word(RequestTarget address, String suffix) {
-    return ParameterChecks.between(PREFIX, suffix, "transaction_id", address, api);
+  private String word(RequestTarget target, String suffix) {
+    return ParameterChecks.between(PREFIX, suffix, "transaction_id", target, api);
   }
 }

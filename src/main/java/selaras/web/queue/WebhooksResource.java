@@ -66,8 +66,8 @@ public class WebhooksResource {
   @Path(PATH)
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer put(@Context RequestTarget address, Body body) {
-    String queue = name(address);
+  public JsonAnswer put(@Context RequestTarget target, Body body) {
+    String queue = name(target);
     Optional<String> named = body.optionalName("secret");
     String secret = named.orElseGet(WebhooksResource::newSecret);
     Webhook webhook =
@@ -112,9 +112,9 @@ public class WebhooksResource {
   @GET
   @Path(PATH)
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer get(@Context RequestTarget address) {
+  public JsonAnswer get(@Context RequestTarget target) {
     return webhooks
-        .get(name(address))
+        .get(name(target))
         .map(webhook -> answer(webhook, null))
         .orElseThrow(WebhooksResource::noWebhook);
   }
@@ -123,9 +123,9 @@ public class WebhooksResource {
   @DELETE
   @Path(PATH)
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer remove(@Context RequestTarget address) {
-    String queue = name(address);
-    if (!webhooks.remove(queue, requests.id(address))) {
+  public JsonAnswer remove(@Context RequestTarget target) {
+    String queue = name(target);
+    if (!webhooks.remove(queue, requests.id(target))) {
       throw noWebhook();
     }
     return QueueAdminAnswers.success(queue);
@@ -155,7 +155,7 @@ public class WebhooksResource {
     return Problem.of(404, "not found", "the queue has no webhook");
   }
 
-  private String name(RequestTarget address) {
-    return ParameterChecks.between("/queue/", "/webhook", "queue", address, api);
+  private String name(RequestTarget target) {
+    return ParameterChecks.between("/queue/", "/webhook", "queue", target, api);
   }
 }

@@ -28,7 +28,7 @@ public class SqsReceiver {
   @Inject private QueueCatalog catalog;
   @Inject private WorkQueue queues;
   @Inject private LongPolls longPolls;
-  @Inject private LargeResponses longAnswers;
+  @Inject private LargeResponses largeResponses;
   @Inject private Hangups hangups;
   @Inject private SqsMoves moves;
   @Inject private QueueLimits limits;
@@ -50,7 +50,7 @@ public class SqsReceiver {
         wait.isZero()
             ? queues.consume(queue.name(), command)
             : waitFor(queue.name(), command, wait, request.http());
-    return longAnswers
+    return largeResponses
         .ofMessages(deliveries, Delivery::chars)
         .thenApply(all -> result(all, format));
   }
