@@ -39,7 +39,9 @@ final class ManualInstallIT {
       start() {
         selaras/bin/selaras prepare >/dev/null
         for n in 1 2 3; do run $n "$@"; done
-        until curl -fso /dev/null 10.0.0.11:8001/health/ready; do sleep 1; done
+        for node in 10.0.0.11:8001 10.0.0.12:8001 10.0.0.13:8001; do
+          until curl -fso /dev/null $node/health/ready; do sleep 1; done
+        done
       }
       stop() { kill $(jobs -p) && wait || true; }
       systemctl() {
