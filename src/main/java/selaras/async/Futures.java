@@ -1,5 +1,6 @@
 package selaras.async;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -30,6 +31,12 @@ public final class Futures {
     } catch (CompletionException e) {
       throw asUnchecked(causeOf(e));
     }
+  }
+
+  /** Returns the results of all futures in their order, when all of them have ended. */
+  public static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> futures) {
+    return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
+        .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
   }
 
   /** Returns the original failure, which a chain of futures wraps. */

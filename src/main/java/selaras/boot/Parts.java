@@ -224,7 +224,6 @@ final class Parts {
           webhookHosts,
           queue -> partitionOwners.isOwnedHere(new Partition(queue, 0)),
           longPolls,
-          workQueue,
           webhookClient,
           STATE,
           webhookLimits);

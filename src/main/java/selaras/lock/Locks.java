@@ -65,8 +65,7 @@ public final class Locks {
    * @param holderId the holder; empty for the holder of the session
    * @param terms the options, with the lease as the caller requested it
    * @return {@link LockOutcome.Granted} or a refusal. Cancelling the future ends the wait, unless
-   *     the same request was sent again and waits instead. The future fails with a {@link
-   *     selaras.access.ShareExceededException} if the owner has used up its share.
+   *     the same request was sent again and waits instead.
    */
   public CompletableFuture<LockOutcome> acquire(
       Owner owner, String requestId, String holderId, List<Claim> wants, LockTerms terms) {
@@ -173,7 +172,8 @@ public final class Locks {
   private CompletableFuture<LockOutcome> withinShare(
       Owner owner, LockCommand command, Supplier<CompletableFuture<LockOutcome>> call) {
     return room.overShare(owner, command)
-        .<CompletableFuture<LockOutcome>>map(CompletableFuture::failedFuture)
+        .<LockOutcome>map(LockOutcome.OverShare::new)
+        .map(CompletableFuture::completedFuture)
         .orElseGet(call);
   }
 

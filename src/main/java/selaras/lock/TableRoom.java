@@ -1,9 +1,10 @@
 package selaras.lock;
 
 import java.util.Optional;
+import selaras.access.Capacity;
+import selaras.access.LimitReached;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
-import selaras.access.ShareExceededException;
 import selaras.lock.ReplicatedLocks.Usage;
 import selaras.lock.table.LockCommand;
 import selaras.lock.table.LockLimits;
@@ -88,7 +89,7 @@ public final class TableRoom {
    *
    * @param command requests a lock or opens a session
    */
-  Optional<ShareExceededException> overShare(Owner owner, LockCommand command) {
+  Optional<LimitReached> overShare(Owner owner, LockCommand command) {
     if (!share.limits(owner)) {
       return Optional.empty();
     }
@@ -110,8 +111,7 @@ public final class TableRoom {
     return !isHeld && !views.needsNoRoom(command);
   }
 
-  private Optional<ShareExceededException> overLocks(
-      Owner owner, Usage has, LockCommand.Acquire command) {
+  private Optional<LimitReached> overLocks(Owner owner, Usage has, LockCommand.Acquire command) {
     return over(owner, "locks", has.locks(), limits.locks())
         .or(
             () ->
@@ -122,7 +122,7 @@ public final class TableRoom {
   }
 
   /** Checks the bytes in the table, and the remembered requests if this one has an id. */
-  private Optional<ShareExceededException> overMemory(Owner owner, Usage has, String requestId) {
+  private Optional<LimitReached> overMemory(Owner owner, Usage has, String requestId) {
     return over(owner, "bytes in the lock table", has.bytes(), mostBytes)
         .or(
             () ->
@@ -131,9 +131,8 @@ public final class TableRoom {
                     : over(owner, "remembered requests", has.requests(), limits.requests()));
   }
 
-  private Optional<ShareExceededException> over(Owner owner, String what, long has, long room) {
-    return has < share.of(room)
-        ? Optional.empty()
-        : Optional.of(new ShareExceededException(owner, what, share, room));
+  private Optional<LimitReached> over(Owner owner, String what, long has, long room) {
+    Capacity capacity = Capacity.ofCluster(what, room, share);
+    return has < capacity.of(owner) ? Optional.empty() : Optional.of(capacity.overShare(owner));
   }
 }

@@ -1,5 +1,7 @@
 package selaras.queue;
 
+import selaras.access.LimitReached;
+
 /**
  * The result of defining a queue. A repeated request id returns the result of the first request.
  */
@@ -13,6 +15,6 @@ public sealed interface DefineOutcome {
   /** Refused: the queue exists with other partitions or another ordering, which cannot change. */
   record DifferentPartitioning(QueueDefinition existing) implements DefineOutcome {}
 
-  /** Refused: the maximum number of queues is reached. */
-  record TooManyQueues(int limit) implements DefineOutcome {}
+  /** Refused: there is no room for another queue. */
+  record OverLimit(LimitReached limit) implements DefineOutcome {}
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import selaras.access.Capacity;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
 
@@ -18,16 +19,14 @@ import selaras.access.PrincipalShare;
 public final class MessageCountLimit {
   private static final Count NONE = new Count(Map.of(), Map.of(), false, Set.of());
 
-  private final int max;
-  private final PrincipalShare share;
+  private final Capacity capacity;
   private volatile Count last = NONE;
 
   /**
    * @param max the maximum number of messages in all queues; 0 for no limit
    */
   public MessageCountLimit(int max, PrincipalShare share) {
-    this.max = max;
-    this.share = share;
+    this.capacity = new Capacity("messages", "in all queues", max, share);
   }
 
   /**
@@ -44,7 +43,7 @@ public final class MessageCountLimit {
 
   /** Returns whether there is a limit, so that messages have to be counted. */
   public boolean isLimited() {
-    return max > 0;
+    return capacity.max() > 0;
   }
 
   /**
@@ -59,17 +58,17 @@ public final class MessageCountLimit {
     messages.forEach(
         (queue, count) -> {
           String creator = creators.get(queue);
-          if (creator != null && share.limits(new Owner(creator))) {
+          if (creator != null && capacity.share().limits(new Owner(creator))) {
             byPrincipal.merge(creator, count, Long::sum);
           }
         });
     Set<String> full =
         byPrincipal.entrySet().stream()
-            .filter(entry -> entry.getValue() >= share.of(max))
+            .filter(entry -> entry.getValue() >= capacity.of(new Owner(entry.getKey())))
             .map(Map.Entry::getKey)
             .collect(Collectors.toUnmodifiableSet());
     long all = messages.values().stream().mapToLong(Long::longValue).sum();
-    last = new Count(Map.copyOf(messages), Map.copyOf(creators), all >= max, full);
+    last = new Count(Map.copyOf(messages), Map.copyOf(creators), all >= capacity.max(), full);
   }
 
   /**
@@ -80,7 +79,7 @@ public final class MessageCountLimit {
   public Optional<ProduceOutcome> refusal(String queue, Owner producer) {
     Count count = last;
     if (count.isFull) {
-      return Optional.of(new ProduceOutcome.TooManyMessages(max));
+      return Optional.of(new ProduceOutcome.OverLimit(capacity.full()));
     }
     if (count.full.isEmpty()) {
       return Optional.empty();
@@ -88,7 +87,7 @@ public final class MessageCountLimit {
     String byDefault = count.messages.containsKey(queue) ? "" : producer.principal();
     String principal = count.creators.getOrDefault(queue, byDefault);
     return count.full.contains(principal)
-        ? Optional.of(new ProduceOutcome.ShareExceeded(new Owner(principal), share, max))
+        ? Optional.of(new ProduceOutcome.OverLimit(capacity.overShare(new Owner(principal))))
         : Optional.empty();
   }
 }

@@ -1,7 +1,6 @@
 package selaras.queue;
 
-import selaras.access.Owner;
-import selaras.access.PrincipalShare;
+import selaras.access.LimitReached;
 import selaras.store.Fence;
 
 /** The result of producing one message. */
@@ -18,15 +17,8 @@ public sealed interface ProduceOutcome {
   /** Refused: there is no such queue, and the command does not create it. */
   record NoSuchQueue() implements ProduceOutcome {}
 
-  /** Refused: the maximum number of queues is reached. */
-  record TooManyQueues(int limit) implements ProduceOutcome {}
-
-  /** Refused: all queues together hold the maximum number of messages. */
-  record TooManyMessages(int limit) implements ProduceOutcome {}
-
-  /** Refused: the queues of a principal hold its share of the messages that all may hold. */
-  record ShareExceeded(Owner creator, PrincipalShare share, int limitOfAll)
-      implements ProduceOutcome {}
+  /** Refused: there is no room for another queue, or for more messages in all queues together. */
+  record OverLimit(LimitReached limit) implements ProduceOutcome {}
 
   /** Refused: the message is larger than this queue allows. */
   record TooLarge(int bytes, int limit) implements ProduceOutcome {}

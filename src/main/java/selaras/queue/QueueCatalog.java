@@ -20,8 +20,6 @@ public interface QueueCatalog {
    *
    * @param creator the owner of the queue if it is new
    * @param requestId the same id within {@link QueueLimits#rememberFor} changes the queue only once
-   * @throws selaras.access.ShareExceededException if the creator has the maximum number of queues
-   *     for one principal
    */
   DefineOutcome define(
       Owner creator, String queue, QueueDefinition definition, Optional<String> requestId);

@@ -15,25 +15,27 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import selaras.lifecycle.NodeState;
-import selaras.web.access.AccessFilter;
-import selaras.web.cache.CacheLimits;
-import selaras.web.cluster.StatusFeedLimits;
+import selaras.web.access.AccessChecks;
+import selaras.web.access.SqsCalls;
+import selaras.web.http.BodyParser;
+import selaras.web.http.Call;
 import selaras.web.http.CallEnd;
 import selaras.web.http.Hangups;
 import selaras.web.http.Problem;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.RequestLog;
+import selaras.web.sqs.SqsApi;
 
 /**
- * The way into the API. The {@link AccessFilter} checks the caller of every request. Then this
- * filter drops requests whose connection is already closed, refuses others while the node starts or
- * stops, and counts those in progress. The {@linkplain FastPathRouter fast path} serves a request
- * if possible, else the servlet of Jersey.
+ * The way into the API. This filter makes a {@link Call} of each request and has it pass the {@link
+ * AccessChecks}. Then it drops requests whose connection is already closed, refuses others while
+ * the node starts or stops, and counts those in progress. The {@linkplain FastPathRouter fast path}
+ * serves a request if possible, else the servlet of Jersey.
  *
  * <p>For the server this is a single filter before all others, since its own work for each filter
  * takes longer than that of the filter. A listener registers it, because the node must not start
- * without it or with invalid limits. If the server cannot create a filter, it only logs the failure
- * and serves requests without the filter, but it does not serve an application if it cannot create
- * one of its listeners.
+ * without it. If the server cannot create a filter, it only logs the failure and serves requests
+ * without the filter, but it does not serve an application if it cannot create one of its
+ * listeners.
  */
 @WebListener
 public class ApiFilter implements ServletContextListener {
@@ -48,19 +50,13 @@ public class ApiFilter implements ServletContextListener {
           "/health/started",
           "/health/locks");
 
-  @Inject private AccessFilter access;
+  @Inject private AccessChecks access;
+  @Inject private BodyParser bodies;
+  @Inject private RequestLog log;
   @Inject private NodeState state;
   @Inject private Hangups hangups;
   @Inject private FastPathRouter fastPath;
   private final boolean isTraced = Tracing.isOn();
-
-  /**
-   * Creates these limits at startup, so that an invalid one is reported then and not by the first
-   * request that needs it.
-   */
-  @Inject
-  @SuppressWarnings("unused")
-  void make(CacheLimits cache, StatusFeedLimits watching) {}
 
   @Override
   public void contextInitialized(ServletContextEvent event) {
@@ -71,49 +67,52 @@ public class ApiFilter implements ServletContextListener {
 
   private void filter(ServletRequest request, ServletResponse response, FilterChain jersey)
       throws IOException, ServletException {
-    access.doFilter(
-        request,
-        response,
-        (known, its) -> admit((HttpServletRequest) known, (HttpServletResponse) its, jersey));
+    Call call = new Call((HttpServletRequest) request, bodies, hangups);
+    HttpServletResponse http = (HttpServletResponse) response;
+    try {
+      // after a hang-up nobody would learn what the request has done
+      if (access.admit(call, http) && !hangups.hasHungUp(call.request())) {
+        admit(call, http, jersey);
+      }
+    } catch (Problem refusal) {
+      (SqsCalls.isOne(call) ? SqsApi.refusal(call, refusal) : refusal.response()).writeTo(http);
+    } finally {
+      bodies.letGo();
+      log.logWhenEnded(call, http);
+    }
   }
 
-  private void admit(HttpServletRequest request, HttpServletResponse response, FilterChain jersey)
+  private void admit(Call call, HttpServletResponse response, FilterChain jersey)
       throws IOException, ServletException {
-    if (hangups.hasHungUp(request)) {
-      return; // nobody would learn what the request has done
-    }
     if (!state.isRunning()) {
       // a client that keeps connections alive then opens its next one to another node
       response.setHeader("Connection", "close");
     }
-    RequestTarget target = RequestTarget.of(request);
-    if (ALWAYS_ADMITTED.contains(target.path())) {
-      serve(request, target, response, jersey);
+    if (ALWAYS_ADMITTED.contains(call.path())) {
+      serve(call, response, jersey);
     } else if (!state.hasBegun()) {
-      Problem.nodeStarts().writeTo(response);
+      throw Problem.unavailable(
+          "node starts", "this node is starting; another one may be ready", false);
     } else if (state.enter()) {
       CallEnd end = new CallEnd(state::leave);
       try {
-        serve(request, target, response, jersey);
+        serve(call, response, jersey);
       } finally {
-        end.after(request);
+        end.after(call.request());
       }
     } else {
-      Problem.nodeStops("send this call to another node", false).writeTo(response);
+      throw Problem.nodeStops();
     }
   }
 
-  private void serve(
-      HttpServletRequest request,
-      RequestTarget target,
-      HttpServletResponse response,
-      FilterChain jersey)
+  private void serve(Call call, HttpServletResponse response, FilterChain jersey)
       throws IOException, ServletException {
-    Optional<FastPathCall> call = fastPath.find(request, target, isTraced);
-    if (call.isPresent()) {
-      call.get().answer(request, target, response);
+    Optional<FastPathCall> fast = fastPath.find(call, isTraced);
+    if (fast.isPresent()) {
+      fast.get().answer(call, response);
     } else {
-      jersey.doFilter(request, response);
+      call.request().setAttribute(Call.ATTRIBUTE, call);
+      jersey.doFilter(call.request(), response);
     }
   }
 }

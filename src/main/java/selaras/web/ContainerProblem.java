@@ -29,6 +29,6 @@ public class ContainerProblem extends HttpServlet {
     Response.Status known = Response.Status.fromStatusCode(status);
     String reason = known == null ? "error" : known.getReasonPhrase().toLowerCase(Locale.ROOT);
     String detail = status < 500 ? "the request could not be read" : "see the log of the node";
-    ProblemMapper.ofStatus(status, reason, detail).writeTo(response);
+    ProblemMapper.ofStatus(status, reason, detail).response().writeTo(response);
   }
 }

@@ -11,17 +11,14 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import selaras.access.Role;
-import selaras.web.access.CurrentCaller;
-import selaras.web.access.RoleFeature;
+import selaras.web.access.SqsCalls;
 import selaras.web.cache.CacheResource;
-import selaras.web.http.BodyParser;
+import selaras.web.http.Call;
 import selaras.web.http.FastPath;
-import selaras.web.http.Meters;
 import selaras.web.http.Operation;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.RequestLog;
 import selaras.web.lock.LockViewsResource;
 import selaras.web.lock.LocksResource;
 import selaras.web.queue.QueueResource;
@@ -57,33 +54,24 @@ public class FastPathRouter {
   /** Serves all actions of Amazon SQS, which JAX-RS never does. */
   private final FastPathCall sqs;
 
-  private final CurrentCaller callers;
-  private final BodyParser bodies;
-  private final Meters meters;
+  private final RequestLog log;
 
   @Inject
   FastPathRouter(
-      CurrentCaller callers,
-      BodyParser bodies,
-      Meters meters,
+      RequestLog log,
       LocksResource locks,
       LockViewsResource views,
       QueueResource queues,
       CacheResource cache,
-      SqsApi sqs) {
-    this.callers = callers;
-    this.bodies = bodies;
-    this.meters = meters;
+      SqsApi sqs)
+      throws NoSuchMethodException {
+    this.log = log;
     add(LocksResource.class, locks);
     add(LockViewsResource.class, views);
     add(QueueResource.class, queues);
     add(CacheResource.class, cache);
-    this.sqs =
-        Stream.of(SqsApi.class.getDeclaredMethods())
-            .filter(method -> method.isAnnotationPresent(FastPath.class))
-            .map(method -> call(method, sqs, request -> sqs.meter(request)))
-            .findFirst()
-            .orElseThrow();
+    Method anyAction = SqsApi.class.getMethod("answer", Call.class);
+    this.sqs = new FastPathCall(new Operation("POST", "/", Role.READER), sqs, anyAction, log);
   }
 
   private void add(Class<?> type, Object resource) {
@@ -93,40 +81,31 @@ public class FastPathRouter {
   }
 
   private void add(Operation operation, Method method, Object resource) {
-    String name = operation.toString();
+    String name = operation.name();
     int variable = name.indexOf('{');
     if (variable < 0) {
       literals.add(operation.path());
     }
     if (method.isAnnotationPresent(FastPath.class)) {
-      Meters.Meter meter = meters.of(operation);
       calls.put(
           variable < 0 ? name : name.substring(0, variable + 1),
-          call(method, resource, request -> meter));
+          new FastPathCall(operation, resource, method, log));
     }
   }
 
-  private FastPathCall call(
-      Method method, Object resource, Function<HttpServletRequest, Meters.Meter> meter) {
-    Role needed = RoleFeature.needed(method);
-    return new FastPathCall(resource, method, () -> callers.require(needed), bodies, meter);
-  }
-
   /**
-   * Returns the call that serves the request. If the result is empty, JAX-RS has to serve it.
+   * Returns the method that serves the call. If the result is empty, JAX-RS has to serve it.
    *
    * @param isTraced whether requests are traced, which only JAX-RS can do
    */
-  Optional<FastPathCall> find(HttpServletRequest request, RequestTarget target, boolean isTraced) {
-    FastPathCall call = isTraced || !isPlain(request, target) ? null : find(request, target);
-    return call == null && SqsApi.isFor(request, target.path())
-        ? Optional.of(sqs)
-        : Optional.ofNullable(call);
+  Optional<FastPathCall> find(Call call, boolean isTraced) {
+    FastPathCall found = isTraced || !isPlain(call.request(), call.path()) ? null : find(call);
+    return found == null && SqsCalls.isOne(call) ? Optional.of(sqs) : Optional.ofNullable(found);
   }
 
-  private FastPathCall find(HttpServletRequest request, RequestTarget target) {
-    String operation = request.getMethod() + " " + target.path();
-    return calls.get(literals.contains(target.path()) ? operation : withVariable(operation));
+  private FastPathCall find(Call call) {
+    String operation = call.request().getMethod() + " " + call.path();
+    return calls.get(literals.contains(call.path()) ? operation : withVariable(operation));
   }
 
   /** Returns the name of the operation whose path has a variable as its last part. */
@@ -134,14 +113,14 @@ public class FastPathRouter {
     return operation.substring(0, operation.lastIndexOf('/') + 1) + '{';
   }
 
-  private static boolean isPlain(HttpServletRequest request, RequestTarget target) {
+  private static boolean isPlain(HttpServletRequest request, String path) {
     return acceptsJson(request.getHeader("Accept"))
         && sendsJson(request.getContentType(), request.getMethod())
         && request.getHeader("Content-Encoding") == null
-        && !target.path().endsWith("/")
-        && !target.path().contains("/.")
-        && isPlain(target.path())
-        && (target.query() == null || isPlain(target.query()));
+        && !path.endsWith("/")
+        && !path.contains("/.")
+        && isPlain(path)
+        && (request.getQueryString() == null || isPlain(request.getQueryString()));
   }
 
   /** Returns whether JSON is accepted, if the types have no preferences, which JAX-RS can read. */

@@ -9,7 +9,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import selaras.web.http.Problem;
-import selaras.web.http.RequestTarget;
 
 /**
  * The filter for pages. It redirects a browser from a directory to its page, and makes browsers
@@ -32,10 +31,9 @@ public class PageFilter extends HttpFilter {
   protected void doFilter(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {
-    String path = RequestTarget.pathOf(request);
-    if (path.matches("/(console|docs)/?")) {
-      response.sendRedirect(
-          request.getContextPath() + path + (path.endsWith("/") ? "" : "/") + "index.html");
+    String path = request.getRequestURI();
+    if (path.substring(request.getContextPath().length()).matches("/(console|docs)/?")) {
+      response.sendRedirect(path + (path.endsWith("/") ? "" : "/") + "index.html");
     } else {
       response.setHeader("Cache-Control", "no-cache");
       send(request, response, chain);
@@ -45,8 +43,8 @@ public class PageFilter extends HttpFilter {
   private void send(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {
     if (!atOnce.tryAcquire()) {
-      Problem.of(429, "too many pages", "at most " + MAX_AT_ONCE + " are sent at once")
-          .retryAfter(1)
+      Problem.tooMany("pages", "at most " + MAX_AT_ONCE + " are sent at once")
+          .response()
           .writeTo(response);
       return;
     }

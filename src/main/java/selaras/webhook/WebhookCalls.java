@@ -66,7 +66,7 @@ final class WebhookCalls {
    * done.
    */
   CompletableFuture<Void> abandonAll() {
-    List<CompletableFuture<Void>> handedBack = new ArrayList<>();
+    List<CompletableFuture<?>> handedBack = new ArrayList<>();
     queues.forEach(
         (delivery, queue) -> {
           if (queues.remove(delivery) != null) {

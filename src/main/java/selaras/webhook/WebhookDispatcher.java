@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import selaras.async.RepeatedTask;
 import selaras.lifecycle.NodeState;
-import selaras.queue.WorkQueue;
 import selaras.queue.consumer.LongPolls;
 
 /**
@@ -56,7 +55,6 @@ public final class WebhookDispatcher implements AutoCloseable {
       AllowedHosts hosts,
       Predicate<String> isOwnedHere,
       LongPolls longPolls,
-      WorkQueue queue,
       WebhookClient client,
       NodeState state,
       WebhookLimits limits) {
@@ -64,7 +62,7 @@ public final class WebhookDispatcher implements AutoCloseable {
     this.hosts = hosts;
     this.isOwnedHere = isOwnedHere;
     this.calls = new WebhookCalls(state, longPolls);
-    this.shared = new WebhookSender.Shared(longPolls, queue, client, calls, limits, threads, timer);
+    this.shared = new WebhookSender.Shared(longPolls, client, calls, limits, threads, timer);
     state.endWaitsBy(this::stop);
   }
 

@@ -1,6 +1,5 @@
 package selaras.webhook;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +14,6 @@ import selaras.async.Futures;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
-import selaras.queue.WorkQueue;
 import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.consumer.LongPolls;
 
@@ -27,7 +25,6 @@ import selaras.queue.consumer.LongPolls;
  * is in flight. So if this node fails, another node soon sends the message.
  */
 final class WebhookSender implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(WebhookSender.class.getName());
   private static final Duration WAIT = Duration.ofSeconds(20);
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
@@ -37,7 +34,6 @@ final class WebhookSender implements AutoCloseable {
   /** The objects that all senders of a node share. */
   record Shared(
       LongPolls longPolls,
-      WorkQueue queue,
       WebhookClient client,
       WebhookCalls calls,
       WebhookLimits limits,
@@ -146,7 +142,10 @@ final class WebhookSender implements AutoCloseable {
     return shared
         .timer()
         .scheduleWithFixedDelay(
-            () -> shared.threads().execute(() -> trySettle(extend)),
+            () ->
+                shared
+                    .threads()
+                    .execute(() -> shared.longPolls().trySettle(webhook.queue(), extend)),
             millis,
             millis,
             TimeUnit.MILLISECONDS);
@@ -194,7 +193,9 @@ final class WebhookSender implements AutoCloseable {
    * @return a future that completes when the message is settled or all attempts have failed
    */
   private CompletableFuture<Boolean> settle(LeaseCommand command, int attempts) {
-    return trySettle(command)
+    return shared
+        .longPolls()
+        .trySettle(webhook.queue(), command)
         .thenCompose(
             hasResponded ->
                 hasResponded || attempts == 1
@@ -207,21 +208,6 @@ final class WebhookSender implements AutoCloseable {
   private Executor afterRetryPause() {
     return CompletableFuture.delayedExecutor(
         RETRY_PAUSE.toMillis(), TimeUnit.MILLISECONDS, shared.threads());
-  }
-
-  /**
-   * Tries once to settle a message or to extend its lease. The result is whether the queue has
-   * responded.
-   */
-  private CompletableFuture<Boolean> trySettle(LeaseCommand command) {
-    return Futures.begun(() -> shared.queue().settle(webhook.queue(), command))
-        .handle(
-            (outcome, failure) -> {
-              if (failure != null) {
-                LOG.log(Level.DEBUG, "a webhook's message was not settled", failure);
-              }
-              return failure == null;
-            });
   }
 
   /**

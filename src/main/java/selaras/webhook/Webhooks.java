@@ -2,6 +2,7 @@ package selaras.webhook;
 
 import java.util.List;
 import java.util.Optional;
+import selaras.access.LimitReached;
 import selaras.access.Owner;
 
 /**
@@ -12,26 +13,29 @@ import selaras.access.Owner;
  */
 public interface Webhooks {
   /**
-   * The result of adding or replacing a webhook. A repeated request id returns the result of the
-   * first request.
-   *
+   * The result of adding or replacing a webhook. A repeated request id returns that of the first
+   * request.
+   */
+  sealed interface PutOutcome {}
+
+  /** Refused: there is no room for another webhook. */
+  record OverLimit(LimitReached limit) implements PutOutcome {}
+
+  /**
    * @param isSecretNew whether its secret was generated for this call, so that the response must
    *     contain it
    */
-  record Stored(Webhook webhook, boolean isSecretNew) {}
+  record Stored(Webhook webhook, boolean isSecretNew) implements PutOutcome {}
 
   /**
-   * Adds or replaces the webhook of a queue. Returns empty if the maximum number of webhooks is
-   * reached.
+   * Adds or replaces the webhook of a queue.
    *
    * @param webhook the new webhook, with a secret
    * @param isSecretGenerated whether the secret was generated for this call; if the queue has a
    *     webhook already, its secret is then kept
    * @param requestId a repeated id changes nothing and returns the same result
-   * @throws selaras.access.ShareExceededException if the owner has the maximum number of webhooks
-   *     for one principal
    */
-  Optional<Stored> put(
+  PutOutcome put(
       Webhook webhook, boolean isSecretGenerated, Optional<String> requestId, Owner owner);
 
   Optional<Webhook> get(String queue);

@@ -1,16 +1,15 @@
 package selaras.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import selaras.access.LimitReached;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
-import selaras.access.ShareExceededException;
-import selaras.async.Futures;
 import selaras.cluster.NodeId;
 import selaras.lock.table.Claim;
 import selaras.lock.table.LockLimits;
@@ -51,11 +50,9 @@ final class TableSharesTest {
         LockTerms.of(60_000, waitMillis));
   }
 
-  private static ShareExceededException refusal(CompletableFuture<LockOutcome> call) {
-    assertThat(call).isCompletedExceptionally();
-    Throwable failure = Futures.causeOf(catchThrowable(call::join));
-    assertThat(failure).isInstanceOf(ShareExceededException.class);
-    return (ShareExceededException) failure;
+  private static LimitReached refusal(CompletableFuture<LockOutcome> call) {
+    assertThat(call.getNow(null)).isInstanceOf(LockOutcome.OverShare.class);
+    return ((LockOutcome.OverShare) call.join()).limit();
   }
 
   @Test
@@ -63,11 +60,12 @@ final class TableSharesTest {
     String first = ((Granted) lock(ALICE, "a", 0).join()).lockId();
     lock(ALICE, "b", 0).join();
 
-    ShareExceededException refusal = refusal(lock(ALICE, "c", 0));
+    LimitReached refusal = refusal(lock(ALICE, "c", 0));
     assertThat(refusal)
-        .hasMessage("alice has 2 locks, 50 % of the limit (security.share.percent)")
-        .returns("alice", ShareExceededException::principal)
-        .returns(2L, ShareExceededException::limit);
+        .returns(
+            "alice has 2 locks, 50 % of the limit (security.share.percent)", LimitReached::detail)
+        .returns(Optional.of("alice"), LimitReached::principal)
+        .returns(2L, LimitReached::limit);
     assertThat(lock(BOB, "c", 0).join()).isInstanceOf(Granted.class);
     assertThat(lock(ALICE, "a", 0).join()).as("what she has").isInstanceOf(Granted.class);
     assertThat(locks.renew("", first, Duration.ofMinutes(1)).join())

@@ -8,14 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import selaras.access.Capacity;
+import selaras.access.LimitReached;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
-import selaras.queue.ProduceOutcome.ShareExceeded;
-import selaras.queue.ProduceOutcome.TooManyMessages;
 
 final class MessageCountLimitTest {
   private static final List<String> PRINCIPALS = List.of("alice", "bob", "carol");
   private static final int MAX = 100;
+  private static final Capacity MESSAGES =
+      new Capacity("messages", "in all queues", MAX, new PrincipalShare(40));
 
   private final long seed = Long.getLong("seed", System.nanoTime());
   private final Random random = new Random(seed);
@@ -38,16 +40,16 @@ final class MessageCountLimitTest {
       for (String queue : messages.keySet()) {
         Optional<ProduceOutcome> refusal = room.refusal(queue, new Owner("bob"));
         String creator = creators.get(queue);
-        Class<?> expected =
+        LimitReached expected =
             all >= MAX
-                ? TooManyMessages.class
+                ? MESSAGES.full()
                 : creator != null && of(creator, messages, creators) >= 40
-                    ? ShareExceeded.class
+                    ? MESSAGES.overShare(new Owner(creator))
                     : null;
-        assertThat(refusal.<Class<?>>map(Object::getClass).orElse(null))
+        assertThat(refusal)
             .as("%s of %s, %s, seed %d", queue, creators, messages, seed)
-            .isEqualTo(expected);
-        refused += expected == ShareExceeded.class ? 1 : 0;
+            .isEqualTo(Optional.ofNullable(expected).map(ProduceOutcome.OverLimit::new));
+        refused += expected != null && expected.principal().isPresent() ? 1 : 0;
       }
     }
     assertThat(refused).isPositive();
@@ -74,6 +76,7 @@ final class MessageCountLimitTest {
     room.counted(Map.of("orders", 99L), Map.of());
     assertThat(room.refusal("orders", Owner.NOBODY)).isEmpty();
     room.counted(Map.of("orders", 100L), Map.of());
-    assertThat(room.refusal("orders", Owner.NOBODY)).contains(new TooManyMessages(MAX));
+    assertThat(room.refusal("orders", Owner.NOBODY))
+        .contains(new ProduceOutcome.OverLimit(MESSAGES.full()));
   }
 }

@@ -2,39 +2,42 @@ package selaras.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import selaras.web.http.Body;
+import selaras.web.http.Call;
+import selaras.web.http.FakeRequest;
 import selaras.web.http.FastPath;
 import selaras.web.http.Operation;
-import selaras.web.http.RequestTarget;
 
 /** Checks which requests the fast path serves. */
 final class FastPathRouterTest {
-  private static final Set<Class<?>> GIVEN =
-      Set.of(RequestTarget.class, Body.class, HttpServletRequest.class);
+  private static final Set<Class<?>> GIVEN = Set.of(Call.class, Body.class);
 
-  private final FastPathRouter calls =
-      new FastPathRouter(null, null, operation -> null, null, null, null, null, null);
+  private final FastPathRouter calls;
+
+  FastPathRouterTest() throws NoSuchMethodException {
+    calls = new FastPathRouter(null, null, null, null, null, null);
+  }
 
   @Test
   void markedMethods_areFound() {
-    List<Method> direct =
+    List<Method> marked =
         ResourceMethods.all().stream()
             .filter(method -> method.isAnnotationPresent(FastPath.class))
             .toList();
-    assertThat(direct).hasSizeGreaterThan(5);
-    for (Method method : direct) {
-      assertThat(GIVEN).as(method.toString()).contains(method.getParameterTypes());
+    assertThat(marked).hasSizeGreaterThan(5);
+    for (Method method : marked) {
+      assertThat(method.getParameterTypes()).as(method.toString()).singleElement().isIn(GIVEN);
+      assertThat(method.getReturnType()).isEqualTo(CompletionStage.class);
       Operation operation = Operation.of(method).orElseThrow();
       assertThat(operation.path()).matches("[^{]*(/\\{\\w+})?");
       String path = operation.path().replaceAll("\\{\\w+}", "any");
@@ -100,15 +103,15 @@ final class FastPathRouterTest {
     "application/json, 'application/json, text/plain, */*', true",
     "application/json, 'text/html, */*;q=0.8', false",
   })
-  void ambiguousTypes_areServedByJaxRs(String sent, String accepted, boolean isDirect) {
+  void ambiguousTypes_areServedByJaxRs(String sent, String accepted, boolean isFast) {
     Map<String, String> headers = new HashMap<>();
     headers.put("Content-Type", sent);
     headers.put("Accept", accepted);
-    assertThat(find("POST", "/lock", null, headers).isPresent()).isEqualTo(isDirect);
+    assertThat(find("POST", "/lock", null, headers).isPresent()).isEqualTo(isFast);
   }
 
   @Test
-  void requestsForSqs_inEitherProtocol_goTheShortWay() {
+  void requestsForSqs_inEitherProtocol_areOnTheFastPath() {
     Map<String, String> json =
         Map.of("Content-Type", "application/x-amz-json-1.0", "X-Amz-Target", "AmazonSQS.X");
     Map<String, String> form = Map.of("Content-Type", "application/x-www-form-urlencoded");
@@ -131,17 +134,7 @@ final class FastPathRouterTest {
 
   private Optional<FastPathCall> find(
       String method, String path, String query, Map<String, String> headers) {
-    Object request =
-        Proxy.newProxyInstance(
-            getClass().getClassLoader(),
-            new Class<?>[] {HttpServletRequest.class},
-            (proxy, asked, arguments) ->
-                switch (asked.getName()) {
-                  case "getMethod" -> method;
-                  case "getContentType" -> headers.get("Content-Type");
-                  case "getHeader" -> headers.get((String) arguments[0]);
-                  default -> throw new UnsupportedOperationException(asked.getName());
-                });
-    return calls.find((HttpServletRequest) request, new RequestTarget(path, query), false);
+    FakeRequest request = new FakeRequest(method, path).with("getQueryString", query);
+    return calls.find(request.headers(headers).call(), false);
   }
 }

@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
-import selaras.web.access.RequiresRole;
 import selaras.web.http.Operation;
+import selaras.web.http.RequiresRole;
 
 /** Checks that {@code META-INF/openapi.yaml} describes all resource methods and nothing else. */
 final class OpenApiTest {
@@ -50,7 +50,7 @@ final class OpenApiTest {
     Map<String, String> roles = new TreeMap<>();
     for (Method method : ResourceMethods.all()) {
       roles.put(
-          Operation.of(method).orElseThrow().toString(),
+          Operation.of(method).orElseThrow().name(),
           method.getAnnotation(RequiresRole.class).value().word());
     }
     forEachOperation(
@@ -99,7 +99,7 @@ final class OpenApiTest {
 
   private static Set<String> served() {
     return ResourceMethods.all().stream()
-        .map(method -> Operation.of(method).orElseThrow().toString())
+        .map(method -> Operation.of(method).orElseThrow().name())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -114,9 +114,7 @@ final class OpenApiTest {
       Map<String, Object> item = object(paths, path);
       for (String method : item.keySet()) {
         if (METHODS.contains(method)) {
-          look.at(
-              new Operation(method.toUpperCase(Locale.ROOT), path).toString(),
-              object(item, method));
+          look.at(method.toUpperCase(Locale.ROOT) + " " + path, object(item, method));
         }
       }
     }

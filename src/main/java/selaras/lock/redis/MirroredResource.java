@@ -4,7 +4,6 @@ import com.google.gson.FieldNamingPolicy;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import java.util.List;
-import java.util.Locale;
 import selaras.access.Owner;
 import selaras.lock.table.Holder;
 import selaras.lock.table.LockMode;
@@ -47,8 +46,8 @@ record MirroredResource(
     LockMode mode = view.holders().isEmpty() ? null : view.holders().get(0).mode();
     return new MirroredResource(
         view.resource(),
-        mode == null ? "free" : word(mode),
-        permits(mode, view.permits()),
+        mode == null ? "free" : mode.word(),
+        mode == null ? null : mode.ofSemaphore(view.permits()),
         view.holders().stream().map(holder -> holder(holder, logMillis)).toList(),
         view.waiters().stream().map(waiting -> waiter(waiting, logMillis)).toList(),
         view.waiting(),
@@ -63,8 +62,8 @@ record MirroredResource(
     return new MirroredHolder(
         Owner.wordOf(holder.holderId()),
         Owner.principalOf(holder.holderId()),
-        word(holder.mode()),
-        permits(holder.mode(), holder.count()),
+        holder.mode().word(),
+        holder.mode().ofSemaphore(holder.count()),
         holder.fencingToken(),
         logMillis + holder.remainingMillis());
   }
@@ -73,20 +72,8 @@ record MirroredResource(
     return new MirroredWaiter(
         Owner.wordOf(waiting.holderId()),
         Owner.principalOf(waiting.holderId()),
-        word(waiting.mode()),
-        permits(waiting.mode(), waiting.count()),
+        waiting.mode().word(),
+        waiting.mode().ofSemaphore(waiting.count()),
         logMillis + waiting.remainingMillis());
-  }
-
-  private static String word(LockMode mode) {
-    return switch (mode) {
-      case SHARED, EXCLUSIVE -> mode.name().toLowerCase(Locale.ROOT);
-      case PERMITS -> "semaphore";
-    };
-  }
-
-  /** Returns null for a lock, which has no permits, so that the member is left out. */
-  private static Integer permits(LockMode mode, int number) {
-    return mode == LockMode.PERMITS ? number : null;
   }
 }

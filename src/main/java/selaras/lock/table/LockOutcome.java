@@ -1,6 +1,7 @@
 package selaras.lock.table;
 
 import java.util.List;
+import selaras.access.LimitReached;
 
 /** The result of a command to the lock table. A refusal is an outcome, not an exception. */
 public sealed interface LockOutcome {
@@ -149,6 +150,11 @@ public sealed interface LockOutcome {
    * @param what the things that are limited
    */
   record OverLimit(String what, long limit) implements LockOutcome {}
+
+  /**
+   * A refusal by the node that received the request, so it is in no log: the caller has its share.
+   */
+  record OverShare(LimitReached limit) implements LockOutcome {}
 
   /** A refusal: the request id was used for a different request before. */
   record Reused() implements LockOutcome {}

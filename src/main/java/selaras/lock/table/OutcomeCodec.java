@@ -44,6 +44,7 @@ public final class OutcomeCodec {
         out.writeUTF(over.what());
         out.writeLong(over.limit());
       }
+      case LockOutcome.OverShare over -> throw new IllegalArgumentException("not logged: " + over);
       case LockOutcome.Reused reused -> out.writeByte(8);
       case LockOutcome.Done done -> out.writeByte(9);
       case LockOutcome.Granted granted -> {

@@ -15,7 +15,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import selaras.access.PrincipalPlaces;
+import selaras.access.Capacity;
+import selaras.access.Places;
 import selaras.access.PrincipalShare;
 import selaras.async.Futures;
 import selaras.async.RepeatedTask;
@@ -45,7 +46,7 @@ public final class LongPolls implements AutoCloseable {
   private final ReadyNotifications notifications;
   private final ConsumerLimits limits;
   private final int batchMax;
-  private final PrincipalPlaces places;
+  private final Places places;
   private final Executor callbacks;
   private final ExecutorService polls =
       Executors.newFixedThreadPool(
@@ -58,7 +59,6 @@ public final class LongPolls implements AutoCloseable {
   private final Object lock = new Object();
 
   private final Map<String, WaitingLine> lines = new HashMap<>();
-  private int waiting;
   private boolean closed;
 
   /**
@@ -77,7 +77,7 @@ public final class LongPolls implements AutoCloseable {
     this.notifications = notifications;
     this.limits = limits;
     this.batchMax = batchMax;
-    this.places = new PrincipalPlaces("waiters", share, limits.waitersOfNode());
+    this.places = new Places(Capacity.ofNode("waiters", limits.waitersOfNode(), share));
     this.callbacks = callbacks;
     timer.setRemoveOnCancelPolicy(true);
   }
@@ -136,9 +136,8 @@ public final class LongPolls implements AutoCloseable {
     Optional<ConsumeOutcome> refusal;
     synchronized (lock) {
       WaitingLine line = lines.get(name);
-      refusal = refusal(line);
+      refusal = takePlace(line, waiter);
       if (refusal.isEmpty()) {
-        places.take(waiter.placeOwner());
         if (line == null) {
           line = new WaitingLine();
           lines.put(name, line);
@@ -148,7 +147,6 @@ public final class LongPolls implements AutoCloseable {
           line.foundNothing(state.signals());
         }
         line.join(waiter);
-        waiting++;
         scheduleTimeout(wait, name, waiter);
       }
     }
@@ -156,16 +154,21 @@ public final class LongPolls implements AutoCloseable {
     refusal.ifPresentOrElse(waiter::end, () -> pollIfDue(name));
   }
 
-  private Optional<ConsumeOutcome> refusal(WaitingLine line) {
+  /** Takes a place for the consumer, or returns why it may not wait. */
+  private Optional<ConsumeOutcome> takePlace(WaitingLine line, LongPoll waiter) {
     if (closed) {
       return Optional.of(new ConsumeOutcome.NodeStops());
     }
     if (line != null && line.size() >= limits.waitersOfQueue()) {
-      return Optional.of(new ConsumeOutcome.TooManyWaiters(limits.waitersOfQueue()));
+      var ofQueue =
+          new Capacity(
+              "waiters",
+              "for one queue on one node",
+              limits.waitersOfQueue(),
+              PrincipalShare.WHOLE);
+      return Optional.of(new ConsumeOutcome.OverLimit(ofQueue.full()));
     }
-    return waiting >= limits.waitersOfNode()
-        ? Optional.of(new ConsumeOutcome.TooManyWaiters(limits.waitersOfNode()))
-        : Optional.empty();
+    return places.take(waiter.placeOwner()).map(ConsumeOutcome.OverLimit::new);
   }
 
   private void scheduleTimeout(Duration wait, String name, LongPoll waiter) {
@@ -185,8 +188,8 @@ public final class LongPolls implements AutoCloseable {
   private void leave(String name, LongPoll waiter) {
     synchronized (lock) {
       WaitingLine line = lines.get(name);
-      if (line != null && line.leave(waiter)) {
-        waiting--;
+      if (line != null) {
+        line.leave(waiter);
       }
     }
   }
@@ -246,7 +249,6 @@ public final class LongPolls implements AutoCloseable {
     WaitingLine.Found found;
     synchronized (lock) {
       found = line.end(poll, deliveries);
-      waiting -= found.handed().size();
     }
     found.handed().forEach(handed -> callbacks.execute(() -> deliverIfConnected(name, handed)));
     returnToQueue(name, found.left());
@@ -287,24 +289,23 @@ public final class LongPolls implements AutoCloseable {
    * @return a future that completes, never with a failure, when each message was returned or could
    *     not be returned
    */
-  public CompletableFuture<Void> returnToQueue(String name, List<Delivery> deliveries) {
-    return CompletableFuture.allOf(
-        deliveries.stream()
-            .map(delivery -> returnToQueue(name, delivery))
-            .toArray(CompletableFuture[]::new));
+  public CompletableFuture<?> returnToQueue(String name, List<Delivery> deliveries) {
+    return Futures.all(deliveries.stream().map(it -> returnToQueue(name, it)).toList());
   }
 
   private CompletableFuture<Boolean> returnToQueue(String name, Delivery delivery) {
     LeaseCommand command =
         new LeaseCommand.HandBack(delivery.receipt().toString(), Optional.empty());
+    return trySettle(name, command);
+  }
+
+  /** Tries once to settle a message. The result is whether the queue has responded. */
+  public CompletableFuture<Boolean> trySettle(String name, LeaseCommand command) {
     return Futures.begun(() -> queue.settle(name, command))
         .handle(
             (outcome, failure) -> {
               if (failure != null) {
-                LOG.log(
-                    Level.DEBUG,
-                    "a message was not returned to its queue; it comes back when its lease ends",
-                    failure);
+                LOG.log(Level.DEBUG, "a message was not settled; its lease will end", failure);
               }
               return failure == null;
             });
@@ -319,7 +320,6 @@ public final class LongPolls implements AutoCloseable {
     List<LongPoll> all;
     synchronized (lock) {
       all = line.fail();
-      waiting -= all.size();
     }
     all.forEach(waiter -> callbacks.execute(() -> fail(waiter, failure)));
     return null;
@@ -332,7 +332,6 @@ public final class LongPolls implements AutoCloseable {
     synchronized (lock) {
       closed = true;
       lines.values().forEach(line -> all.addAll(line.clear()));
-      waiting = 0;
     }
     all.forEach(waiter -> waiter.end(new ConsumeOutcome.NodeStops()));
     timer.shutdownNow();

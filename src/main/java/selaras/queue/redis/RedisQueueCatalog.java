@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import redis.clients.jedis.params.ZRangeParams;
+import selaras.access.Capacity;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
-import selaras.access.ShareExceededException;
 import selaras.async.Futures;
 import selaras.queue.DefineOutcome;
 import selaras.queue.Partition;
@@ -46,7 +46,7 @@ public final class RedisQueueCatalog implements QueueCatalog {
   private final QueueDeletions deletions;
   private final QueueLimits limits;
   private final long freshNanos;
-  private final PrincipalShare share;
+  private final Capacity capacity;
   private final RedisScripts scripts;
   private final Map<String, Known> known = new ConcurrentHashMap<>();
 
@@ -56,7 +56,7 @@ public final class RedisQueueCatalog implements QueueCatalog {
    */
   public RedisQueueCatalog(
       RedisStore store, PartitionScripts partitions, QueueLimits limits, PrincipalShare share) {
-    this.share = share;
+    this.capacity = Capacity.ofCluster("queues", limits.queuesMax(), share);
     this.scripts = store.scripts();
     this.store = store;
     this.deletions = new QueueDeletions(scripts, partitions, limits);
@@ -97,18 +97,17 @@ public final class RedisQueueCatalog implements QueueCatalog {
   }
 
   /**
-   * Returns the definition of a queue, which is created if it does not exist. Returns empty if the
-   * maximum number of queues is reached. Fails with a {@link ShareExceededException} if the creator
-   * has the maximum number for one principal.
+   * Returns the definition of a queue, which is created if it does not exist, or the refusal to
+   * create it.
    */
-  CompletableFuture<Optional<QueueDefinition>> register(Owner creator, String queue) {
+  CompletableFuture<DefineOutcome> register(Owner creator, String queue) {
     Known last = known.get(queue);
     return isFresh(last)
-        ? CompletableFuture.completedFuture(Optional.of(last.definition))
+        ? CompletableFuture.completedFuture(new DefineOutcome.Defined(false, last.definition))
         : create(creator, queue);
   }
 
-  private CompletableFuture<Optional<QueueDefinition>> create(Owner creator, String queue) {
+  private CompletableFuture<DefineOutcome> create(Owner creator, String queue) {
     long now = System.nanoTime();
     String undefined = CatalogEntry.placement(limits.defaults());
     return run(
@@ -118,17 +117,19 @@ public final class RedisQueueCatalog implements QueueCatalog {
             limits.queuesMax(),
             undefined,
             creator.principal(),
-            maxOf(creator))
+            capacity.of(creator))
         .thenApply(
             text -> {
               if (text.equals(OVER_SHARE)) {
-                throw overShare(creator);
+                return new DefineOutcome.OverLimit(capacity.overShare(creator));
               }
               Optional<Known> entry = remember(queue, (String) text, now);
               if (entry.isPresent() && entry.get().deleting) {
                 throw beingDeleted();
               }
-              return entry.map(Known::definition);
+              return entry.isEmpty()
+                  ? new DefineOutcome.OverLimit(capacity.full())
+                  : new DefineOutcome.Defined(false, entry.get().definition);
             });
   }
 
@@ -148,14 +149,14 @@ public final class RedisQueueCatalog implements QueueCatalog {
                     CatalogEntry.text(definition),
                     request.rememberMillis(),
                     creator.principal(),
-                    maxOf(creator)));
+                    capacity.of(creator)));
     known.remove(queue);
     return switch ((String) reply.get(0)) {
       case "created" -> new DefineOutcome.Defined(true, definitionIn(reply));
       case "changed" -> new DefineOutcome.Defined(false, definitionIn(reply));
       case "placed otherwise" -> new DefineOutcome.DifferentPartitioning(definitionIn(reply));
-      case "too many" -> new DefineOutcome.TooManyQueues(limits.queuesMax());
-      case OVER_SHARE -> throw overShare(creator);
+      case "too many" -> new DefineOutcome.OverLimit(capacity.full());
+      case OVER_SHARE -> new DefineOutcome.OverLimit(capacity.overShare(creator));
       case "deleting" -> throw beingDeleted();
       default -> throw new IllegalStateException("unknown reply " + reply);
     };
@@ -225,14 +226,6 @@ public final class RedisQueueCatalog implements QueueCatalog {
     Known now = new Known(queue, entry.definition(), entry.deleting(), askedAt);
     known.put(queue, now);
     return Optional.of(now);
-  }
-
-  private long maxOf(Owner creator) {
-    return share.limits(creator) ? share.of(limits.queuesMax()) : limits.queuesMax();
-  }
-
-  private ShareExceededException overShare(Owner creator) {
-    return new ShareExceededException(creator, "queues", share, limits.queuesMax());
   }
 
   private static QueueBusyException beingDeleted() {

@@ -6,9 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import selaras.access.Capacity;
+import selaras.access.LimitReached;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
-import selaras.access.ShareExceededException;
 import selaras.async.Futures;
 import selaras.queue.transaction.PreparedTransaction;
 import selaras.queue.transaction.TransactedMessage;
@@ -34,9 +35,8 @@ public final class RedisTransactions implements Transactions {
 
   private final RedisScripts scripts;
   private final RedisWorkQueue queues;
-  private final int max;
   private final long rememberMillis;
-  private final PrincipalShare share;
+  private final Capacity capacity;
 
   /**
    * @param queues the queues that receive the messages of committed transactions
@@ -50,10 +50,9 @@ public final class RedisTransactions implements Transactions {
       int max,
       Duration rememberFor,
       PrincipalShare share) {
-    this.share = share;
+    this.capacity = Capacity.ofCluster("transactions", max, share);
     this.scripts = scripts;
     this.queues = queues;
-    this.max = max;
     this.rememberMillis = rememberFor.toMillis();
   }
 
@@ -75,25 +74,26 @@ public final class RedisTransactions implements Transactions {
                           TransactionText.receipts((String) reply.get(2)),
                           Long.parseLong((String) reply.get(1)));
                   case "ended" -> CompletableFuture.completedFuture(new TransactionOutcome.Ended());
-                  case "too many" ->
-                      CompletableFuture.completedFuture(new TransactionOutcome.TooMany(max));
-                  case "share" ->
-                      throw new ShareExceededException(id.owner(), "transactions", share, max);
+                  case "too many" -> overLimit(capacity.full());
+                  case "share" -> overLimit(capacity.overShare(id.owner()));
                   default -> throw new IllegalStateException("unknown reply " + reply);
                 });
   }
 
+  private static CompletableFuture<TransactionOutcome> overLimit(LimitReached limit) {
+    return CompletableFuture.completedFuture(new TransactionOutcome.OverLimit(limit));
+  }
+
   private CompletableFuture<List<?>> store(
       TransactionId id, List<TransactedMessage> messages, List<TransactedReceipt> receipts) {
-    long most = share.limits(id.owner()) ? share.of(max) : max;
     return run(
             messages.isEmpty() ? QueueScripts.PREPARE_RECEIPTS : QueueScripts.PREPARE,
             id,
             TransactionText.summary(messages, receipts),
             TransactionText.messages(messages),
-            max,
+            capacity.max(),
             id.owner().principal(),
-            most,
+            capacity.of(id.owner()),
             TransactionText.receipts(receipts))
         .thenApply(reply -> (List<?>) reply);
   }

@@ -1,14 +1,18 @@
 package selaras.queue.redis;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import selaras.async.ResponseBacklog;
 import selaras.queue.Consume;
+import selaras.queue.DefineOutcome;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
 import selaras.queue.LeaseOutcome;
@@ -20,7 +24,6 @@ import selaras.queue.ProduceOutcome;
 import selaras.queue.ProduceOutcome.AlreadyRefused;
 import selaras.queue.ProduceOutcome.NoSuchQueue;
 import selaras.queue.ProduceOutcome.QueueFull;
-import selaras.queue.ProduceOutcome.TooManyQueues;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
@@ -85,7 +88,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
   CompletableFuture<List<ProduceOutcome>> produce(
       String queue, Produce command, RequestId request) {
     if (command.messages().stream().allMatch(NewMessage.REFUSED::equals)) {
-      return CompletableFuture.completedFuture(all(command, new AlreadyRefused()));
+      return completedFuture(all(command, new AlreadyRefused()));
     }
     Optional<ProduceOutcome> refusal = messageLimit.refusal(queue, command.owner());
     if (refusal.isPresent()) {
@@ -107,13 +110,13 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
         .thenCompose(
             known ->
                 known.isPresent()
-                    ? CompletableFuture.completedFuture(List.<ProduceOutcome>of())
+                    ? completedFuture(List.<ProduceOutcome>of())
                     : ask(queue, command, request))
         .thenCompose(
             asked ->
                 asked.isEmpty() || asked.stream().anyMatch(QueueFull.class::isInstance)
                     ? store(queue, command, request, UnaryOperator.identity())
-                    : CompletableFuture.completedFuture(asked));
+                    : completedFuture(asked));
   }
 
   /**
@@ -136,17 +139,9 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
       String queue, Produce command, RequestId request) {
     Optional<ProduceOutcome> refusal = messageLimit.refusal(queue, command.owner());
     return refusal.isPresent()
-        ? CompletableFuture.completedFuture(refusal)
-        : catalog
-            .register(command.owner(), queue)
-            .thenCompose(
-                registered ->
-                    registered
-                        .map(definition -> call(queue, command, definition, request).refusal())
-                        .orElseGet(
-                            () ->
-                                CompletableFuture.completedFuture(
-                                    Optional.of(new TooManyQueues(limits.queuesMax())))));
+        ? completedFuture(refusal)
+        : withQueue(
+            queue, command, Optional::of, it -> call(queue, command, it, request).refusal());
   }
 
   /**
@@ -159,26 +154,43 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
 
   private CompletableFuture<List<ProduceOutcome>> store(
       String queue, Produce command, RequestId request, UnaryOperator<QueueDefinition> terms) {
-    CompletableFuture<Optional<QueueDefinition>> found =
-        command.createsQueue() ? catalog.register(command.owner(), queue) : catalog.lookUp(queue);
-    return found.thenCompose(
-        registered ->
-            registered
-                .map(terms)
-                .map(
-                    definition ->
-                        call(queue, command, definition, request).run(definition.depthMax()))
-                .orElseGet(
-                    () -> CompletableFuture.completedFuture(all(command, noQueue(command)))));
+    return withQueue(
+        queue,
+        command,
+        refusal -> all(command, refusal),
+        terms.andThen(it -> call(queue, command, it, request).run(it.depthMax())));
+  }
+
+  /** Makes a call with the definition of the queue, which is created if the command says so. */
+  private <T> CompletableFuture<T> withQueue(
+      String queue,
+      Produce command,
+      Function<ProduceOutcome, T> refused,
+      Function<QueueDefinition, CompletableFuture<T>> call) {
+    if (!command.createsQueue()) {
+      return catalog
+          .lookUp(queue)
+          .thenCompose(
+              known ->
+                  known
+                      .map(call)
+                      .orElseGet(() -> completedFuture(refused.apply(new NoSuchQueue()))));
+    }
+    return catalog
+        .register(command.owner(), queue)
+        .thenCompose(
+            outcome ->
+                switch (outcome) {
+                  case DefineOutcome.Defined it -> call.apply(it.definition());
+                  case DefineOutcome.DifferentPartitioning it -> call.apply(it.existing());
+                  case DefineOutcome.OverLimit it ->
+                      completedFuture(refused.apply(new ProduceOutcome.OverLimit(it.limit())));
+                });
   }
 
   private ProduceCall call(
       String queue, Produce command, QueueDefinition definition, RequestId request) {
     return new ProduceCall(queue, command, definition, request, fences, partitions);
-  }
-
-  private ProduceOutcome noQueue(Produce command) {
-    return command.createsQueue() ? new TooManyQueues(limits.queuesMax()) : new NoSuchQueue();
   }
 
   private static List<ProduceOutcome> all(Produce command, ProduceOutcome outcome) {
@@ -193,7 +205,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
   private CompletableFuture<List<Delivery>> consumeFrom(
       String queue, Consume command, Optional<QueueDefinition> known) {
     if (known.isEmpty() && command.requestId().isEmpty()) {
-      return CompletableFuture.completedFuture(List.of());
+      return completedFuture(List.of());
     }
     if (backlog.isFull()) {
       return CompletableFuture.failedFuture(

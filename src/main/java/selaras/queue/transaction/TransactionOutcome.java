@@ -1,5 +1,6 @@
 package selaras.queue.transaction;
 
+import selaras.access.LimitReached;
 import selaras.queue.ProduceOutcome;
 
 /** The result of preparing or committing a transaction. */
@@ -23,8 +24,8 @@ public sealed interface TransactionOutcome {
   /** Refused and rolled back: a receipt is not that of the latest delivery of its message. */
   record NotLatest(String queue) implements TransactionOutcome {}
 
-  /** Refused: the maximum number of transactions is reached. */
-  record TooMany(int limit) implements TransactionOutcome {}
+  /** Refused: there is no room for another prepared transaction. */
+  record OverLimit(LimitReached limit) implements TransactionOutcome {}
 
   /** Not prepared: the transaction has been committed or rolled back. */
   record Ended() implements TransactionOutcome {}

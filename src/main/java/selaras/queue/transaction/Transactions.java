@@ -15,9 +15,7 @@ import selaras.access.Owner;
 public interface Transactions {
   /**
    * Stores the messages of a transaction, if their queues have room for them, and holds those that
-   * it acknowledges. A transaction that is prepared already keeps what it has. Fails with a {@link
-   * selaras.access.ShareExceededException} if the owner has the maximum number of transactions for
-   * one principal.
+   * it acknowledges. A transaction that is prepared already keeps what it has.
    *
    * @param receipts the receipts to acknowledge; at least one if there are no messages
    */

@@ -11,7 +11,6 @@ import selaras.web.http.Problem;
 /** An authenticator that accepts callers with a valid bearer token (RFC 6750). */
 record BearerAuthenticator(Tokens tokens) implements Authenticator {
   private static final String SCHEME = "Bearer ";
-  private static final String REALM = "Bearer realm=\"selaras\"";
 
   @Override
   public Optional<Caller> admit(HttpServletRequest request, PathKind kind) {
@@ -23,7 +22,9 @@ record BearerAuthenticator(Tokens tokens) implements Authenticator {
       return Optional.empty();
     }
     Caller caller = caller(request);
-    CurrentCaller.require(Role.READER, caller);
+    if (!caller.role().includes(Role.READER)) {
+      throw Problem.missingRole(Role.READER);
+    }
     return Optional.of(caller);
   }
 
@@ -39,32 +40,11 @@ record BearerAuthenticator(Tokens tokens) implements Authenticator {
   }
 
   private Caller caller(HttpServletRequest request) {
-    String token = token(request).orElseThrow(BearerAuthenticator::missingToken);
+    String token = token(request).orElseThrow(Problem::missingToken);
     try {
-      return tokens
-          .find(token)
-          .map(Tokens.Proof::caller)
-          .orElseThrow(BearerAuthenticator::invalidToken);
+      return tokens.find(token).map(Tokens.Proof::caller).orElseThrow(Problem::invalidToken);
     } catch (TokensUnavailableException e) {
       throw Problem.of(503, "tokens unavailable", e.getMessage()).retryAfter(1);
     }
-  }
-
-  /** Returns the 401 for a request without a token. */
-  static Problem missingToken() {
-    return Problem.of(401, "unauthorized", "this needs a bearer token")
-        .header("WWW-Authenticate", REALM);
-  }
-
-  private static Problem invalidToken() {
-    return Problem.of(401, "unauthorized", "the token is unknown, invalid or expired")
-        .header("WWW-Authenticate", REALM + ", error=\"invalid_token\"");
-  }
-
-  /** Returns the 403 for a caller without the role. */
-  static Problem missingRole(Role needed) {
-    return Problem.of(403, "forbidden", "this needs the role " + needed.word())
-        .header("WWW-Authenticate", REALM + ", error=\"insufficient_scope\"")
-        .with("role", needed.word());
   }
 }

@@ -4,11 +4,10 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import selaras.access.AccessSettings;
-import selaras.access.Caller;
 import selaras.access.RateLimit;
+import selaras.web.http.Call;
 import selaras.web.http.Problem;
 
 /**
@@ -52,31 +51,30 @@ public class CallRateLimiter {
 
   /**
    * Throws a {@link Problem} with status 429 if the caller has sent too many requests. Health
-   * checks and {@link HeldCalls} are not limited. An {@link SqsForm} is checked when its action is
-   * known.
+   * checks and {@link HeldCalls} are not limited. A form of Amazon SQS is checked when its action
+   * is known.
    */
-  void check(Optional<Caller> caller, HttpServletRequest request, PathKind kind) {
-    if (kind != PathKind.PROBE && !SqsForm.isOne(request) && !HeldCalls.contain(request)) {
-      count(caller, request);
+  void check(Call call, PathKind kind) {
+    if (kind != PathKind.PROBE && !SqsCalls.isForm(call) && !HeldCalls.contain(call)) {
+      count(call);
     }
   }
 
   /**
    * Checks a request of Amazon SQS whose body has been read, unless its action was known before.
    */
-  public void checkForm(Caller caller, HttpServletRequest request, String action) {
-    if (SqsForm.isOne(request) && !HeldCalls.containSqs(action)) {
-      count(Optional.of(caller), request);
+  public void checkForm(Call call, String action) {
+    if (SqsCalls.isForm(call) && !HeldCalls.containSqs(action)) {
+      count(call);
     }
   }
 
-  private void count(Optional<Caller> caller, HttpServletRequest request) {
-    Optional<String> principal =
-        caller.map(known -> known.owner().principal()).filter(name -> !name.isEmpty());
-    if (principal.isPresent()) {
-      count(principals, principal.get(), "this caller has called this node too often");
+  private void count(Call call) {
+    if (call.principal().isEmpty()) {
+      String address = addressOrPrefix(call.request());
+      count(addresses, address, "this address has called this node too often");
     } else {
-      count(addresses, addressOrPrefix(request), "this address has called this node too often");
+      count(principals, call.principal(), "this caller has called this node too often");
     }
   }
 

@@ -1,8 +1,7 @@
 package selaras.web.access;
 
-import jakarta.servlet.http.HttpServletRequest;
 import java.util.regex.Pattern;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.Call;
 
 /**
  * The calls by which callers keep or give back what they hold: locks, sessions, messages and
@@ -24,15 +23,14 @@ final class HeldCalls {
 
   private HeldCalls() {}
 
-  static boolean contain(HttpServletRequest request) {
-    String path = RequestTarget.pathOf(request);
-    if (path.equals("/")) {
-      String action = request.getHeader("X-Amz-Target");
+  static boolean contain(Call call) {
+    if (call.path().equals("/")) {
+      String action = call.request().getHeader(SqsCalls.TARGET);
       return action != null
           && action.startsWith(SQS_TARGET)
           && containSqs(action.substring(SQS_TARGET.length()));
     }
-    return contain(request.getMethod(), path);
+    return contain(call.request().getMethod(), call.path());
   }
 
   static boolean containSqs(String action) {

@@ -1,8 +1,6 @@
 package selaras.web.access;
 
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import selaras.web.http.RequestTarget;
 
 /**
  * The kind of a request path, which determines who may request it and what a browser may do with
@@ -29,8 +27,7 @@ enum PathKind {
    * Returns the kind for the path as it was sent. An unusual spelling of a path, for example with
    * escapes, always counts as API, even if the server resolves it to a page.
    */
-  static PathKind of(HttpServletRequest request) {
-    String path = RequestTarget.pathOf(request);
+  static PathKind of(String path) {
     if (isUnder("/health", path)) {
       return PROBE;
     }

@@ -1,19 +1,13 @@
 package selaras.web.access;
 
-import jakarta.enterprise.inject.Instance;
-import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import selaras.web.http.Problem;
 
-/** Answers and counts the requests that the {@link AccessFilter} refuses. Thread-safe. */
+/** Counts the requests that the {@link AccessChecks} refuse. Thread-safe. */
 @Singleton
 public class RefusedRequests {
   /**
@@ -26,27 +20,12 @@ public class RefusedRequests {
 
   private final LongAdder withoutToken = new LongAdder();
 
-  private final Iterable<RefusalFormat> formats;
-
-  /**
-   * @param formats the formats of APIs that have their own errors
-   */
-  @Inject
-  RefusedRequests(Instance<RefusalFormat> formats) {
-    this.formats = formats;
+  RefusedRequests() {
     STATUSES.forEach(status -> counts.put(status, new LongAdder()));
   }
 
-  void refuse(HttpServletRequest request, HttpServletResponse response, Problem why)
-      throws IOException {
-    counts.computeIfAbsent(why.status(), status -> new LongAdder()).increment();
-    for (RefusalFormat format : formats) {
-      if (format.isFor(request)) {
-        format.write(why, request, response);
-        return;
-      }
-    }
-    why.writeTo(response);
+  void count(int status) {
+    counts.computeIfAbsent(status, any -> new LongAdder()).increment();
   }
 
   /** Counts a request that is served, but would be refused if tokens were required. */

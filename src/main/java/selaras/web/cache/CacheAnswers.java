@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import selaras.cache.LocalCopy;
 import selaras.cache.ReadOutcome;
 import selaras.cache.WriteOutcome;
-import selaras.web.access.Fencing;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
 import selaras.web.http.RawJson;
@@ -32,7 +31,7 @@ final class CacheAnswers {
             case ReadOutcome.Found found -> entries.add(found(new JsonAnswer(), key, found));
             case ReadOutcome.Absent nothing -> absentVersions.put(key, nothing.version());
             case ReadOutcome.StaleFence stale ->
-                throw Fencing.stale(stale.fence(), stale.newestToken());
+                throw Problem.staleFence(stale.fence(), stale.newestToken());
           }
         });
     List<String> leftOut =
@@ -51,8 +50,8 @@ final class CacheAnswers {
     return new JsonAnswer()
         .with("key", copy.key())
         .with("state", copy.state())
-        .with("version", copy.isAbsence() ? null : copy.version())
-        .with("absent", copy.isAbsence() ? true : null)
+        .withPositive("version", copy.version())
+        .withFlag("absent", copy.isAbsence())
         .with("served_for_ms", copy.servedForMillis());
   }
 
@@ -69,19 +68,22 @@ final class CacheAnswers {
               .with("version", written.version());
       case WriteOutcome.Deleted deleted ->
           JsonAnswer.success().with("key", key).with("version", deleted.version());
-      case WriteOutcome.Absent absent -> throw notFound();
+      case WriteOutcome.Absent absent -> throw Problem.notFound("no such key");
       case WriteOutcome.VersionConflict conflict ->
           throw Problem.of(409, "version conflict", "the entry has another version")
               .with("current_version", conflict.currentVersion());
-      case WriteOutcome.StaleFence stale -> throw Fencing.stale(stale.fence(), stale.newestToken());
+      case WriteOutcome.StaleFence stale ->
+          throw Problem.staleFence(stale.fence(), stale.newestToken());
     };
   }
 
   static JsonAnswer read(String key, ReadOutcome outcome) {
     return switch (outcome) {
       case ReadOutcome.Found found -> found(JsonAnswer.success(), key, found);
-      case ReadOutcome.Absent absent -> throw notFound().with("version", absent.version());
-      case ReadOutcome.StaleFence stale -> throw Fencing.stale(stale.fence(), stale.newestToken());
+      case ReadOutcome.Absent absent ->
+          throw Problem.notFound("no such key").with("version", absent.version());
+      case ReadOutcome.StaleFence stale ->
+          throw Problem.staleFence(stale.fence(), stale.newestToken());
     };
   }
 
@@ -92,9 +94,5 @@ final class CacheAnswers {
         .with("source", found.source().name().toLowerCase(Locale.ROOT))
         .with("state", found.state())
         .with("version", found.version());
-  }
-
-  private static Problem notFound() {
-    return Problem.of(404, "not found", "no such key");
   }
 }

@@ -1,7 +1,5 @@
 package selaras.web.cache;
 
-import selaras.web.http.Problem;
-
 /**
  * The limits for requests to the cache.
  *
@@ -10,11 +8,4 @@ import selaras.web.http.Problem;
  * @param batchChars the maximum number of characters of all values in one read
  * @param strictWaits the maximum number of strict writes that wait for other nodes at the same time
  */
-public record CacheLimits(long ttlMillis, int batch, int batchChars, int strictWaits) {
-  void checkStrictWaits(int waiting) {
-    if (waiting >= strictWaits) {
-      throw Problem.of(429, "too many strict writes", waiting + " wait for other nodes")
-          .retryAfter(1);
-    }
-  }
-}
+public record CacheLimits(long ttlMillis, int batch, int batchChars, int strictWaits) {}

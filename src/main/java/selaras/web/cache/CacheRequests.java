@@ -3,9 +3,7 @@ package selaras.web.cache;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
-import selaras.access.Caller;
 import selaras.cache.Put;
-import selaras.web.access.Fencing;
 import selaras.web.http.Body;
 import selaras.web.http.Problem;
 
@@ -34,14 +32,14 @@ final class CacheRequests {
         names.stream().filter(name -> !name.isPossible()).map(Body.Name::text).toList());
   }
 
-  static Put put(Body body, CacheLimits limits, Caller caller) {
+  static Put put(Body body, CacheLimits limits) {
     return new Put(
         body.name("key"),
         body.anyJson("value"),
         timeToLive(body, limits),
         body.optionalNumber("if_version", 0, 1L << 53),
-        body.requestId(caller.owner()),
-        Fencing.of(body, caller));
+        body.requestId(),
+        body.fence());
   }
 
   /**
@@ -50,7 +48,7 @@ final class CacheRequests {
    */
   private static OptionalLong timeToLive(Body body, CacheLimits limits) {
     OptionalLong ttl = body.optionalNumber("ttl_ms", 1, limits.ttlMillis());
-    long jitter = body.number("ttl_jitter_ms", 0, 0, limits.ttlMillis());
+    long jitter = body.optionalNumber("ttl_jitter_ms", 0, limits.ttlMillis()).orElse(0);
     if (jitter == 0) {
       return ttl;
     }

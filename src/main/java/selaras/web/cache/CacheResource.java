@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import selaras.access.Caller;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import selaras.access.Role;
 import selaras.async.ElasticExecutor;
 import selaras.cache.CoherentCache;
@@ -23,60 +24,55 @@ import selaras.cache.Put;
 import selaras.cache.ReadOutcome;
 import selaras.cache.WriteOutcome;
 import selaras.store.Fence;
-import selaras.web.access.CurrentCaller;
-import selaras.web.access.Fencing;
-import selaras.web.access.RequiresRole;
 import selaras.web.http.Body;
+import selaras.web.http.Call;
 import selaras.web.http.FastPath;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.LargeResponses;
-import selaras.web.http.ParameterChecks;
+import selaras.web.http.Members;
+import selaras.web.http.Problem;
 import selaras.web.http.Query;
-import selaras.web.http.RequestLimits;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.RequiresRole;
 
 /**
  * The operations of the coherent cache. A key may contain slashes, encoded or not. {@code GET
  * /cache/stats} and {@code GET /cache/entries} are other operations; the entries with these keys
  * can be read in a batch, or with an encoded letter ({@code /cache/%73tats}). Every request for a
- * single key may have a {@linkplain Fencing fence}, which requires the role client.
+ * single key may have a {@linkplain selaras.web.http.Members#fence fence}, which requires the role
+ * client.
  */
 @ApplicationScoped
 @Path("/cache")
 @Produces(MediaType.APPLICATION_JSON)
 public class CacheResource {
-  private static final String CONSISTENCY = "consistency";
-  private static final String STRICT = "strict";
-  private static final String DEFAULT = "default";
-
   @Inject private CoherentCache cache;
   @Inject private LargeResponses largeResponses;
-  @Inject private CurrentCaller callers;
-  @Inject private CacheLimits cacheLimits;
+  @Inject private CacheLimits limits;
   @Inject private ElasticExecutor callbacks;
-  @Inject private RequestLimits limits;
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @FastPath
   @RequiresRole(Role.CLIENT)
   public CompletionStage<JsonAnswer> put(Body body) {
-    Put put = CacheRequests.put(body, cacheLimits, callers.current());
-    boolean strict = isStrict(body);
-    if (strict) {
-      cacheLimits.checkStrictWaits(cache.strictWaiting());
-    }
-    return answer(put.key(), put.value(), strict, strict ? cache.putStrictly(put) : cache.put(put));
+    Put put = CacheRequests.put(body, limits);
+    return write(body, () -> cache.put(put), () -> cache.putStrictly(put))
+        .thenApply(outcome -> CacheAnswers.written(put.key(), put.value(), outcome));
   }
 
-  /**
-   * @param value the value that is written; null for a deletion
-   * @param strict whether the outcome arrives on a thread that must not write responses
-   */
-  private CompletionStage<JsonAnswer> answer(
-      String key, String value, boolean strict, CompletableFuture<WriteOutcome> outcome) {
-    return outcome.thenApplyAsync(
-        it -> CacheAnswers.written(key, value, it), strict ? callbacks : Runnable::run);
+  /** Makes one of two writes. A strict one ends on a thread that must not write responses. */
+  private CompletableFuture<WriteOutcome> write(
+      Members request,
+      Supplier<CompletableFuture<WriteOutcome>> plain,
+      Supplier<CompletableFuture<WriteOutcome>> strict) {
+    if (!isStrict(request)) {
+      return plain.get();
+    }
+    int waiting = cache.strictWaiting();
+    if (waiting >= limits.strictWaits()) {
+      throw Problem.tooMany("strict writes", waiting + " wait for other nodes");
+    }
+    return strict.get().thenApplyAsync(Function.identity(), callbacks);
   }
 
   /** Reads several keys in one request. Each key is read independently of the others. */
@@ -85,10 +81,10 @@ public class CacheResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.READER)
   public CompletionStage<JsonAnswer> getAll(Body body) {
-    CacheRequests.Keys keys = CacheRequests.keys(body, cacheLimits);
+    CacheRequests.Keys keys = CacheRequests.keys(body, limits);
     List<String> possible = keys.possible();
     boolean strict = isStrict(body);
-    int chars = cacheLimits.batchChars();
+    int chars = limits.batchChars();
     largeResponses.requireRoomForValues();
     var outcomes = strict ? cache.getAllStrictly(possible, chars) : cache.getAll(possible, chars);
     return largeResponses
@@ -107,9 +103,9 @@ public class CacheResource {
   @GET
   @Path("/entries")
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer entries(@Context RequestTarget target) {
-    Query query = new Query(target, limits);
-    int limit = (int) query.number("limit", cacheLimits.batch(), 1, cacheLimits.batch());
+  public JsonAnswer entries(@Context Call call) {
+    Query query = call.query();
+    int limit = query.count("limit", limits.batch(), limits.batch());
     String after = query.optionalName("after").orElse("");
     return JsonAnswer.success()
         .with("entries", cache.entries(after, limit).stream().map(CacheAnswers::copy).toList());
@@ -119,16 +115,16 @@ public class CacheResource {
   @Path("/{key: .+}")
   @FastPath
   @RequiresRole(Role.READER)
-  public CompletionStage<JsonAnswer> get(@Context RequestTarget target) {
-    String key = ParameterChecks.afterPath("/cache/", "key", target, limits);
+  public CompletionStage<JsonAnswer> get(@Context Call call) {
+    String key = call.name();
     return largeResponses
-        .ofValues(read(key, new Query(target, limits)), ReadOutcome::chars)
+        .ofValues(read(key, call.query()), ReadOutcome::chars)
         .thenApply(outcome -> CacheAnswers.read(key, outcome));
   }
 
   private CompletableFuture<ReadOutcome> read(String key, Query query) {
     boolean strict = isStrict(query);
-    Optional<Fence> fence = Fencing.of(query, callers.current());
+    Optional<Fence> fence = query.fence();
     if (strict || fence.isPresent()) {
       largeResponses.requireRoomForValues(); // other reads share the copies of this node
     }
@@ -141,23 +137,15 @@ public class CacheResource {
   @DELETE
   @Path("/{key: .+}")
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<JsonAnswer> delete(@Context RequestTarget target) {
-    String key = ParameterChecks.afterPath("/cache/", "key", target, limits);
-    Query query = new Query(target, limits);
-    Caller caller = callers.current();
-    Delete delete = new Delete(key, query.requestId(caller.owner()), Fencing.of(query, caller));
-    boolean strict = isStrict(query);
-    if (strict) {
-      cacheLimits.checkStrictWaits(cache.strictWaiting());
-    }
-    return answer(key, null, strict, strict ? cache.deleteStrictly(delete) : cache.delete(delete));
+  public CompletionStage<JsonAnswer> delete(@Context Call call) {
+    String key = call.name();
+    Query query = call.query();
+    Delete delete = new Delete(key, query.requestId(), query.fence());
+    return write(query, () -> cache.delete(delete), () -> cache.deleteStrictly(delete))
+        .thenApply(outcome -> CacheAnswers.written(key, null, outcome));
   }
 
-  private static boolean isStrict(Body body) {
-    return body.choice(CONSISTENCY, DEFAULT, DEFAULT, STRICT).equals(STRICT);
-  }
-
-  private static boolean isStrict(Query query) {
-    return query.choice(CONSISTENCY, DEFAULT, DEFAULT, STRICT).equals(STRICT);
+  private static boolean isStrict(Members request) {
+    return request.choice("consistency", "default", "strict").equals("strict");
   }
 }

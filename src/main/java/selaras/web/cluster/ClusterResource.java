@@ -24,10 +24,10 @@ import selaras.consensus.Membership;
 import selaras.consensus.MembershipOutcome;
 import selaras.consensus.MembershipOutcome.Changed;
 import selaras.consensus.MembershipOutcome.Refused;
-import selaras.web.access.RequiresRole;
 import selaras.web.http.Body;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
+import selaras.web.http.RequiresRole;
 
 /**
  * The operations that return and change the members of the cluster, and back it up. Only operators
@@ -54,7 +54,7 @@ public class ClusterResource {
   @Path("members/{node_id}")
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.OPERATOR)
-  public CompletionStage<Response> add(@PathParam("node_id") String nodeId, Body body) {
+  public CompletionStage<JsonAnswer> add(@PathParam("node_id") String nodeId, Body body) {
     return membership.add(peer(id(nodeId), body)).thenApply(ClusterResource::answer);
   }
 
@@ -62,7 +62,7 @@ public class ClusterResource {
   @DELETE
   @Path("members/{node_id}")
   @RequiresRole(Role.OPERATOR)
-  public CompletionStage<Response> remove(@PathParam("node_id") String nodeId) {
+  public CompletionStage<JsonAnswer> remove(@PathParam("node_id") String nodeId) {
     return membership.remove(id(nodeId)).thenApply(ClusterResource::answer);
   }
 
@@ -95,21 +95,16 @@ public class ClusterResource {
     if (!host.matches("[A-Za-z0-9._-]+")) {
       throw Problem.badMember("host", "must be a name or an IPv4 address");
     }
-    return new Peer(id, host, port("http_port", body), port("raft_port", body));
+    return new Peer(
+        id, host, body.number("http_port", 1, LAST_PORT), body.number("raft_port", 1, LAST_PORT));
   }
 
-  private static int port(String member, Body body) {
-    return (int)
-        body.optionalNumber(member, 1, LAST_PORT)
-            .orElseThrow(() -> Problem.badMember(member, "is required"));
-  }
-
-  private static Response answer(MembershipOutcome outcome) {
+  private static JsonAnswer answer(MembershipOutcome outcome) {
     return switch (outcome) {
-      case Changed changed -> Response.ok(answer(changed.members(), false)).build();
+      case Changed changed -> answer(changed.members(), false);
       case Refused refused -> {
         String title = refused.why().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        yield Problem.of(409, title, refused.detail()).toResponse();
+        throw Problem.of(409, title, refused.detail());
       }
     };
   }

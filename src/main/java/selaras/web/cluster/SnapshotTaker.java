@@ -12,8 +12,8 @@ import selaras.lock.LockCounters.Count;
 import selaras.lock.ReplicatedLocks;
 import selaras.lock.table.LockSizes;
 import selaras.lock.table.LockViews;
-import selaras.web.http.AnsweredRequests;
 import selaras.web.http.JsonAnswer;
+import selaras.web.http.Meters;
 
 /**
  * Takes snapshots of this node and of the cluster. The time for a snapshot is limited by {@code
@@ -25,7 +25,7 @@ class SnapshotTaker {
   @Inject private StatusResource own;
   @Inject private HealthProbe probe;
   @Inject private QueueTotalsReader reader;
-  @Inject private AnsweredRequests requests;
+  @Inject private Meters requests;
   @Inject private Consensus consensus;
   @Inject private ReplicatedLocks locks;
   @Inject private LockCounters counters;

@@ -3,7 +3,6 @@ package selaras.web.cluster;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HEAD;
 import jakarta.ws.rs.Path;
@@ -15,10 +14,10 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import selaras.access.Role;
-import selaras.web.access.CurrentCaller;
-import selaras.web.access.RequiresRole;
+import selaras.web.http.Call;
 import selaras.web.http.EventStream;
 import selaras.web.http.JsonWriter;
+import selaras.web.http.RequiresRole;
 import selaras.web.http.Streams;
 
 /**
@@ -31,7 +30,6 @@ import selaras.web.http.Streams;
 public class StatusEventsResource {
   @Inject private SnapshotTaker taker;
   @Inject private StatusFeedLimits limits;
-  @Inject private CurrentCaller callers;
   @Inject private Streams streams;
   private SharedSnapshots snapshots;
 
@@ -42,15 +40,8 @@ public class StatusEventsResource {
 
   @GET
   @RequiresRole(Role.READER)
-  public void follow(@Context HttpServletRequest request, @Suspended AsyncResponse answer)
-      throws IOException {
-    streams.open(
-        request,
-        answer,
-        "watchers",
-        limits.watchers(),
-        callers.current().owner(),
-        stream -> () -> sendSnapshots(stream));
+  public void follow(@Context Call call, @Suspended AsyncResponse answer) throws IOException {
+    streams.open(call, answer, "watchers", limits.watchers(), this::sendSnapshots);
   }
 
   /**

@@ -18,8 +18,8 @@ import selaras.consensus.ConsensusView;
 import selaras.queue.Housekeeper;
 import selaras.queue.Partition;
 import selaras.store.Store;
-import selaras.web.access.RequiresRole;
 import selaras.web.http.JsonAnswer;
+import selaras.web.http.RequiresRole;
 
 /**
  * The operation that returns the status of this node, and of the other nodes as this node sees

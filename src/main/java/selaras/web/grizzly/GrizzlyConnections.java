@@ -56,7 +56,6 @@ public class GrizzlyConnections implements Hangups {
 
   @Override
   public void cancelOnHangup(HttpServletRequest request, CompletableFuture<?> answer) {
-    request.setAttribute(WAITS, true);
     if (!answer.isDone()) {
       ClientConnection.of(request).ifPresent(client -> watch.add(client, answer));
     }

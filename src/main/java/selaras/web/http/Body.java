@@ -5,136 +5,116 @@ import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.Predicate;
-import selaras.access.Owner;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
-/**
- * The JSON object in the body of a request. Each getter returns a valid value, or throws a {@link
- * Problem} with status 400 or 413 that names the member. Members that no getter reads are ignored.
- */
-public final class Body {
+/** The JSON object in the body of a request, or an object within it. */
+public final class Body extends Members {
   private final JsonObject json;
-  private final String prefix;
-  private final RequestLimits limits;
 
-  Body(JsonObject json, RequestLimits limits) {
-    this(json, "", limits);
-  }
-
-  /**
-   * @param prefix the path of this object in the body, which error messages put before the name of
-   *     a member
-   */
-  private Body(JsonObject json, String prefix, RequestLimits limits) {
+  Body(JsonObject json, String prefix, Call call) {
+    super(prefix, call);
     this.json = json;
-    this.prefix = prefix;
-    this.limits = limits;
   }
 
-  /**
-   * Returns a required name of 1 to {@link RequestLimits#nameChars} characters without control
-   * characters.
-   */
-  public String name(String member) {
-    return optionalName(member)
-        .orElseThrow(() -> Problem.badMember(prefix + member, "is required"));
+  @Override
+  Optional<String> text(String member) {
+    return present(member).map(value -> string(member, value));
   }
 
-  public Optional<String> optionalName(String member) {
-    return present(member)
-        .map(
-            value -> {
-              if (value instanceof JsonString string) {
-                return ParameterChecks.check(prefix + member, string.getString(), limits);
-              }
-              throw Problem.badMember(prefix + member, "must be a string");
-            });
-  }
-
-  /** Returns a text of the format that the check accepts. */
-  public Optional<String> optionalText(String member, Predicate<String> check) {
-    return present(member)
-        .map(
-            value -> {
-              if (value instanceof JsonString text && check.test(text.getString())) {
-                return text.getString();
-              }
-              throw Problem.badMember(prefix + member, "does not have the right format");
-            });
-  }
-
-  /**
-   * Returns the request id, combined with the principal so that equal ids of different principals
-   * differ. Returns empty if the request has no id.
-   */
-  public Optional<String> requestId(Owner owner) {
-    return owner.scope(optionalName("request_id"));
-  }
-
-  /**
-   * Returns a number of milliseconds (or a count) from {@code min} to {@code max}, both included.
-   */
-  public long number(String member, long byDefault, long min, long max) {
-    return optionalNumber(member, min, max).orElse(byDefault);
-  }
-
-  public OptionalLong optionalNumber(String member, long min, long max) {
-    Optional<JsonValue> value = present(member);
-    if (value.isEmpty()) {
-      return OptionalLong.empty();
+  private String string(String member, JsonValue value) {
+    if (value instanceof JsonString string) {
+      return string.getString();
     }
-    if (!(value.get() instanceof JsonNumber number) || !number.isIntegral()) {
-      throw Problem.badMember(prefix + member, "must be an integer");
+    throw invalid(member, "must be a string");
+  }
+
+  @Override
+  Optional<BigDecimal> integer(String member) {
+    return present(member).map(value -> integer(member, value));
+  }
+
+  private BigDecimal integer(String member, JsonValue value) {
+    if (value instanceof JsonNumber number && number.isIntegral()) {
+      return number.bigDecimalValue();
     }
-    return OptionalLong.of(
-        ParameterChecks.inRange(prefix + member, number.bigDecimalValue(), min, max));
+    throw invalid(member, "must be an integer");
   }
 
-  /** Returns the value, which has to be one of the given words. The words are in lower case. */
-  public String choice(String member, String byDefault, String... words) {
-    return ParameterChecks.oneOf(prefix + member, optionalName(member).orElse(byDefault), words);
+  @Override
+  Optional<Body> fenceMembers() {
+    return present("fence").map(value -> object("fence", value));
   }
 
-  public boolean flag(String member, boolean byDefault) {
+  private Body object(String member, JsonValue value) {
+    if (value instanceof JsonObject object) {
+      return new Body(object, prefix + member + ".", call);
+    }
+    throw invalid(member, "must be a JSON object");
+  }
+
+  /** Returns a flag that is false by default. */
+  public boolean flag(String member) {
     return switch (json.getOrDefault(member, JsonValue.NULL).getValueType()) {
       case TRUE -> true;
-      case FALSE -> false;
-      case NULL -> byDefault;
-      default -> throw Problem.badMember(prefix + member, "must be true or false");
+      case FALSE, NULL -> false;
+      default -> throw invalid(member, "must be true or false");
     };
   }
 
-  /** Returns a JSON object. Error messages name its members as {@code object.member}. */
-  public Optional<Body> object(String member) {
-    return present(member)
-        .map(
-            value -> {
-              if (value instanceof JsonObject object) {
-                return new Body(object, prefix + member + ".", limits);
-              }
-              throw Problem.badMember(prefix + member, "must be a JSON object");
-            });
+  /** Returns a required array of 1 to {@code max} JSON objects. */
+  public List<Body> objects(String member, int max) {
+    return array(member, max, "objects", this::object);
   }
 
   /**
-   * Returns a required array of 1 to {@code max} JSON objects. Error messages name their members as
-   * {@code array[0].member}.
+   * Returns a required array of 1 to {@code max} names without checking each name, for operations
+   * that report each invalid name on its own.
    */
-  public List<Body> objects(String member, int max) {
-    List<Body> objects = new ArrayList<>();
-    for (JsonValue item : array(member, max, "objects")) {
-      String place = prefix + member + "[" + objects.size() + "]";
-      if (!(item instanceof JsonObject object)) {
-        throw Problem.badMember(place, "must be a JSON object");
-      }
-      objects.add(new Body(object, place + ".", limits));
+  public List<Name> uncheckedNames(String member, int max) {
+    return array(
+        member,
+        max,
+        "strings",
+        (place, item) -> new Name(prefix + place, string(place, item), call.limits()));
+  }
+
+  /** Reads each item of an array. Error messages name it as {@code array[0]}. */
+  private <T> List<T> array(
+      String member, int max, String ofWhat, BiFunction<String, JsonValue, T> reader) {
+    JsonValue value = present(member).orElseThrow(() -> invalid(member, "is required"));
+    if (!(value instanceof JsonArray array) || array.isEmpty() || array.size() > max) {
+      throw invalid(member, "must be an array of 1 to " + max + " " + ofWhat);
     }
-    return objects;
+    return IntStream.range(0, array.size())
+        .mapToObj(i -> reader.apply(member + "[" + i + "]", array.get(i)))
+        .toList();
+  }
+
+  /**
+   * An entry of an array of names.
+   *
+   * @param member its position in the body, for error messages
+   * @param text as it was sent
+   */
+  public record Name(String member, String text, RequestLimits limits) {
+    /** Returns the text if it is a valid name. Otherwise throws a 400 that names its position. */
+    public String checked() {
+      return limits.checkName(member, text);
+    }
+
+    /** Returns whether the text is a valid name. */
+    public boolean isPossible() {
+      try {
+        checked();
+        return true;
+      } catch (Problem impossible) {
+        return false;
+      }
+    }
   }
 
   /**
@@ -154,7 +134,7 @@ public final class Body {
   public void refuseTogetherWith(String list, String... members) {
     for (String member : members) {
       if (has(member)) {
-        throw Problem.badMember(prefix + member, "belongs in the entries of " + list);
+        throw invalid(member, "belongs in the entries of " + list);
       }
     }
   }
@@ -163,77 +143,13 @@ public final class Body {
     return present(member).isPresent();
   }
 
-  /** Returns a required array of 1 to {@code max} names. */
-  public List<String> names(String member, int max) {
-    return uncheckedNames(member, max).stream().map(Name::checked).toList();
-  }
-
-  /**
-   * Returns a required array of 1 to {@code max} names without checking each name, for operations
-   * that report each invalid name on its own.
-   */
-  public List<Name> uncheckedNames(String member, int max) {
-    List<Name> names = new ArrayList<>();
-    for (JsonValue item : array(member, max, "strings")) {
-      String place = prefix + member + "[" + names.size() + "]";
-      if (!(item instanceof JsonString string)) {
-        throw Problem.badMember(place, "must be a string");
-      }
-      names.add(new Name(place, string.getString(), limits));
-    }
-    return names;
-  }
-
-  /**
-   * An entry of an array of names.
-   *
-   * @param member its position in the body, for error messages
-   * @param text as it was sent
-   */
-  public record Name(String member, String text, RequestLimits limits) {
-    /**
-     * Returns the text if it is a valid name. Otherwise throws a {@link Problem} with status 400
-     * that names its position.
-     */
-    public String checked() {
-      return ParameterChecks.check(member, text, limits);
-    }
-
-    /** Returns whether the text is a valid name. */
-    public boolean isPossible() {
-      try {
-        checked();
-        return true;
-      } catch (Problem impossible) {
-        return false;
-      }
-    }
-  }
-
-  private JsonArray array(String member, int max, String ofWhat) {
-    JsonValue value =
-        present(member).orElseThrow(() -> Problem.badMember(prefix + member, "is required"));
-    if (!(value instanceof JsonArray array) || array.isEmpty() || array.size() > max) {
-      throw Problem.badMember(prefix + member, "must be an array of 1 to " + max + " " + ofWhat);
-    }
-    return array;
-  }
-
-  /**
-   * Returns the JSON text of a required value of any type, null included, of at most {@link
-   * RequestLimits#valueBytes}.
-   */
+  /** Returns the JSON text of a required value of any type, null included. */
   public String anyJson(String member) {
     JsonValue value = json.get(member);
     if (value == null) {
-      throw Problem.badMember(prefix + member, "is required");
+      throw invalid(member, "is required");
     }
-    String text = ParameterChecks.requireUnicode(prefix + member, value.toString());
-    long bytes = text.getBytes(StandardCharsets.UTF_8).length;
-    if (bytes > limits.valueBytes()) {
-      throw Problem.tooLarge(prefix + member, bytes, limits.valueBytes());
-    }
-    return text;
+    return call.limits().checkValue(prefix + member, value.toString());
   }
 
   /** Returns the member, or empty if it is missing or null. */

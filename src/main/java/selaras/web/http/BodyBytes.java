@@ -1,5 +1,6 @@
 package selaras.web.http;
 
+import jakarta.servlet.http.HttpServletRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,12 +67,19 @@ final class BodyBytes {
   }
 
   /**
-   * Reads a body as it was sent. A body that is too long is cut off one byte after the limit.
-   *
-   * @param length the value of Content-Length; -1 without one
+   * Reads a body as it was sent. A body that is too long is cut off one byte after the limit. Fails
+   * after the timeout, so that a client that sends very slowly does not block a thread.
    */
-  byte[] receive(InputStream in, long length) {
-    return read(in, (int) (length < 0 ? limit + 1L : Math.min(length, limit + 1L)));
+  byte[] receive(HttpServletRequest request) {
+    long start = System.nanoTime();
+    long length = request.getContentLengthLong();
+    try {
+      int maxBytes = (int) (length < 0 ? limit + 1L : Math.min(length, limit + 1L));
+      return readAll(request.getInputStream(), maxBytes, start);
+    } catch (IOException e) {
+      checkTimeout(start);
+      throw Problem.clientGone();
+    }
   }
 
   private void checkSize(byte[] bytes) {
@@ -112,20 +120,6 @@ final class BodyBytes {
       return bytes;
     } catch (IOException e) {
       throw Problem.badMember("body", "is not gzip, although its Content-Encoding says so");
-    }
-  }
-
-  /**
-   * Reads a body to its end, or up to the given number of bytes. Fails after the timeout, so that a
-   * client that sends very slowly does not block a thread.
-   */
-  private byte[] read(InputStream in, int maxBytes) {
-    long start = System.nanoTime();
-    try {
-      return readAll(in, maxBytes, start);
-    } catch (IOException e) {
-      checkTimeout(start);
-      throw Problem.clientGone();
     }
   }
 
@@ -202,8 +196,6 @@ final class BodyBytes {
   }
 
   private static Problem tooMany() {
-    return Problem.of(
-            429, "too many large bodies", "this node receives or parses as many as it can")
-        .retryAfter(1);
+    return Problem.tooMany("large bodies", "this node receives or parses as many as it can");
   }
 }

@@ -1,15 +1,14 @@
 package selaras.web.http;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import jakarta.json.stream.JsonParserFactory;
 import jakarta.json.stream.JsonParsingException;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.NotSupportedException;
-import java.io.InputStream;
 import java.io.StringReader;
 import java.util.Map;
 import selaras.input.Utf8;
@@ -18,52 +17,45 @@ import selaras.input.Utf8;
  * A parser for request bodies. A body is one JSON object in UTF-8, and its size and depth are
  * limited. Thread-safe.
  */
-@ApplicationScoped
+@Singleton
 public class BodyParser {
   private final JsonParserFactory parsers = Json.createParserFactory(Map.of());
-  private BodyBytes bodyBytes;
-  @Inject RequestLimits limits;
+  private final BodyBytes bodyBytes;
+  final RequestLimits limits;
 
-  @PostConstruct
-  void open() {
-    bodyBytes = new BodyBytes(limits.bodyBytes());
+  @Inject
+  public BodyParser(RequestLimits limits) {
+    this.limits = limits;
+    this.bodyBytes = new BodyBytes(limits.bodyBytes());
   }
 
-  /**
-   * Reads and parses a body.
-   *
-   * @param length the value of Content-Length; -1 without one
-   * @param isJson whether the content type is JSON
-   * @param encoding the value of Content-Encoding; null without one
-   */
-  public Body read(InputStream in, long length, boolean isJson, String encoding) {
-    byte[] sent = bodyBytes.receive(in, length);
+  /** Reads and parses a body. Its content type, if it has one, was checked by the routing. */
+  JsonObject read(HttpServletRequest request) {
+    byte[] sent = bodyBytes.receive(request);
     if (sent.length == 0) {
       throw Problem.badMember("body", "is required");
     }
-    if (!isJson) {
+    if (request.getContentType() == null) {
       throw new NotSupportedException();
     }
-    String text = text(sent, encoding);
+    String text = text(sent, request);
     // the parser is recursive, so a very deep body would overflow the stack
     if (depth(text) > limits.jsonDepth()) {
       throw Problem.badMember("body", "nested deeper than " + limits.jsonDepth() + " levels");
     }
-    return new Body(parse(text), limits);
+    return parse(text);
   }
 
-  /**
-   * Reads a body that the caller parses itself, in any format.
-   *
-   * @param length the value of Content-Length; -1 without one
-   * @param encoding the value of Content-Encoding; null without one
-   */
-  public String readText(InputStream in, long length, String encoding) {
-    return text(bodyBytes.receive(in, length), encoding);
+  String readText(HttpServletRequest request) {
+    return text(bodyBytes.receive(request), request);
   }
 
-  private String text(byte[] sent, String encoding) {
-    return decode(bodyBytes.unpack(sent, encoding));
+  private String text(byte[] sent, HttpServletRequest request) {
+    try {
+      return Utf8.decode(bodyBytes.unpack(sent, request.getHeader("Content-Encoding")));
+    } catch (Utf8.NotUtf8Exception e) {
+      throw Problem.badMember("body", e.getMessage());
+    }
   }
 
   /**
@@ -72,14 +64,6 @@ public class BodyParser {
    */
   public void letGo() {
     bodyBytes.letGo();
-  }
-
-  private static String decode(byte[] bytes) {
-    try {
-      return Utf8.decode(bytes);
-    } catch (Utf8.NotUtf8Exception e) {
-      throw Problem.badMember("body", e.getMessage());
-    }
   }
 
   private JsonObject parse(String text) {

@@ -20,14 +20,10 @@ import java.util.function.BooleanSupplier;
  * <p>Thread-safe.
  */
 public interface Hangups {
-  /** The request attribute that marks requests whose callers asked to wait. */
-  String WAITS = "selaras.waits";
-
   /**
    * Cancels the future if the client hangs up before it is complete.
    *
-   * @param request the request that the container passed to the resource method, not an injected
-   *     field, which would be a proxy; its body has to be read already
+   * @param request a request whose body has been read
    * @param answer a future that is completed before the response is written
    */
   void cancelOnHangup(HttpServletRequest request, CompletableFuture<?> answer);
@@ -43,8 +39,6 @@ public interface Hangups {
    * Returns a check whether the client is still connected. It is meant to be called just before
    * data is sent to the client, while the future is not complete. It misses the same cases as
    * described above, but it has no delay.
-   *
-   * @param request the same as for {@link #cancelOnHangup}
    */
   BooleanSupplier isConnected(HttpServletRequest request);
 }

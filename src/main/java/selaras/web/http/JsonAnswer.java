@@ -1,21 +1,13 @@
 package selaras.web.http;
 
-import com.google.gson.Gson;
-import com.google.gson.TypeAdapter;
-import com.google.gson.TypeAdapterFactory;
-import com.google.gson.annotations.JsonAdapter;
-import com.google.gson.reflect.TypeToken;
-import com.google.gson.stream.JsonReader;
-import com.google.gson.stream.JsonWriter;
-import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
  * A JSON object in a response. It has the members in the order in which they were added. A value
- * may be of any type that {@link selaras.web.http.JsonWriter} writes.
+ * may be of any type that {@link JsonWriter} writes.
  */
-@JsonAdapter(JsonAnswer.Adapter.class)
 public record JsonAnswer(Map<String, Object> members) {
   public JsonAnswer() {
     this(new LinkedHashMap<>());
@@ -34,30 +26,25 @@ public record JsonAnswer(Map<String, Object> members) {
     return this;
   }
 
-  /** Adds the members that {@link selaras.web.http.JsonWriter} writes for a record. */
+  /** Adds a member that is true, or leaves it out. */
+  public JsonAnswer withFlag(String name, boolean value) {
+    return value ? with(name, true) : this;
+  }
+
+  /** Adds a number if it is greater than zero. */
+  public JsonAnswer withPositive(String name, long value) {
+    return value > 0 ? with(name, value) : this;
+  }
+
+  /** Adds the components of a record as members. */
   public JsonAnswer withAll(Record record) {
-    members.putAll(selaras.web.http.JsonWriter.tree(record).asMap());
+    members.putAll(JsonWriter.tree(record).asMap());
     return this;
   }
 
-  /** Writes the members themselves instead of an object with one member {@code members}. */
-  static final class Adapter implements TypeAdapterFactory {
-    @Override
-    @SuppressWarnings("unchecked")
-    public <T> TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
-      TypeAdapter<Map<String, Object>> members = gson.getAdapter(new TypeToken<>() {});
-      return (TypeAdapter<T>)
-          new TypeAdapter<JsonAnswer>() {
-            @Override
-            public void write(JsonWriter out, JsonAnswer answer) throws IOException {
-              members.write(out, answer.members());
-            }
-
-            @Override
-            public JsonAnswer read(JsonReader in) {
-              throw new UnsupportedOperationException("answers are only written");
-            }
-          };
-    }
+  /** Adds the results of the entries of a batch, which is a success if all of them are. */
+  public JsonAnswer withResults(List<JsonAnswer> results) {
+    return with("success", results.stream().allMatch(it -> it.members.get("success").equals(true)))
+        .with("results", results);
   }
 }

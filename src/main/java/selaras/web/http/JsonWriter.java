@@ -3,7 +3,6 @@ package selaras.web.http;
 import com.google.gson.FieldNamingPolicy;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
-import com.google.gson.JsonIOException;
 import com.google.gson.JsonObject;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
@@ -15,21 +14,25 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 
 /**
- * The JAX-RS writer for response records in JSON. The members have names in snake_case and the
- * order of the record components. Members that are null are left out.
+ * The writer for responses in JSON, also for JAX-RS. A record becomes an object with names in
+ * snake_case and the order of the record components.
  *
  * <p>It uses Gson, because JSON-B does not keep the order of the members and cannot write a stored
  * JSON text without parsing it.
  */
 @Provider
 @Produces(MediaType.APPLICATION_JSON)
-public final class JsonWriter implements MessageBodyWriter<Record> {
+public final class JsonWriter implements MessageBodyWriter<JsonAnswer> {
   /**
    * The size of the buffer in characters. Most responses are shorter. The default buffer of 16 KB
    * would be a seventh of the memory that a request allocates.
@@ -39,28 +42,33 @@ public final class JsonWriter implements MessageBodyWriter<Record> {
   private static final Gson GSON =
       new GsonBuilder()
           .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
-          .registerTypeAdapter(RawJson.class, new RawJson.Writer())
           .disableHtmlEscaping()
           .create();
 
   /** Returns the JSON text of a response in one line. */
-  public static String text(Record answer) {
-    return GSON.toJson(answer);
+  public static String text(JsonAnswer answer) {
+    StringWriter text = new StringWriter();
+    try {
+      write(answer, GSON.newJsonWriter(text));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString();
   }
 
-  public static JsonObject tree(Record answer) {
-    return GSON.toJsonTree(answer).getAsJsonObject();
+  static JsonObject tree(Record record) {
+    return GSON.toJsonTree(record).getAsJsonObject();
   }
 
   @Override
   public boolean isWriteable(
       Class<?> type, Type genericType, Annotation[] annotations, MediaType mediaType) {
-    return type.isRecord();
+    return type == JsonAnswer.class;
   }
 
   @Override
   public void writeTo(
-      Record answer,
+      JsonAnswer answer,
       Class<?> type,
       Type genericType,
       Annotation[] annotations,
@@ -72,16 +80,38 @@ public final class JsonWriter implements MessageBodyWriter<Record> {
   }
 
   /** Writes a response in pieces, so that the whole text of a long response is never in memory. */
-  public static void write(Record answer, OutputStream out) throws IOException {
+  public static void write(JsonAnswer answer, OutputStream out) throws IOException {
     Writer text =
         new BufferedWriter(
             new OutputStreamWriter(new Unflushed(out), StandardCharsets.UTF_8), BUFFER_CHARS);
-    try {
-      GSON.toJson(answer, answer.getClass(), text);
-    } catch (JsonIOException e) {
-      throw new IOException(e.getMessage(), e);
-    }
+    write(answer, GSON.newJsonWriter(text));
     text.flush(); // not after a failure, so that a short response can still become a 500
+  }
+
+  private static void write(Object value, com.google.gson.stream.JsonWriter out)
+      throws IOException {
+    switch (value) {
+      case String text -> out.value(text);
+      case Boolean flag -> out.value(flag);
+      case Number number -> out.value(number);
+      case RawJson json -> out.jsonValue(json.text());
+      case JsonAnswer answer -> write(answer.members(), out);
+      case Map<?, ?> members -> {
+        out.beginObject();
+        for (Map.Entry<?, ?> member : members.entrySet()) {
+          write(member.getValue(), out.name(member.getKey().toString()));
+        }
+        out.endObject();
+      }
+      case List<?> items -> {
+        out.beginArray();
+        for (Object item : items) {
+          write(item, out);
+        }
+        out.endArray();
+      }
+      default -> GSON.toJson(value, value.getClass(), out);
+    }
   }
 
   /**

@@ -91,11 +91,8 @@ public class LargeResponses {
    */
   public void requireRoomForValues() {
     if (values.isFull()) {
-      throw Problem.of(
-              429,
-              "too many long answers",
-              "clients have not read the values that this node has sent them")
-          .retryAfter(1);
+      throw Problem.tooMany(
+          "long answers", "clients have not read the values that this node has sent them");
     }
   }
 

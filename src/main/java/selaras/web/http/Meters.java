@@ -1,18 +1,21 @@
 package selaras.web.http;
 
-/** Measures the requests of each operation. Thread-safe. */
+/** The metrics of the requests that this node has answered since it started. Thread-safe. */
 public interface Meters {
-  Meter of(Operation operation);
+  /** Makes the durations of an operation exist before its first request. */
+  void register(Operation operation);
 
-  /** Measures the requests of one operation. */
-  interface Meter {
-    /**
-     * Counts an answered request.
-     *
-     * @param path the path in the form in which it may appear in the log
-     * @param nanos nanoseconds from the request to its response
-     * @param waits whether the caller had asked to wait
-     */
-    void answered(String method, String path, int status, long nanos, boolean waits);
-  }
+  void count(String operation, int status);
+
+  /**
+   * @param waits whether the caller had asked to wait
+   */
+  void time(String operation, boolean waits, long nanos);
+
+  /**
+   * Returns how many requests were answered, refused with 4xx and failed with 5xx, and their
+   * durations: {@code bounds_ms} are the upper bounds of the classes in {@code durations}, of which
+   * the last one has no bound. Requests that asked to wait have no duration.
+   */
+  JsonAnswer totals();
 }

@@ -6,23 +6,31 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.stream.Stream;
+import selaras.access.Role;
 
 /**
  * An operation of the API. Each operation is served by one resource method.
  *
+ * @param name the method and the path, as the metrics have them
  * @param method the HTTP method
  * @param path the path as in the documentation of the API, such as {@code /lock/{resource_id}}
+ * @param role the role that its callers need
  */
-public record Operation(String method, String path) {
+public record Operation(String name, String method, String path, Role role) {
+  public Operation(String method, String path, Role role) {
+    this(method + " " + path, method, path, role);
+  }
 
   /** Returns the operation that a method serves, or empty if the method serves none. */
   public static Optional<Operation> of(Method method) {
+    RequiresRole needs = method.getAnnotation(RequiresRole.class);
+    Role role = needs == null ? Role.OPERATOR : needs.value();
     return Stream.of(method.getAnnotations())
         .map(Annotation::annotationType)
         .map(type -> type.getAnnotation(HttpMethod.class))
         .filter(http -> http != null)
         .findFirst()
-        .map(http -> new Operation(http.value(), path(method)));
+        .map(http -> new Operation(http.value(), path(method), role));
   }
 
   private static String path(Method method) {
@@ -38,8 +46,7 @@ public record Operation(String method, String path) {
     return path == null ? "" : path.value();
   }
 
-  @Override
-  public String toString() {
-    return method + " " + path;
+  boolean isChangeOfOperator() {
+    return role == Role.OPERATOR && !method.equals("GET");
   }
 }

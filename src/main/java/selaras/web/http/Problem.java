@@ -1,11 +1,11 @@
 package selaras.web.http;
 
-import jakarta.servlet.http.HttpServletResponse;
-import jakarta.ws.rs.core.Response;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import selaras.access.LimitReached;
+import selaras.access.Role;
+import selaras.store.Fence;
 
 /**
  * An exception that is sent to the client as a problem document of RFC 9457, with {@code "success":
@@ -13,7 +13,7 @@ import java.util.Map;
  * ProblemMapper} turns it into the response.
  */
 public final class Problem extends RuntimeException {
-  static final String MEDIA_TYPE = "application/problem+json";
+  private static final String REALM = "Bearer realm=\"selaras\"";
 
   private final transient JsonAnswer members = new JsonAnswer();
   private final int status;
@@ -24,6 +24,7 @@ public final class Problem extends RuntimeException {
     super(detail, null, false, false);
     this.status = status;
     this.title = title;
+    headers.put("Content-Type", "application/problem+json");
     members
         .with("success", false)
         .with("type", "urn:selaras:problem:" + title.replace(' ', '-'))
@@ -56,13 +57,53 @@ public final class Problem extends RuntimeException {
         .with("limit_bytes", limitBytes);
   }
 
-  /**
-   * Returns the 503 of a node that stops. The client may send the request to another node at once.
-   */
-  public static Problem nodeStops(String detail, boolean mayHaveBeenApplied) {
-    return of(503, "node stops", detail)
-        .with("may_have_been_applied", mayHaveBeenApplied)
-        .retryAfter(1);
+  /** Returns the 401 for a request without a token. */
+  public static Problem missingToken() {
+    return of(401, "unauthorized", "this needs a bearer token").header("WWW-Authenticate", REALM);
+  }
+
+  public static Problem invalidToken() {
+    return of(401, "unauthorized", "the token is unknown, invalid or expired")
+        .header("WWW-Authenticate", REALM + ", error=\"invalid_token\"");
+  }
+
+  /** Returns the 403 for a caller without the role. */
+  public static Problem missingRole(Role needed) {
+    return of(403, "forbidden", "this needs the role " + needed.word())
+        .header("WWW-Authenticate", REALM + ", error=\"insufficient_scope\"")
+        .with("role", needed.word());
+  }
+
+  public static Problem notFound(String detail) {
+    return of(404, "not found", detail);
+  }
+
+  public static Problem staleFence(Fence fence, long newestToken) {
+    return of(409, "stale fencing token", "a newer holder of the lock has shown its token")
+        .with(Members.RESOURCE, fence.resource())
+        .with(Members.TOKEN, fence.token())
+        .with("newest_token", newestToken);
+  }
+
+  /** Returns a 429, after which the client may try again in a second. */
+  public static Problem tooMany(String what, String detail) {
+    return of(429, "too many " + what, detail).retryAfter(1);
+  }
+
+  public static Problem tooMany(LimitReached reached) {
+    return tooMany(reached.what(), reached.detail())
+        .with("principal", reached.principal().orElse(null))
+        .with("limit", reached.limit());
+  }
+
+  /** Returns a 503. The client may send the request to another node at once. */
+  public static Problem unavailable(String title, String detail, boolean mayHaveBeenApplied) {
+    return of(503, title, detail).with("may_have_been_applied", mayHaveBeenApplied).retryAfter(1);
+  }
+
+  /** Returns the 503 for a call that a node does not begin, since it stops. */
+  public static Problem nodeStops() {
+    return unavailable("node stops", "send this call to another node", false);
   }
 
   /** Returns the 499 for a request whose client has hung up. The client does not receive it. */
@@ -71,13 +112,6 @@ public final class Problem extends RuntimeException {
         499,
         "client closed request",
         "the client closed the connection, so the call was cancelled");
-  }
-
-  /** Returns the 503 of a node that does not accept requests yet. */
-  public static Problem nodeStarts() {
-    return of(503, "node starts", "this node is starting; another one may be ready")
-        .with("may_have_been_applied", false)
-        .retryAfter(1);
   }
 
   public Problem with(String name, Object value) {
@@ -94,26 +128,18 @@ public final class Problem extends RuntimeException {
     return this;
   }
 
-  /**
-   * Adds the Allow header with the methods of the path, which a 405 must have (RFC 9110, 15.5.6).
-   */
-  Problem allowing(String methods) {
-    headers.put("Allow", methods);
-    return this;
+  /** Returns the result for an entry of a batch that is refused, with a member that names it. */
+  public JsonAnswer asResult(String member, String value) {
+    return new JsonAnswer()
+        .with("success", false)
+        .with(member, value)
+        .with("title", title)
+        .with("status", status)
+        .with("detail", getMessage());
   }
 
-  public Response toResponse() {
-    var response = Response.status(status).type(MEDIA_TYPE).entity(JsonWriter.text(members));
-    headers.forEach(response::header);
-    return response.build();
-  }
-
-  /** Writes the problem document without JAX-RS, for filters and the fast path. */
-  public void writeTo(HttpServletResponse response) throws IOException {
-    response.setStatus(status);
-    headers.forEach(response::setHeader);
-    response.setContentType(MEDIA_TYPE);
+  public WholeResponse response() {
     byte[] text = JsonWriter.text(members).getBytes(StandardCharsets.UTF_8);
-    response.getOutputStream().write(text);
+    return new WholeResponse(status, headers, text);
   }
 }

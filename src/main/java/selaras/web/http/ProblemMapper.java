@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
-import selaras.access.ShareExceededException;
 import selaras.consensus.ConsensusException;
 import selaras.queue.QueueBusyException;
 import selaras.store.StoreUnavailableException;
@@ -24,7 +23,10 @@ public final class ProblemMapper implements ExceptionMapper<Throwable> {
 
   @Override
   public Response toResponse(Throwable failure) {
-    return problem(failure).toResponse();
+    WholeResponse whole = problem(failure).response();
+    var response = Response.status(whole.status()).entity(whole.body());
+    whole.headers().forEach(response::header);
+    return response.build();
   }
 
   public static Problem problem(Throwable failure) {
@@ -32,22 +34,13 @@ public final class ProblemMapper implements ExceptionMapper<Throwable> {
       case CompletionException e -> e.getCause() == null ? unexpected(e) : problem(e.getCause());
       case Problem problem -> problem;
       case StoreUnavailableException e ->
-          Problem.of(503, "redis unavailable", e.getMessage())
-              .with("may_have_been_applied", e.mayHaveHappened())
-              .retryAfter(1);
-      case ShareExceededException e ->
-          Problem.of(429, "too many " + e.what(), e.getMessage())
-              .with("principal", e.principal())
-              .with("limit", e.limit())
-              .retryAfter(1);
+          Problem.unavailable("redis unavailable", e.getMessage(), e.mayHaveHappened());
       case QueueBusyException e -> Problem.of(429, "queue busy", e.getMessage()).retryAfter(1);
-      case ConsensusException.Overloaded e ->
-          Problem.of(429, "too many commands", e.getMessage()).retryAfter(1);
-      case ConsensusException.NodeStops e -> Problem.nodeStops(e.getMessage(), e.mayHaveHappened());
+      case ConsensusException.Overloaded e -> Problem.tooMany("commands", e.getMessage());
+      case ConsensusException.NodeStops e ->
+          Problem.unavailable("node stops", e.getMessage(), e.mayHaveHappened());
       case ConsensusException e ->
-          Problem.of(503, "no quorum", e.getMessage())
-              .with("may_have_been_applied", e.mayHaveHappened())
-              .retryAfter(1);
+          Problem.unavailable("no quorum", e.getMessage(), e.mayHaveHappened());
       case CancellationException e -> Problem.clientGone();
       case WebApplicationException e -> ofStatus(e.getResponse());
       default -> unexpected(failure);
@@ -58,7 +51,7 @@ public final class ProblemMapper implements ExceptionMapper<Throwable> {
     String reason = response.getStatusInfo().getReasonPhrase().toLowerCase(Locale.ROOT);
     Problem problem = ofStatus(response.getStatus(), reason, reason);
     String methods = response.getHeaderString("Allow");
-    return methods == null ? problem : problem.allowing(methods);
+    return methods == null ? problem : problem.header("Allow", methods);
   }
 
   /**
@@ -69,7 +62,7 @@ public final class ProblemMapper implements ExceptionMapper<Throwable> {
    */
   public static Problem ofStatus(int status, String title, String detail) {
     return switch (status) {
-      case 404 -> Problem.of(404, "not found", "no such path");
+      case 404 -> Problem.notFound("no such path");
       case 405 -> Problem.of(405, "method not allowed", "this path does not support the method");
       case 406 ->
           Problem.of(406, "not acceptable", "this path has no response of an accepted type");

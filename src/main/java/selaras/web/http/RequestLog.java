@@ -2,18 +2,15 @@ package selaras.web.http;
 
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import selaras.access.Caller;
 
 /**
- * The lines about requests in the log: one for each request if {@code log.access} is set, and one
- * for a slow request. About slow requests there is at most one line in each interval, which also
- * says how many others were left out.
+ * Counts answered requests, and logs those that are slow, each change that only an operator may
+ * make, and all requests if {@code log.access} is set. About slow requests there is at most one
+ * line in each interval, which also says how many others were left out.
  *
  * <p>Thread-safe. The lines have the paths of the requests, with the names in them, but no bodies
  * and no query strings.
@@ -22,68 +19,70 @@ import selaras.access.Caller;
 public class RequestLog {
   private static final System.Logger ACCESS = System.getLogger("selaras.access");
   private static final System.Logger SLOW = System.getLogger("selaras.slow");
+  private static final System.Logger OPERATORS = System.getLogger("selaras.web.access.OperatorLog");
 
-  private final boolean logsAll;
-  private final long slowNanos;
+  private final Meters meters;
+  private final RequestLogSettings settings;
   private final LogThrottle slowLines;
 
   @Inject
-  RequestLog(RequestLogSettings settings) {
-    logsAll = settings.logsAll();
-    slowNanos = settings.slow().toNanos();
-    slowLines = new LogThrottle(settings.slowInterval().toMillis());
+  RequestLog(Meters meters, RequestLogSettings settings) {
+    this.meters = meters;
+    this.settings = settings;
+    this.slowLines = new LogThrottle(settings.slowInterval().toMillis());
   }
 
   /**
-   * Logs a request once it is answered, or now if it was refused.
-   *
-   * @param began the start of the request by {@link System#nanoTime}
-   * @param caller empty if the request was not authenticated
+   * Records a call whose response is about to be written. Event streams are left out, since they
+   * are open as long as the client wants. A call that asked to wait never counts as slow.
    */
-  public void logWhenAnswered(
-      HttpServletRequest request,
-      HttpServletResponse response,
-      long began,
-      Optional<Caller> caller) {
-    if (logsAll) {
-      String who = caller.map(it -> it.owner().principal()).filter(it -> !it.isEmpty()).orElse("-");
-      String path = request.getContextPath() + loggable(request);
-      String what = request.getRemoteAddr() + " " + who + " " + request.getMethod() + " " + path;
-      new CallEnd(
-              () -> {
-                long nanos = System.nanoTime() - began;
-                ACCESS.log(Level.INFO, "{0}", line(what, response.getStatus(), nanos));
-              })
-          .after(request);
+  public void answered(Call call, int status) {
+    Operation operation = call.operation;
+    if (operation == null) {
+      meters.count("unmatched", status);
+    } else if (!call.streams) {
+      long nanos = System.nanoTime() - call.beganNanos;
+      meters.count(operation.name(), status);
+      meters.time(operation.name(), call.waits, nanos);
+      if (settings.slow().isPositive() && !call.waits && nanos >= settings.slow().toNanos()) {
+        slowLines
+            .pass(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))
+            .ifPresent(others -> logSlow(line(what(call), status, nanos), others));
+      }
+    }
+    if (call.operator != null) {
+      OPERATORS.log(Level.INFO, "{0}: {1}, {2}", call.operator, what(call), status);
     }
   }
 
-  /**
-   * Returns the path and the action of a request. The id of a session is replaced, since a reader
-   * of the log could end the session with it.
-   */
-  private static String loggable(HttpServletRequest request) {
-    String path = RequestTarget.pathOf(request);
-    String action = RequestTarget.actionOf(request).map(name -> "?Action=" + name).orElse("");
-    return (path.startsWith("/session/") ? "/session/{session_id}" : path) + action;
-  }
-
-  /**
-   * Logs an answered request if it was slow.
-   *
-   * @param waits whether the caller had asked to wait; such a request never counts as slow
-   */
-  public void logIfSlow(String method, String path, int status, long nanos, boolean waits) {
-    if (slowNanos > 0 && !waits && nanos >= slowNanos) {
-      slowLines
-          .pass(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))
-          .ifPresent(others -> slow(line(method + " " + path, status, nanos), others));
-    }
-  }
-
-  private static void slow(String line, long others) {
+  private static void logSlow(String line, long others) {
     String more = others == 0 ? "" : ", and " + others + " more since the last such line";
     SLOW.log(Level.WARNING, "slow: {0}{1}", line, more);
+  }
+
+  /** Writes the line of the access log when the request has ended, which may be now. */
+  public void logWhenEnded(Call call, HttpServletResponse response) {
+    if (settings.logsAll()) {
+      String who = call.principal().isEmpty() ? "-" : call.principal();
+      String what = call.request().getRemoteAddr() + " " + who + " " + what(call);
+      new CallEnd(() -> logAccess(what, response.getStatus(), call)).after(call.request());
+    }
+  }
+
+  private static void logAccess(String what, int status, Call call) {
+    ACCESS.log(Level.INFO, "{0}", line(what, status, System.nanoTime() - call.beganNanos));
+  }
+
+  /**
+   * Returns the method and the path of a call, with the action of Amazon SQS. The id of a session
+   * is replaced, since a reader of the log could end the session with it.
+   */
+  private static String what(Call call) {
+    String pattern = call.operation == null ? "" : call.operation.path();
+    String path = call.path().startsWith("/session/") ? "/session/{session_id}" : call.path();
+    String action = pattern.startsWith("/?") ? pattern.substring(1) : "";
+    String shown = pattern.contains("{session_id}") ? pattern : path;
+    return call.method + " " + call.contextPath + shown + action;
   }
 
   private static String line(String what, int status, long nanos) {

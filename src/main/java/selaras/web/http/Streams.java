@@ -2,19 +2,18 @@ package selaras.web.http;
 
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.AsyncResponse;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.function.Function;
-import selaras.access.Owner;
-import selaras.access.PrincipalPlaces;
+import selaras.access.Capacity;
+import selaras.access.LimitReached;
+import selaras.access.Places;
 import selaras.access.PrincipalShare;
 import selaras.lifecycle.NodeState;
 
@@ -27,23 +26,15 @@ import selaras.lifecycle.NodeState;
  */
 @Singleton
 public class Streams {
-  /**
-   * The request attribute that marks requests whose response is an event stream. Their durations
-   * are not measured, since a stream is open as long as the client wants.
-   */
-  public static final String STREAMS = "selaras.streams";
-
   private static final Logger LOG = System.getLogger(Streams.class.getName());
 
-  private final Hangups hangups;
   private final PrincipalShare share;
   private final Map<String, Places> places = new ConcurrentHashMap<>();
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
   @Inject
-  Streams(Hangups hangups, PrincipalShare share, NodeState state) {
-    this.hangups = hangups;
+  Streams(PrincipalShare share, NodeState state) {
     this.share = share;
     state.endWaitsBy(this::close);
   }
@@ -53,55 +44,47 @@ public class Streams {
    * thread is interrupted.
    */
   public interface EventSender {
-    void run() throws IOException, InterruptedException;
+    void send(EventStream stream) throws IOException, InterruptedException;
   }
 
   /**
    * Sends events to a client until it hangs up.
    *
-   * @param request a suspended request
-   * @param answer the response; only the stream may use it from now on
+   * @param answer the suspended response; only the stream may use it from now on
    * @param what the word for such clients in messages, in the plural
    * @param max how many of them one node serves at once; further ones are refused
-   * @param owner the caller to whom the place is charged
    */
-  public void open(
-      HttpServletRequest request,
-      AsyncResponse answer,
-      String what,
-      int max,
-      Owner owner,
-      Function<EventStream, EventSender> newSender)
+  public void open(Call call, AsyncResponse answer, String what, int max, EventSender sender)
       throws IOException {
-    Runnable releasePlace =
-        places.computeIfAbsent(what, any -> new Places(what, max, share)).take(owner);
-    boolean begun = false;
+    Places free =
+        places.computeIfAbsent(what, any -> new Places(Capacity.ofNode(what, max, share)));
+    Optional<LimitReached> refusal = free.take(call.owner());
+    if (refusal.isPresent()) {
+      throw Problem.tooMany(refusal.get());
+    }
+    Runnable releasePlace = () -> free.giveBack(call.owner());
     try {
-      EventStream stream = new EventStream(request, answer);
-      begin(request, newSender.apply(stream), stream, releasePlace);
-      begun = true;
-    } finally {
-      if (!begun) {
-        releasePlace.run();
-      }
+      begin(call, sender, new EventStream(call.request(), answer), releasePlace);
+    } catch (IOException | RuntimeException | Error e) {
+      releasePlace.run();
+      throw e;
     }
   }
 
-  private void begin(
-      HttpServletRequest request, EventSender sender, EventStream stream, Runnable releasePlace) {
+  private void begin(Call call, EventSender sender, EventStream stream, Runnable releasePlace) {
     CompletableFuture<Void> end = new CompletableFuture<>();
     Thread thread =
         Thread.ofPlatform()
             .daemon()
             .name("event-stream")
             .unstarted(() -> run(sender, stream, end, releasePlace));
-    end.exceptionally(
-        hungUp -> {
-          thread.interrupt();
-          return null;
-        });
-    hangups.cancelOnHangup(request, end);
-    request.setAttribute(STREAMS, true);
+    call.waitFor(end)
+        .exceptionally(
+            hungUp -> {
+              thread.interrupt();
+              return null;
+            });
+    call.streams = true;
     thread.start();
   }
 
@@ -110,7 +93,7 @@ public class Streams {
     threads.add(Thread.currentThread());
     try {
       if (!closed) {
-        sender.run();
+        sender.send(stream);
       }
     } catch (IOException | InterruptedException e) {
       LOG.log(Level.DEBUG, "a client has hung up: " + e.getMessage());
@@ -129,36 +112,5 @@ public class Streams {
   private void close() {
     closed = true;
     threads.forEach(Thread::interrupt);
-  }
-
-  /** A limit for the number of event streams of one kind that are open at once. */
-  private static final class Places {
-    private final String what;
-    private final int max;
-    private final Semaphore free;
-    private final PrincipalPlaces shares;
-
-    /**
-     * @param share the share of the places that one principal may take
-     */
-    Places(String what, int max, PrincipalShare share) {
-      this.what = what;
-      this.max = max;
-      this.free = new Semaphore(max);
-      this.shares = new PrincipalPlaces(what, share, max);
-    }
-
-    /** Takes a place and returns an action that releases it. */
-    Runnable take(Owner owner) {
-      shares.take(owner);
-      if (!free.tryAcquire()) {
-        shares.giveBack(owner);
-        throw Problem.of(429, "too many " + what, "at most " + max + " on one node").retryAfter(1);
-      }
-      return () -> {
-        free.release();
-        shares.giveBack(owner);
-      };
-    }
   }
 }

@@ -1,12 +1,10 @@
 package selaras.web.lock;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import selaras.access.Owner;
 import selaras.lock.table.Claim;
 import selaras.lock.table.Holder;
-import selaras.lock.table.LockMode;
 import selaras.lock.table.LockOutcome;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
@@ -38,7 +36,7 @@ final class LockAnswers {
       case LockOutcome.Released released ->
           JsonAnswer.success()
               .with("lock_id", released.lockId())
-              .with("holds_left", released.holds() > 0 ? released.holds() : null);
+              .withPositive("holds_left", released.holds());
       case LockOutcome.Forced forced ->
           JsonAnswer.success()
               .with("released", forced.holders().stream().map(LockViewAnswers::holder).toList());
@@ -64,19 +62,15 @@ final class LockAnswers {
           throw Problem.of(409, "session of another holder", "holder_id is not that of the session")
               .with("session_id", of.sessionId());
       case LockOutcome.OverLimit over ->
-          throw Problem.of(
-                  429, "too many " + over.what(), "at most " + over.limit() + " " + over.what())
-              .retryAfter(1);
+          throw Problem.tooMany(over.what(), "at most " + over.limit() + " " + over.what());
+      case LockOutcome.OverShare over -> throw Problem.tooMany(over.limit());
       case LockOutcome.Reused reused ->
           throw Problem.of(
                   409,
                   "request id reused",
                   "this request_id belongs to a different earlier request")
               .with("member", "request_id");
-      case LockOutcome.Granted granted -> throw unexpected(granted);
-      case LockOutcome.Held held -> throw unexpected(held);
-      case LockOutcome.Queued queued -> throw unexpected(queued);
-      case LockOutcome.Done done -> throw unexpected(done);
+      default -> throw new IllegalStateException("not an answer for a client: " + outcome);
     };
   }
 
@@ -86,20 +80,8 @@ final class LockAnswers {
       of(outcome);
       return JsonAnswer.success().with("lock_id", lockId);
     } catch (Problem refusal) {
-      return new JsonAnswer()
-          .with("success", false)
-          .with("lock_id", lockId)
-          .with("title", refusal.title())
-          .with("status", refusal.status())
-          .with("detail", refusal.getMessage());
+      return refusal.asResult("lock_id", lockId);
     }
-  }
-
-  /** Returns the response for several locks, which is a success if all results are. */
-  static JsonAnswer renewals(List<JsonAnswer> results) {
-    return new JsonAnswer()
-        .with("success", results.stream().allMatch(it -> it.members().get("success").equals(true)))
-        .with("results", results);
   }
 
   private static JsonAnswer granted(LockOutcome.Granted granted, boolean list) {
@@ -108,16 +90,16 @@ final class LockAnswers {
     if (list) {
       answer.with("resources", parts(granted.wants()));
     } else {
-      answer.with("lock_type", word(first.mode())).with("resource_id", first.resource());
+      answer.with("lock_type", first.mode().word()).with("resource_id", first.resource());
     }
     return answer
         .with("holder_id", Owner.wordOf(granted.holderId()))
         .with("fencing_token", granted.fencingToken())
         .with("expires_in_ms", granted.leaseMillis())
-        .with("count", permits(first.mode(), first.count()))
-        .with("permits", permits(first.mode(), first.permits()))
+        .with("count", first.mode().ofSemaphore(first.count()))
+        .with("permits", first.mode().ofSemaphore(first.permits()))
         .with("holds", granted.holds() > 1 ? granted.holds() : null)
-        .with("already_held", granted.heldBefore() ? true : null);
+        .withFlag("already_held", granted.heldBefore());
   }
 
   /** Returns the resources of a lock, each with how it is locked. */
@@ -127,16 +109,15 @@ final class LockAnswers {
             want ->
                 new JsonAnswer()
                     .with("resource_id", want.resource())
-                    .with("lock_type", word(want.mode())))
+                    .with("lock_type", want.mode().word()))
         .toList();
   }
 
   private static Problem permitsDiffer(LockOutcome.PermitsDiffer differ) {
     String use = differ.isLock() ? "a lock" : "a semaphore with " + differ.permits() + " permits";
-    Problem problem =
-        Problem.of(409, "permits differ", "in use as " + use)
-            .with("resource_id", differ.resource());
-    return differ.isLock() ? problem : problem.with("permits", differ.permits());
+    return Problem.of(409, "permits differ", "in use as " + use)
+        .with("resource_id", differ.resource())
+        .with("permits", differ.isLock() ? null : differ.permits());
   }
 
   static Problem noSession(String sessionId) {
@@ -144,22 +125,12 @@ final class LockAnswers {
         .with("session_id", sessionId);
   }
 
-  private static IllegalStateException unexpected(LockOutcome outcome) {
-    return new IllegalStateException("not an answer for a client: " + outcome);
-  }
-
   private static Problem locked(LockOutcome.Held held, List<Claim> wants) {
     String names = wants.stream().map(Claim::resource).collect(Collectors.joining(", "));
-    Problem problem =
-        Problem.of(409, "locked by another holder", names + ": held or waited for by others")
-            .with("holders", held.holders().stream().map(LockAnswers::holder).toList());
-    if (wants.size() == 1) {
-      problem.with("resource_id", names);
-    }
-    if (held.delayMillis() > 0) {
-      problem.with("delayed_for_ms", held.delayMillis());
-    }
-    return problem;
+    return Problem.of(409, "locked by another holder", names + ": held or waited for by others")
+        .with("holders", held.holders().stream().map(LockAnswers::holder).toList())
+        .with("resource_id", wants.size() == 1 ? names : null)
+        .with("delayed_for_ms", held.delayMillis() > 0 ? held.delayMillis() : null);
   }
 
   /** Adds the holder, and its principal if callers are authenticated. */
@@ -171,7 +142,7 @@ final class LockAnswers {
 
   private static JsonAnswer holder(Holder holder) {
     return withHolder(new JsonAnswer().with("resource_id", holder.resource()), holder.holderId())
-        .with("lock_type", word(holder.mode()))
+        .with("lock_type", holder.mode().word())
         .with("fencing_token", holder.fencingToken())
         .with("expires_in_ms", holder.remainingMillis());
   }
@@ -183,17 +154,5 @@ final class LockAnswers {
 
   private static JsonAnswer link(LockOutcome.Link link) {
     return withHolder(new JsonAnswer(), link.holderId()).with("waits_for", link.resource());
-  }
-
-  static String word(LockMode mode) {
-    return switch (mode) {
-      case SHARED, EXCLUSIVE -> mode.name().toLowerCase(Locale.ROOT);
-      case PERMITS -> "semaphore";
-    };
-  }
-
-  /** Returns the number of permits, or null for a lock, which has none. */
-  static Integer permits(LockMode mode, int number) {
-    return mode == LockMode.PERMITS ? number : null;
   }
 }

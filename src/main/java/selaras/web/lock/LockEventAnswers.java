@@ -29,7 +29,7 @@ final class LockEventAnswers {
                 .with("index", entry.id().index())
                 .with("event", name(event))
                 .with("resource_id", want.resource())
-                .with("lock_type", LockAnswers.word(want.mode())),
+                .with("lock_type", want.mode().word()),
             event.holderId());
     switch (event) {
       case LockEvent.Queued queued -> {}

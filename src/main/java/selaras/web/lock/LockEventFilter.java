@@ -15,6 +15,7 @@ import selaras.lock.table.LockEvent;
  */
 record LockEventFilter(Predicate<String> resources, String holderId, String event) {
   static final String ANY = "any";
+  static final String[] EVENTS = {ANY, "queued", "granted", "left", "released", "expired", "lost"};
 
   /**
    * Returns the first part of the lock that matches this filter, or empty if the client does not

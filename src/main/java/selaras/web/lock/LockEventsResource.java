@@ -2,10 +2,8 @@ package selaras.web.lock;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HEAD;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.container.AsyncResponse;
@@ -19,13 +17,10 @@ import selaras.access.Role;
 import selaras.lock.EventId;
 import selaras.lock.EventLog;
 import selaras.lock.LockSettings;
-import selaras.web.access.CurrentCaller;
-import selaras.web.access.RequiresRole;
-import selaras.web.http.ParameterChecks;
+import selaras.web.http.Call;
 import selaras.web.http.Problem;
 import selaras.web.http.Query;
-import selaras.web.http.RequestLimits;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.RequiresRole;
 import selaras.web.http.Streams;
 
 /**
@@ -39,62 +34,35 @@ public class LockEventsResource {
   @Inject private EventLog events;
   @Inject private LockEventSender sender;
   @Inject private LockSettings settings;
-  @Inject private CurrentCaller callers;
   @Inject private Streams streams;
-  @Inject private RequestLimits limits;
 
   @GET
   @Path("lock/{resource_id: .+}/events")
   @RequiresRole(Role.READER)
-  public void follow(
-      @Context RequestTarget target,
-      @HeaderParam("Last-Event-ID") String lastId,
-      @Context HttpServletRequest request,
-      @Suspended AsyncResponse answer)
-      throws IOException {
-    String resource = ParameterChecks.between("/lock/", "/events", "resource_id", target, limits);
-    EventId from = from(new Query(target, limits), lastId);
-    follow(request, answer, new LockEventFilter(resource::equals, "", LockEventFilter.ANY), from);
+  public void follow(@Context Call call, @Suspended AsyncResponse answer) throws IOException {
+    String resource = call.name();
+    follow(call, answer, new LockEventFilter(resource::equals, "", LockEventFilter.ANY));
   }
 
   @GET
   @Path("locks/events")
   @RequiresRole(Role.READER)
-  public void followAll(
-      @Context RequestTarget target,
-      @HeaderParam("Last-Event-ID") String lastId,
-      @Context HttpServletRequest request,
-      @Suspended AsyncResponse answer)
-      throws IOException {
-    Query query = new Query(target, limits);
+  public void followAll(@Context Call call, @Suspended AsyncResponse answer) throws IOException {
+    Query query = call.query();
     String prefix = query.optionalName("prefix").orElse("");
     LockEventFilter interest =
         new LockEventFilter(
             name -> name.startsWith(prefix),
             query.optionalName("holder_id").orElse(""),
-            query.choice(
-                "event",
-                LockEventFilter.ANY,
-                LockEventFilter.ANY,
-                "queued",
-                "granted",
-                "left",
-                "released",
-                "expired",
-                "lost"));
-    follow(request, answer, interest, from(query, lastId));
+            query.choice("event", LockEventFilter.EVENTS));
+    follow(call, answer, interest);
   }
 
-  private void follow(
-      HttpServletRequest request, AsyncResponse answer, LockEventFilter interest, EventId from)
+  private void follow(Call call, AsyncResponse answer, LockEventFilter interest)
       throws IOException {
-    streams.open(
-        request,
-        answer,
-        "followers",
-        settings.maxFollowers(),
-        callers.current().owner(),
-        stream -> () -> sender.send(stream, interest, from));
+    EventId from = from(call);
+    int max = settings.maxFollowers();
+    streams.open(call, answer, "followers", max, stream -> sender.send(stream, interest, from));
   }
 
   /**
@@ -120,11 +88,11 @@ public class LockEventsResource {
    * parameter {@code after}: when a browser reconnects, it adds the header, but does not change the
    * URL.
    */
-  private EventId from(Query query, String lastId) {
-    return Optional.ofNullable(lastId)
+  private EventId from(Call call) {
+    return Optional.ofNullable(call.request().getHeader("Last-Event-ID"))
         .filter(text -> !text.isEmpty())
         .map(text -> id("Last-Event-ID", text))
-        .or(() -> query.optionalName("after").map(text -> id("after", text)))
+        .or(() -> call.query().optionalName("after").map(text -> id("after", text)))
         .orElseGet(events::last);
   }
 

@@ -53,28 +53,27 @@ final class LockViewAnswers {
     Optional<Holder> first = view.holders().stream().findFirst();
     return answer
         .with("resource_id", view.resource())
-        .with("lock_type", first.map(holder -> LockAnswers.word(holder.mode())).orElse("free"))
+        .with("lock_type", first.map(holder -> holder.mode().word()).orElse("free"))
         .with(
-            "permits",
-            first.map(holder -> LockAnswers.permits(holder.mode(), view.permits())).orElse(null))
+            "permits", first.map(holder -> holder.mode().ofSemaphore(view.permits())).orElse(null))
         .with("holders", view.holders().stream().map(LockViewAnswers::holder).toList())
         .with("waiters", view.waiters().stream().map(LockViewAnswers::waiter).toList())
         .with("waiting", view.waiting())
-        .with("delayed_for_ms", view.delayMillis() > 0 ? view.delayMillis() : null);
+        .withPositive("delayed_for_ms", view.delayMillis());
   }
 
   static JsonAnswer holder(Holder holder) {
     return LockAnswers.withHolder(new JsonAnswer(), holder.holderId())
-        .with("lock_type", LockAnswers.word(holder.mode()))
-        .with("count", LockAnswers.permits(holder.mode(), holder.count()))
+        .with("lock_type", holder.mode().word())
+        .with("count", holder.mode().ofSemaphore(holder.count()))
         .with("fencing_token", holder.fencingToken())
         .with("expires_in_ms", holder.remainingMillis());
   }
 
   private static JsonAnswer waiter(ResourceView.Waiting waiting) {
     return LockAnswers.withHolder(new JsonAnswer(), waiting.holderId())
-        .with("lock_type", LockAnswers.word(waiting.mode()))
-        .with("count", LockAnswers.permits(waiting.mode(), waiting.count()))
+        .with("lock_type", waiting.mode().word())
+        .with("count", waiting.mode().ofSemaphore(waiting.count()))
         .with("wait_ends_in_ms", waiting.remainingMillis());
   }
 }

@@ -12,14 +12,13 @@ import java.math.BigDecimal;
 import java.util.concurrent.CompletionStage;
 import selaras.access.Role;
 import selaras.lock.Locks;
-import selaras.web.access.RequiresRole;
+import selaras.web.http.Call;
 import selaras.web.http.FastPath;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.LargeResponses;
-import selaras.web.http.ParameterChecks;
+import selaras.web.http.Members;
 import selaras.web.http.Query;
-import selaras.web.http.RequestLimits;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.RequiresRole;
 
 /**
  * The operations that return the state of locks. The reads are linearizable, or with {@code
@@ -38,16 +37,14 @@ public class LockViewsResource {
 
   @Inject private Locks locks;
   @Inject private LargeResponses largeResponses;
-  @Inject private RequestLimits limits;
 
   @GET
   @Path("lock/{resource_id: .+}")
   @FastPath
   @RequiresRole(Role.READER)
-  public CompletionStage<JsonAnswer> look(@Context RequestTarget target) {
-    String resource = ParameterChecks.afterPath("/lock/", "resource_id", target, limits);
+  public CompletionStage<JsonAnswer> look(@Context Call call) {
     return locks
-        .look(resource, LockRequests.consistency(new Query(target, limits)))
+        .look(call.name(), LockRequests.consistency(call.query()))
         .thenApply(LockViewAnswers::resource);
   }
 
@@ -55,13 +52,11 @@ public class LockViewsResource {
   @GET
   @Path("lock/{resource_id: .+}/token/{token: [0-9]+}")
   @RequiresRole(Role.READER)
-  public CompletionStage<JsonAnswer> check(
-      @Context RequestTarget target, @PathParam("token") String digits) {
-    long token = ParameterChecks.inRange("token", new BigDecimal(digits), 0, Long.MAX_VALUE);
-    String resource =
-        ParameterChecks.between("/lock/", "/token/" + digits, "resource_id", target, limits);
+  public CompletionStage<JsonAnswer> check(@Context Call call, @PathParam("token") String digits) {
+    long token = Members.inRange("token", new BigDecimal(digits), 0, Long.MAX_VALUE);
+    String resource = call.nameBefore("/token/" + digits);
     return locks
-        .current(resource, token, LockRequests.consistency(new Query(target, limits)))
+        .current(resource, token, LockRequests.consistency(call.query()))
         .thenApply(holder -> LockViewAnswers.checked(resource, token, holder));
   }
 
@@ -72,9 +67,9 @@ public class LockViewsResource {
   @GET
   @Path("locks")
   @RequiresRole(Role.READER)
-  public CompletionStage<JsonAnswer> list(@Context RequestTarget target) {
-    Query query = new Query(target, limits);
-    int limit = (int) query.number("limit", DEFAULT_LIMIT, 1, MAX_LIMIT);
+  public CompletionStage<JsonAnswer> list(@Context Call call) {
+    Query query = call.query();
+    int limit = query.count("limit", DEFAULT_LIMIT, MAX_LIMIT);
     return largeResponses
         .ofList(
             locks.list(

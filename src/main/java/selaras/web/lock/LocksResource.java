@@ -2,7 +2,6 @@ package selaras.web.lock;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.POST;
@@ -17,21 +16,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import selaras.access.Role;
+import selaras.async.Futures;
 import selaras.lock.Locks;
 import selaras.lock.table.Claim;
 import selaras.lock.table.LockOutcome;
 import selaras.lock.table.LockTerms;
-import selaras.web.access.CurrentCaller;
-import selaras.web.access.RequiresRole;
 import selaras.web.http.Body;
+import selaras.web.http.Call;
 import selaras.web.http.FastPath;
-import selaras.web.http.Hangups;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.ParameterChecks;
 import selaras.web.http.Problem;
-import selaras.web.http.Query;
-import selaras.web.http.RequestLimits;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.RequiresRole;
 
 /**
  * The operations that acquire, renew and release locks. {@link LockViewsResource} returns their
@@ -45,47 +40,41 @@ public class LocksResource {
   private static final int MOST_RENEWALS = 500;
 
   @Inject private Locks locks;
-  @Inject private CurrentCaller callers;
-  @Inject private Hangups hangups;
   @Inject private LockRequests requests;
-  @Inject private RequestLimits limits;
 
   @POST
   @Path("lock")
   @FastPath
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<JsonAnswer> acquire(@Context HttpServletRequest request, Body body) {
-    return acquire(request, body, List.of(LockRequests.want(body)), false);
+  public CompletionStage<JsonAnswer> acquire(Body body) {
+    return acquire(body, List.of(LockRequests.want(body)), false);
   }
 
   @POST
   @Path("locks")
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<JsonAnswer> acquireAll(@Context HttpServletRequest request, Body body) {
-    return acquire(request, body, requests.wants(body), true);
+  public CompletionStage<JsonAnswer> acquireAll(Body body) {
+    return acquire(body, requests.wants(body), true);
   }
 
   @POST
   @Path("semaphore/{name: .+}")
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<JsonAnswer> acquirePermits(
-      @Context HttpServletRequest request, @Context RequestTarget target, Body body) {
-    String name = ParameterChecks.afterPath("/semaphore/", "name", target, limits);
-    return acquire(request, body, List.of(LockRequests.permits(name, body)), false);
+  public CompletionStage<JsonAnswer> acquirePermits(Body body) {
+    return acquire(body, List.of(LockRequests.permits(body)), false);
   }
 
-  private CompletionStage<JsonAnswer> acquire(
-      HttpServletRequest request, Body body, List<Claim> wants, boolean list) {
+  private CompletionStage<JsonAnswer> acquire(Body body, List<Claim> wants, boolean list) {
     LockTerms terms = requests.terms(body);
     CompletableFuture<LockOutcome> outcome =
         locks.acquire(
-            callers.current().owner(),
-            requests.requestId(body),
-            requests.holder(body),
+            body.call().owner(),
+            body.requestId().orElse(""),
+            LockRequests.holder(body),
             wants,
             terms);
     if (terms.waitMillis() > 0) {
-      hangups.cancelOnHangup(request, outcome);
+      body.call().waitFor(outcome);
     }
     return outcome.thenApply(answer -> LockAnswers.acquired(answer, wants, list));
   }
@@ -96,7 +85,7 @@ public class LocksResource {
   @RequiresRole(Role.CLIENT)
   public CompletionStage<JsonAnswer> renew(Body body) {
     return locks
-        .renew(requests.requestId(body), requests.lockId(body), requests.lease(body))
+        .renew(body.requestId().orElse(""), LockRequests.lockId(body), requests.lease(body))
         .thenApply(LockAnswers::of);
   }
 
@@ -108,14 +97,12 @@ public class LocksResource {
     // a list, since all members are checked before the first lock is renewed
     List<Supplier<CompletableFuture<JsonAnswer>>> renewals =
         body.objects("locks", MOST_RENEWALS).stream().map(this::renewal).toList();
-    List<CompletableFuture<JsonAnswer>> results = renewals.stream().map(Supplier::get).toList();
-    return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
-        .thenApply(
-            done -> LockAnswers.renewals(results.stream().map(CompletableFuture::join).toList()));
+    return Futures.all(renewals.stream().map(Supplier::get).toList())
+        .thenApply(results -> JsonAnswer.success().withResults(results));
   }
 
   private Supplier<CompletableFuture<JsonAnswer>> renewal(Body lock) {
-    String id = requests.lockId(lock);
+    String id = LockRequests.lockId(lock);
     Duration lease = requests.lease(lock);
     return () -> locks.renew("", id, lease).thenApply(outcome -> LockAnswers.renewal(id, outcome));
   }
@@ -125,14 +112,14 @@ public class LocksResource {
   @FastPath
   @RequiresRole(Role.CLIENT)
   public CompletionStage<JsonAnswer> release(Body body) {
-    String requestId = requests.requestId(body);
+    String requestId = body.requestId().orElse("");
     if (!body.has("lock_id") && !body.has("resource_id")) {
       throw Problem.badMember("lock_id", "is required, or resource_id and holder_id");
     }
     var released =
         body.has("lock_id")
-            ? locks.release(requestId, requests.lockId(body))
-            : locks.release(requestId, body.name("resource_id"), requests.holderId(body));
+            ? locks.release(requestId, LockRequests.lockId(body))
+            : locks.release(requestId, body.name("resource_id"), LockRequests.holderId(body));
     return released.thenApply(LockAnswers::of);
   }
 
@@ -144,13 +131,10 @@ public class LocksResource {
   @Path("lock/{resource_id: .+}")
   @Consumes(MediaType.WILDCARD)
   @RequiresRole(Role.OPERATOR)
-  public CompletionStage<JsonAnswer> force(@Context RequestTarget target) {
-    String resource = ParameterChecks.afterPath("/lock/", "resource_id", target, limits);
-    String requestId = requests.requestId(new Query(target, limits));
-    return locks
-        .force(
-            requestId.isEmpty() ? callers.current().owner().sign(UUID.randomUUID()) : requestId,
-            resource)
-        .thenApply(LockAnswers::of);
+  public CompletionStage<JsonAnswer> force(@Context Call call) {
+    String resource = call.name();
+    String requestId =
+        call.query().requestId().orElseGet(() -> call.owner().sign(UUID.randomUUID()));
+    return locks.force(requestId, resource).thenApply(LockAnswers::of);
   }
 }

@@ -14,14 +14,11 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.concurrent.CompletionStage;
 import selaras.access.Role;
 import selaras.lock.Locks;
-import selaras.web.access.CurrentCaller;
-import selaras.web.access.RequiresRole;
 import selaras.web.http.Body;
+import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.LargeResponses;
-import selaras.web.http.Query;
-import selaras.web.http.RequestLimits;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.RequiresRole;
 
 /**
  * The operations that open, read, renew and close sessions. One heartbeat of a session renews all
@@ -33,9 +30,7 @@ import selaras.web.http.RequestTarget;
 public class SessionsResource {
   @Inject private Locks locks;
   @Inject private LargeResponses largeResponses;
-  @Inject private CurrentCaller callers;
   @Inject private LockRequests requests;
-  @Inject private RequestLimits limits;
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
@@ -43,9 +38,9 @@ public class SessionsResource {
   public CompletionStage<JsonAnswer> open(Body body) {
     return locks
         .openSession(
-            callers.current().owner(),
-            requests.requestId(body),
-            requests.holderId(body),
+            body.call().owner(),
+            body.requestId().orElse(""),
+            LockRequests.holderId(body),
             requests.lease(body))
         .thenApply(LockAnswers::of);
   }
@@ -56,32 +51,29 @@ public class SessionsResource {
   @Consumes(MediaType.WILDCARD)
   @RequiresRole(Role.CLIENT)
   public CompletionStage<JsonAnswer> heartbeat(
-      @PathParam("session_id") String sessionId, @Context RequestTarget target) {
-    String own = requests.own("session_id", sessionId);
-    return locks.heartbeat(requestId(target), own).thenApply(LockAnswers::of);
+      @PathParam("session_id") String sessionId, @Context Call call) {
+    String own = call.own("session_id", sessionId);
+    return locks.heartbeat(call.query().requestId().orElse(""), own).thenApply(LockAnswers::of);
   }
 
   @DELETE
   @Path("{session_id}")
   @RequiresRole(Role.CLIENT)
   public CompletionStage<JsonAnswer> close(
-      @PathParam("session_id") String sessionId, @Context RequestTarget target) {
-    String own = requests.own("session_id", sessionId);
-    return locks.closeSession(requestId(target), own).thenApply(LockAnswers::of);
+      @PathParam("session_id") String sessionId, @Context Call call) {
+    String own = call.own("session_id", sessionId);
+    return locks.closeSession(call.query().requestId().orElse(""), own).thenApply(LockAnswers::of);
   }
 
   @GET
   @Path("{session_id}")
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<JsonAnswer> look(@PathParam("session_id") String sessionId) {
+  public CompletionStage<JsonAnswer> look(
+      @PathParam("session_id") String sessionId, @Context Call call) {
     return largeResponses
-        .ofList(locks.session(requests.own("session_id", sessionId)))
+        .ofList(locks.session(call.own("session_id", sessionId)))
         .thenApply(
             view ->
                 LockViewAnswers.session(view.orElseThrow(() -> LockAnswers.noSession(sessionId))));
-  }
-
-  private String requestId(RequestTarget target) {
-    return requests.requestId(new Query(target, limits));
   }
 }

@@ -9,7 +9,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import selaras.web.http.NoBodyResponse;
 
 /**
  * The filter that adds the metrics of this node to those of the server at {@code /metrics}. If the
@@ -33,7 +32,7 @@ public class MetricsFilter extends HttpFilter {
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {
     if (request.getMethod().equals("HEAD")) {
-      get(new AsGet(request), new NoBodyResponse(response), chain);
+      get(new AsGet(request), response, chain);
     } else if (request.getMethod().equals("OPTIONS") && !isForTheServer(request)) {
       response.setHeader("Allow", METHODS);
     } else {

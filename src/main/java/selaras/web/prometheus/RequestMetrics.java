@@ -1,21 +1,18 @@
 package selaras.web.prometheus;
 
-import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import java.util.Arrays;
 import java.util.List;
-import selaras.web.http.AnsweredRequests;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Meters;
 import selaras.web.http.Operation;
-import selaras.web.http.RequestLog;
 
 /**
  * The metrics of requests: their number by operation and status, and their durations. The number of
@@ -24,8 +21,8 @@ import selaras.web.http.RequestLog;
  *
  * <p>Thread-safe. A request costs three additions to striped counters.
  */
-@ApplicationScoped
-public class RequestMetrics implements Meters, AnsweredRequests {
+@Singleton
+public class RequestMetrics implements Meters {
   /**
    * The upper bounds of the histogram buckets in seconds. A read from the cache takes less than the
    * first bound, and a long wait takes as much as the last.
@@ -34,12 +31,11 @@ public class RequestMetrics implements Meters, AnsweredRequests {
     0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60
   };
 
-  @Inject private RequestLog log;
-  private Histogram durations;
-  private Counter requests;
+  private final Histogram durations;
+  private final Counter requests;
 
   @Inject
-  void register(PrometheusRegistry registry) {
+  RequestMetrics(PrometheusRegistry registry) {
     durations =
         Histogram.builder()
             .name("selaras_request_duration_seconds")
@@ -59,22 +55,18 @@ public class RequestMetrics implements Meters, AnsweredRequests {
   }
 
   @Override
-  public Meter of(Operation operation) {
-    String name = operation.toString();
-    DistributionDataPoint atOnce = durations(name, false);
-    return (method, path, status, nanos, waits) -> {
-      (waits ? durations(name, true) : atOnce).observe(nanos / 1e9);
-      answered(name, status);
-      log.logIfSlow(method, path, status, nanos, waits);
-    };
+  public void register(Operation operation) {
+    durations.initLabelValues(operation.name(), "false");
   }
 
-  private DistributionDataPoint durations(String operation, boolean waits) {
-    return durations.labelValues(operation, Boolean.toString(waits));
-  }
-
-  void answered(String operation, int status) {
+  @Override
+  public void count(String operation, int status) {
     requests.labelValues(operation, Integer.toString(status)).inc();
+  }
+
+  @Override
+  public void time(String operation, boolean waits, long nanos) {
+    durations.labelValues(operation, Boolean.toString(waits)).observe(nanos / 1e9);
   }
 
   @Override

@@ -2,8 +2,10 @@ package selaras.web.queue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import selaras.web.http.Problem;
 
 /**
@@ -40,11 +42,6 @@ final class BatchEntries<T> {
     return entries;
   }
 
-  /** Returns whether all entries are refused, so that there is nothing to execute. */
-  boolean isRefused() {
-    return !problems.contains(null);
-  }
-
   /**
    * Returns the entries to execute. Each entry keeps its position. If the caller repeats the
    * request, the earlier outcomes are found by position, even if the caller has corrected an entry.
@@ -56,15 +53,25 @@ final class BatchEntries<T> {
   }
 
   /**
-   * Returns the result of each entry, in the order of the request. If all entries are refused for
-   * the same reason, throws the problem of the first one, which then applies to the whole request.
+   * Executes the entries, unless all are refused already, and returns the result of each in the
+   * order of the request. If all entries are refused for the same reason, fails with the problem of
+   * the first one, which then applies to the whole request.
    *
-   * @param outcomes the outcomes in the order of the request; those of refused entries are ignored
+   * @param call returns the outcomes in the order of the request; those of refused entries are
+   *     ignored
    * @param result creates the result for an outcome, or throws the problem if the outcome is a
    *     refusal
    * @param refusal creates the result for a problem; the entry is null if it could not be read
    */
-  <O, R> List<R> results(
+  <O, R> CompletableFuture<List<R>> run(
+      Supplier<CompletableFuture<List<O>>> call,
+      BiFunction<T, O, R> result,
+      BiFunction<T, Problem, R> refusal) {
+    return (problems.contains(null) ? call.get() : CompletableFuture.completedFuture(List.<O>of()))
+        .thenApply(outcomes -> results(outcomes, result, refusal));
+  }
+
+  private <O, R> List<R> results(
       List<O> outcomes, BiFunction<T, O, R> result, BiFunction<T, Problem, R> refusal) {
     List<R> results = new ArrayList<>();
     List<Problem> refusals = new ArrayList<>();

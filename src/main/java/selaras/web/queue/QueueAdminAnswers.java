@@ -3,21 +3,15 @@ package selaras.web.queue;
 import java.util.Locale;
 import java.util.function.Supplier;
 import selaras.queue.DeadLetter;
-import selaras.queue.Message;
 import selaras.queue.PeekedMessage;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueStats;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.RawJson;
 
 /** Creates the responses to operators about queues. */
 final class QueueAdminAnswers {
   private QueueAdminAnswers() {}
-
-  static JsonAnswer success(String queue) {
-    return JsonAnswer.success().with("queue", queue);
-  }
 
   /** Adds the statistics of a queue to a response. */
   static JsonAnswer stats(JsonAnswer answer, QueueStats stats) {
@@ -45,39 +39,26 @@ final class QueueAdminAnswers {
   /** Describes a message that a consumer could receive now. */
   static JsonAnswer peeked(PeekedMessage peeked) {
     JsonAnswer answer =
-        message(peeked.message())
+        QueueAnswers.withMessage(new JsonAnswer(), peeked.message())
             .with("deliveries", peeked.deliveries())
             .with("age_ms", peeked.age().toMillis());
-    return withTrace(answer, peeked.message());
+    return QueueAnswers.withTrace(answer, peeked.message());
   }
 
   static JsonAnswer dead(DeadLetter letter) {
     JsonAnswer answer =
-        message(letter.message())
+        QueueAnswers.withMessage(new JsonAnswer(), letter.message())
             .with("reason", letter.reason().name().toLowerCase(Locale.ROOT))
             .with("deliveries", letter.deliveries())
             .with("dead_for_ms", letter.deadFor().toMillis())
             .with("first_delivery_ago_ms", letter.sinceFirstDelivery().toMillis())
             .with("last_delivery_ago_ms", letter.sinceLastDelivery().toMillis());
-    return withTrace(answer, letter.message());
-  }
-
-  private static JsonAnswer message(Message message) {
-    return new JsonAnswer()
-        .with("message", new RawJson(message.body()))
-        .with("message_id", message.id())
-        .with("key", message.key().orElse(null));
-  }
-
-  private static JsonAnswer withTrace(JsonAnswer answer, Message message) {
-    return answer
-        .with("traceparent", QueueAnswers.traceparent(message))
-        .with("tracestate", QueueAnswers.tracestate(message));
+    return QueueAnswers.withTrace(answer, letter.message());
   }
 
   /** Describes a queue. The last two members are missing if it keeps all messages. */
   static JsonAnswer definition(String queue, QueueDefinition definition) {
-    return success(queue)
+    return QueueAnswers.success(queue)
         .with("partitions", definition.partitions())
         .with("ordering", definition.ordering().name().toLowerCase(Locale.ROOT))
         .with("max_deliveries", definition.maxDeliveries())
@@ -86,9 +67,7 @@ final class QueueAdminAnswers {
         .with("in_flight_max", definition.inFlightMax())
         .with("message_max_bytes", definition.messageBytes())
         .with("dedup_window_ms", definition.dedupWindow().toMillis())
-        .with(
-            "retention_ms",
-            definition.retention().isZero() ? null : definition.retention().toMillis())
+        .withPositive("retention_ms", definition.retention().toMillis())
         .with("dead_letter_queue", definition.deadLetterQueue().orElse(null));
   }
 }

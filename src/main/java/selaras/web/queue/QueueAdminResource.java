@@ -17,21 +17,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import selaras.access.Role;
 import selaras.queue.DefineOutcome;
 import selaras.queue.DefineOutcome.Defined;
 import selaras.queue.DefineOutcome.DifferentPartitioning;
-import selaras.queue.DefineOutcome.TooManyQueues;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueDefinition;
-import selaras.web.access.RequiresRole;
 import selaras.web.http.Body;
+import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.LargeResponses;
 import selaras.web.http.Problem;
 import selaras.web.http.Query;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.RequiresRole;
 
 /**
  * The operations for the administration of one queue: its definition, statistics, peek, purge and
@@ -51,21 +52,22 @@ public class QueueAdminResource {
   @Path("/{queue}")
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.OPERATOR)
-  public Response define(@Context RequestTarget target, Body body) {
-    String queue = requests.queue(target, "/queue/");
+  public Response define(Body body) {
+    String queue = body.call().name();
     QueueDefinition definition =
         requests
             .definition(queue, body)
             .withProperties(
                 catalog.latest(queue).map(QueueDefinition::properties).orElse(Map.of()));
-    DefineOutcome outcome = catalog.define(requests.owner(), queue, definition, requests.id(body));
+    DefineOutcome outcome =
+        catalog.define(body.call().owner(), queue, definition, body.requestId());
     return switch (outcome) {
       case Defined it ->
           Response.status(it.created() ? 201 : 200)
               .entity(QueueAdminAnswers.definition(queue, it.definition()))
               .build();
       case DifferentPartitioning it -> throw placedOtherwise(it.existing());
-      case TooManyQueues it -> throw QueueAnswers.tooMany("too many queues", "queues", it.limit());
+      case DefineOutcome.OverLimit it -> throw Problem.tooMany(it.limit());
     };
   }
 
@@ -81,12 +83,12 @@ public class QueueAdminResource {
   @GET
   @Path("/{queue}")
   @RequiresRole(Role.READER)
-  public JsonAnswer definition(@Context RequestTarget target) {
-    String queue = requests.queue(target, "/queue/");
+  public JsonAnswer definition(@Context Call call) {
+    String queue = call.name();
     return catalog
         .definition(queue)
         .map(definition -> QueueAdminAnswers.definition(queue, definition))
-        .orElseThrow(QueueAdminResource::noSuchQueue);
+        .orElseThrow(() -> Problem.notFound("no such queue"));
   }
 
   /**
@@ -96,57 +98,47 @@ public class QueueAdminResource {
   @DELETE
   @Path("/{queue}")
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer delete(@Context RequestTarget target) {
-    String queue = requests.queue(target, "/queue/");
-    if (!removal.delete(queue, requests.id(target))) {
-      throw noSuchQueue();
+  public JsonAnswer delete(@Context Call call) {
+    String queue = call.name();
+    if (!removal.delete(queue, call.query().requestId())) {
+      throw Problem.notFound("no such queue");
     }
-    return QueueAdminAnswers.success(queue);
-  }
-
-  private static Problem noSuchQueue() {
-    return Problem.of(404, "not found", "no such queue");
+    return QueueAnswers.success(queue);
   }
 
   @GET
   @Path("/stats/{queue}")
   @RequiresRole(Role.READER)
-  public JsonAnswer stats(@Context RequestTarget target) {
-    String queue = requests.queue(target, "/queue/stats/");
-    return QueueAdminAnswers.stats(QueueAdminAnswers.success(queue), admin.stats(queue));
+  public JsonAnswer stats(@Context Call call) {
+    String queue = call.name();
+    return QueueAdminAnswers.stats(QueueAnswers.success(queue), admin.stats(queue));
   }
 
   @GET
   @Path("/peek/{queue}")
   @RequiresRole(Role.READER)
-  public CompletionStage<JsonAnswer> peek(@Context RequestTarget target) {
-    String queue = requests.queue(target, "/queue/peek/");
-    int max = requests.max(requests.query(target));
-    return largeResponses.ofList(
-        () ->
-            QueueAdminAnswers.success(queue)
-                .with(
-                    "messages",
-                    admin.peek(queue, max).stream().map(QueueAdminAnswers::peeked).toList()));
+  public CompletionStage<JsonAnswer> peek(@Context Call call) {
+    String queue = call.name();
+    int max = requests.max(call.query());
+    return messages(queue, () -> admin.peek(queue, max).stream().map(QueueAdminAnswers::peeked));
   }
 
   @GET
   @Path("/dead/{queue}")
   @RequiresRole(Role.READER)
-  public CompletionStage<JsonAnswer> dead(@Context RequestTarget target) {
-    String queue = requests.queue(target, "/queue/dead/");
-    Query query = requests.query(target);
+  public CompletionStage<JsonAnswer> dead(@Context Call call) {
+    String queue = call.name();
+    Query query = call.query();
     int max = requests.entries(query);
     String after =
         query.optionalName("after").map(id -> QueueRequests.messageId("after", id)).orElse("");
+    return messages(
+        queue, () -> admin.deadLetters(queue, after, max).stream().map(QueueAdminAnswers::dead));
+  }
+
+  private CompletionStage<JsonAnswer> messages(String queue, Supplier<Stream<JsonAnswer>> all) {
     return largeResponses.ofList(
-        () ->
-            QueueAdminAnswers.success(queue)
-                .with(
-                    "messages",
-                    admin.deadLetters(queue, after, max).stream()
-                        .map(QueueAdminAnswers::dead)
-                        .toList()));
+        () -> QueueAnswers.success(queue).with("messages", all.get().toList()));
   }
 
   /**
@@ -157,15 +149,15 @@ public class QueueAdminResource {
   @Path("/redrive/{queue}")
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer redrive(@Context RequestTarget target, Body body) {
-    String queue = requests.queue(target, "/queue/redrive/");
+  public JsonAnswer redrive(Body body) {
+    String queue = body.call().name();
     Optional<String> messageId =
         body.optionalName("message_id").map(id -> QueueRequests.messageId("message_id", id));
-    List<String> ids = admin.redrive(queue, messageId, requests.id(body));
+    List<String> ids = admin.redrive(queue, messageId, body.requestId());
     if (messageId.isPresent() && ids.isEmpty()) {
-      throw Problem.of(404, "not found", "no dead letter of this message id");
+      throw Problem.notFound("no dead letter of this message id");
     }
-    return QueueAdminAnswers.success(queue)
+    return QueueAnswers.success(queue)
         .with("redriven", ids.size())
         .with("message_id", messageId.map(asked -> ids.get(0)).orElse(null))
         .with("dead", admin.stats(queue).dead());
@@ -175,11 +167,11 @@ public class QueueAdminResource {
   @Path("/purge/{queue}")
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer purge(@Context RequestTarget target, Body body) {
-    String queue = requests.queue(target, "/queue/purge/");
-    String what = body.choice("what", "messages", "messages", "dead", "all");
+  public JsonAnswer purge(Body body) {
+    String queue = body.call().name();
+    String what = body.choice("what", "messages", "dead", "all");
     long purged =
-        admin.purge(queue, !what.equals("dead"), !what.equals("messages"), requests.id(body));
-    return QueueAdminAnswers.success(queue).with("purged", purged);
+        admin.purge(queue, !what.equals("dead"), !what.equals("messages"), body.requestId());
+    return QueueAnswers.success(queue).with("purged", purged);
   }
 }

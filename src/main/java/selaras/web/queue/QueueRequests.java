@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Supplier;
-import selaras.access.Caller;
-import selaras.access.Owner;
 import selaras.queue.Consume;
 import selaras.queue.LeaseCommand;
 import selaras.queue.MessageId;
@@ -23,20 +20,13 @@ import selaras.queue.Receipt;
 import selaras.queue.TraceContext;
 import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.consumer.Subscriber;
-import selaras.web.access.CurrentCaller;
-import selaras.web.access.Fencing;
-import selaras.web.access.Ownership;
 import selaras.web.http.Body;
-import selaras.web.http.ParameterChecks;
+import selaras.web.http.Members;
 import selaras.web.http.Problem;
 import selaras.web.http.Query;
 import selaras.web.http.RequestLimits;
-import selaras.web.http.RequestTarget;
 
-/**
- * Reads queue commands from the requests of the current caller. An invalid member is answered with
- * a 400. Thread-safe.
- */
+/** Reads queue commands from requests. An invalid member is answered with a 400. Thread-safe. */
 @Singleton
 class QueueRequests {
   /** The credit of a subscriber that does not set one. */
@@ -46,55 +36,12 @@ class QueueRequests {
 
   private static final int UNLIMITED = Integer.MAX_VALUE;
 
-  private final CurrentCaller callers;
-  private final QueueLimits limits;
-  private final ConsumerLimits consumers;
-  private final RequestLimits api;
-  private final int batchMax;
-  private final long visibilityMaxMillis;
-  private final long waitMaxMillis;
+  @Inject private QueueLimits limits;
+  @Inject private ConsumerLimits consumers;
+  @Inject private RequestLimits api;
 
-  @Inject
-  QueueRequests(
-      CurrentCaller callers, QueueLimits limits, ConsumerLimits consumers, RequestLimits api) {
-    this.callers = callers;
-    this.limits = limits;
-    this.consumers = consumers;
-    this.api = api;
-    this.batchMax = limits.batchMax();
-    this.visibilityMaxMillis = limits.visibilityMax().toMillis();
-    this.waitMaxMillis = consumers.waitMax().toMillis();
-  }
-
-  /**
-   * Returns the name of the queue in the path.
-   *
-   * @param before the part of the path before it, such as {@code /queue/ack/}
-   */
-  String queue(RequestTarget target, String before) {
-    return ParameterChecks.afterPath(before, "queue", target, api);
-  }
-
-  Query query(RequestTarget target) {
-    return new Query(target, api);
-  }
-
-  Owner owner() {
-    return callers.current().owner();
-  }
-
-  Optional<String> id(Body body) {
-    return body.requestId(owner());
-  }
-
-  Optional<String> id(RequestTarget target) {
-    return query(target).requestId(owner());
-  }
-
-  Produce produce(List<NewMessage> messages, Body body) {
-    Caller caller = callers.current();
-    return new Produce(
-        messages, body.requestId(caller.owner()), Fencing.of(body, caller), caller.owner());
+  static Produce produce(List<NewMessage> messages, Body body) {
+    return new Produce(messages, body.requestId(), body.fence(), body.call().owner());
   }
 
   NewMessage message(Body body) {
@@ -125,24 +72,20 @@ class QueueRequests {
   BatchEntries<NewMessage> messages(Body body) {
     body.refuseTogetherWith(
         "messages", "message", "key", "delay_ms", "dedup_id", "traceparent", "tracestate");
-    List<Body> entries = body.objects("messages", batchMax);
+    List<Body> entries = body.objects("messages", limits.batchMax());
     entries.forEach(this::delay);
     return BatchEntries.of(entries, this::message);
   }
 
   Consume consume(Query query) {
-    Owner consumer = owner();
-    return new Consume(
-            max(query),
-            millis(query.optionalNumber("visibility_ms", 1, visibilityMaxMillis)),
-            query.choice("ack", "manual", "manual", "auto").equals("auto"),
-            query.requestId(consumer))
-        .by(consumer);
+    boolean autoAck = query.choice("ack", "manual", "auto").equals("auto");
+    return new Consume(max(query), visibility(query), autoAck, query.requestId())
+        .by(query.call().owner());
   }
 
   /** Returns how long a consumer waits if there is no message. */
   Duration wait(Query query) {
-    return Duration.ofMillis(query.number("wait_ms", 0, 0, waitMaxMillis));
+    return query.timeOrZero("wait_ms", consumers.waitMax());
   }
 
   /**
@@ -153,23 +96,22 @@ class QueueRequests {
    */
   Subscriber.Options options(String queue, Query query, Supplier<Duration> byDefault) {
     int credit = Math.min(DEFAULT_CREDIT, consumers.creditMax());
-    Optional<Duration> visibility =
-        millis(query.optionalNumber("visibility_ms", 1, visibilityMaxMillis));
+    Optional<Duration> visibility = visibility(query);
     return new Subscriber.Options(
         queue,
-        owner(),
-        (int) query.number("credit", credit, 1, consumers.creditMax()),
+        query.call().owner(),
+        query.count("credit", credit, consumers.creditMax()),
         () -> visibility.orElseGet(byDefault));
   }
 
   LeaseCommand ack(Body body) {
-    return new LeaseCommand.Ack(receipt(body), id(body));
+    return new LeaseCommand.Ack(receipt(body), body.requestId());
   }
 
   /** Returns the receipt, which must belong to the caller. */
   String receipt(Body body) {
     String receipt = body.name("receipt");
-    Ownership.check("receipt", Receipt.tokenOf(receipt), callers.current());
+    body.call().own("receipt", Receipt.tokenOf(receipt));
     return receipt;
   }
 
@@ -179,22 +121,20 @@ class QueueRequests {
    */
   BatchEntries<String> receipts(Body body) {
     body.refuseTogetherWith("receipts", "receipt");
-    List<Body.Name> names = body.uncheckedNames("receipts", batchMax);
+    List<Body.Name> names = body.uncheckedNames("receipts", limits.batchMax());
     BatchEntries<String> receipts = BatchEntries.of(names, Body.Name::checked);
     names.stream()
         .filter(Body.Name::isPossible)
-        .forEach(
-            name ->
-                Ownership.check(name.member(), Receipt.tokenOf(name.text()), callers.current()));
+        .forEach(name -> body.call().own(name.member(), Receipt.tokenOf(name.text())));
     return receipts;
   }
 
   /** Reads a nack. With {@code "dead":true} the message becomes a dead letter at once. */
   LeaseCommand nack(Body body) {
     String receipt = receipt(body);
-    Optional<String> requestId = id(body);
-    boolean dead = body.flag("dead", false);
-    if (body.flag("untried", false)) {
+    Optional<String> requestId = body.requestId();
+    boolean dead = body.flag("dead");
+    if (body.flag("untried")) {
       if (dead || body.has("delay_ms")) {
         throw Problem.badMember("untried", "goes with neither dead nor delay_ms");
       }
@@ -206,10 +146,7 @@ class QueueRequests {
   }
 
   LeaseCommand extend(Body body) {
-    return new LeaseCommand.Extend(
-        receipt(body),
-        millis(body.optionalNumber("visibility_ms", 1, visibilityMaxMillis)),
-        id(body));
+    return new LeaseCommand.Extend(receipt(body), visibility(body), body.requestId());
   }
 
   QueueDefinition definition(String queue, Body body) {
@@ -218,17 +155,17 @@ class QueueRequests {
       throw Problem.badMember("dead_letter_queue", "must be another queue");
     }
     QueueDefinition other = limits.defaults();
-    String ordering = body.choice("ordering", "fifo", "fifo", "key");
+    String ordering = body.choice("ordering", "fifo", "key");
     return new QueueDefinition(
-        number(body, "partitions", other.partitions(), limits.partitionsMax()),
+        body.count("partitions", other.partitions(), limits.partitionsMax()),
         Ordering.valueOf(ordering.toUpperCase(Locale.ROOT)),
-        number(body, "max_deliveries", other.maxDeliveries(), UNLIMITED),
-        duration(body, "visibility_ms", other.visibility(), 1),
-        number(body, "depth_max", other.depthMax(), UNLIMITED),
-        number(body, "in_flight_max", other.inFlightMax(), UNLIMITED),
-        number(body, "message_max_bytes", other.messageBytes(), api.valueBytes()),
-        duration(body, "dedup_window_ms", other.dedupWindow(), 1),
-        Duration.ofMillis(body.number("retention_ms", 0, 0, MOST_RETENTION.toMillis())),
+        body.count("max_deliveries", other.maxDeliveries(), UNLIMITED),
+        visibility(body).orElse(other.visibility()),
+        body.count("depth_max", other.depthMax(), UNLIMITED),
+        body.count("in_flight_max", other.inFlightMax(), UNLIMITED),
+        body.count("message_max_bytes", other.messageBytes(), api.valueBytes()),
+        body.time("dedup_window_ms", limits.visibilityMax()).orElse(other.dedupWindow()),
+        body.timeOrZero("retention_ms", MOST_RETENTION),
         deadLetterQueue,
         Map.of());
   }
@@ -243,28 +180,19 @@ class QueueRequests {
 
   /** Returns the maximum number of messages that a consumer requests. */
   int max(Query query) {
-    return (int) query.number("max", 1, 1, batchMax);
+    return query.count("max", 1, limits.batchMax());
   }
 
   /** Returns the maximum number of entries in a list. */
   int entries(Query query) {
-    return (int) query.number("max", batchMax, 1, batchMax);
+    return query.count("max", limits.batchMax(), limits.batchMax());
   }
 
   private Duration delay(Body body) {
-    return duration(body, "delay_ms", Duration.ZERO, 0);
+    return body.timeOrZero("delay_ms", limits.visibilityMax());
   }
 
-  private Duration duration(Body body, String member, Duration byDefault, long minMillis) {
-    return Duration.ofMillis(
-        body.number(member, byDefault.toMillis(), minMillis, visibilityMaxMillis));
-  }
-
-  private static int number(Body body, String member, int byDefault, int max) {
-    return (int) body.number(member, byDefault, 1, max);
-  }
-
-  private static Optional<Duration> millis(OptionalLong value) {
-    return value.isPresent() ? Optional.of(Duration.ofMillis(value.getAsLong())) : Optional.empty();
+  private Optional<Duration> visibility(Members request) {
+    return request.time("visibility_ms", limits.visibilityMax());
   }
 }

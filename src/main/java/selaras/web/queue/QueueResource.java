@@ -2,7 +2,6 @@ package selaras.web.queue;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HEAD;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import selaras.access.Role;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
@@ -25,15 +23,15 @@ import selaras.queue.LeaseCommand;
 import selaras.queue.NewMessage;
 import selaras.queue.Produce;
 import selaras.queue.WorkQueue;
-import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.consumer.LongPolls;
-import selaras.web.access.RequiresRole;
 import selaras.web.http.Body;
+import selaras.web.http.Call;
 import selaras.web.http.FastPath;
-import selaras.web.http.Hangups;
+import selaras.web.http.JsonAnswer;
 import selaras.web.http.LargeResponses;
 import selaras.web.http.Query;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.RawJson;
+import selaras.web.http.RequiresRole;
 
 /** The operations that produce, consume and settle messages of one queue. */
 @Path("/queue")
@@ -47,7 +45,6 @@ public class QueueResource {
   @Inject private WorkQueue queues;
   @Inject private LongPolls longPolls;
   @Inject private LargeResponses largeResponses;
-  @Inject private Hangups hangups;
   @Inject private QueueRequests requests;
 
   /** Stores one {@code message}, or several {@code messages}. */
@@ -55,51 +52,46 @@ public class QueueResource {
   @Path("/produce/{queue}")
   @FastPath
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<Record> produce(@Context RequestTarget target, Body body) {
-    String queue = requests.queue(target, "/queue/produce/");
+  public CompletionStage<JsonAnswer> produce(Body body) {
+    String queue = body.call().name();
     if (body.isList("messages", "message")) {
       return produceAll(queue, body);
     }
     NewMessage message = requests.message(body);
+    JsonAnswer answer = QueueAnswers.success(queue).with("message", new RawJson(message.body()));
     return queues
-        .produce(queue, requests.produce(List.of(message), body))
-        .thenApply(outcomes -> QueueAnswers.produced(queue, message, outcomes.getFirst()));
+        .produce(queue, QueueRequests.produce(List.of(message), body))
+        .thenApply(outcomes -> QueueAnswers.stored(answer, outcomes.getFirst()));
   }
 
-  private CompletionStage<Record> produceAll(String queue, Body body) {
+  private CompletionStage<JsonAnswer> produceAll(String queue, Body body) {
     BatchEntries<NewMessage> messages = requests.messages(body);
-    Produce command = requests.produce(messages.values(NewMessage.REFUSED), body);
-    return unlessRefused(messages, () -> queues.produce(queue, command))
-        .thenApply(outcomes -> QueueAnswers.produced(queue, messages, outcomes));
-  }
-
-  /**
-   * Makes the call and returns its outcomes. If all entries are refused, makes no call and returns
-   * an empty list.
-   */
-  private static <T> CompletableFuture<List<T>> unlessRefused(
-      BatchEntries<?> batch, Supplier<CompletableFuture<List<T>>> call) {
-    return batch.isRefused() ? CompletableFuture.completedFuture(List.of()) : call.get();
+    Produce command = QueueRequests.produce(messages.values(NewMessage.REFUSED), body);
+    return messages
+        .run(
+            () -> queues.produce(queue, command),
+            (message, outcome) -> QueueAnswers.stored(JsonAnswer.success(), outcome),
+            (message, problem) -> problem.asResult("message_id", null))
+        .thenApply(QueueAnswers.success(queue)::withResults);
   }
 
   @GET
   @Path("/consume/{queue}")
   @FastPath
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<Record> consume(
-      @Context HttpServletRequest request, @Context RequestTarget target) {
-    String queue = requests.queue(target, "/queue/consume/");
-    Query query = requests.query(target);
+  public CompletionStage<JsonAnswer> consume(@Context Call call) {
+    String queue = call.name();
+    Query query = call.query();
     Consume command = requests.consume(query);
     Duration wait = requests.wait(query);
-    boolean batch = command.max() > 1;
-    return wait.isZero()
-        ? largeResponses
-            .ofMessages(queues.consume(queue, command), Delivery::chars)
-            .thenApply(deliveries -> QueueAnswers.consumed(queue, batch, deliveries))
-        : largeResponses
-            .ofMessages(consumeOrWait(request, queue, command, wait), ConsumeOutcome::chars)
-            .thenApply(outcome -> QueueAnswers.consumed(queue, batch, outcome));
+    CompletableFuture<List<Delivery>> deliveries =
+        wait.isZero()
+            ? queues.consume(queue, command)
+            : call.waitFor(longPolls.consume(queue, command, wait, call.isConnected()))
+                .thenApply(QueueAnswers::deliveries);
+    return largeResponses
+        .ofMessages(deliveries, Delivery::chars)
+        .thenApply(all -> QueueAnswers.consumed(queue, command.max() > 1, all));
   }
 
   /**
@@ -113,47 +105,45 @@ public class QueueResource {
     return Response.ok().build();
   }
 
-  private CompletableFuture<ConsumeOutcome> consumeOrWait(
-      HttpServletRequest request, String queue, Consume command, Duration wait) {
-    CompletableFuture<ConsumeOutcome> outcome =
-        longPolls.consume(queue, command, wait, hangups.isConnected(request));
-    hangups.cancelOnHangup(request, outcome);
-    return outcome;
-  }
-
   /** Acknowledges one {@code receipt}, or several {@code receipts}. */
   @POST
   @Path("/ack/{queue}")
   @FastPath
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<Record> ack(@Context RequestTarget target, Body body) {
-    String queue = requests.queue(target, "/queue/ack/");
+  public CompletionStage<JsonAnswer> ack(Body body) {
+    String queue = body.call().name();
     if (!body.isList("receipts", "receipt")) {
       return settle(queue, requests.ack(body));
     }
     BatchEntries<String> receipts = requests.receipts(body);
-    Optional<String> requestId = requests.id(body);
-    return unlessRefused(receipts, () -> queues.ackAll(queue, receipts.values(REFUSED), requestId))
-        .thenApply(outcomes -> QueueAnswers.settled(queue, receipts, outcomes));
+    Optional<String> requestId = body.requestId();
+    return receipts
+        .run(
+            () -> queues.ackAll(queue, receipts.values(REFUSED), requestId),
+            (receipt, outcome) -> QueueAnswers.settled(JsonAnswer.success(), receipt, outcome),
+            (receipt, problem) -> problem.asResult("receipt", receipt))
+        .thenApply(QueueAnswers.success(queue)::withResults);
   }
 
   @POST
   @Path("/nack/{queue}")
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<Record> nack(@Context RequestTarget target, Body body) {
-    return settle(requests.queue(target, "/queue/nack/"), requests.nack(body));
+  public CompletionStage<JsonAnswer> nack(Body body) {
+    return settle(body.call().name(), requests.nack(body));
   }
 
   @POST
   @Path("/extend/{queue}")
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<Record> extend(@Context RequestTarget target, Body body) {
-    return settle(requests.queue(target, "/queue/extend/"), requests.extend(body));
+  public CompletionStage<JsonAnswer> extend(Body body) {
+    return settle(body.call().name(), requests.extend(body));
   }
 
-  private CompletionStage<Record> settle(String queue, LeaseCommand command) {
+  private CompletionStage<JsonAnswer> settle(String queue, LeaseCommand command) {
     return queues
         .settle(queue, command)
-        .thenApply(outcome -> QueueAnswers.settled(queue, command.receipt(), outcome));
+        .thenApply(
+            outcome ->
+                QueueAnswers.settled(QueueAnswers.success(queue), command.receipt(), outcome));
   }
 }

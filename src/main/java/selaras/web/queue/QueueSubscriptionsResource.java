@@ -2,7 +2,6 @@ package selaras.web.queue;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HEAD;
 import jakarta.ws.rs.Path;
@@ -28,11 +27,11 @@ import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.Settlements;
 import selaras.queue.consumer.Subscriber;
 import selaras.store.StoreUnavailableException;
-import selaras.web.access.RequiresRole;
+import selaras.web.http.Call;
 import selaras.web.http.EventStream;
-import selaras.web.http.Hangups;
+import selaras.web.http.JsonAnswer;
 import selaras.web.http.JsonWriter;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.RequiresRole;
 import selaras.web.http.Streams;
 
 /**
@@ -51,7 +50,6 @@ public class QueueSubscriptionsResource {
   @Inject private LongPolls longPolls;
   @Inject private Settlements settlements;
   @Inject private Streams streams;
-  @Inject private Hangups hangups;
   @Inject private QueueLimits limits;
   @Inject private ConsumerLimits consumers;
   @Inject private QueueRequests requests;
@@ -60,29 +58,20 @@ public class QueueSubscriptionsResource {
   @Path("/subscribe/{queue}")
   @RequiresRole(Role.CLIENT)
   @SuppressWarnings("ReturnValueIgnored") // only the call matters
-  public void subscribe(
-      @Context RequestTarget target,
-      @Context HttpServletRequest request,
-      @Suspended AsyncResponse answer)
-      throws IOException {
-    String queue = requests.queue(target, "/queue/subscribe/");
+  public void subscribe(@Context Call call, @Suspended AsyncResponse answer) throws IOException {
+    String queue = call.name();
     Subscriber.Options options =
-        requests.options(queue, requests.query(target), () -> definition(queue).visibility());
+        requests.options(queue, call.query(), () -> definition(queue).visibility());
     // without Redis, the request is answered with a 503 instead of a stream without messages
     definition(queue);
-    BooleanSupplier isConnected = hangups.isConnected(request);
-    streams.open(
-        request,
-        answer,
-        "subscribers",
-        consumers.subscribersMax(),
-        options.owner(),
+    BooleanSupplier isConnected = call.isConnected();
+    Streams.EventSender sender =
         stream ->
-            () ->
-                serve(
-                    new Subscriber(longPolls, settlements, options, limits.batchMax(), isConnected),
-                    queue,
-                    stream));
+            serve(
+                new Subscriber(longPolls, settlements, options, limits.batchMax(), isConnected),
+                queue,
+                stream);
+    streams.open(call, answer, "subscribers", consumers.subscribersMax(), sender);
   }
 
   /** Sends messages until the stream has to end, so that the client reconnects to another node. */
@@ -124,8 +113,8 @@ public class QueueSubscriptionsResource {
         if (sent > 0 && !subscriber.isHeld(delivery)) {
           break;
         }
-        String json = JsonWriter.text(QueueAnswers.consumed(null, queue, delivery, null));
-        stream.event("message").data(json).end().send();
+        JsonAnswer json = QueueAnswers.delivery(new JsonAnswer().with("queue", queue), delivery);
+        stream.event("message").data(JsonWriter.text(json)).end().send();
         sent++;
       }
     } finally {

@@ -11,10 +11,10 @@ import selaras.access.Role;
 import selaras.queue.BlockingCallLimit;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueCatalog;
-import selaras.web.access.RequiresRole;
+import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Query;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.RequiresRole;
 
 /**
  * The operation that lists all queues with their statistics. {@code ?after=} is the last name on
@@ -37,8 +37,8 @@ public class QueuesResource {
 
   @GET
   @RequiresRole(Role.READER)
-  public JsonAnswer list(@Context RequestTarget target) {
-    Query query = requests.query(target);
+  public JsonAnswer list(@Context Call call) {
+    Query query = call.query();
     int max = requests.entries(query);
     String after = query.optionalName("after").orElse("");
     return lists.run(

@@ -14,28 +14,23 @@ final class TransactionAnswers {
   static JsonAnswer of(String id, TransactionOutcome outcome) {
     return switch (outcome) {
       case TransactionOutcome.Prepared it ->
-          JsonAnswer.success().with(ID, id).with("receipts", unlessNone(it.receipts()));
+          JsonAnswer.success().with(ID, id).withPositive("receipts", it.receipts());
       case TransactionOutcome.Committed it ->
           JsonAnswer.success().with(ID, id).with("messages", it.messages());
       case TransactionOutcome.Refused it ->
           throw QueueAnswers.problem(it.refusal()).with("queue", it.queue());
       case TransactionOutcome.NotLatest it -> throw notLatest(it.queue());
-      case TransactionOutcome.TooMany it ->
-          throw QueueAnswers.tooMany("too many transactions", "prepared transactions", it.limit());
+      case TransactionOutcome.OverLimit it -> throw Problem.tooMany(it.limit());
       case TransactionOutcome.Ended it ->
           throw ended("the transaction was committed or rolled back before");
       case TransactionOutcome.RolledBack it -> throw ended("the transaction was rolled back");
       case TransactionOutcome.Unknown it ->
-          throw Problem.of(404, "not found", "no transaction of this id is prepared");
+          throw Problem.notFound("no transaction of this id is prepared");
     };
   }
 
   static Problem notLatest(String queue) {
     return QueueAnswers.notLatest().with("queue", queue);
-  }
-
-  private static Integer unlessNone(int count) {
-    return count == 0 ? null : count;
   }
 
   static JsonAnswer rolledBack(String id, boolean isRolledBack) {
@@ -53,7 +48,7 @@ final class TransactionAnswers {
         .with("principal", principal.isEmpty() ? null : principal)
         .with("age_ms", it.age().toMillis())
         .with("messages", it.messages())
-        .with("receipts", unlessNone(it.receipts()))
+        .withPositive("receipts", it.receipts())
         .with("queues", it.queues());
   }
 

@@ -26,15 +26,12 @@ import selaras.queue.transaction.TransactedMessage;
 import selaras.queue.transaction.TransactedReceipt;
 import selaras.queue.transaction.TransactionId;
 import selaras.queue.transaction.Transactions;
-import selaras.web.access.CurrentCaller;
-import selaras.web.access.RequiresRole;
 import selaras.web.http.Body;
+import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.LargeResponses;
-import selaras.web.http.ParameterChecks;
 import selaras.web.http.Problem;
-import selaras.web.http.RequestLimits;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.RequiresRole;
 
 /**
  * The operations that send and acknowledge messages in a two-phase commit, for coordinators of
@@ -44,17 +41,14 @@ import selaras.web.http.RequestTarget;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 public class TransactionsResource {
-  private static final String PREFIX = "/transactions/";
   private static final String MESSAGES = "messages";
   private static final String RECEIPTS = "receipts";
 
   @Inject private Transactions transactions;
   @Inject private QueueCatalog catalog;
   @Inject private LargeResponses largeResponses;
-  @Inject private CurrentCaller callers;
   @Inject private QueueLimits limits;
   @Inject private QueueRequests requests;
-  @Inject private RequestLimits api;
 
   /**
    * Stores the messages, which no consumer receives before the commit, and holds those of the
@@ -64,8 +58,8 @@ public class TransactionsResource {
   @Path("/{transaction_id}")
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<JsonAnswer> prepare(@Context RequestTarget target, Body body) {
-    TransactionId id = new TransactionId(requests.owner(), word(target, ""));
+  public CompletionStage<JsonAnswer> prepare(Body body) {
+    TransactionId id = new TransactionId(body.call().owner(), body.call().name());
     return transactions
         .prepare(id, messages(body), receipts(body))
         .thenApply(outcome -> TransactionAnswers.of(id.word(), outcome));
@@ -115,10 +109,9 @@ public class TransactionsResource {
   @POST
   @Path("/{transaction_id}/commit")
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<JsonAnswer> commit(@Context RequestTarget target) {
-    TransactionId id = id(target, "/commit");
-    boolean isHidden =
-        requests.query(target).choice("visible", "now", "now", "later").equals("later");
+  public CompletionStage<JsonAnswer> commit(@Context Call call) {
+    TransactionId id = id(call);
+    boolean isHidden = call.query().choice("visible", "now", "later").equals("later");
     return (isHidden ? transactions.decide(id) : transactions.commit(id))
         .thenApply(outcome -> TransactionAnswers.of(id.word(), outcome));
   }
@@ -126,8 +119,8 @@ public class TransactionsResource {
   @DELETE
   @Path("/{transaction_id}")
   @RequiresRole(Role.CLIENT)
-  public CompletionStage<JsonAnswer> rollBack(@Context RequestTarget target) {
-    TransactionId id = id(target, "");
+  public CompletionStage<JsonAnswer> rollBack(@Context Call call) {
+    TransactionId id = id(call);
     return transactions
         .rollBack(id)
         .thenApply(done -> TransactionAnswers.rolledBack(id.word(), done));
@@ -139,9 +132,9 @@ public class TransactionsResource {
    */
   @GET
   @RequiresRole(Role.READER)
-  public CompletionStage<JsonAnswer> list(@Context RequestTarget target) {
-    boolean isMine = requests.query(target).choice("whose", "all", "all", "mine").equals("mine");
-    Optional<Owner> owner = isMine ? Optional.of(requests.owner()) : Optional.empty();
+  public CompletionStage<JsonAnswer> list(@Context Call call) {
+    boolean isMine = call.query().choice("whose", "all", "mine").equals("mine");
+    Optional<Owner> owner = isMine ? Optional.of(call.owner()) : Optional.empty();
     return largeResponses.ofList(
         () ->
             JsonAnswer.success()
@@ -155,20 +148,16 @@ public class TransactionsResource {
    * Returns the id of the transaction in the request. Its owner is the caller, or the principal
    * that the request names, which only operators may do.
    */
-  private TransactionId id(RequestTarget target, String suffix) {
-    Optional<String> principal = requests.query(target).optionalName("principal");
+  private TransactionId id(Call call) {
+    Optional<String> principal = call.query().optionalName("principal");
     if (principal.isEmpty()) {
-      return new TransactionId(requests.owner(), word(target, suffix));
+      return new TransactionId(call.owner(), call.name());
     }
-    callers.require(Role.OPERATOR);
+    call.require(Role.OPERATOR);
     try {
-      return new TransactionId(new Owner(principal.get()), word(target, suffix));
+      return new TransactionId(new Owner(principal.get()), call.name());
     } catch (IllegalArgumentException e) {
       throw Problem.badMember("principal", e.getMessage());
     }
-  }
-
-  private String word(RequestTarget target, String suffix) {
-    return ParameterChecks.between(PREFIX, suffix, "transaction_id", target, api);
   }
 }

@@ -13,19 +13,16 @@ import jakarta.ws.rs.core.MediaType;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import selaras.access.Role;
 import selaras.queue.Partition;
 import selaras.queue.PartitionOwners;
-import selaras.web.access.RequiresRole;
 import selaras.web.http.Body;
+import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.ParameterChecks;
 import selaras.web.http.Problem;
-import selaras.web.http.RequestLimits;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.RequiresRole;
 import selaras.webhook.AllowedHosts;
 import selaras.webhook.Webhook;
 import selaras.webhook.WebhookLimits;
@@ -55,8 +52,6 @@ public class WebhooksResource {
   @Inject private PartitionOwners owners;
   @Inject private AllowedHosts hosts;
   @Inject private WebhookLimits limits;
-  @Inject private RequestLimits api;
-  @Inject private QueueRequests requests;
 
   /**
    * Defines the webhook. If the request has no {@code secret}, the webhook keeps its secret, or a
@@ -66,8 +61,8 @@ public class WebhooksResource {
   @Path(PATH)
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer put(@Context RequestTarget target, Body body) {
-    String queue = name(target);
+  public JsonAnswer put(Body body) {
+    String queue = body.call().name();
     Optional<String> named = body.optionalName("secret");
     String secret = named.orElseGet(WebhooksResource::newSecret);
     Webhook webhook =
@@ -75,16 +70,13 @@ public class WebhooksResource {
             queue,
             url(body.name("url")),
             secret,
-            (int) body.number("max_in_flight", limits.inFlight(), 1, limits.inFlightMax()),
-            Duration.ofMillis(
-                body.number(
-                    "timeout_ms", limits.timeout().toMillis(), 1, limits.timeoutMax().toMillis())));
-    Webhooks.Stored stored =
-        webhooks
-            .put(webhook, named.isEmpty(), requests.id(body), requests.owner())
-            .orElseThrow(
-                () -> QueueAnswers.tooMany("too many webhooks", "webhooks", limits.webhooksMax()));
-    return answer(stored.webhook(), stored.isSecretNew() ? stored.webhook().secret() : null);
+            body.count("max_in_flight", limits.inFlight(), limits.inFlightMax()),
+            body.time("timeout_ms", limits.timeoutMax()).orElse(limits.timeout()));
+    return switch (webhooks.put(webhook, named.isEmpty(), body.requestId(), body.call().owner())) {
+      case Webhooks.Stored it ->
+          answer(it.webhook(), it.isSecretNew() ? it.webhook().secret() : null);
+      case Webhooks.OverLimit it -> throw Problem.tooMany(it.limit());
+    };
   }
 
   private URI url(String text) {
@@ -112,9 +104,9 @@ public class WebhooksResource {
   @GET
   @Path(PATH)
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer get(@Context RequestTarget target) {
+  public JsonAnswer get(@Context Call call) {
     return webhooks
-        .get(name(target))
+        .get(call.name())
         .map(webhook -> answer(webhook, null))
         .orElseThrow(WebhooksResource::noWebhook);
   }
@@ -123,12 +115,12 @@ public class WebhooksResource {
   @DELETE
   @Path(PATH)
   @RequiresRole(Role.OPERATOR)
-  public JsonAnswer remove(@Context RequestTarget target) {
-    String queue = name(target);
-    if (!webhooks.remove(queue, requests.id(target))) {
+  public JsonAnswer remove(@Context Call call) {
+    String queue = call.name();
+    if (!webhooks.remove(queue, call.query().requestId())) {
       throw noWebhook();
     }
-    return QueueAdminAnswers.success(queue);
+    return QueueAnswers.success(queue);
   }
 
   /**
@@ -137,7 +129,7 @@ public class WebhooksResource {
    * @param secret null except in the response to the request that created the secret
    */
   private JsonAnswer answer(Webhook webhook, String secret) {
-    return QueueAdminAnswers.success(webhook.queue())
+    return QueueAnswers.success(webhook.queue())
         .with("url", webhook.url().toString())
         .with("max_in_flight", webhook.maxInFlight())
         .with("timeout_ms", webhook.timeout().toMillis())
@@ -152,10 +144,6 @@ public class WebhooksResource {
   }
 
   private static Problem noWebhook() {
-    return Problem.of(404, "not found", "the queue has no webhook");
-  }
-
-  private String name(RequestTarget target) {
-    return ParameterChecks.between("/queue/", "/webhook", "queue", target, api);
+    return Problem.notFound("the queue has no webhook");
   }
 }

@@ -14,6 +14,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import selaras.web.access.SqsCalls;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.JsonWriter;
 import selaras.web.http.WholeResponse;
@@ -23,7 +24,6 @@ import selaras.web.http.WholeResponse;
  * header.
  */
 final class JsonProtocol implements SqsProtocol {
-  static final String TARGET = "X-Amz-Target";
   private static final String TYPE = "application/x-amz-json-1.0";
   private static final TypeAdapter<JsonElement> TREES = new Gson().getAdapter(JsonElement.class);
 
@@ -45,7 +45,7 @@ final class JsonProtocol implements SqsProtocol {
 
   @Override
   public String action(HttpServletRequest request) {
-    String target = request.getHeader(TARGET);
+    String target = request.getHeader(SqsCalls.TARGET);
     return target.substring(target.indexOf('.') + 1);
   }
 

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import selaras.web.access.SqsCalls;
 
 /**
  * The URLs and ARNs of queues. A URL has the address under which the caller has reached this node,
@@ -16,9 +17,6 @@ import java.util.regex.Pattern;
  * @param region the region that the caller has configured
  */
 record QueueAddress(String root, String region) {
-  /** The account of all queues, since Selaras has no accounts. */
-  static final String ACCOUNT = "000000000000";
-
   private static final String DEFAULT_REGION = "us-east-1";
   private static final Pattern HOST_WITH_PORT = Pattern.compile(".*:[0-9]+");
 
@@ -57,11 +55,11 @@ record QueueAddress(String root, String region) {
   }
 
   String url(String queue) {
-    return root + "/" + ACCOUNT + "/" + encode(queue);
+    return root + "/" + SqsCalls.ACCOUNT + "/" + encode(queue);
   }
 
   String arn(String queue) {
-    return "arn:aws:sqs:" + region + ":" + ACCOUNT + ":" + queue;
+    return "arn:aws:sqs:" + region + ":" + SqsCalls.ACCOUNT + ":" + queue;
   }
 
   /** Returns the name of a queue from its URL. */

@@ -8,15 +8,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import selaras.access.Role;
 import selaras.web.http.JsonAnswer;
+import selaras.web.http.Operation;
 
 /** All actions of the API by their names. Each serves requests of both protocols. Thread-safe. */
 @Singleton
 public class SqsActions {
   /**
-   * @param role the role that the caller needs
    * @param handler returns the members of the result, named as in the JSON protocol
    */
-  record Action(Role role, Function<SqsRequest, CompletableFuture<JsonAnswer>> handler) {}
+  record Action(Operation operation, Function<SqsRequest, CompletableFuture<JsonAnswer>> handler) {}
 
   private final Map<String, Action> all = new HashMap<>();
 
@@ -56,7 +56,7 @@ public class SqsActions {
 
   private void add(
       String name, Role role, Function<SqsRequest, CompletableFuture<JsonAnswer>> handler) {
-    all.put(name, new Action(role, handler));
+    all.put(name, new Action(new Operation("POST", "/?Action=" + name, role), handler));
   }
 
   /** Adds an action that may block the thread of the request. */

@@ -3,23 +3,12 @@ package selaras.web.sqs;
 import com.google.gson.JsonObject;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import jakarta.servlet.http.HttpServletRequest;
-import java.io.IOException;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import selaras.access.Caller;
-import selaras.access.Role;
+import selaras.async.Futures;
 import selaras.web.access.CallRateLimiter;
-import selaras.web.access.CurrentCaller;
-import selaras.web.access.RequiresRole;
-import selaras.web.access.SqsForm;
-import selaras.web.http.BodyParser;
-import selaras.web.http.FastPath;
+import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.Meters;
-import selaras.web.http.Operation;
-import selaras.web.http.RequestTarget;
+import selaras.web.http.Problem;
 import selaras.web.http.WholeResponse;
 
 /**
@@ -30,68 +19,34 @@ import selaras.web.http.WholeResponse;
 @Singleton
 public class SqsApi {
   @Inject private SqsActions actions;
-  @Inject private CurrentCaller callers;
   @Inject private CallRateLimiter rates;
-  @Inject private BodyParser bodies;
-  @Inject private Meters meters;
-  private final Map<String, Meters.Meter> known = new ConcurrentHashMap<>();
 
-  /** Returns whether a request is one for this API, in either protocol. */
-  public static boolean isFor(HttpServletRequest request, String path) {
-    boolean isThere = path.equals("/") || path.startsWith("/" + QueueAddress.ACCOUNT + "/");
-    return isThere
-        && request.getMethod().equals("POST")
-        && (request.getHeader(JsonProtocol.TARGET) != null || SqsForm.isForm(request));
+  /** Returns a refusal as an error of Amazon SQS, so that the SDKs can read it. */
+  public static WholeResponse refusal(Call call, Problem why) {
+    return SqsProtocol.of(call.request()).error(SqsException.of(why));
   }
 
-  /**
-   * Returns the meter for an answered request. Each action is measured as an operation of its own
-   * once it was called. A request without a known action counts as one for all of them.
-   */
-  public Meters.Meter meter(HttpServletRequest request) {
-    String action = RequestTarget.actionOf(request).map(name -> "?Action=" + name).orElse("");
-    return known.computeIfAbsent(action, this::createMeter);
+  public CompletableFuture<WholeResponse> answer(Call call) {
+    SqsProtocol protocol = SqsProtocol.of(call.request());
+    return Futures.begun(() -> begin(protocol, call))
+        .handle(
+            (members, failure) ->
+                failure == null
+                    ? protocol.answer(members)
+                    : protocol.error(SqsException.of(failure)));
   }
 
-  private Meters.Meter createMeter(String action) {
-    Meters.Meter meter = meters.of(new Operation("POST", "/" + action));
-    return (method, path, status, nanos, waits) ->
-        meter.answered(method, path + action, status, nanos, waits);
-  }
-
-  @FastPath
-  @RequiresRole(Role.READER)
-  public CompletableFuture<WholeResponse> call(HttpServletRequest request) throws IOException {
-    SqsProtocol protocol = SqsProtocol.of(request);
-    CompletableFuture<JsonAnswer> result;
-    try {
-      result = begin(protocol, request);
-    } catch (RuntimeException e) {
-      result = CompletableFuture.failedFuture(e);
-    }
-    return result.handle(
-        (members, failure) ->
-            failure == null ? protocol.answer(members) : protocol.error(SqsException.of(failure)));
-  }
-
-  private CompletableFuture<JsonAnswer> begin(SqsProtocol protocol, HttpServletRequest request)
-      throws IOException {
-    String body =
-        bodies.readText(
-            request.getInputStream(),
-            request.getContentLengthLong(),
-            request.getHeader("Content-Encoding"));
-    JsonObject members = protocol.read(body);
-    String name = protocol.action(request);
-    Caller caller = callers.current();
-    rates.checkForm(caller, request, name);
+  /** Begins the action, which the metrics and the log have as an operation of its own. */
+  private CompletableFuture<JsonAnswer> begin(SqsProtocol protocol, Call call) {
+    JsonObject members = protocol.read(call.text());
+    String name = protocol.action(call.request());
+    rates.checkForm(call, name);
     SqsActions.Action action = actions.find(name);
-    RequestTarget.setAction(request, name);
-    if (!members.has("QueueUrl") && request.getRequestURI().length() > 1) {
-      members.addProperty(
-          "QueueUrl", request.getRequestURI()); // old programs call the queue itself
+    call.begin(action.operation());
+    String path = call.request().getRequestURI();
+    if (!members.has("QueueUrl") && path.length() > 1) {
+      members.addProperty("QueueUrl", path); // old programs call the queue itself
     }
-    callers.require(action.role());
-    return action.handler().apply(new SqsRequest(members, caller, request));
+    return action.handler().apply(new SqsRequest(members, call));
   }
 }

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import selaras.access.Sha256;
 import selaras.queue.Delivery;
 import selaras.queue.MessageOrigin;
+import selaras.web.access.SqsCalls;
 import selaras.web.http.JsonAnswer;
 
 /** Writes received messages with the attributes that the consumer has asked for. */
@@ -53,7 +54,7 @@ final class SqsDeliveries {
     if (systemNames.isEmpty()) {
       return all;
     }
-    add(all, "SenderId", QueueAddress.ACCOUNT);
+    add(all, "SenderId", SqsCalls.ACCOUNT);
     add(all, "SentTimestamp", Long.toString(delivery.producedMillis()));
     add(all, "ApproximateReceiveCount", Integer.toString(delivery.deliveries()));
     add(all, "ApproximateFirstReceiveTimestamp", Long.toString(delivery.firstMillis()));

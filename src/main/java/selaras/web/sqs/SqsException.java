@@ -41,7 +41,7 @@ final class SqsException extends RuntimeException {
     return cause instanceof SqsException known ? known : of(ProblemMapper.problem(cause));
   }
 
-  private static SqsException of(Problem problem) {
+  static SqsException of(Problem problem) {
     String message = problem.title() + ": " + problem.getMessage();
     return switch (problem.status()) {
       case 401 -> common("UnrecognizedClientException", "InvalidClientTokenId", 403, message);

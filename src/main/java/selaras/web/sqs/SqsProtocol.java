@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import selaras.web.access.SqsCalls;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.WholeResponse;
 
@@ -11,9 +12,7 @@ import selaras.web.http.WholeResponse;
 sealed interface SqsProtocol permits JsonProtocol, QueryProtocol {
   /** Returns the protocol in which a request is written. */
   static SqsProtocol of(HttpServletRequest request) {
-    return request.getHeader(JsonProtocol.TARGET) == null
-        ? new QueryProtocol()
-        : new JsonProtocol();
+    return request.getHeader(SqsCalls.TARGET) == null ? new QueryProtocol() : new JsonProtocol();
   }
 
   /**

@@ -16,6 +16,7 @@ import selaras.queue.QueueCatalog;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.web.http.JsonAnswer;
+import selaras.web.http.Problem;
 import selaras.web.queue.QueueRemoval;
 
 /** The actions that create, find, change and delete queues. Thread-safe. */
@@ -52,13 +53,13 @@ public class SqsQueues {
           wanted,
           request);
     } else {
-      requireOperator(request.caller());
+      requireOperator(request.call().caller());
       requireName(name);
       request.map("Tags").forEach(editor::tag);
       request.map("tags").forEach(editor::tag);
       editor.keep("CreatedTimestamp", Instant.now().getEpochSecond());
       editor.keep("LastModifiedTimestamp", Instant.now().getEpochSecond());
-      define(name, editor.definition(), request.caller());
+      define(name, editor.definition(), request.call().caller());
     }
     return url(name, request);
   }
@@ -97,8 +98,7 @@ public class SqsQueues {
     switch (outcome) {
       case DefineOutcome.Defined it -> {}
       case DefineOutcome.DifferentPartitioning it -> throw SqsException.queueExists("FifoQueue");
-      case DefineOutcome.TooManyQueues it ->
-          throw SqsException.throttled("There are " + it.limit() + " queues, which is the limit.");
+      case DefineOutcome.OverLimit it -> throw SqsException.of(Problem.tooMany(it.limit()));
     }
   }
 
@@ -168,7 +168,7 @@ public class SqsQueues {
     SqsQueue queue = existing(request.queue());
     DefinitionEditor editor = new DefinitionEditor(queue, limits);
     change.accept(editor);
-    define(queue.name(), editor.definition(), request.caller());
+    define(queue.name(), editor.definition(), request.call().caller());
     return new JsonAnswer();
   }
 

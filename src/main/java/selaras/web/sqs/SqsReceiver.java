@@ -2,7 +2,6 @@ package selaras.web.sqs;
 
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,9 +14,10 @@ import selaras.queue.QueueLimits;
 import selaras.queue.WorkQueue;
 import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.consumer.LongPolls;
-import selaras.web.http.Hangups;
+import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.LargeResponses;
+import selaras.web.http.Problem;
 
 /** The action that receives messages. Thread-safe. */
 @Singleton
@@ -29,7 +29,6 @@ public class SqsReceiver {
   @Inject private WorkQueue queues;
   @Inject private LongPolls longPolls;
   @Inject private LargeResponses largeResponses;
-  @Inject private Hangups hangups;
   @Inject private SqsMoves moves;
   @Inject private QueueLimits limits;
 
@@ -49,7 +48,7 @@ public class SqsReceiver {
     CompletableFuture<List<Delivery>> deliveries =
         wait.isZero()
             ? queues.consume(queue.name(), command)
-            : waitFor(queue.name(), command, wait, request.http());
+            : waitFor(queue.name(), command, wait, request.call());
     return largeResponses
         .ofMessages(deliveries, Delivery::chars)
         .thenApply(all -> result(all, format));
@@ -63,8 +62,8 @@ public class SqsReceiver {
             .orElse(1);
     Optional<String> attempt =
         queue.isFifo() ? request.optionalText("ReceiveRequestAttemptId") : Optional.empty();
-    return new Consume(max, visibility(request), false, request.caller().owner().scope(attempt))
-        .by(request.caller().owner());
+    return new Consume(max, visibility(request), false, request.call().owner().scope(attempt))
+        .by(request.call().owner());
   }
 
   private Optional<Duration> visibility(SqsRequest request) {
@@ -83,17 +82,14 @@ public class SqsReceiver {
   }
 
   private CompletableFuture<List<Delivery>> waitFor(
-      String queue, Consume command, Duration wait, HttpServletRequest http) {
+      String queue, Consume command, Duration wait, Call call) {
     CompletableFuture<ConsumeOutcome> outcome =
-        longPolls.consume(queue, command, wait, hangups.isConnected(http));
-    hangups.cancelOnHangup(http, outcome);
+        call.waitFor(longPolls.consume(queue, command, wait, call.isConnected()));
     return outcome.thenApply(
         end ->
             switch (end) {
               case ConsumeOutcome.Delivered it -> it.deliveries();
-              case ConsumeOutcome.TooManyWaiters it ->
-                  throw SqsException.throttled(
-                      "At most " + it.limit() + " consumers may wait on one node.");
+              case ConsumeOutcome.OverLimit it -> throw Problem.tooMany(it.limit());
               case ConsumeOutcome.NodeStops it ->
                   throw SqsException.unavailable("This node stops; another one can answer.");
             });

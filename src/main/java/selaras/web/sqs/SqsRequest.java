@@ -4,25 +4,22 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import selaras.access.Caller;
+import selaras.web.http.Call;
 
 /**
  * The parameters of a call, or of one entry of a batch, with the names that the JSON protocol uses.
  * Each getter returns a valid value or throws an {@link SqsException} that names the parameter.
- *
- * @param http the request as the container passed it
  */
-record SqsRequest(JsonObject members, Caller caller, HttpServletRequest http) {
+record SqsRequest(JsonObject members, Call call) {
   /** Returns the address under which the caller has reached this node. */
   QueueAddress address() {
-    return QueueAddress.of(http);
+    return QueueAddress.of(call.request());
   }
 
   /** Returns the name of the queue in {@code QueueUrl}. */
@@ -106,7 +103,7 @@ record SqsRequest(JsonObject members, Caller caller, HttpServletRequest http) {
       if (!(item instanceof JsonObject entry)) {
         throw SqsException.invalid("Entries", item, "Must be a structure.");
       }
-      entries.add(new SqsRequest(entry, caller, http));
+      entries.add(new SqsRequest(entry, call));
     }
     return entries;
   }

@@ -18,6 +18,7 @@ import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueCatalog;
 import selaras.queue.WorkQueue;
 import selaras.web.http.JsonAnswer;
+import selaras.web.http.Problem;
 
 /** The actions that send messages. Thread-safe. */
 @Singleton
@@ -64,7 +65,7 @@ public class SqsSender {
     }
     List<NewMessage> messages = letters.stream().map(Letter::message).toList();
     Produce command =
-        new Produce(messages, Optional.empty(), Optional.empty(), request.caller().owner(), false);
+        new Produce(messages, Optional.empty(), Optional.empty(), request.call().owner(), false);
     return queues.produce(queue.name(), command);
   }
 
@@ -175,18 +176,10 @@ public class SqsSender {
       case ProduceOutcome.Duplicate it -> sent(queue, letter, it.messageId());
       case ProduceOutcome.TooLarge it -> throw tooLong(it.limit());
       case ProduceOutcome.NoSuchQueue it -> throw SqsException.noSuchQueue();
-      case ProduceOutcome refusal -> throw SqsException.throttled(reason(refusal));
-    };
-  }
-
-  private static String reason(ProduceOutcome refusal) {
-    return switch (refusal) {
-      case ProduceOutcome.QueueFull it -> "The queue is full: it has " + it.limit() + " messages.";
-      case ProduceOutcome.TooManyMessages it ->
-          "All queues together are full: they have " + it.limit() + " messages.";
-      case ProduceOutcome.ShareExceeded it ->
-          "The queues of this caller have as many messages as one caller may keep.";
-      default -> "The queue accepts no message now.";
+      case ProduceOutcome.OverLimit it -> throw SqsException.of(Problem.tooMany(it.limit()));
+      case ProduceOutcome.QueueFull it ->
+          throw SqsException.throttled("The queue is full: it has " + it.limit() + " messages.");
+      default -> throw SqsException.throttled("The queue accepts no message now.");
     };
   }
 

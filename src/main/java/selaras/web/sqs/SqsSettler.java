@@ -3,17 +3,16 @@ package selaras.web.sqs;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import selaras.async.Futures;
 import selaras.queue.LeaseCommand;
 import selaras.queue.LeaseOutcome;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueLimits;
 import selaras.queue.Receipt;
 import selaras.queue.WorkQueue;
-import selaras.web.access.Ownership;
 import selaras.web.http.JsonAnswer;
 
 /** The actions that delete received messages or change how long they stay leased. Thread-safe. */
@@ -33,7 +32,7 @@ public class SqsSettler {
     if (Receipt.parse(receipt).isEmpty()) {
       throw SqsException.badReceipt(receipt);
     }
-    Ownership.check("ReceiptHandle", Receipt.tokenOf(receipt), request.caller());
+    request.call().own("ReceiptHandle", Receipt.tokenOf(receipt));
     return receipt;
   }
 
@@ -66,15 +65,9 @@ public class SqsSettler {
     SqsBatch<LeaseCommand> batch = new SqsBatch<>(request, this::command);
     return queue(request)
         .thenCompose(
-            queue -> {
-              List<CompletableFuture<LeaseOutcome>> outcomes = new ArrayList<>();
-              batch.values().forEach(command -> outcomes.add(queues.settle(queue, command)));
-              return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))
-                  .thenApply(
-                      done ->
-                          batch.results(
-                              outcomes, (command, outcome) -> changed(command, outcome.join())));
-            });
+            queue ->
+                Futures.all(batch.values().stream().map(it -> queues.settle(queue, it)).toList()))
+        .thenApply(outcomes -> batch.results(outcomes, SqsSettler::changed));
   }
 
   /** Reads the new end of a lease. A timeout of 0 returns the message to its queue. */

@@ -1,14 +1,15 @@
 package selaras.webhook.redis;
 
 import com.google.gson.Gson;
+import jakarta.ws.rs.PUT;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import selaras.access.Capacity;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
-import selaras.access.ShareExceededException;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.RememberedAnswers;
@@ -31,8 +32,7 @@ public final class RedisWebhooks implements Webhooks {
   private static final Gson GSON = new Gson();
 
   private final RedisStore store;
-  private final int max;
-  private final PrincipalShare share;
+  private final Capacity capacity;
   private final Duration answerMemory;
   private Known known = new Known("", List.of());
 
@@ -43,8 +43,7 @@ public final class RedisWebhooks implements Webhooks {
    */
   public RedisWebhooks(RedisStore store, int max, PrincipalShare share, Duration answerMemory) {
     this.store = store;
-    this.max = max;
-    this.share = share;
+    this.capacity = Capacity.ofCluster("webhooks", max, share);
     this.answerMemory = answerMemory;
   }
 
@@ -72,26 +71,25 @@ public final class RedisWebhooks implements Webhooks {
   }
 
   @Override
-  public Optional<Stored> put(
+  public PutOutcome put(
       Webhook webhook, boolean isSecretGenerated, Optional<String> requestId, Owner owner) {
     String queue = webhook.queue();
-    long most = share.limits(owner) ? share.of(max) : max;
-    List<String> args =
+    List<?> args =
         List.of(
             queue,
             GSON.toJson(Json.of(webhook, owner)),
-            Integer.toString(max),
-            isSecretGenerated ? "1" : "0",
+            capacity.max(),
+            isSecretGenerated,
             memory(requestId),
             owner.principal(),
-            Long.toString(most));
+            capacity.of(owner));
     List<?> reply = (List<?>) store.scripts().runAndWait(PUT, keys("put", queue, requestId), args);
     if (reply.equals(OVER_SHARE)) {
-      throw new ShareExceededException(owner, "webhooks", share, max);
+      return new OverLimit(capacity.overShare(owner));
     }
     return reply.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Stored(parse(queue, (String) reply.get(0)), reply.get(1).equals("1")));
+        ? new OverLimit(capacity.full())
+        : new Stored(parse(queue, (String) reply.get(0)), reply.get(1).equals("1"));
   }
 
   @Override

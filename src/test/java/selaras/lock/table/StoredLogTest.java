@@ -37,6 +37,7 @@ class StoredLogTest {
         .forEach(answer -> outcomes.add(OutcomeCodec.decode(answer).getClass().getSimpleName()));
 
     assertThat(commands).containsExactlyInAnyOrderElementsOf(kinds(LockCommand.class));
+    outcomes.add("OverShare"); // in no log, since a node refuses such a request before
     assertThat(outcomes).containsExactlyInAnyOrderElementsOf(kinds(LockOutcome.class));
   }
 

@@ -6,6 +6,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import selaras.access.Capacity;
+import selaras.access.PrincipalShare;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.ProduceOutcome.Produced;
 import selaras.queue.ProduceOutcome.StaleFence;
@@ -75,7 +77,10 @@ class FencedQueueIT {
     for (int i = 0; i < max; i++) {
       produce("orders-" + i, "1", NEW);
     }
-    assertThat(produce("orders-more", "1", NEW)).isEqualTo(new ProduceOutcome.TooManyQueues(max));
+    assertThat(produce("orders-more", "1", NEW))
+        .isEqualTo(
+            new ProduceOutcome.OverLimit(
+                Capacity.ofCluster("queues", max, PrincipalShare.WHOLE).full()));
     assertThat(queues.admin.stats("orders-more").produced()).isZero();
   }
 }

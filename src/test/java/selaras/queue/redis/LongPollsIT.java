@@ -30,7 +30,6 @@ import selaras.queue.Ordering;
 import selaras.queue.Partition;
 import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.consumer.ConsumeOutcome.NodeStops;
-import selaras.queue.consumer.ConsumeOutcome.TooManyWaiters;
 import selaras.queue.consumer.Subscriber;
 import selaras.store.StoreUnavailableException;
 import selaras.testing.Eventually;
@@ -263,7 +262,9 @@ class LongPollsIT {
     WaitingNode small = node(LONG, 2);
     CompletableFuture<ConsumeOutcome> first = small.await(queue);
     small.await(queue);
-    assertThat(small.await(queue)).isCompletedWithValue(new TooManyWaiters(2));
+    assertThat(small.await(queue))
+        .isCompletedWithValueMatching(
+            it -> it instanceof ConsumeOutcome.OverLimit over && over.limit().limit() == 2);
     small.longPolls.close();
     assertThat(first).isCompletedWithValue(new NodeStops());
     assertThat(small.await(queue)).isCompletedWithValue(new NodeStops());

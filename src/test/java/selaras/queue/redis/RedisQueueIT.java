@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.params.SetParams;
+import selaras.access.Capacity;
+import selaras.access.PrincipalShare;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
@@ -373,7 +375,9 @@ class RedisQueueIT extends QueueOnOneNode {
     IntStream.range(0, max).forEach(i -> queues.produce(orders + "-" + i, "1"));
 
     assertThat(queues.produce(orders + "-more", "1"))
-        .isEqualTo(new ProduceOutcome.TooManyQueues(max));
+        .isEqualTo(
+            new ProduceOutcome.OverLimit(
+                Capacity.ofCluster("queues", max, PrincipalShare.WHOLE).full()));
     assertThat(queues.catalog.names(orders + "-5", 10))
         .containsExactly(orders + "-6", orders + "-7");
   }

@@ -1,7 +1,6 @@
 package selaras.queue.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
-import selaras.access.ShareExceededException;
 import selaras.async.Futures;
 import selaras.queue.NewMessage;
 import selaras.queue.Ordering;
@@ -24,10 +22,10 @@ import selaras.queue.transaction.TransactionId;
 import selaras.queue.transaction.TransactionOutcome;
 import selaras.queue.transaction.TransactionOutcome.Committed;
 import selaras.queue.transaction.TransactionOutcome.Ended;
+import selaras.queue.transaction.TransactionOutcome.OverLimit;
 import selaras.queue.transaction.TransactionOutcome.Prepared;
 import selaras.queue.transaction.TransactionOutcome.Refused;
 import selaras.queue.transaction.TransactionOutcome.RolledBack;
-import selaras.queue.transaction.TransactionOutcome.TooMany;
 import selaras.queue.transaction.TransactionOutcome.Unknown;
 import selaras.testing.Eventually;
 import selaras.testing.RealRedis;
@@ -73,9 +71,8 @@ class RedisTransactionsIT {
     Owner shop = new Owner("shop");
     prepare(new TransactionId(shop, "t-1"), "orders");
     prepare(new TransactionId(shop, "t-2"), "orders");
-    assertThatThrownBy(() -> prepare(new TransactionId(shop, "t-3"), "orders"))
-        .isInstanceOf(ShareExceededException.class)
-        .hasMessage("shop has 2 transactions, 67 % of the limit (security.share.percent)");
+    assertThat(((OverLimit) prepare(new TransactionId(shop, "t-3"), "orders")).limit().detail())
+        .isEqualTo("shop has 2 transactions, 67 % of the limit (security.share.percent)");
     assertThat(prepare(new TransactionId(shop, "t-2"), "orders")).isEqualTo(new Prepared(0));
     assertThat(prepare(new TransactionId(new Owner("shopper"), "t-1"), "orders"))
         .isEqualTo(new Prepared(0));
@@ -188,7 +185,7 @@ class RedisTransactionsIT {
     for (int i = 0; i < MAX; i++) {
       prepare(new TransactionId(Owner.NOBODY, "t-" + i), "orders");
     }
-    assertThat(prepare(ID, "orders")).isEqualTo(new TooMany(MAX));
+    assertThat(((OverLimit) prepare(ID, "orders")).limit().limit()).isEqualTo(MAX);
     commit(new TransactionId(Owner.NOBODY, "t-1"));
     assertThat(prepare(ID, "orders")).isEqualTo(new Prepared(0));
   }

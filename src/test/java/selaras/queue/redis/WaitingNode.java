@@ -8,10 +8,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
+import selaras.queue.WorkQueue;
 import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.consumer.ConsumeOutcome.Delivered;
 import selaras.queue.consumer.ConsumerLimits;
@@ -32,10 +34,17 @@ final class WaitingNode implements AutoCloseable {
   private final ExecutorService answers = Executors.newFixedThreadPool(4);
 
   /**
-   * @param poll the interval of the looks at queues; if it is long, only notifications wake a
+   * @param poll the interval of the polls of queues; if it is long, only notifications wake a
    *     consumer
    */
   WaitingNode(URI uri, Duration poll, int waitersOfQueue) {
+    this(uri, poll, waitersOfQueue, UnaryOperator.identity());
+  }
+
+  /**
+   * @param faults adds faults to the calls of the queue
+   */
+  WaitingNode(URI uri, Duration poll, int waitersOfQueue, UnaryOperator<WorkQueue> faults) {
     redis = new RedisQueues(uri);
     messages =
         new QueueNotifications(
@@ -45,7 +54,7 @@ final class WaitingNode implements AutoCloseable {
             settlements);
     longPolls =
         new LongPolls(
-            redis.work,
+            faults.apply(redis.work),
             messages,
             new ConsumerLimits(LONG, waitersOfQueue, 10_000, poll, 10, 10),
             RedisQueues.LIMITS.batchMax(),

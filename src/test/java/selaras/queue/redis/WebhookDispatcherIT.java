@@ -2,7 +2,6 @@ package selaras.queue.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
 import java.time.Duration;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
-import selaras.access.ShareExceededException;
 import selaras.lifecycle.NodeState;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
@@ -115,23 +113,25 @@ class WebhookDispatcherIT {
   }
 
   private final class Node {
-    final WaitingNode node = new WaitingNode(redis.uri(), Duration.ofMillis(100), 100).listening();
+    final AtomicInteger refusals = new AtomicInteger();
+    final WaitingNode node =
+        new WaitingNode(
+                redis.uri(), Duration.ofMillis(100), 100, work -> new Refusing(work, refusals))
+            .listening();
     final RedisWebhooks webhooks =
         new RedisWebhooks(
             node.redis.store, LIMITS.webhooksMax(), PrincipalShare.WHOLE, Duration.ofMinutes(5));
     final List<Call> calls = new CopyOnWriteArrayList<>();
-    final AtomicInteger refusals = new AtomicInteger();
     final NodeState state = new NodeState();
-    final WebhookDispatcher keeper;
+    final WebhookDispatcher dispatcher;
 
     Node(String name) {
-      keeper =
+      dispatcher =
           new WebhookDispatcher(
               webhooks,
               new AllowedHosts("allowed.example"),
               any -> name.equals(owners.get(any)),
               node.longPolls,
-              new Refusing(node.redis.work, refusals),
               (webhook, delivery) -> {
                 Call call = new Call(delivery, new CompletableFuture<>());
                 calls.add(call);
@@ -139,9 +139,9 @@ class WebhookDispatcherIT {
               },
               state,
               LIMITS);
-      keeper.start(Duration.ofMillis(50));
+      dispatcher.start(Duration.ofMillis(50));
       open.add(node);
-      open.add(keeper);
+      open.add(dispatcher);
     }
 
     /**
@@ -152,7 +152,7 @@ class WebhookDispatcherIT {
           CompletableFuture.runAsync(
               () -> {
                 assertThatCode(() -> state.close(patience)).doesNotThrowAnyException();
-                keeper.close();
+                dispatcher.close();
               });
       Eventually.holds("no call may begin", () -> !mayBegin());
       return left;
@@ -166,7 +166,7 @@ class WebhookDispatcherIT {
       return may;
     }
 
-    Optional<Webhooks.Stored> put(Webhook webhook) {
+    Webhooks.PutOutcome put(Webhook webhook) {
       return webhooks.put(webhook, false, Optional.empty(), Owner.NOBODY);
     }
 
@@ -178,7 +178,7 @@ class WebhookDispatcherIT {
     Webhooks.Stored putGenerated(String secret, int maxInFlight, Optional<String> requestId) {
       URI url = URI.create("http://allowed.example/");
       Webhook webhook = new Webhook(queue, url, secret, maxInFlight, Duration.ofSeconds(1));
-      return webhooks.put(webhook, true, requestId, Owner.NOBODY).orElseThrow();
+      return (Webhooks.Stored) webhooks.put(webhook, true, requestId, Owner.NOBODY);
     }
 
     Call call(int number) {
@@ -191,7 +191,7 @@ class WebhookDispatcherIT {
     owners.put(queue, "one");
     URI url = URI.create("http://" + host + "/");
     assertThat(one.put(new Webhook(queue, url, "secret", maxInFlight, Duration.ofSeconds(10))))
-        .isPresent();
+        .isInstanceOf(Webhooks.Stored.class);
   }
 
   /** One principal may have half of at most four webhooks. */
@@ -201,18 +201,21 @@ class WebhookDispatcherIT {
         new RedisWebhooks(one.node.redis.store, 4, new PrincipalShare(50), Duration.ofMinutes(5));
     put(webhooks, "first", "olga");
     put(webhooks, "second", "olga");
-    assertThatThrownBy(() -> put(webhooks, "third", "olga"))
-        .isInstanceOf(ShareExceededException.class)
-        .hasMessage("olga has 2 webhooks, 50 % of the limit (security.share.percent)");
+    assertThat(((Webhooks.OverLimit) tryPut(webhooks, "third", "olga")).limit().detail())
+        .isEqualTo("olga has 2 webhooks, 50 % of the limit (security.share.percent)");
     put(webhooks, "second", "olga");
     put(webhooks, "third", "oscar");
     assertThat(webhooks.all()).extracting(Webhook::queue).contains("first", "second", "third");
   }
 
   private static void put(RedisWebhooks webhooks, String queue, String owner) {
+    assertThat(tryPut(webhooks, queue, owner)).isInstanceOf(Webhooks.Stored.class);
+  }
+
+  private static Webhooks.PutOutcome tryPut(RedisWebhooks webhooks, String queue, String owner) {
     URI url = URI.create("http://allowed.example/");
     Webhook webhook = new Webhook(queue, url, "secret", 1, Duration.ofSeconds(1));
-    assertThat(webhooks.put(webhook, false, Optional.empty(), new Owner(owner))).isPresent();
+    return webhooks.put(webhook, false, Optional.empty(), new Owner(owner));
   }
 
   private void produce(int count) {
@@ -260,7 +263,7 @@ class WebhookDispatcherIT {
     one.call(3).status().complete(500);
     Eventually.holds("dead", () -> one.node.redis.admin.stats(queue).dead() == 1);
     assertThat(one.calls).extracting(call -> call.delivery().deliveries()).containsExactly(1, 2, 3);
-    assertThat(one.keeper.counts()).isEqualTo(Map.of("accepted", 0L, "failed", 3L));
+    assertThat(one.dispatcher.counts()).isEqualTo(Map.of("accepted", 0L, "failed", 3L));
   }
 
   @Test
@@ -346,9 +349,12 @@ class WebhookDispatcherIT {
     define("allowed.example", 1);
     Duration time = Duration.ofSeconds(1);
     URI url = URI.create("http://allowed.example/");
-    assertThat(one.put(new Webhook("second", url, "s", 1, time))).isPresent();
-    assertThat(one.put(new Webhook("third", url, "s", 1, time))).isEmpty();
-    assertThat(one.put(new Webhook("second", url, "t", 2, time))).isPresent();
+    assertThat(one.put(new Webhook("second", url, "s", 1, time)))
+        .isInstanceOf(Webhooks.Stored.class);
+    assertThat(one.put(new Webhook("third", url, "s", 1, time)))
+        .isInstanceOf(Webhooks.OverLimit.class);
+    assertThat(one.put(new Webhook("second", url, "t", 2, time)))
+        .isInstanceOf(Webhooks.Stored.class);
     assertThat(two.webhooks.all()).hasSize(2);
     assertThat(two.webhooks.get("second").orElseThrow().secret()).isEqualTo("t");
   }

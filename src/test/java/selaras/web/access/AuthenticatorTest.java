@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.servlet.http.HttpServletRequest;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import selaras.access.Caller;
 import selaras.access.Role;
 import selaras.access.Tokens.Proof;
+import selaras.web.http.FakeRequest;
 import selaras.web.http.Problem;
 
 /**
@@ -40,10 +40,10 @@ final class AuthenticatorTest {
   @Test
   void pathKind_unusualSpelling_isApi() {
     for (String page : List.of("/docs", "/docs/", "/docs/a.js", "/openapi", "/console/x/y")) {
-      assertThat(kindOf(page)).as(page).isEqualTo(PathKind.PAGE);
+      assertThat(PathKind.of(page)).as(page).isEqualTo(PathKind.PAGE);
     }
     for (String probe : List.of("/health", "/health/live")) {
-      assertThat(kindOf(probe)).as(probe).isEqualTo(PathKind.PROBE);
+      assertThat(PathKind.of(probe)).as(probe).isEqualTo(PathKind.PROBE);
     }
     for (String path :
         List.of(
@@ -59,13 +59,13 @@ final class AuthenticatorTest {
             "/docs;x/",
             "/docs//a",
             "//docs")) {
-      assertThat(kindOf(path)).as(path).isEqualTo(PathKind.API);
+      assertThat(PathKind.of(path)).as(path).isEqualTo(PathKind.API);
     }
   }
 
   /** Programs for AWS have a token as their session token or as their access key id. */
   @Test
-  void guardedDoor_requestSignedForAws_hasItsTokenInOneOfTwoPlaces() {
+  void bearer_requestSignedForAws_hasItsTokenInOneOfTwoPlaces() {
     String signature = "AWS4-HMAC-SHA256 Credential=%s/20260101/eu-1/sqs/aws4_request, Signature=0";
     Map<String, String> byKey = Map.of("Authorization", signature.formatted("a/b"));
     Map<String, String> bySession =
@@ -231,31 +231,17 @@ final class AuthenticatorTest {
   }
 
   private static Optional<Caller> admit(Authenticator authenticator, HttpServletRequest request) {
-    return authenticator.admit(request, PathKind.of(request));
-  }
-
-  private static PathKind kindOf(String path) {
-    return PathKind.of(request(path, HERE, Map.of()));
+    return authenticator.admit(request, PathKind.of(request.getRequestURI()));
   }
 
   private static HttpServletRequest request(
       String path, String address, Map<String, String> headers) {
-    return (HttpServletRequest)
-        Proxy.newProxyInstance(
-            AuthenticatorTest.class.getClassLoader(),
-            new Class<?>[] {HttpServletRequest.class},
-            (proxy, method, args) ->
-                switch (method.getName()) {
-                  case "getRequestURI" -> path;
-                  case "getContextPath" -> "";
-                  case "getMethod" -> "GET";
-                  case "getScheme" -> "http";
-                  case "getServletPath" -> path;
-                  case "getPathInfo" -> null;
-                  case "getParameterMap" -> Map.of(path.replaceFirst("[^?]*\\??", ""), "");
-                  case "getRemoteAddr" -> address;
-                  case "getHeader" -> headers.get(args[0]);
-                  default -> throw new UnsupportedOperationException(method.getName());
-                });
+    return new FakeRequest("GET", path)
+        .with("getScheme", "http")
+        .with("getServletPath", path)
+        .with("getParameterMap", Map.of(path.replaceFirst("[^?]*\\??", ""), ""))
+        .with("getRemoteAddr", address)
+        .headers(headers)
+        .request();
   }
 }

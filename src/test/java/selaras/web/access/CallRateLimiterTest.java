@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.servlet.http.HttpServletRequest;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,6 +17,8 @@ import selaras.access.AccessSettings.Mode;
 import selaras.access.Caller;
 import selaras.access.RateSettings;
 import selaras.access.Role;
+import selaras.web.http.Call;
+import selaras.web.http.FakeRequest;
 import selaras.web.http.Problem;
 
 /** Checks which requests count against which limit. */
@@ -36,7 +38,7 @@ final class CallRateLimiterTest {
     spend(() -> call(ALICE, here));
     isLimited(() -> call(ALICE, elsewhere));
     passes(() -> call(BOB, here));
-    passes(() -> limiter.check(ALICE, here, PathKind.PROBE));
+    passes(() -> limiter.check(callOf(ALICE, here), PathKind.PROBE));
     clock.addAndGet(Duration.ofMillis(100).toNanos());
     passes(() -> call(ALICE, here));
     isLimited(() -> call(ALICE, here));
@@ -57,9 +59,9 @@ final class CallRateLimiterTest {
   void check_callerWithoutPrincipal_isLimitedByAddress() {
     for (Optional<Caller> nameless : List.of(NOBODY, Optional.of(Caller.ANYBODY))) {
       CallRateLimiter fresh = new CallRateLimiter(settings(10, 2), clock::get);
-      spend(() -> fresh.check(nameless, here, PathKind.PAGE));
-      isLimited(() -> fresh.check(nameless, here, PathKind.PAGE));
-      passes(() -> fresh.check(nameless, elsewhere, PathKind.PAGE));
+      spend(() -> fresh.check(callOf(nameless, here), PathKind.PAGE));
+      isLimited(() -> fresh.check(callOf(nameless, here), PathKind.PAGE));
+      passes(() -> fresh.check(callOf(nameless, elsewhere), PathKind.PAGE));
     }
   }
 
@@ -94,13 +96,13 @@ final class CallRateLimiterTest {
   void check_limitOff_neverRefuses() {
     CallRateLimiter off = new CallRateLimiter(settings(0, 2), clock::get);
     for (int i = 0; i < 10 * BURST; i++) {
-      off.check(ALICE, here, PathKind.API);
+      off.check(callOf(ALICE, here), PathKind.API);
       off.checkRefused(here);
     }
   }
 
   private void call(Optional<Caller> caller, HttpServletRequest request) {
-    limiter.check(caller, request, PathKind.API);
+    limiter.check(callOf(caller, request), PathKind.API);
   }
 
   private static void spend(Runnable call) {
@@ -147,19 +149,15 @@ final class CallRateLimiterTest {
   }
 
   private static HttpServletRequest from(String address, String path) {
-    return (HttpServletRequest)
-        Proxy.newProxyInstance(
-            CallRateLimiterTest.class.getClassLoader(),
-            new Class<?>[] {HttpServletRequest.class},
-            (proxy, method, args) -> {
-              return switch (method.getName()) {
-                case "getRemoteAddr" -> address;
-                case "getMethod" -> "POST";
-                case "getRequestURI" -> path;
-                case "getContextPath" -> "";
-                case "getHeader" -> "AmazonSQS.DeleteMessage";
-                default -> throw new UnsupportedOperationException(method.getName());
-              };
-            });
+    return new FakeRequest("POST", path)
+        .with("getRemoteAddr", address)
+        .headers(Map.of("X-Amz-Target", "AmazonSQS.DeleteMessage"))
+        .request();
+  }
+
+  private static Call callOf(Optional<Caller> caller, HttpServletRequest request) {
+    Call call = new Call(request, null, null);
+    caller.ifPresent(call::authenticatedAs);
+    return call;
   }
 }

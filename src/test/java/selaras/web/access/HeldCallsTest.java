@@ -14,7 +14,7 @@ final class HeldCallsTest {
   void operations_thatKeepOrGiveBackWhatIsHeld_areHeldCalls() {
     assertThat(ResourceMethods.all().stream().flatMap(method -> Operation.of(method).stream()))
         .filteredOn(operation -> HeldCalls.contain(operation.method(), operation.path()))
-        .extracting(Operation::toString)
+        .extracting(Operation::name)
         .isSubsetOf(
             "POST /lock/renew",
             "POST /locks/renew",

@@ -6,9 +6,7 @@ import com.nimbusds.jwt.PlainJWT;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -54,11 +52,11 @@ abstract class RoleCalls extends GuardedCalls {
   @Test
   void anyOperation_withoutAGoodToken_isRefused() {
     Api wrong = node.api().as("wrong");
-    for (Operation operation : operations().keySet()) {
+    for (Operation operation : operations()) {
       String challenge = call(nobody, operation, 401).header("WWW-Authenticate");
-      assertThat(challenge).as(operation.toString()).isEqualTo("Bearer realm=\"selaras\"");
+      assertThat(challenge).as(operation.name()).isEqualTo("Bearer realm=\"selaras\"");
       challenge = call(wrong, operation, 401).header("WWW-Authenticate");
-      assertThat(challenge).as(operation.toString()).contains("invalid_token");
+      assertThat(challenge).as(operation.name()).contains("invalid_token");
     }
     for (String path : List.of("/metrics", "/metrics?scope=base", "/", "/none", "/docs/%2e%2e/")) {
       assertThat(nobody.get(1, path).status()).as(path).isIn(400, 401);
@@ -70,13 +68,13 @@ abstract class RoleCalls extends GuardedCalls {
     Api guest = node.api().as(node.issuer().token("gus", "guests"));
     operations()
         .forEach(
-            (operation, needed) -> {
+            operation -> {
               call(guest, operation, 403);
-              if (needed != Role.READER) {
+              if (operation.role() != Role.READER) {
                 assertThat(call(ann, operation, 403).header("WWW-Authenticate"))
                     .contains("insufficient_scope");
               }
-              if (needed == Role.OPERATOR) {
+              if (operation.role() == Role.OPERATOR) {
                 call(alice, operation, 403);
               }
             });
@@ -217,22 +215,14 @@ abstract class RoleCalls extends GuardedCalls {
     assertThat(node.log()).doesNotContain("security.mode=open");
   }
 
-  /** Returns the operations of the API with the role that each requires. */
-  private static Map<Operation, Role> operations() {
-    Map<Operation, Role> all = new HashMap<>();
-    ResourceMethods.all()
-        .forEach(
-            method ->
-                all.put(
-                    Operation.of(method).orElseThrow(),
-                    method.getAnnotation(RequiresRole.class).value()));
-    return all;
+  private static List<Operation> operations() {
+    return ResourceMethods.all().stream().flatMap(method -> Operation.of(method).stream()).toList();
   }
 
   private static Answer call(Api api, Operation operation, int expected) {
     String path = operation.path().replaceAll("\\{token}", "1").replaceAll("\\{\\w+}", "x");
     Answer answer = api.send(operation.method(), 1, path, "application/json", "{}");
-    assertThat(answer.status()).as(operation.toString()).isEqualTo(expected);
+    assertThat(answer.status()).as(operation.name()).isEqualTo(expected);
     return answer;
   }
 }

@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,19 +18,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BodyParserTest {
   private static final String JSON = "{\"key\":\"Zoë\"}";
-  private static final int MOST_BYTES = 100_000;
-
-  private final BodyParser parser = new BodyParser();
-
-  @BeforeEach
-  @SuppressWarnings("UnnecessaryAssignment") // instead of an injection
-  void open() {
-    parser.limits = new RequestLimits(256, MOST_BYTES, 1_000, 10);
-    parser.open();
-  }
+  private static final int MOST_BYTES = FakeRequest.LIMITS.bodyBytes();
 
   private String key(byte[] body, String encoding) {
-    return parser.read(new ByteArrayInputStream(body), body.length, true, encoding).name("key");
+    var headers = Collections.singletonMap("Content-Encoding", encoding);
+    return new FakeRequest("POST", "/").json(body).headers(headers).call().body().name("key");
   }
 
   private static byte[] gzip(byte[] bytes) throws IOException {

@@ -32,6 +32,6 @@ final class OperationTest {
             .filter(candidate -> candidate.getName().equals(method))
             .findFirst()
             .orElseThrow();
-    return Operation.of(found).map(Operation::toString);
+    return Operation.of(found).map(Operation::name);
   }
 }

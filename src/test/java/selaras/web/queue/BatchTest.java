@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import selaras.async.Futures;
 import selaras.web.http.Problem;
 
 class BatchTest {
@@ -23,7 +25,11 @@ class BatchTest {
   }
 
   private static List<String> results(BatchEntries<Integer> batch, Boolean... outcomes) {
-    return batch.results(List.of(outcomes), BatchTest::done, (it, problem) -> problem.title());
+    return Futures.await(
+        batch.run(
+            () -> CompletableFuture.completedFuture(List.of(outcomes)),
+            BatchTest::done,
+            (it, problem) -> problem.title()));
   }
 
   @Test

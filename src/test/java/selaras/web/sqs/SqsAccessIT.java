@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.IntStream;
@@ -117,6 +118,18 @@ final class SqsAccessIT {
     return node.api()
         .as("of-hasty")
         .send("POST", 1, "/", "application/x-www-form-urlencoded", "Action=" + action);
+  }
+
+  @Test
+  void changesOfOperators_areLoggedWithTheirResults() {
+    withCredentials("of-olga/+=", "", () -> program("purged"));
+    String purge = "Action=PurgeQueue&QueueUrl=/000000000000/purged";
+    for (String token : List.of("of-olga/+=", "of-carl")) {
+      node.api().as(token).send("POST", 1, "/", "application/x-www-form-urlencoded", purge);
+    }
+    assertThat(node.log())
+        .contains("olga at 127.0.0.1: POST /?Action=PurgeQueue, 200")
+        .contains("carl at 127.0.0.1: POST /?Action=PurgeQueue, 403");
   }
 
   @Test

@@ -1,4 +1,4 @@
-package selaras.web.access;
+package selaras.web.http;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

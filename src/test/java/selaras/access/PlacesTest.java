@@ -1,20 +1,20 @@
 package selaras.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-final class PrincipalPlacesTest {
+final class PlacesTest {
   private static final List<Owner> OWNERS =
       List.of(new Owner("alice"), new Owner("bob"), Owner.NOBODY);
 
   private final long seed = Long.getLong("seed", System.nanoTime());
   private final Random random = new Random(seed);
-  private final PrincipalPlaces places = new PrincipalPlaces("seats", new PrincipalShare(25), 20);
+  private final Places places = new Places(Capacity.ofNode("seats", 20, new PrincipalShare(25)));
 
   @Test
   void take_randomComingAndGoing_refusesWhatARecountSays() {
@@ -25,17 +25,25 @@ final class PrincipalPlacesTest {
       if (random.nextBoolean() && has > 0) {
         places.giveBack(owner);
         taken.remove(owner);
-      } else if (has < 5 || owner.equals(Owner.NOBODY)) {
-        places.take(owner);
-        taken.add(owner);
       } else {
-        assertThatThrownBy(() -> places.take(owner))
+        Optional<String> expected = expected(owner, has, taken.size());
+        assertThat(places.take(owner).map(LimitReached::detail))
             .as("step %d, seed %d", i, seed)
-            .isInstanceOf(ShareExceededException.class)
-            .hasMessage(
-                owner.principal() + " has 5 seats, 25 % of the limit (security.share.percent)");
+            .isEqualTo(expected);
+        if (expected.isEmpty()) {
+          taken.add(owner);
+        }
       }
     }
+  }
+
+  private static Optional<String> expected(Owner owner, long has, int all) {
+    if (all == 20) {
+      return Optional.of("at most 20 seats on one node");
+    }
+    return Optional.of(
+            owner.principal() + " has 5 seats, 25 % of the limit (security.share.percent)")
+        .filter(any -> has == 5 && !owner.equals(Owner.NOBODY));
   }
 
   @Test

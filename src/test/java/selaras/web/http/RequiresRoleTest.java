@@ -1,4 +1,4 @@
-package selaras.web.access;
+package selaras.web.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,17 +7,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import selaras.access.Role;
 import selaras.web.ResourceMethods;
-import selaras.web.http.Operation;
 
 /** Checks the role that each resource method requires. */
-final class RoleFeatureTest {
+final class RequiresRoleTest {
   private final List<Method> methods = ResourceMethods.all();
 
   @Test
   void resourceMethods_allSayWhichRoleTheyNeed() {
     assertThat(methods).hasSizeGreaterThan(30);
     assertThat(methods.stream().filter(method -> method.getAnnotation(RequiresRole.class) == null))
-        .as("to be annotated with @Needs")
+        .as("to be annotated with @RequiresRole")
         .isEmpty();
   }
 

@@ -3,12 +3,8 @@ package selaras.web.access;
 import jakarta.annotation.PostConstruct;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import jakarta.servlet.FilterChain;
-import jakarta.servlet.ServletException;
-import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,40 +12,30 @@ import selaras.access.AccessSettings;
 import selaras.access.Caller;
 import selaras.access.Tokens;
 import selaras.web.http.BodyParser;
+import selaras.web.http.Call;
 import selaras.web.http.Problem;
 import selaras.web.http.RequestLimits;
-import selaras.web.http.RequestLog;
 import selaras.web.tls.TlsSettings;
 
 /**
- * The filter that authenticates callers, limits the rate of their requests and adds security
- * headers for browsers. It runs before every other filter (see {@code ApiFilter}). {@link
- * RoleFeature} checks which methods of the API a caller may use.
+ * The checks that every request passes first. They authenticate its caller, limit the rate of
+ * requests and add security headers for browsers. The role is checked when the operation is known.
  */
 @Singleton
-public class AccessFilter extends HttpFilter {
-  private static final long serialVersionUID = 1;
-
+public class AccessChecks {
   /** The methods that are allowed for pages and health checks, which the server itself serves. */
   private static final String METHODS = "GET, HEAD, OPTIONS";
 
-  @Inject private transient AccessSettings settings;
-  @Inject private transient Tokens tokens;
-  @Inject private transient CurrentCaller callers;
-  @Inject private transient CallRateLimiter rates;
-  @Inject private transient RequestLimits limits;
-  @Inject private transient TlsSettings tls;
-  @Inject private transient BodyParser bodies;
-  @Inject private transient RefusedRequests refusals;
-  @Inject private transient RequestLog log;
-  private transient Authenticator authenticator;
-  private transient boolean needsTls;
-  private transient boolean limitsRates;
+  @Inject private AccessSettings settings;
+  @Inject private Tokens tokens;
+  @Inject private CallRateLimiter rates;
+  @Inject private RequestLimits limits;
+  @Inject private TlsSettings tls;
+  @Inject private RefusedRequests refusals;
+  private Authenticator authenticator;
 
   @PostConstruct
   void open() {
-    needsTls = tls.required();
-    limitsRates = !settings.rate().isOff();
     Authenticator anonymous =
         new OpenModeAuthenticator(settings.openToOthers(), settings.openHosts());
     Authenticator bearer = new BearerAuthenticator(tokens);
@@ -61,7 +47,7 @@ public class AccessFilter extends HttpFilter {
           case TOKEN, JWT -> bearer;
         };
     if (authenticator != bearer) {
-      System.getLogger(AccessFilter.class.getName())
+      System.getLogger(AccessChecks.class.getName())
           .log(
               System.Logger.Level.WARNING,
               "security.mode={0}: every caller without a token from {1} has all rights",
@@ -70,40 +56,32 @@ public class AccessFilter extends HttpFilter {
     }
   }
 
-  @Override
-  protected void doFilter(
-      HttpServletRequest request, HttpServletResponse response, FilterChain chain)
-      throws IOException, ServletException {
-    long began = System.nanoTime();
-    PathKind kind = PathKind.of(request);
+  /**
+   * Throws a {@link Problem} if the call is refused.
+   *
+   * @return false if the response is complete, which it is for OPTIONS of a page or health check
+   */
+  public boolean admit(Call call, HttpServletResponse response) {
+    HttpServletRequest request = call.request();
+    PathKind kind = PathKind.of(call.path());
     kind.addHeaders(response);
-    Optional<Caller> caller = Optional.empty();
     try {
       checkMethod(request, kind);
       checkEncryption(request, kind);
-      caller = admit(request, kind);
-      if (limitsRates) {
-        rates.check(caller, request, kind);
+      authenticate(request, kind).ifPresent(call::authenticatedAs);
+      if (!settings.rate().isOff()) {
+        rates.check(call, kind);
       }
       checkLength(request);
     } catch (Problem refusal) {
-      refusals.refuse(request, response, refusal);
-      log.logWhenAnswered(request, response, began, caller);
-      return;
+      refusals.count(refusal.status());
+      throw refusal;
     }
     if (isServedByContainer(request, kind) && request.getMethod().equals("OPTIONS")) {
       response.setHeader("Allow", METHODS);
-      log.logWhenAnswered(request, response, began, caller);
-      return;
+      return false;
     }
-    caller.ifPresent(callers::begin);
-    try {
-      chain.doFilter(request, response);
-    } finally {
-      callers.end();
-      bodies.letGo();
-      log.logWhenAnswered(request, response, began, caller);
-    }
+    return true;
   }
 
   /**
@@ -123,7 +101,7 @@ public class AccessFilter extends HttpFilter {
    * allowed, since neither the request nor the response has a secret.
    */
   private void checkEncryption(HttpServletRequest request, PathKind kind) {
-    if (needsTls
+    if (tls.required()
         && !request.isSecure()
         && kind != PathKind.PROBE
         && !OpenModeAuthenticator.isLoopback(request)) {
@@ -140,7 +118,7 @@ public class AccessFilter extends HttpFilter {
    * Authenticates the caller and counts refused requests. A 503 means that the token could not be
    * checked, so it does not count as a refusal.
    */
-  private Optional<Caller> admit(HttpServletRequest request, PathKind kind) {
+  private Optional<Caller> authenticate(HttpServletRequest request, PathKind kind) {
     try {
       return authenticator.admit(request, kind);
     } catch (Problem refusal) {

@@ -1,0 +1,31 @@
+package selaras.web.access;
+
+import jakarta.servlet.http.HttpServletRequest;
+import selaras.web.http.Call;
+
+/** Recognizes the requests for Amazon SQS. */
+public final class SqsCalls {
+  /** The header with the action. The older protocol has the action in a form instead. */
+  public static final String TARGET = "X-Amz-Target";
+
+  /** The account in the addresses of all queues. */
+  public static final String ACCOUNT = "000000000000";
+
+  private SqsCalls() {}
+
+  /** Returns whether a call is one in either protocol. Programs call the root or a queue. */
+  public static boolean isOne(Call call) {
+    HttpServletRequest request = call.request();
+    return (call.path().equals("/") || call.path().startsWith("/" + ACCOUNT + "/"))
+        && request.getMethod().equals("POST")
+        && (request.getHeader(TARGET) != null || isFormType(request.getContentType()));
+  }
+
+  static boolean isForm(Call call) {
+    return isOne(call) && call.request().getHeader(TARGET) == null;
+  }
+
+  private static boolean isFormType(String type) {
+    return type != null && type.startsWith("application/x-www-form-urlencoded");
+  }
+}
