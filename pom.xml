@@ -556,7 +556,7 @@
               <!-- these run earlier, see the profile all-tests; -Dit.test=... overrides the exclusion -->
               <excludes>
                 <exclude>**/*$*</exclude>
-                <exclude>**/grizzly/*IT.java</exclude>
+                <exclude>**/hangup/*IT.java</exclude>
                 <exclude>**/jwt/*IT.java</exclude>
                 <exclude>**/ratis/*IT.java</exclude>
                 <exclude>**/redis/*IT.java</exclude>
@@ -739,12 +739,20 @@
                   <zipfileset dir="src/main/resources/selaras/client/cdi" includes="*.Extension"
                               prefix="META-INF/services" erroronmissingdir="false"/>
                 </jar>
+                <jar destfile="${project.build.directory}/selaras-client-sources.jar" modificationtime="01/01/2026 12:00 AM">
+                  <fileset dir="src/main/java" includes="selaras/client/**,selaras/pem/**" erroronmissingdir="false"/>
+                </jar>
+
                 <jar destfile="${project.build.directory}/connector/classes.jar" modificationtime="01/01/2026 12:00 AM">
                   <fileset dir="${project.build.outputDirectory}" erroronmissingdir="false"
                            includes="selaras/connector/**,selaras/client/http/**,selaras/client/json/**,selaras/client/lease/**,selaras/client/queue/**,selaras/pem/**"/>
                   <zipfileset dir="src/main/resources/selaras/connector" includes="*.Extension"
                               prefix="META-INF/services" erroronmissingdir="false"/>
                 </jar>
+                <jar destfile="${project.build.directory}/selaras-connector-sources.jar" modificationtime="01/01/2026 12:00 AM">
+                  <fileset dir="src/main/java" includes="selaras/connector/**" erroronmissingdir="false"/>
+                </jar>
+
                 <!-- Classes without annotations, which the server need not scan. In WEB-INF/classes it would also read
                      all library classes that they refer to, which takes a twelfth of the processor time of a start. -->
                 <jar destfile="${project.build.directory}/core/selaras-core.jar" modificationtime="01/01/2026 12:00 AM">
@@ -755,12 +763,6 @@
                      when the classes change, since installed libraries are known by their names. -->
                 <jar destfile="${project.build.directory}/core/launcher-3.jar" modificationtime="01/01/2026 12:00 AM">
                   <fileset dir="${project.build.outputDirectory}" includes="selaras/launcher/**" erroronmissingdir="false"/>
-                </jar>
-                <jar destfile="${project.build.directory}/selaras-client-sources.jar" modificationtime="01/01/2026 12:00 AM">
-                  <fileset dir="src/main/java" includes="selaras/client/**,selaras/pem/**" erroronmissingdir="false"/>
-                </jar>
-                <jar destfile="${project.build.directory}/selaras-connector-sources.jar" modificationtime="01/01/2026 12:00 AM">
-                  <fileset dir="src/main/java" includes="selaras/connector/**" erroronmissingdir="false"/>
                 </jar>
               </target>
             </configuration>
@@ -1154,7 +1156,7 @@
                   <forkCount>3</forkCount>
                   <runOrder>reversealphabetical</runOrder>
                   <includes>
-                    <include>**/grizzly/*IT.java</include>
+                    <include>**/hangup/*IT.java</include>
                     <include>**/jwt/*IT.java</include>
                     <include>**/ratis/*IT.java</include>
                     <include>**/redis/*IT.java</include>

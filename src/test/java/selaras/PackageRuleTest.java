@@ -144,8 +144,8 @@ final class PackageRuleTest {
   }
 
   @Test
-  void grizzly_isKnownInOnePackage() {
-    isKnownOnlyIn("selaras.web.grizzly", "org.glassfish.grizzly..");
+  void grizzly_isKnownInItsPackages() {
+    isKnownOnlyIn("selaras.web.grizzly..", "org.glassfish.grizzly..");
   }
 
   @Test

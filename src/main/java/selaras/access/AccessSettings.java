@@ -46,20 +46,7 @@ public record AccessSettings(
     /**
      * A token that an operator has created, or one that an issuer has signed (MicroProfile JWT).
      */
-    JWT;
-
-    /** Parses the value of {@code security.mode}. */
-    public static Mode of(String word) {
-      return switch (word) {
-        case "open" -> OPEN;
-        case "optional" -> OPTIONAL;
-        case "token" -> TOKEN;
-        case "jwt" -> JWT;
-        default ->
-            throw new IllegalArgumentException(
-                "security.mode must be open, optional, token or jwt: " + word);
-      };
-    }
+    JWT
   }
 
   public AccessSettings {

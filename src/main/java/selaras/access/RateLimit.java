@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import selaras.async.Throttle;
 
 /**
  * A rate limit with one token bucket for each caller, refilled at a steady rate. It uses the
@@ -14,14 +15,12 @@ import java.util.concurrent.atomic.AtomicLong;
  * buckets, new callers share one, so that many addresses do not bypass the limit.
  */
 public final class RateLimit {
-  private static final long SWEEP_NANOS = Duration.ofSeconds(1).toNanos();
-
   private final long intervalNanos;
   private final long fullNanos;
   private final int max;
   private final Map<String, AtomicLong> buckets = new ConcurrentHashMap<>();
   private final AtomicLong sharedBucket;
-  private final AtomicLong sweptNanos;
+  private final Throttle sweeps;
 
   /**
    * @param nowNanos the time of the monotonic clock that {@link #pass} also uses
@@ -32,7 +31,7 @@ public final class RateLimit {
     this.fullNanos = intervalNanos * settings.burst();
     this.max = settings.callersMax();
     this.sharedBucket = new AtomicLong(nowNanos);
-    this.sweptNanos = new AtomicLong(nowNanos - SWEEP_NANOS);
+    this.sweeps = new Throttle(Duration.ofSeconds(1), nowNanos);
   }
 
   /**
@@ -63,18 +62,11 @@ public final class RateLimit {
     if (known != null) {
       return known;
     }
-    if (buckets.size() >= max) {
-      sweep(nowNanos);
+    if (buckets.size() >= max && sweeps.allows(nowNanos)) {
+      buckets.values().removeIf(bucket -> bucket.get() - nowNanos <= 0);
     }
     return buckets.size() >= max
         ? sharedBucket
         : buckets.computeIfAbsent(caller, any -> new AtomicLong(nowNanos));
-  }
-
-  private void sweep(long nowNanos) {
-    long swept = sweptNanos.get();
-    if (nowNanos - swept >= SWEEP_NANOS && sweptNanos.compareAndSet(swept, nowNanos)) {
-      buckets.values().removeIf(bucket -> bucket.get() - nowNanos <= 0);
-    }
   }
 }

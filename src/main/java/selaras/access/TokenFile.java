@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import selaras.async.Throttle;
 import selaras.input.FileVersion;
 import selaras.input.Utf8;
 
@@ -23,9 +23,8 @@ public final class TokenFile implements Tokens {
   private static final System.Logger LOG = System.getLogger(TokenFile.class.getName());
 
   private final Path file;
-  private final long intervalNanos;
   private final LongSupplier nanos;
-  private final AtomicLong checkedNanos;
+  private final Throttle checks;
   private volatile Reading reading;
   private volatile String lastProblem = "";
 
@@ -40,9 +39,8 @@ public final class TokenFile implements Tokens {
    */
   public TokenFile(Path file, Duration interval, LongSupplier nanos) {
     this.file = file;
-    this.intervalNanos = interval.toNanos();
     this.nanos = nanos;
-    this.checkedNanos = new AtomicLong(nanos.getAsLong());
+    this.checks = new Throttle(interval, nanos.getAsLong() + interval.toNanos());
     this.reading = read();
     if (reading.tokens().isEmpty()) {
       LOG.log(Level.WARNING, "{0} has no token", file);
@@ -72,9 +70,7 @@ public final class TokenFile implements Tokens {
 
   @Override
   public Optional<Proof> find(String token) {
-    long checked = checkedNanos.get();
-    long now = nanos.getAsLong();
-    if (now - checked >= intervalNanos && checkedNanos.compareAndSet(checked, now)) {
+    if (checks.allows(nanos.getAsLong())) {
       reloadIfChanged();
     }
     return reading.tokens().find(token);

@@ -1,8 +1,10 @@
 package selaras.async;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Helpers for futures and their failures. */
@@ -37,6 +39,16 @@ public final class Futures {
   public static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> futures) {
     return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
         .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
+  }
+
+  /**
+   * Returns the result of a call that is cancelled when its time is over. For the HTTP client,
+   * whose own timeout covers a response only up to its headers.
+   */
+  public static <T> CompletableFuture<T> within(Duration time, CompletableFuture<T> call) {
+    return call.copy()
+        .orTimeout(time.toMillis(), TimeUnit.MILLISECONDS)
+        .whenComplete((result, failure) -> call.cancel(true));
   }
 
   /** Returns the original failure, which a chain of futures wraps. */

@@ -1,4 +1,5 @@
 /**
- * Helpers for asynchronous responses: futures, the threads that send responses, and repeated tasks.
+ * Helpers for asynchronous responses: futures, the threads that send responses, repeated tasks, and
+ * a throttle.
  */
 package selaras.async;

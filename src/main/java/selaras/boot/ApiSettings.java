@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import selaras.consensus.ratis.RatisSettings;
+import selaras.input.ConfigReader;
 import selaras.web.cache.CacheLimits;
 import selaras.web.cluster.StatusFeedLimits;
 import selaras.web.http.RequestLimits;
@@ -70,4 +71,8 @@ final class ApiSettings extends ConfigReader {
   final QueueMetricsLimits queueMetrics =
       new QueueMetricsLimits(
           number("metrics.queues.max", 0), millis("metrics.queues.max_age_ms", 0));
+
+  ApiSettings() {
+    super(Settings::valueOf);
+  }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.ConfigProvider;
 import selaras.access.AccessSettings;
 import selaras.access.AccessSettings.Mode;
 import selaras.access.PrincipalShare;
@@ -21,6 +22,7 @@ import selaras.consensus.GroupCommit;
 import selaras.consensus.ratis.RatisSettings;
 import selaras.consensus.ratis.RatisTls;
 import selaras.input.Bound;
+import selaras.input.ConfigReader;
 import selaras.lock.LeaseGrace;
 import selaras.lock.LockSettings;
 import selaras.lock.table.LockLimits;
@@ -52,7 +54,7 @@ final class Settings extends ConfigReader {
 
   final AccessSettings access =
       new AccessSettings(
-          Mode.of(text("security.mode")),
+          choice("security.mode", Mode.values()),
           flag("security.open.remote"),
           Set.copyOf(words("security.open.hosts")),
           file("security.tokens.file"),
@@ -92,7 +94,7 @@ final class Settings extends ConfigReader {
                     role -> Set.copyOf(words("security.jwt.groups." + role.word())))));
   }
 
-  final RedisSettings redis = RedisSettingsReader.read(this::optional);
+  final RedisSettings redis = RedisSettingsReader.read(Settings::valueOf);
 
   final RatisSettings raft =
       new RatisSettings(
@@ -109,7 +111,7 @@ final class Settings extends ConfigReader {
               file("raft.tls.key"),
               file("raft.tls.certificate"),
               file("raft.tls.authority"),
-              RatisTls.Mode.of(text("raft.tls.mode"))),
+              choice("raft.tls.mode", RatisTls.Mode.values())),
           file("raft.restore.file"),
           flag("cluster.join"),
           millis("raft.staging.timeout_ms", 0),
@@ -242,5 +244,13 @@ final class Settings extends ConfigReader {
     Duration silence = millis("queue.members.silence_ms");
     Bound.twice("queue.members.silence_ms", silence, "queue.sweep.interval_ms", sweepInterval);
     return silence;
+  }
+
+  Settings() {
+    super(Settings::valueOf);
+  }
+
+  static Optional<String> valueOf(String key) {
+    return ConfigProvider.getConfig().getOptionalValue(key, String.class);
   }
 }

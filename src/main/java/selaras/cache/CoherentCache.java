@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import selaras.async.Futures;
 import selaras.cache.ReadOutcome.Found;
 import selaras.cache.ReadOutcome.Source;
 import selaras.cluster.NodeId;
@@ -116,12 +117,12 @@ public final class CoherentCache {
 
   private static CompletableFuture<Map<String, ReadOutcome>> together(
       List<String> keys, List<CompletableFuture<ReadOutcome>> reads) {
-    return CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new))
+    return Futures.all(reads)
         .thenApply(
-            done -> {
+            all -> {
               Map<String, ReadOutcome> outcomes = new LinkedHashMap<>();
               for (int i = 0; i < keys.size(); i++) {
-                outcomes.put(keys.get(i), reads.get(i).join());
+                outcomes.put(keys.get(i), all.get(i));
               }
               return outcomes;
             });
@@ -173,7 +174,7 @@ public final class CoherentCache {
         : copies
             .strictWrites()
             .whenOthersAreCurrent(settings.partitions().of(key), answer.sequence())
-            .thenApply(done -> answer.outcome());
+            .thenApply(all -> answer.outcome());
   }
 
   /** Returns the number of strict writes that wait for other nodes. */

@@ -20,16 +20,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.text.ParseException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import selaras.access.Caller;
 import selaras.access.Role;
 import selaras.access.Tokens;
 import selaras.access.TokensUnavailableException;
+import selaras.async.Throttle;
 
 /**
  * Tokens that follow MicroProfile JWT 2.1. They are signed with RS256 or ES256 and contain the
@@ -46,10 +47,9 @@ public final class JwtTokens implements Tokens, AutoCloseable {
   private static final List<String> NAMES = List.of("upn", "preferred_username", "sub");
 
   private static final System.Logger LOG = System.getLogger(JwtTokens.class.getName());
-  private static final long LOG_PAUSE_NANOS = 60_000_000_000L;
   private static final int LONGEST_REASON = 200;
 
-  private final AtomicLong nextLogNanos = new AtomicLong(System.nanoTime());
+  private final Throttle logLines = new Throttle(Duration.ofMinutes(1), System.nanoTime());
   private final JwtSettings settings;
   private final JWKSource<SecurityContext> keys;
   private final DefaultJWTProcessor<SecurityContext> processor = new DefaultJWTProcessor<>();
@@ -101,9 +101,7 @@ public final class JwtTokens implements Tokens, AutoCloseable {
    * There is one line a minute at most.
    */
   private void logRefusal(Exception reason) {
-    long now = System.nanoTime();
-    long next = nextLogNanos.get();
-    if (now - next >= 0 && nextLogNanos.compareAndSet(next, now + LOG_PAUSE_NANOS)) {
+    if (logLines.allows(System.nanoTime())) {
       // the reason can contain values of the token
       String text = ("" + reason.getMessage()).replaceAll("\\p{Cntrl}", " ");
       LOG.log(

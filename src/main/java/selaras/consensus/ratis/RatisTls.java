@@ -30,19 +30,7 @@ public record RatisTls(Identity identity, GrpcTlsConfig config, Mode mode) {
     /** Connects with TLS, and accepts both. */
     PREFER,
     /** Connects with TLS, and accepts nothing else. */
-    REQUIRE;
-
-    /** Parses the value of {@code raft.tls.mode}. */
-    public static Mode of(String word) {
-      return switch (word) {
-        case "allow" -> ALLOW;
-        case "prefer" -> PREFER;
-        case "require" -> REQUIRE;
-        default ->
-            throw new IllegalArgumentException(
-                "raft.tls.mode must be allow, prefer or require: " + word);
-      };
-    }
+    REQUIRE
   }
 
   /**

@@ -22,14 +22,14 @@ import redis.clients.jedis.RedisCredentials;
 import redis.clients.jedis.SslOptions;
 import redis.clients.jedis.SslVerifyMode;
 import redis.clients.jedis.util.JedisURIHelper;
-import selaras.input.SettingText;
+import selaras.input.ConfigReader;
 import selaras.input.Utf8;
 
 /**
  * Reads the keys {@code redis.*} of the configuration. An invalid value throws an exception that
  * names its key, and shows the value only if it cannot contain a secret.
  */
-public final class RedisSettingsReader {
+public final class RedisSettingsReader extends ConfigReader {
   private static final String URI_KEY = "redis.uri";
   private static final String CLUSTER = "redis.cluster.nodes";
   private static final String SENTINELS = "redis.sentinel.nodes";
@@ -39,10 +39,8 @@ public final class RedisSettingsReader {
 
   private static final Pattern ADDRESS = Pattern.compile("([^\\s@/]+):([1-9][0-9]{0,4})");
 
-  private final Function<String, Optional<String>> values;
-
   private RedisSettingsReader(Function<String, Optional<String>> values) {
-    this.values = values;
+    super(key -> values.apply(key).map(String::strip).filter(value -> !value.isEmpty()));
   }
 
   /**
@@ -67,17 +65,17 @@ public final class RedisSettingsReader {
   /** Returns the address of a single server, or empty for sentinels and Redis Cluster. */
   private Optional<URI> uri() {
     List<String> given =
-        List.of(URI_KEY, CLUSTER, SENTINELS).stream().filter(k -> text(k).isPresent()).toList();
+        List.of(URI_KEY, CLUSTER, SENTINELS).stream().filter(k -> optional(k).isPresent()).toList();
     if (given.size() > 1) {
       throw new IllegalArgumentException(
           "only one of %s, %s and %s may be set, but there are %s"
               .formatted(URI_KEY, CLUSTER, SENTINELS, String.join(" and ", given)));
     }
-    if (text(SENTINELS).isPresent() != text(MASTER).isPresent()) {
+    if (optional(SENTINELS).isPresent() != optional(MASTER).isPresent()) {
       throw new IllegalArgumentException(SENTINELS + " and " + MASTER + " must be set together");
     }
     return given.isEmpty() || given.get(0).equals(URI_KEY)
-        ? Optional.of(parsed(text(URI_KEY).orElse(DEFAULT_URI)))
+        ? Optional.of(parsed(optional(URI_KEY).orElse(DEFAULT_URI)))
         : Optional.empty();
   }
 
@@ -99,11 +97,11 @@ public final class RedisSettingsReader {
     if (uri.isPresent()) {
       return new RedisMode.Standalone(address(uri.get()), JedisURIHelper.getDBIndex(uri.get()));
     }
-    return text(CLUSTER).isPresent()
+    return optional(CLUSTER).isPresent()
         ? new RedisMode.Cluster(addresses(CLUSTER))
         : new RedisMode.Sentinel(
             addresses(SENTINELS),
-            text(MASTER).orElseThrow(),
+            text(MASTER),
             login("redis.sentinel.user", "redis.sentinel.password"));
   }
 
@@ -113,7 +111,7 @@ public final class RedisSettingsReader {
 
   private Set<HostAndPort> addresses(String key) {
     Set<HostAndPort> all = new LinkedHashSet<>();
-    Arrays.stream(text(key).orElseThrow().split(","))
+    Arrays.stream(text(key).split(","))
         .map(address -> address(key, address.strip()))
         .forEach(all::add);
     return all;
@@ -133,7 +131,7 @@ public final class RedisSettingsReader {
     if (user == null && password == null) {
       return login("redis.user", "redis.password");
     }
-    if (text("redis.user").isPresent() || password("redis.password").isPresent()) {
+    if (optional("redis.user").isPresent() || password("redis.password").isPresent()) {
       throw new IllegalArgumentException(
           "redis.user and redis.password may not be set when " + URI_KEY + " has a user already");
     }
@@ -141,7 +139,7 @@ public final class RedisSettingsReader {
   }
 
   private RedisCredentials login(String userKey, String passwordKey) {
-    Optional<String> user = text(userKey);
+    Optional<String> user = optional(userKey);
     Optional<String> password = password(passwordKey);
     if (user.isPresent() && password.isEmpty()) {
       throw new IllegalArgumentException(userKey + " is set without " + passwordKey);
@@ -152,12 +150,12 @@ public final class RedisSettingsReader {
   private Optional<SslOptions> tls(Optional<URI> uri) {
     boolean isOn =
         uri.filter(JedisURIHelper::isRedisSSLScheme).isPresent()
-            || SettingText.flag("redis.tls.enabled", text("redis.tls.enabled").orElse("false"));
+            || (optional("redis.tls.enabled").isPresent() && flag("redis.tls.enabled"));
     if (!isOn) {
       return Optional.empty();
     }
     boolean verifiesHost =
-        SettingText.flag("redis.tls.verify_host", text("redis.tls.verify_host").orElse("true"));
+        optional("redis.tls.verify_host").isEmpty() || flag("redis.tls.verify_host");
     SslOptions.Builder options =
         SslOptions.builder().sslVerifyMode(verifiesHost ? SslVerifyMode.FULL : SslVerifyMode.CA);
     useStore("redis.tls.truststore", options::truststore);
@@ -166,7 +164,7 @@ public final class RedisSettingsReader {
   }
 
   private void useStore(String key, BiConsumer<File, char[]> use) {
-    text(key)
+    optional(key)
         .map(File::new)
         .ifPresent(
             file -> {
@@ -177,19 +175,10 @@ public final class RedisSettingsReader {
             });
   }
 
-  private int number(String key) {
-    return number(key, 1);
-  }
-
-  private int number(String key, int least) {
-    String value = text(key).orElseThrow(() -> new IllegalArgumentException(key + " is not set"));
-    return SettingText.atLeast(least, key, value);
-  }
-
   /** Returns a password, which may also be the content of a file. */
   private Optional<String> password(String key) {
-    Optional<String> password = text(key);
-    Optional<String> file = text(key + FILE);
+    Optional<String> password = optional(key);
+    Optional<String> file = optional(key + FILE);
     if (password.isPresent() && file.isPresent()) {
       throw new IllegalArgumentException(key + " and " + key + FILE + " exclude each other");
     }
@@ -208,9 +197,5 @@ public final class RedisSettingsReader {
       throw new IllegalArgumentException(key + "=" + file + " " + e.getMessage());
     }
     throw new IllegalArgumentException(key + "=" + file + " is empty");
-  }
-
-  private Optional<String> text(String key) {
-    return values.apply(key).map(String::strip).filter(value -> !value.isEmpty());
   }
 }

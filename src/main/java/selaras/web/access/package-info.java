@@ -1,2 +1,2 @@
-/** Access control: authentication, roles, rate limits, ownership and fences in requests. */
+/** The checks that every request passes first: authentication and rate limits. */
 package selaras.web.access;

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import selaras.async.Futures;
 import selaras.cluster.Peer;
 import selaras.cluster.Topology;
 import selaras.consensus.Consensus;
@@ -56,13 +56,7 @@ class HealthProbe {
   private CompletableFuture<JsonAnswer> ask(Peer peer) {
     URI address = URI.create("http://" + peer.host() + ":" + peer.httpPort() + "/health");
     HttpRequest request = HttpRequest.newBuilder(address).timeout(limits.patience()).build();
-    CompletableFuture<HttpResponse<String>> response =
-        http.sendAsync(request, BodyHandlers.ofString());
-    // the timeout of the request covers only the headers of the response, this one also the body
-    return response
-        .copy()
-        .orTimeout(limits.patience().toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete((answer, failure) -> response.cancel(true))
+    return Futures.within(limits.patience(), http.sendAsync(request, BodyHandlers.ofString()))
         .handle((answer, failure) -> health(peer, Optional.ofNullable(answer)));
   }
 

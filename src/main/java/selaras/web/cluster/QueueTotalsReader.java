@@ -3,7 +3,6 @@ package selaras.web.cluster;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import selaras.async.ElasticExecutor;
@@ -44,7 +43,10 @@ class QueueTotalsReader {
     try {
       List<String> names = catalog.names("", limits.queues() + 1);
       List<QueueStats> each =
-          names.stream().limit(limits.queues()).map(this::stats).flatMap(Optional::stream).toList();
+          names.stream()
+              .limit(limits.queues())
+              .flatMap(name -> QueueBusyException.unlessBusy(() -> admin.stats(name)).stream())
+              .toList();
       QueueStats sum = each.stream().reduce(QueueStats.NONE, QueueStats::plus);
       return new JsonAnswer()
           .with("queues", each.size())
@@ -57,15 +59,6 @@ class QueueTotalsReader {
           .with("oldest_age_ms", sum.oldestAgeMs());
     } catch (StoreUnavailableException e) {
       return null;
-    }
-  }
-
-  /** Returns the statistics of a queue, or empty if the queue is too busy to read them. */
-  private Optional<QueueStats> stats(String queue) {
-    try {
-      return Optional.of(admin.stats(queue));
-    } catch (QueueBusyException e) {
-      return Optional.empty();
     }
   }
 }

@@ -20,13 +20,13 @@ public class HttpThreads implements ServletContextListener {
   /** The maximum number of requests that can block a thread, such as those that arrive slowly. */
   private static final int MAX_THREADS = 256;
 
-  @Inject private GrizzlyConnections connections;
+  @Inject private ServerListener server;
   private Runnable end = () -> {};
   private boolean ended;
 
   @Override
   public void contextInitialized(ServletContextEvent event) {
-    connections.listener().thenAccept(this::replaceThreads);
+    server.known().thenAccept(this::replaceThreads);
   }
 
   private synchronized void replaceThreads(TCPNIOTransport listener) {

@@ -47,7 +47,7 @@ public class TlsPort implements ServletContextListener {
   private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
 
   @Inject private TlsSettings settings;
-  @Inject private GrizzlyConnections connections;
+  @Inject private ServerListener server;
   @Inject private Topology topology;
 
   private ScheduledExecutorService timer;
@@ -78,7 +78,7 @@ public class TlsPort implements ServletContextListener {
     opening =
         RepeatedTask.every(PAUSE, "the opening of the port for HTTPS", this::ensureOpen, timer);
     // the listener is known from the first request on, which is answered after the port is open
-    connections.listener().thenAccept(this::open);
+    server.known().thenAccept(this::open);
     RepeatedTask.every(
         settings.reload(), "the check of api.tls.certificate", () -> renew(files), timer);
   }
@@ -99,7 +99,7 @@ public class TlsPort implements ServletContextListener {
    * the one that opens the port.
    */
   private void ensureOpen() {
-    TCPNIOTransport known = connections.listener().getNow(null);
+    TCPNIOTransport known = server.known().getNow(null);
     if (known == null) {
       sendRequestToSelf();
     } else {
@@ -158,7 +158,7 @@ public class TlsPort implements ServletContextListener {
       if (!files.versions().equals(versions)) {
         read(files);
         if (port != null) {
-          port.setProcessor(chain(connections.listener().join()));
+          port.setProcessor(chain(server.known().join()));
         }
         LOG.log(Level.INFO, "{0} has been reloaded", files.certificate());
       }

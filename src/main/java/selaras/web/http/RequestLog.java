@@ -5,7 +5,8 @@ import jakarta.inject.Singleton;
 import jakarta.servlet.http.HttpServletResponse;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import selaras.async.Throttle;
 
 /**
  * Counts answered requests, and logs those that are slow, each change that only an operator may
@@ -19,17 +20,20 @@ import java.util.concurrent.TimeUnit;
 public class RequestLog {
   private static final System.Logger ACCESS = System.getLogger("selaras.access");
   private static final System.Logger SLOW = System.getLogger("selaras.slow");
+
+  /** No class has this name, but operators' filters for the log do. */
   private static final System.Logger OPERATORS = System.getLogger("selaras.web.access.OperatorLog");
 
   private final Meters meters;
   private final RequestLogSettings settings;
-  private final LogThrottle slowLines;
+  private final Throttle slowLines;
+  private final AtomicLong leftOut = new AtomicLong();
 
   @Inject
   RequestLog(Meters meters, RequestLogSettings settings) {
     this.meters = meters;
     this.settings = settings;
-    this.slowLines = new LogThrottle(settings.slowInterval().toMillis());
+    this.slowLines = new Throttle(settings.slowInterval(), System.nanoTime());
   }
 
   /**
@@ -45,9 +49,7 @@ public class RequestLog {
       meters.count(operation.name(), status);
       meters.time(operation.name(), call.waits, nanos);
       if (settings.slow().isPositive() && !call.waits && nanos >= settings.slow().toNanos()) {
-        slowLines
-            .pass(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))
-            .ifPresent(others -> logSlow(line(what(call), status, nanos), others));
+        logSlow(call, status, nanos);
       }
     }
     if (call.operator != null) {
@@ -55,9 +57,14 @@ public class RequestLog {
     }
   }
 
-  private static void logSlow(String line, long others) {
-    String more = others == 0 ? "" : ", and " + others + " more since the last such line";
-    SLOW.log(Level.WARNING, "slow: {0}{1}", line, more);
+  private void logSlow(Call call, int status, long nanos) {
+    if (slowLines.allows(System.nanoTime())) {
+      long others = leftOut.getAndSet(0);
+      String more = others == 0 ? "" : ", and " + others + " more since the last such line";
+      SLOW.log(Level.WARNING, "slow: {0}{1}", line(what(call), status, nanos), more);
+    } else {
+      leftOut.incrementAndGet();
+    }
   }
 
   /** Writes the line of the access log when the request has ended, which may be now. */

@@ -147,10 +147,7 @@ class QueueMetrics {
    * Returns the sum over the partitions of a queue, or empty if the queue is too busy to read them.
    */
   private Optional<QueueStats> sum(List<Partition> partitions) {
-    try {
-      return partitions.stream().map(queues::stats).reduce(QueueStats::plus);
-    } catch (QueueBusyException e) {
-      return Optional.empty();
-    }
+    return QueueBusyException.unlessBusy(
+        () -> partitions.stream().map(queues::stats).reduce(QueueStats.NONE, QueueStats::plus));
   }
 }

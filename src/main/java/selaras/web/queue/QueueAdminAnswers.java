@@ -25,11 +25,7 @@ final class QueueAdminAnswers {
   /** Describes a queue by its statistics, or only names it if it is too busy to read them. */
   static JsonAnswer entry(String queue, Supplier<QueueStats> stats) {
     JsonAnswer entry = new JsonAnswer().with("queue", queue);
-    try {
-      return stats(entry, stats.get());
-    } catch (QueueBusyException e) {
-      return entry;
-    }
+    return QueueBusyException.unlessBusy(stats).map(its -> stats(entry, its)).orElse(entry);
   }
 
   private static double roundToTenths(double rate) {

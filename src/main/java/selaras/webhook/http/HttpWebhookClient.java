@@ -12,9 +12,9 @@ import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import selaras.async.Futures;
 import selaras.queue.Delivery;
 import selaras.queue.TraceContext;
 import selaras.webhook.Webhook;
@@ -43,13 +43,7 @@ public final class HttpWebhookClient implements WebhookClient, AutoCloseable {
   public CompletableFuture<Integer> call(Webhook webhook, Delivery delivery) {
     CompletableFuture<HttpResponse<Void>> response =
         client().sendAsync(request(webhook, delivery), BodyHandlers.discarding());
-    // the timeout of the request covers the response only up to its headers; this one covers the
-    // whole response
-    return response
-        .copy()
-        .orTimeout(webhook.timeout().toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete((answer, failure) -> response.cancel(true))
-        .thenApply(HttpResponse::statusCode);
+    return Futures.within(webhook.timeout(), response).thenApply(HttpResponse::statusCode);
   }
 
   private synchronized HttpClient client() {

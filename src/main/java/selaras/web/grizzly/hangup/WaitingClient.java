@@ -1,4 +1,4 @@
-package selaras.web.grizzly;
+package selaras.web.grizzly.hangup;
 
 import java.io.IOException;
 import java.nio.channels.CancelledKeyException;

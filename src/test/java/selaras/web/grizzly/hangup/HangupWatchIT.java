@@ -1,4 +1,4 @@
-package selaras.web.grizzly;
+package selaras.web.grizzly.hangup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +28,7 @@ import selaras.testing.Ports;
  * network layer of Payara, with an idle timeout of one second. In the whole server the timeout is
  * at least a minute.
  */
-class LineWatchIT {
+class HangupWatchIT {
   private static final Duration WAIT = Duration.ofSeconds(4);
 
   private final int port = Ports.free(1);

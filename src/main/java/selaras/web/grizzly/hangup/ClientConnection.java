@@ -1,4 +1,4 @@
-package selaras.web.grizzly;
+package selaras.web.grizzly.hangup;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
