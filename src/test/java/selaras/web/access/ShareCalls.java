@@ -3,10 +3,13 @@ package selaras.web.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -102,6 +105,7 @@ abstract class ShareCalls extends GuardedCalls {
     Api wanda = node.client("wanda");
     String consume = "/queue/consume/" + id + "?wait_ms=";
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      awaitAllPlacesFree(threads, consume + 200, wanda, bob);
       CompletionService<Answer> waits = new ExecutorCompletionService<>(threads);
       for (int i = 0; i < 3; i++) {
         waits.submit(() -> wanda.get(1, consume + 14_000));
@@ -114,6 +118,20 @@ abstract class ShareCalls extends GuardedCalls {
         wanda.get(1, consume + 1).ok();
       }
     }
+  }
+
+  /** A subscriber of an earlier test has its place until the node sees that it has hung up. */
+  private static void awaitAllPlacesFree(Executor threads, String consume, Api one, Api other) {
+    Eventually.holds(
+        "four consumers can wait",
+        () ->
+            Stream.of(one, one, other, other)
+                .map(api -> CompletableFuture.supplyAsync(() -> api.get(1, consume), threads))
+                .toList()
+                .stream()
+                .map(waiting -> waiting.join().status())
+                .toList()
+                .equals(List.of(200, 200, 200, 200)));
   }
 
   @Test
