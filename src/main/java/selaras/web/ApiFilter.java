@@ -1,6 +1,8 @@
 package selaras.web;
 
 import jakarta.inject.Inject;
+import jakarta.servlet.AsyncEvent;
+import jakarta.servlet.AsyncListener;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletContextEvent;
@@ -14,12 +16,12 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import selaras.lifecycle.NodeState;
 import selaras.web.access.AccessChecks;
 import selaras.web.access.SqsCalls;
 import selaras.web.http.BodyParser;
 import selaras.web.http.Call;
-import selaras.web.http.CallEnd;
 import selaras.web.http.Hangups;
 import selaras.web.http.Problem;
 import selaras.web.http.RequestLog;
@@ -69,40 +71,41 @@ public class ApiFilter implements ServletContextListener {
       throws IOException, ServletException {
     Call call = new Call((HttpServletRequest) request, bodies, hangups);
     HttpServletResponse http = (HttpServletResponse) response;
+    Runnable accessLine = log.accessLine(call, http);
+    boolean isCounted = false;
     try {
       // after a hang-up nobody would learn what the request has done
       if (access.admit(call, http) && !hangups.hasHungUp(call.request())) {
-        admit(call, http, jersey);
+        isCounted = enter(call, http);
+        serve(call, http, jersey);
       }
     } catch (Problem refusal) {
       (SqsCalls.isOne(call) ? SqsApi.refusal(call, refusal) : refusal.response()).writeTo(http);
     } finally {
-      bodies.letGo();
-      log.logWhenEnded(call, http);
+      call.releaseBody();
+      new End(isCounted, accessLine).after(call.request());
     }
   }
 
-  private void admit(Call call, HttpServletResponse response, FilterChain jersey)
-      throws IOException, ServletException {
+  /**
+   * Refuses a call while the node starts or stops. Returns whether it counts as one in progress.
+   */
+  private boolean enter(Call call, HttpServletResponse response) {
     if (!state.isRunning()) {
       // a client that keeps connections alive then opens its next one to another node
       response.setHeader("Connection", "close");
     }
     if (ALWAYS_ADMITTED.contains(call.path())) {
-      serve(call, response, jersey);
-    } else if (!state.hasBegun()) {
+      return false;
+    }
+    if (!state.hasBegun()) {
       throw Problem.unavailable(
           "node starts", "this node is starting; another one may be ready", false);
-    } else if (state.enter()) {
-      CallEnd end = new CallEnd(state::leave);
-      try {
-        serve(call, response, jersey);
-      } finally {
-        end.after(call.request());
-      }
-    } else {
+    }
+    if (!state.enter()) {
       throw Problem.nodeStops();
     }
+    return true;
   }
 
   private void serve(Call call, HttpServletResponse response, FilterChain jersey)
@@ -114,5 +117,57 @@ public class ApiFilter implements ServletContextListener {
       call.request().setAttribute(Call.ATTRIBUTE, call);
       jersey.doFilter(call.request(), response);
     }
+  }
+
+  /** Ends a call once, whether it was synchronous or asynchronous. Thread-safe. */
+  private final class End implements AsyncListener {
+    private final AtomicBoolean ended = new AtomicBoolean();
+    private final boolean isCounted;
+    private final Runnable accessLine;
+
+    End(boolean isCounted, Runnable accessLine) {
+      this.isCounted = isCounted;
+      this.accessLine = accessLine;
+    }
+
+    /** Ends the call when its request ends, or now if it has ended. */
+    void after(HttpServletRequest request) {
+      try {
+        if (request.isAsyncStarted()) {
+          request.getAsyncContext().addListener(this);
+        }
+      } catch (IllegalStateException alreadyOver) {
+        end();
+      }
+      // the request may have ended before the listener was added
+      if (!request.isAsyncStarted()) {
+        end();
+      }
+    }
+
+    private void end() {
+      if (ended.compareAndSet(false, true)) {
+        if (isCounted) {
+          state.leave();
+        }
+        accessLine.run();
+      }
+    }
+
+    @Override
+    public void onComplete(AsyncEvent event) {
+      end();
+    }
+
+    @Override
+    public void onError(AsyncEvent event) {
+      end();
+    }
+
+    @Override
+    public void onTimeout(AsyncEvent event) {}
+
+    @Override
+    public void onStartAsync(AsyncEvent event) {}
   }
 }

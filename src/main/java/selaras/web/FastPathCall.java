@@ -14,7 +14,6 @@ import java.util.function.BiConsumer;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.JsonWriter;
 import selaras.web.http.Operation;
 import selaras.web.http.Problem;
 import selaras.web.http.ProblemMapper;
@@ -61,7 +60,7 @@ record FastPathCall(Operation operation, Object resource, Method method, Request
       if (answer instanceof JsonAnswer json) {
         log.answered(call, HttpServletResponse.SC_OK);
         response.setContentType(MediaType.APPLICATION_JSON);
-        JsonWriter.write(json, response.getOutputStream());
+        json.writeTo(response.getOutputStream());
       } else {
         WholeResponse whole =
             answer instanceof Problem problem ? problem.response() : (WholeResponse) answer;

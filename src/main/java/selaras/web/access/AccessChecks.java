@@ -33,9 +33,11 @@ public class AccessChecks {
   @Inject private TlsSettings tls;
   @Inject private RefusedRequests refusals;
   private Authenticator authenticator;
+  private boolean limitsRates;
 
   @PostConstruct
   void open() {
+    limitsRates = !settings.rate().isOff();
     Authenticator anonymous =
         new OpenModeAuthenticator(settings.openToOthers(), settings.openHosts());
     Authenticator bearer = new BearerAuthenticator(tokens);
@@ -69,7 +71,7 @@ public class AccessChecks {
       checkMethod(request, kind);
       checkEncryption(request, kind);
       authenticate(request, kind).ifPresent(call::authenticatedAs);
-      if (!settings.rate().isOff()) {
+      if (limitsRates) {
         rates.check(call, kind);
       }
       checkLength(request);

@@ -11,7 +11,6 @@ import selaras.cache.ReadOutcome;
 import selaras.cache.WriteOutcome;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
-import selaras.web.http.RawJson;
 
 /** Turns the outcomes of cache operations into responses, and refusals into problems. */
 final class CacheAnswers {
@@ -63,7 +62,7 @@ final class CacheAnswers {
       case WriteOutcome.Written written ->
           JsonAnswer.success()
               .with("key", key)
-              .with("value", new RawJson(value))
+              .withJson("value", value)
               .with("state", written.state())
               .with("version", written.version());
       case WriteOutcome.Deleted deleted ->
@@ -90,7 +89,7 @@ final class CacheAnswers {
   private static JsonAnswer found(JsonAnswer answer, String key, ReadOutcome.Found found) {
     return answer
         .with("key", key)
-        .with("value", new RawJson(found.value()))
+        .withJson("value", found.value())
         .with("source", found.source().name().toLowerCase(Locale.ROOT))
         .with("state", found.state())
         .with("version", found.version());

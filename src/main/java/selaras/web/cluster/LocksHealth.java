@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.JsonWriter;
 
 /**
  * The readiness for lock calls alone, in the format of the server's health checks. It stays up
@@ -35,9 +34,10 @@ public class LocksHealth extends HttpServlet {
             .with("name", raft.getName())
             .with("status", raft.getStatus())
             .with("data", raft.getData().map(LocksHealth::text).orElse(null));
-    JsonWriter.write(
-        new JsonAnswer().with("status", raft.getStatus()).with("checks", List.of(check)),
-        response.getOutputStream());
+    new JsonAnswer()
+        .with("status", raft.getStatus())
+        .with("checks", List.of(check))
+        .writeTo(response.getOutputStream());
   }
 
   /** The server writes all data of its checks as text, so this does too. */

@@ -16,7 +16,6 @@ import java.io.IOException;
 import selaras.access.Role;
 import selaras.web.http.Call;
 import selaras.web.http.EventStream;
-import selaras.web.http.JsonWriter;
 import selaras.web.http.RequiresRole;
 import selaras.web.http.Streams;
 
@@ -35,7 +34,7 @@ public class StatusEventsResource {
 
   @PostConstruct
   void prepare() {
-    snapshots = new SharedSnapshots(() -> JsonWriter.text(taker.take()), limits.interval());
+    snapshots = new SharedSnapshots(() -> taker.take().text(), limits.interval());
   }
 
   @GET

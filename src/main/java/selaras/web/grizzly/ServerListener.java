@@ -32,9 +32,9 @@ public class ServerListener {
     return known;
   }
 
-  /** To be called with the transport of each request. */
+  /** To be called with the transport of the first request. */
   public void received(Transport transport) {
-    if (!known.isDone() && transport instanceof TCPNIOTransport its) {
+    if (transport instanceof TCPNIOTransport its) {
       known.complete(its);
     }
   }

@@ -103,7 +103,7 @@ public final class Body extends Members {
   public record Name(String member, String text, RequestLimits limits) {
     /** Returns the text if it is a valid name. Otherwise throws a 400 that names its position. */
     public String checked() {
-      return limits.checkName(member, text);
+      return checkName(member, text, limits);
     }
 
     /** Returns whether the text is a valid name. */
@@ -149,7 +149,7 @@ public final class Body extends Members {
     if (value == null) {
       throw invalid(member, "is required");
     }
-    return call.limits().checkValue(prefix + member, value.toString());
+    return checkValue(prefix + member, value.toString());
   }
 
   /** Returns the member, or empty if it is missing or null. */

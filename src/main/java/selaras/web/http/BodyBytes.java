@@ -47,7 +47,6 @@ final class BodyBytes {
   private final int limit;
   private final Semaphore arriving;
   private final Semaphore parsing;
-  private final ThreadLocal<Integer> reserved = new ThreadLocal<>();
 
   /**
    * @param limit the maximum number of bytes of a body
@@ -90,14 +89,11 @@ final class BodyBytes {
 
   /**
    * Returns the uncompressed bytes of a body that will be parsed, and reserves heap for that until
-   * the thread calls {@link #letGo}. The limit applies to the compressed and to the uncompressed
-   * bytes.
-   *
-   * @param contentEncoding the value of Content-Encoding; null without one
+   * {@link Call#releaseBody}. The limit applies to the compressed and to the uncompressed bytes.
    */
-  byte[] unpack(byte[] sent, String contentEncoding) {
-    byte[] bytes = uncompressed(sent, contentEncoding);
-    reserveHeap(bytes.length);
+  byte[] unpack(byte[] sent, Call call) {
+    byte[] bytes = uncompressed(sent, call.request().getHeader("Content-Encoding"));
+    reserveHeap(bytes.length, call);
     return bytes;
   }
 
@@ -164,34 +160,19 @@ final class BodyBytes {
     }
   }
 
-  /**
-   * Reserves a share of the heap for a large body, and blocks until there is enough. The thread
-   * keeps the share until it calls {@link #letGo}.
-   */
-  private void reserveHeap(int bytes) {
+  /** Reserves a share of the heap for a large body, and blocks until there is enough. */
+  private void reserveHeap(int bytes, Call call) {
     if (bytes > LARGE_BYTES) {
       try {
         if (parsing.getQueueLength() >= MAX_WAITING
             || !parsing.tryAcquire(bytes, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
           throw tooMany();
         }
-        reserved.set(bytes);
+        call.releaseHeap = () -> parsing.release(bytes);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw Problem.clientGone();
       }
-    }
-  }
-
-  /**
-   * Releases the share of the heap for the body that this thread has parsed. The body must not be
-   * used after this call.
-   */
-  void letGo() {
-    Integer bytes = reserved.get();
-    if (bytes != null) {
-      reserved.remove();
-      parsing.release(bytes);
     }
   }
 

@@ -7,7 +7,6 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import jakarta.json.stream.JsonParserFactory;
 import jakarta.json.stream.JsonParsingException;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.NotSupportedException;
 import java.io.StringReader;
 import java.util.Map;
@@ -30,15 +29,15 @@ public class BodyParser {
   }
 
   /** Reads and parses a body. Its content type, if it has one, was checked by the routing. */
-  JsonObject read(HttpServletRequest request) {
-    byte[] sent = bodyBytes.receive(request);
+  JsonObject read(Call call) {
+    byte[] sent = bodyBytes.receive(call.request());
     if (sent.length == 0) {
       throw Problem.badMember("body", "is required");
     }
-    if (request.getContentType() == null) {
+    if (call.request().getContentType() == null) {
       throw new NotSupportedException();
     }
-    String text = text(sent, request);
+    String text = text(sent, call);
     // the parser is recursive, so a very deep body would overflow the stack
     if (depth(text) > limits.jsonDepth()) {
       throw Problem.badMember("body", "nested deeper than " + limits.jsonDepth() + " levels");
@@ -46,24 +45,16 @@ public class BodyParser {
     return parse(text);
   }
 
-  String readText(HttpServletRequest request) {
-    return text(bodyBytes.receive(request), request);
+  String readText(Call call) {
+    return text(bodyBytes.receive(call.request()), call);
   }
 
-  private String text(byte[] sent, HttpServletRequest request) {
+  private String text(byte[] sent, Call call) {
     try {
-      return Utf8.decode(bodyBytes.unpack(sent, request.getHeader("Content-Encoding")));
+      return Utf8.decode(bodyBytes.unpack(sent, call));
     } catch (Utf8.NotUtf8Exception e) {
       throw Problem.badMember("body", e.getMessage());
     }
-  }
-
-  /**
-   * Releases the heap that the body of this thread takes. The body must not be used after this
-   * call.
-   */
-  public void letGo() {
-    bodyBytes.letGo();
   }
 
   private JsonObject parse(String text) {

@@ -35,6 +35,9 @@ public final class Call {
   /** Whether the response is an event stream. */
   volatile boolean streams;
 
+  /** Gives back the heap that was reserved for a large body. */
+  Runnable releaseHeap = () -> {};
+
   private final HttpServletRequest request;
   private final BodyParser bodies;
   private final Hangups hangups;
@@ -92,7 +95,7 @@ public final class Call {
   /** Sets the operation that the request asks for, and checks that the caller has its role. */
   public void begin(Operation asked) {
     operation = asked;
-    if (asked.isChangeOfOperator() && caller != null) {
+    if (asked.role() == Role.OPERATOR && !asked.method().equals("GET") && caller != null) {
       String name = principal().isEmpty() ? "somebody" : principal();
       operator = name + " at " + request.getRemoteAddr();
     }
@@ -138,7 +141,7 @@ public final class Call {
     String member = pattern.substring(start.length() + 1, pattern.indexOf('}'));
     String escaped = path.substring(at + start.length(), path.length() - end.length());
     // in a path a plus sign does not stand for a space
-    return limits().checkName(member, Query.decode(member, escaped.replace("+", "%2B")));
+    return Members.checkName(member, Members.decode(member, escaped.replace("+", "%2B")), limits());
   }
 
   public Query query() {
@@ -147,12 +150,17 @@ public final class Call {
 
   /** Reads the body, which has to be a JSON object. May be called only once. */
   public Body body() {
-    return new Body(bodies.read(request), "", this);
+    return new Body(bodies.read(this), "", this);
   }
 
   /** Reads the body as text in any format. May be called only once. */
   public String text() {
-    return bodies.readText(request);
+    return bodies.readText(this);
+  }
+
+  /** Releases the heap that the body takes. The body must not be used after this. */
+  public void releaseBody() {
+    releaseHeap.run();
   }
 
   /** Marks the call as one that asked to wait, and cancels the wait if the client hangs up. */

@@ -1,6 +1,8 @@
 package selaras.web.http;
 
 import java.math.BigDecimal;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -17,6 +19,9 @@ import selaras.store.Fence;
 public abstract sealed class Members permits Body, Query {
   static final String RESOURCE = "resource_id";
   static final String TOKEN = "fencing_token";
+
+  /** The character that the decoder writes in place of bytes that are not UTF-8. */
+  private static final char REPLACEMENT = '\uFFFD';
 
   /** The path of these members in the request, which error messages put before their names. */
   final String prefix;
@@ -40,13 +45,13 @@ public abstract sealed class Members permits Body, Query {
     return call;
   }
 
-  /** Returns a required name; see {@link RequestLimits#checkName}. */
+  /** Returns a required name. */
   public String name(String member) {
     return optionalName(member).orElseThrow(() -> invalid(member, "is required"));
   }
 
   public Optional<String> optionalName(String member) {
-    return text(member).map(text -> call.limits().checkName(prefix + member, text));
+    return text(member).map(text -> checkName(prefix + member, text, call.limits()));
   }
 
   /** Returns a text of the format that the check accepts. */
@@ -120,6 +125,59 @@ public abstract sealed class Members permits Body, Query {
     String resource = name(RESOURCE);
     OptionalLong token = optionalNumber(TOKEN, 1, Long.MAX_VALUE);
     return new Fence(resource, token.orElseThrow(() -> invalid(TOKEN, "is required")));
+  }
+
+  /**
+   * Returns a name that is not empty or too long, and has no control characters; or throws a 400.
+   */
+  static String checkName(String member, String name, RequestLimits limits) {
+    if (name.isEmpty()) {
+      throw Problem.badMember(member, "must not be empty");
+    }
+    if (name.length() > limits.nameChars()) {
+      throw Problem.badMember(member, name.length() + " characters; at most " + limits.nameChars());
+    }
+    for (int i = 0; i < name.length(); i++) {
+      if (Character.isISOControl(name.charAt(i))) {
+        throw Problem.badMember(member, "must not contain control characters");
+      }
+    }
+    return requireUnicode(member, name);
+  }
+
+  /** Returns the JSON text of a message or cached value, or throws a 400 or 413. */
+  String checkValue(String member, String json) {
+    long bytes = requireUnicode(member, json).getBytes(StandardCharsets.UTF_8).length;
+    if (bytes > call.limits().valueBytes()) {
+      throw Problem.tooLarge(member, bytes, call.limits().valueBytes());
+    }
+    return json;
+  }
+
+  /** Rejects half of a surrogate pair, since encoding it in UTF-8 would change the text. */
+  private static String requireUnicode(String member, String text) {
+    for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+      if (Character.getType(text.codePointAt(i)) == Character.SURROGATE) {
+        throw Problem.badMember(member, "must not contain half of a surrogate pair");
+      }
+    }
+    return text;
+  }
+
+  /**
+   * Decodes percent-encoded text. Rejects bytes that are not UTF-8, because the decoder would turn
+   * different texts into the same one.
+   */
+  static String decode(String member, String escaped) {
+    try {
+      String text = URLDecoder.decode(escaped, StandardCharsets.UTF_8);
+      if (text.indexOf(REPLACEMENT) < 0) {
+        return text;
+      }
+    } catch (IllegalArgumentException e) {
+      // a percent sign that begins no escape is reported below
+    }
+    throw Problem.badMember(member, "is not percent-encoded UTF-8");
   }
 
   Problem invalid(String member, String detail) {

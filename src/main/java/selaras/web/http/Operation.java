@@ -45,8 +45,4 @@ public record Operation(String name, String method, String path, Role role) {
   private static String text(Path path) {
     return path == null ? "" : path.value();
   }
-
-  boolean isChangeOfOperator() {
-    return role == Role.OPERATOR && !method.equals("GET");
-  }
 }

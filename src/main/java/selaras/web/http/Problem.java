@@ -139,7 +139,7 @@ public final class Problem extends RuntimeException {
   }
 
   public WholeResponse response() {
-    byte[] text = JsonWriter.text(members).getBytes(StandardCharsets.UTF_8);
+    byte[] text = members.text().getBytes(StandardCharsets.UTF_8);
     return new WholeResponse(status, headers, text);
   }
 }

@@ -13,9 +13,6 @@ import java.util.Optional;
 public final class Query extends Members {
   private static final int DIGITS_OF_A_LONG = 19;
 
-  /** The character that the decoder writes in place of bytes that are not UTF-8. */
-  private static final char REPLACEMENT = '\uFFFD';
-
   /** The values by name. They are not decoded yet. */
   private final Map<String, List<String>> parameters;
 
@@ -44,22 +41,6 @@ public final class Query extends Members {
     } catch (IllegalArgumentException e) {
       return name; // no getter reads a parameter with such a name
     }
-  }
-
-  /**
-   * Decodes percent-encoded text. Rejects bytes that are not UTF-8, because the decoder would turn
-   * different texts into the same one.
-   */
-  static String decode(String member, String escaped) {
-    try {
-      String text = URLDecoder.decode(escaped, StandardCharsets.UTF_8);
-      if (text.indexOf(REPLACEMENT) < 0) {
-        return text;
-      }
-    } catch (IllegalArgumentException e) {
-      // a percent sign that begins no escape is reported below
-    }
-    throw Problem.badMember(member, "is not percent-encoded UTF-8");
   }
 
   @Override

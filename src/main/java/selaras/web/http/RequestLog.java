@@ -67,17 +67,20 @@ public class RequestLog {
     }
   }
 
-  /** Writes the line of the access log when the request has ended, which may be now. */
-  public void logWhenEnded(Call call, HttpServletResponse response) {
-    if (settings.logsAll()) {
-      String who = call.principal().isEmpty() ? "-" : call.principal();
-      String what = call.request().getRemoteAddr() + " " + who + " " + what(call);
-      new CallEnd(() -> logAccess(what, response.getStatus(), call)).after(call.request());
+  /**
+   * Returns the action that writes the line of the access log when the call has ended. It no longer
+   * needs the request, which may serve another call by then.
+   */
+  public Runnable accessLine(Call call, HttpServletResponse response) {
+    if (!settings.logsAll()) {
+      return () -> {};
     }
-  }
-
-  private static void logAccess(String what, int status, Call call) {
-    ACCESS.log(Level.INFO, "{0}", line(what, status, System.nanoTime() - call.beganNanos));
+    String address = call.request().getRemoteAddr();
+    return () -> {
+      String who = address + " " + (call.principal().isEmpty() ? "-" : call.principal());
+      long nanos = System.nanoTime() - call.beganNanos;
+      ACCESS.log(Level.INFO, "{0}", line(who + " " + what(call), response.getStatus(), nanos));
+    };
   }
 
   /**

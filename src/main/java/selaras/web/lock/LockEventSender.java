@@ -12,7 +12,6 @@ import selaras.lock.LockSettings;
 import selaras.lock.table.Claim;
 import selaras.web.http.EventStream;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.JsonWriter;
 
 /** Sends lock events to the clients that follow them, to each as fast as it reads. Thread-safe. */
 @ApplicationScoped
@@ -71,7 +70,7 @@ class LockEventSender {
       // the client has to list the locks to learn their current state
       JsonAnswer missed =
           new JsonAnswer().with("index", page.from().index()).with("event", "missed");
-      stream.id(page.from()).event("missed").data(JsonWriter.text(missed)).end();
+      stream.id(page.from()).event("missed").data(missed.text()).end();
     }
     for (EventLog.Entry entry : page.entries()) {
       interest.partOf(entry.event()).ifPresent(want -> append(entry, want, stream));
@@ -92,7 +91,7 @@ class LockEventSender {
     stream
         .id(entry.id())
         .event(LockEventAnswers.name(entry.event()))
-        .data(JsonWriter.text(LockEventAnswers.of(entry, want, settings.grace())))
+        .data(LockEventAnswers.of(entry, want, settings.grace()).text())
         .end();
   }
 }

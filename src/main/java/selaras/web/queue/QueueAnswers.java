@@ -16,7 +16,6 @@ import selaras.queue.TraceContext;
 import selaras.queue.consumer.ConsumeOutcome;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
-import selaras.web.http.RawJson;
 
 /**
  * Turns the outcomes of producing, consuming and settling messages into responses, and refusals
@@ -65,7 +64,7 @@ final class QueueAnswers {
   static JsonAnswer consumed(String queue, boolean batch, List<Delivery> deliveries) {
     JsonAnswer first =
         deliveries.isEmpty()
-            ? success(queue).with("message", RawJson.NULL).with("status", "empty")
+            ? success(queue).withJson("message", "null").with("status", "empty")
             : delivery(success(queue), deliveries.getFirst());
     return batch
         ? first.with(
@@ -82,7 +81,7 @@ final class QueueAnswers {
 
   static JsonAnswer withMessage(JsonAnswer answer, Message message) {
     return answer
-        .with("message", new RawJson(message.body()))
+        .withJson("message", message.body())
         .with("message_id", message.id())
         .with("key", message.key().orElse(null));
   }

@@ -30,7 +30,6 @@ import selaras.web.http.FastPath;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.LargeResponses;
 import selaras.web.http.Query;
-import selaras.web.http.RawJson;
 import selaras.web.http.RequiresRole;
 
 /** The operations that produce, consume and settle messages of one queue. */
@@ -58,7 +57,7 @@ public class QueueResource {
       return produceAll(queue, body);
     }
     NewMessage message = requests.message(body);
-    JsonAnswer answer = QueueAnswers.success(queue).with("message", new RawJson(message.body()));
+    JsonAnswer answer = QueueAnswers.success(queue).withJson("message", message.body());
     return queues
         .produce(queue, QueueRequests.produce(List.of(message), body))
         .thenApply(outcomes -> QueueAnswers.stored(answer, outcomes.getFirst()));

@@ -30,7 +30,6 @@ import selaras.store.StoreUnavailableException;
 import selaras.web.http.Call;
 import selaras.web.http.EventStream;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.JsonWriter;
 import selaras.web.http.RequiresRole;
 import selaras.web.http.Streams;
 
@@ -114,7 +113,7 @@ public class QueueSubscriptionsResource {
           break;
         }
         JsonAnswer json = QueueAnswers.delivery(new JsonAnswer().with("queue", queue), delivery);
-        stream.event("message").data(JsonWriter.text(json)).end().send();
+        stream.event("message").data(json.text()).end().send();
         sent++;
       }
     } finally {

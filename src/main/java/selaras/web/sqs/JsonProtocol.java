@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.Map;
 import selaras.web.access.SqsCalls;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.JsonWriter;
 import selaras.web.http.WholeResponse;
 
 /**
@@ -71,7 +70,6 @@ final class JsonProtocol implements SqsProtocol {
     Map<String, String> headers = new HashMap<>(more);
     headers.put("Content-Type", TYPE);
     headers.put("x-amzn-RequestId", SqsProtocol.requestId());
-    return new WholeResponse(
-        status, headers, JsonWriter.text(members).getBytes(StandardCharsets.UTF_8));
+    return new WholeResponse(status, headers, members.text().getBytes(StandardCharsets.UTF_8));
   }
 }

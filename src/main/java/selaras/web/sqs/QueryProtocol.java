@@ -6,7 +6,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.JsonWriter;
 import selaras.web.http.WholeResponse;
 
 /** The older protocol: a form in the request, and XML in the response. */
@@ -35,7 +34,7 @@ final class QueryProtocol implements SqsProtocol {
         new QueryXml()
             .begin(action + "Response")
             .begin(action + "Result") // also if it is empty, since programs look for it
-            .members(action, JsonParser.parseString(JsonWriter.text(result)).getAsJsonObject())
+            .members(action, JsonParser.parseString(result.text()).getAsJsonObject())
             .end(action + "Result")
             .begin("ResponseMetadata")
             .text("RequestId", id)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.JsonWriter;
 
 final class NodeHealthTest {
   private static final String READY =
@@ -20,7 +19,7 @@ final class NodeHealthTest {
   @Test
   void readyNode_isReadWhole() {
     JsonAnswer node = NodeHealth.read("node-1", "http://one", READY).orElseThrow();
-    assertThat(JsonWriter.text(node))
+    assertThat(node.text())
         .isEqualTo(
             """
             {"node_id":"node-1","url":"http://one","state":"ready","failing":[],"role":"follower",\

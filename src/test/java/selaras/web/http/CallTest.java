@@ -51,19 +51,20 @@ final class CallTest {
   @ParameterizedTest
   @ValueSource(strings = {"a\nb", "\u007f", "a\u0085"})
   void checkName_controlCharacter_isRefused(String name) {
-    assertThatThrownBy(() -> FakeRequest.LIMITS.checkName("key", name))
+    assertThatThrownBy(() -> Members.checkName("key", name, FakeRequest.LIMITS))
         .hasMessageContaining("key: must not contain control characters");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a\ud83d", "\ude00b", "\ude00\ud83d", "\ud83d\ud83d\ude00"})
   void checkName_halfOfASurrogatePair_isRefused(String name) {
-    assertThatThrownBy(() -> FakeRequest.LIMITS.checkName("key", name))
+    assertThatThrownBy(() -> Members.checkName("key", name, FakeRequest.LIMITS))
         .hasMessageContaining("key: must not contain half of a surrogate pair");
   }
 
   @Test
   void checkName_charactersOutsideOfTheBasicPlane_areKept() {
-    assertThat(FakeRequest.LIMITS.checkName("key", "a\ud83d\ude00b")).isEqualTo("a\ud83d\ude00b");
+    assertThat(Members.checkName("key", "a\ud83d\ude00b", FakeRequest.LIMITS))
+        .isEqualTo("a\ud83d\ude00b");
   }
 }

@@ -12,7 +12,6 @@ import selaras.lock.table.Claim;
 import selaras.lock.table.LockEvent;
 import selaras.lock.table.LockOutcome;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.JsonWriter;
 
 final class LockEventAnswersTest {
   private static final LeaseGrace GRACE = new LeaseGrace(100);
@@ -93,7 +92,7 @@ final class LockEventAnswersTest {
   }
 
   private static void check(LockEvent event, String json) {
-    assertThat(JsonWriter.text(of(event))).isEqualTo(json);
+    assertThat(of(event).text()).isEqualTo(json);
   }
 
   private static JsonAnswer of(LockEvent event) {

@@ -6,13 +6,12 @@ import org.junit.jupiter.api.Test;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueStats;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.JsonWriter;
 
 class QueueAdminAnswersTest {
   @Test
   void stats_allFiguresInOrder_andRatesInTenths() {
     var stats = new QueueStats(1, 2, 3, 4, 5, 6, 7, 8, 9, 0.04, 0.16, 10);
-    assertThat(JsonWriter.text(QueueAdminAnswers.stats(new JsonAnswer(), stats)))
+    assertThat(QueueAdminAnswers.stats(new JsonAnswer(), stats).text())
         .isEqualTo(
             "{\"depth\":1,\"in_flight\":2,\"delayed\":3,\"waiting\":4,\"dead\":5,"
                 + "\"oldest_age_ms\":6,\"produced\":7,\"delivered\":8,\"acknowledged\":9,"
@@ -28,6 +27,6 @@ class QueueAdminAnswersTest {
             () -> {
               throw new QueueBusyException("busy");
             });
-    assertThat(JsonWriter.text(entry)).isEqualTo("{\"queue\":\"hot\"}");
+    assertThat(entry.text()).isEqualTo("{\"queue\":\"hot\"}");
   }
 }

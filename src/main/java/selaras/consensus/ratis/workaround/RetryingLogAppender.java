@@ -11,7 +11,6 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
-import selaras.consensus.LostReplyRule;
 
 /**
  * A log appender of Ratis that also continues after a failure and after a lost reply.

@@ -9,8 +9,8 @@
  *       commits nothing beyond the entries of a request without a previous entry.
  *   <li>{@code RetryingLogAppender}, failures: when a reply that arrives while entries are being
  *       prepared no longer ends the appender ("Failed to updateIncreasingly").
- *   <li>{@code RetryingLogAppender}, lost replies: when the reply to a heartbeat contains the match
- *       index of the follower (RATIS-976).
+ *   <li>{@code LostReplyRule} in {@code RetryingLogAppender}: when the reply to a heartbeat
+ *       contains the match index of the follower (RATIS-976).
  *   <li>{@code RetryingLogAppender}, snapshots: when a leader sends no snapshot to a follower that
  *       does not respond. {@code SnapshotInstallationIT} measures it.
  *   <li>{@code LeadershipProof}: when the read index of Ratis sends a heartbeat for each read, and

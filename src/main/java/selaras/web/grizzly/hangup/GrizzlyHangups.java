@@ -16,6 +16,7 @@ public class GrizzlyHangups implements Hangups {
   private final HangupWatch watch = new HangupWatch();
 
   @Inject private ServerListener listener;
+  private volatile boolean hasSeenRequest;
 
   @PostConstruct
   void start() {
@@ -28,7 +29,10 @@ public class GrizzlyHangups implements Hangups {
   }
 
   private boolean isClosed(ClientConnection client) {
-    listener.received(client.connection().getTransport());
+    if (!hasSeenRequest) {
+      listener.received(client.connection().getTransport());
+      hasSeenRequest = true;
+    }
     return !client.isOpen();
   }
 

@@ -1,4 +1,4 @@
-package selaras.consensus;
+package selaras.consensus.ratis.workaround;
 
 import java.time.Duration;
 
@@ -11,7 +11,7 @@ import java.time.Duration;
  * The pause stays short nevertheless, because a follower that lacks the entries gets no new ones
  * until then.
  */
-public final class LostReplyRule {
+final class LostReplyRule {
   /**
    * The first pause. It is longer than a follower takes to write entries to its disk: if it got the
    * same entries again during the write, it would reply that it already has them.
@@ -30,7 +30,7 @@ public final class LostReplyRule {
    * @param isOwed whether a reply is missing
    * @param match the last log index that the follower is known to have
    */
-  public boolean isLost(boolean isOwed, long match, long nowNanos) {
+  boolean isLost(boolean isOwed, long match, long nowNanos) {
     if (!isOwed || match != matched) {
       matched = match;
       sinceNanos = nowNanos;
