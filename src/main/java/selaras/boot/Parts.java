@@ -118,7 +118,7 @@ final class Parts {
   final PendingGrants pendingGrants =
       new PendingGrants(lockCallbacks, () -> this.consensus.announceCommitted());
   @Produces @Singleton final EventLog lockEvents = new EventLog(lockSettings.eventsKept());
-  @Produces @Singleton final LockCounters lockCounters = new LockCounters(() -> this.consensus);
+  @Produces @Singleton final LockCounters lockCounters = new LockCounters();
 
   @Produces @Singleton
   final ReplicatedLocks lockTable =

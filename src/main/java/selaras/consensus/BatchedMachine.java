@@ -53,6 +53,11 @@ public final class BatchedMachine {
     return millis;
   }
 
+  /** See {@link Replicated#leads}. */
+  public void leads(boolean isLeader) {
+    machine.leads(isLeader);
+  }
+
   /**
    * Applies one log entry.
    *

@@ -15,6 +15,12 @@ import java.io.OutputStream;
 public interface Replicated {
 
   /**
+   * Says before each entry whether this node leads. That differs between nodes, so it must not
+   * change the state.
+   */
+  default void leads(boolean isLeader) {}
+
+  /**
    * Sets the log time; called before the commands of an entry are applied.
    *
    * @param index the index of the log entry

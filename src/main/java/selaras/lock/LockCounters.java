@@ -2,8 +2,6 @@ package selaras.lock;
 
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.function.Supplier;
-import selaras.consensus.Consensus;
 import selaras.lock.table.LockEvent;
 import selaras.lock.table.LockOutcome;
 import selaras.lock.table.LockViews;
@@ -17,15 +15,9 @@ import selaras.lock.table.LockViews;
  */
 public final class LockCounters implements LockListener {
   private final AtomicLongArray counts = new AtomicLongArray(Count.values().length);
-  private final Supplier<Consensus> consensus;
 
-  /**
-   * @param consensus supplies the consensus, which says whether this node leads; not called before
-   *     the first event
-   */
-  public LockCounters(Supplier<Consensus> consensus) {
-    this.consensus = consensus;
-  }
+  /** Used only by the thread that applies the log. */
+  private boolean leads;
 
   /** What is counted. */
   public enum Count {
@@ -55,6 +47,11 @@ public final class LockCounters implements LockListener {
   }
 
   @Override
+  public void leads(boolean isLeader) {
+    leads = isLeader;
+  }
+
+  @Override
   public void happened(EventId id, LockEvent event) {
     switch (event) {
       case LockEvent.Granted it -> count(Count.GRANTED);
@@ -80,7 +77,7 @@ public final class LockCounters implements LockListener {
   }
 
   private void count(Count what) {
-    if (consensus.get().leaderMillis().isPresent()) {
+    if (leads) {
       counts.incrementAndGet(what.ordinal());
     }
   }

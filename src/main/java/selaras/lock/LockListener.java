@@ -11,6 +11,9 @@ import selaras.lock.table.LockViews;
  */
 public interface LockListener {
 
+  /** Called before the events of each log entry, with whether this node leads. */
+  default void leads(boolean isLeader) {}
+
   void happened(EventId id, LockEvent event);
 
   /** Called with the outcome of a request that found a resource held, or a deadlock. */

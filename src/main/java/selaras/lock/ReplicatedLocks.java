@@ -43,6 +43,11 @@ public final class ReplicatedLocks implements Replicated {
   }
 
   @Override
+  public void leads(boolean isLeader) {
+    listeners.forEach(listener -> listener.leads(isLeader));
+  }
+
+  @Override
   public synchronized void advance(long entry, long millis) {
     index = entry;
     ordinal = 0;

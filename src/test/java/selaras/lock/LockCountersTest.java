@@ -13,11 +13,11 @@ import selaras.lock.table.LockOutcome;
 final class LockCountersTest {
   private static final List<Claim> FILE = List.of(Claim.exclusive("file"));
 
-  private final LeaderState consensus = new LeaderState();
-  private final LockCounters counters = new LockCounters(() -> consensus);
+  private final LockCounters counters = new LockCounters();
 
   @Test
   void events_onTheLeader_areCountedByWhatHappened() {
+    counters.leads(true);
     tellAll();
     assertThat(Stream.of(Count.values()).map(counters::get))
         .containsExactly(1L, 1L, 1L, 2L, 1L, 2L, 1L);
@@ -25,7 +25,8 @@ final class LockCountersTest {
 
   @Test
   void events_onAFollower_areNotCounted() {
-    consensus.leads = false;
+    counters.leads(true);
+    counters.leads(false);
     tellAll();
     assertThat(Stream.of(Count.values()).map(counters::get)).containsOnly(0L);
   }

@@ -179,9 +179,13 @@ class RatisStateMachine extends BaseStateMachine {
 
   /** See {@link selaras.consensus.Consensus#leaderMillis}. */
   OptionalLong leaderMillis() {
-    return node.isLeader() && node.isLeaderReady()
+    return leads()
         ? OptionalLong.of(clock.stamp(node.getCurrentTerm(), machine.millis()).millis())
         : OptionalLong.empty();
+  }
+
+  private boolean leads() {
+    return node.isLeader() && node.isLeaderReady();
   }
 
   /** Adds the stamp to an entry. Called on the leader before the entry is logged. */
@@ -225,6 +229,7 @@ class RatisStateMachine extends BaseStateMachine {
    */
   private byte[] apply(LogEntryProto entry) {
     try {
+      machine.leads(leads());
       return machine.apply(
           entry.getTerm(),
           entry.getIndex(),
