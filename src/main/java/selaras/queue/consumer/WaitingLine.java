@@ -70,9 +70,9 @@ final class WaitingLine {
     line.add(waiter);
   }
 
-  /** Removes a consumer. Returns false if it has left before or has received messages. */
-  boolean leave(LongPoll waiter) {
-    return line.remove(waiter);
+  /** Removes a consumer, unless it has left before or has received messages. */
+  void leave(LongPoll waiter) {
+    line.remove(waiter);
   }
 
   void signal() {
