@@ -49,12 +49,13 @@ public class ConfigReader {
   /** Returns the constant that a key names in lower case. */
   protected final <E extends Enum<E>> E choice(String key, E[] all) {
     List<String> words = Stream.of(all).map(it -> it.name().toLowerCase(Locale.ROOT)).toList();
-    if (!words.contains(text(key))) {
+    String word = text(key);
+    if (!words.contains(word)) {
       String others = String.join(", ", words.subList(0, all.length - 1));
       throw new IllegalArgumentException(
-          "%s must be %s or %s: %s".formatted(key, others, words.getLast(), text(key)));
+          "%s must be %s or %s: %s".formatted(key, others, words.getLast(), word));
     }
-    return all[words.indexOf(text(key))];
+    return all[words.indexOf(word)];
   }
 
   /** Returns a number, which must be at least 1, as most limits and times must. */
@@ -63,13 +64,16 @@ public class ConfigReader {
   }
 
   protected final int number(String key, int least) {
-    Bound.atLeast(key, least, whole(key));
-    return number(key, least, Integer.MAX_VALUE);
+    long value = whole(key);
+    Bound.atLeast(key, least, value);
+    Bound.within(key, least, Integer.MAX_VALUE, value);
+    return (int) value;
   }
 
   protected final int number(String key, int least, int most) {
-    Bound.within(key, least, most, whole(key));
-    return (int) whole(key);
+    long value = whole(key);
+    Bound.within(key, least, most, value);
+    return (int) value;
   }
 
   /** Returns a time, which must be at least 1 ms. */
@@ -78,8 +82,9 @@ public class ConfigReader {
   }
 
   protected final Duration millis(String key, long least) {
-    Bound.atLeast(key, least, whole(key));
-    return Duration.ofMillis(whole(key));
+    long value = whole(key);
+    Bound.atLeast(key, least, value);
+    return Duration.ofMillis(value);
   }
 
   private long whole(String key) {
