@@ -32,9 +32,9 @@ public class ServerListener {
     return known;
   }
 
-  /** To be called with the transport of the first request. */
+  /** To be called with the transport of each request. */
   public void received(Transport transport) {
-    if (transport instanceof TCPNIOTransport its) {
+    if (!known.isDone() && transport instanceof TCPNIOTransport its) {
       known.complete(its);
     }
   }

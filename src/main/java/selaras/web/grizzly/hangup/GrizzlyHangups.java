@@ -16,7 +16,6 @@ public class GrizzlyHangups implements Hangups {
   private final HangupWatch watch = new HangupWatch();
 
   @Inject private ServerListener listener;
-  private volatile boolean hasSeenRequest;
 
   @PostConstruct
   void start() {
@@ -29,10 +28,7 @@ public class GrizzlyHangups implements Hangups {
   }
 
   private boolean isClosed(ClientConnection client) {
-    if (!hasSeenRequest) {
-      listener.received(client.connection().getTransport());
-      hasSeenRequest = true;
-    }
+    listener.received(client.connection().getTransport());
     return !client.isOpen();
   }
 
