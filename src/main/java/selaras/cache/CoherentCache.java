@@ -174,7 +174,7 @@ public final class CoherentCache {
         : copies
             .strictWrites()
             .whenOthersAreCurrent(settings.partitions().of(key), answer.sequence())
-            .thenApply(all -> answer.outcome());
+            .thenApply(done -> answer.outcome());
   }
 
   /** Returns the number of strict writes that wait for other nodes. */
