@@ -70,8 +70,15 @@ final class LockAnswers {
                   "request id reused",
                   "this request_id belongs to a different earlier request")
               .with("member", "request_id");
-      default -> throw new IllegalStateException("not an answer for a client: " + outcome);
+      case LockOutcome.Granted granted -> throw unexpected(granted);
+      case LockOutcome.Held held -> throw unexpected(held);
+      case LockOutcome.Queued queued -> throw unexpected(queued);
+      case LockOutcome.Done done -> throw unexpected(done);
     };
+  }
+
+  private static IllegalStateException unexpected(LockOutcome outcome) {
+    return new IllegalStateException("not an answer for a client: " + outcome);
   }
 
   /** Returns the result for one of several locks. */

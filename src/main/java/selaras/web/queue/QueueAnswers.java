@@ -47,8 +47,14 @@ final class QueueAnswers {
       case ProduceOutcome.OverLimit it -> Problem.tooMany(it.limit());
       case TooLarge it -> Problem.tooLarge("message", it.bytes(), it.limit());
       case StaleFence it -> Problem.staleFence(it.fence(), it.newestToken());
-      default -> throw new IllegalArgumentException("no refusal of the queue: " + refusal);
+      case ProduceOutcome.AlreadyRefused it -> throw unexpected(it);
+      case Produced it -> throw unexpected(it);
+      case Duplicate it -> throw unexpected(it);
     };
+  }
+
+  private static IllegalArgumentException unexpected(ProduceOutcome outcome) {
+    return new IllegalArgumentException("no refusal of the queue: " + outcome);
   }
 
   /** Returns the messages of a long poll, or throws the problem for a refusal. */
