@@ -37,6 +37,19 @@ final class QueueAnswers {
     };
   }
 
+  /**
+   * Returns the outcomes of a batch. If the caller may create no more queues, throws that problem:
+   * it answers the whole request, even if some entries are invalid.
+   */
+  static List<ProduceOutcome> unlessOverShareOfQueues(List<ProduceOutcome> outcomes) {
+    if (outcomes.getFirst() instanceof ProduceOutcome.OverLimit over
+        && over.limit().what().equals("queues")
+        && over.limit().principal().isPresent()) {
+      throw problem(over);
+    }
+    return outcomes;
+  }
+
   static Problem problem(ProduceOutcome refusal) {
     return switch (refusal) {
       case QueueFull it ->

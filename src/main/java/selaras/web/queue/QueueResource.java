@@ -68,7 +68,7 @@ public class QueueResource {
     Produce command = QueueRequests.produce(messages.values(NewMessage.REFUSED), body);
     return messages
         .run(
-            () -> queues.produce(queue, command),
+            () -> queues.produce(queue, command).thenApply(QueueAnswers::unlessOverShareOfQueues),
             (message, outcome) -> QueueAnswers.stored(JsonAnswer.success(), outcome),
             (message, problem) -> problem.asResult("message_id", null))
         .thenApply(QueueAnswers.success(queue)::withResults);

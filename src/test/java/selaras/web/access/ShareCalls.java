@@ -64,6 +64,8 @@ abstract class ShareCalls extends GuardedCalls {
     }
     Answer refused = quentin.post(1, "/queue/produce/" + id + 20, "{\"message\":1}");
     assertThat(isOver("quentin", 20, refused).string("title")).isEqualTo("too many queues");
+    String partlyInvalid = "{\"messages\":[{\"key\":\"k\"},{\"message\":1}]}";
+    isOver("quentin", 20, quentin.post(1, "/queue/produce/" + id + 20, partlyInvalid));
     quentin.post(1, "/queue/produce/" + id + 0, "{\"message\":1}").ok();
     bob.post(1, "/queue/produce/" + id + 20, "{\"message\":1}").ok();
   }
