@@ -79,14 +79,32 @@ class RatisStateMachine extends BaseStateMachine {
       throws IOException {
     super.initialize(server, groupId, raftStorage);
     snapshots.init(raftStorage);
-    boolean isNew =
-        getLatestSnapshot() == null && LogSegmentPath.getLogSegmentPaths(raftStorage).isEmpty();
+    List<LogSegmentPath> log = LogSegmentPath.getLogSegmentPaths(raftStorage);
+    boolean isNew = getLatestSnapshot() == null && log.isEmpty();
     if (isNew && restoreFile.isPresent()) {
       LOG.log(Level.INFO, "begins with the backup " + restoreFile.get());
       saveInitialState(Restore.beginning(restoreFile.get(), machine), raftStorage);
     }
     loadLatestSnapshot();
+    if (!log.isEmpty()) {
+      requireSnapshotBefore(log.getFirst().getPath());
+    }
     run();
+  }
+
+  /**
+   * Refuses a log whose purged entries are in no snapshot. Ratis would start with it, and the node
+   * would count as alive and could be elected, but it would never apply an entry.
+   */
+  private void requireSnapshotBefore(Path firstSegment) throws IOException {
+    // the name is log_START-END or log_inprogress_START
+    long start = Long.parseLong(firstSegment.getFileName().toString().split("\\D+")[1]);
+    if (start > snapshotIndex + 1) {
+      throw new IOException(
+          ("%s begins with entry %d, but the snapshot of the entries before it, or its .md5 file,"
+                  + " is missing; put it back, or start this node with an empty disk")
+              .formatted(firstSegment, start));
+    }
   }
 
   /**

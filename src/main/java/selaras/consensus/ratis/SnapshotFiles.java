@@ -71,8 +71,8 @@ final class SnapshotFiles {
   }
 
   /**
-   * Returns the latest snapshot, or null. A snapshot without a digest does not count, since it is
-   * the incomplete file of an earlier release that was interrupted.
+   * Returns the latest snapshot, or null. A snapshot without a digest does not count, since it
+   * cannot be checked.
    */
   SingleFileSnapshotInfo latest() {
     SingleFileSnapshotInfo latest = storage.getLatestSnapshot();
