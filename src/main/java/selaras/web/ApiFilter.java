@@ -22,7 +22,7 @@ import selaras.web.access.AccessChecks;
 import selaras.web.access.SqsCalls;
 import selaras.web.http.BodyParser;
 import selaras.web.http.Call;
-import selaras.web.http.Hangups;
+import selaras.web.http.ClientConnection;
 import selaras.web.http.Problem;
 import selaras.web.http.RequestLog;
 import selaras.web.sqs.SqsApi;
@@ -56,7 +56,7 @@ public class ApiFilter implements ServletContextListener {
   @Inject private BodyParser bodies;
   @Inject private RequestLog log;
   @Inject private NodeState state;
-  @Inject private Hangups hangups;
+  @Inject private ClientConnection.Source server;
   @Inject private FastPathRouter fastPath;
   private final boolean isTraced = Tracing.isOn();
 
@@ -69,13 +69,14 @@ public class ApiFilter implements ServletContextListener {
 
   private void filter(ServletRequest request, ServletResponse response, FilterChain jersey)
       throws IOException, ServletException {
-    Call call = new Call((HttpServletRequest) request, bodies, hangups);
+    HttpServletRequest asked = (HttpServletRequest) request;
+    Call call = new Call(asked, server.connectionOf(asked), bodies);
     HttpServletResponse http = (HttpServletResponse) response;
     Runnable accessLine = log.accessLine(call, http);
     boolean isCounted = false;
     try {
       // after a hang-up nobody would learn what the request has done
-      if (access.admit(call, http) && !hangups.hasHungUp(call.request())) {
+      if (access.admit(call, http) && call.connection().isOpen()) {
         isCounted = enter(call, http);
         serve(call, http, jersey);
       }

@@ -1,13 +1,17 @@
 package selaras.web.grizzly;
 
+import jakarta.annotation.PreDestroy;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
-import org.glassfish.grizzly.Transport;
 import org.glassfish.grizzly.nio.transport.TCPNIOTransport;
 import selaras.lifecycle.NodeState;
+import selaras.web.grizzly.hangup.GrizzlyConnection;
+import selaras.web.grizzly.hangup.HangupWatch;
+import selaras.web.http.ClientConnection;
 
 /**
  * The listener of Grizzly that has the connections of clients. The first request shows which it is.
@@ -19,12 +23,14 @@ import selaras.lifecycle.NodeState;
  * <p>Thread-safe. On a server other than Payara the listener never becomes known.
  */
 @Singleton
-public class ServerListener {
+public class ServerListener implements ClientConnection.Source {
   private final CompletableFuture<TCPNIOTransport> known = new CompletableFuture<>();
+  private final HangupWatch hangups = new HangupWatch();
 
   @Inject
   ServerListener(NodeState state) {
     state.closeConnectionsBy(this::close);
+    hangups.start();
   }
 
   /** Returns the listener. The future is complete from the first request on. */
@@ -32,11 +38,21 @@ public class ServerListener {
     return known;
   }
 
-  /** To be called with the transport of each request. */
-  public void received(Transport transport) {
-    if (!known.isDone() && transport instanceof TCPNIOTransport its) {
+  @Override
+  public ClientConnection connectionOf(HttpServletRequest request) {
+    GrizzlyConnection client = GrizzlyConnection.of(request, hangups).orElse(null);
+    if (client == null) {
+      return ClientConnection.UNKNOWN;
+    }
+    if (!known.isDone() && client.connection().getTransport() instanceof TCPNIOTransport its) {
       known.complete(its);
     }
+    return client;
+  }
+
+  @PreDestroy
+  void stop() {
+    hangups.close();
   }
 
   private void close() {

@@ -3,7 +3,6 @@ package selaras.web.http;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.NotFoundException;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import selaras.access.Caller;
 import selaras.access.Owner;
 import selaras.access.Role;
@@ -40,15 +39,15 @@ public final class Call {
 
   private final HttpServletRequest request;
   private final BodyParser bodies;
-  private final Hangups hangups;
+  private final ClientConnection connection;
   private String path;
   private String query;
   private Caller caller;
 
-  public Call(HttpServletRequest request, BodyParser bodies, Hangups hangups) {
+  public Call(HttpServletRequest request, ClientConnection connection, BodyParser bodies) {
     this.request = request;
     this.bodies = bodies;
-    this.hangups = hangups;
+    this.connection = connection;
     this.method = request.getMethod();
     this.contextPath = request.getContextPath();
     this.path = request.getRequestURI().substring(contextPath.length());
@@ -166,13 +165,12 @@ public final class Call {
   /** Marks the call as one that asked to wait, and cancels the wait if the client hangs up. */
   public <T> CompletableFuture<T> waitFor(CompletableFuture<T> outcome) {
     waits = true;
-    hangups.cancelOnHangup(request, outcome);
+    connection.cancelOnHangup(outcome);
     return outcome;
   }
 
-  /** See {@link Hangups#isConnected}. */
-  public BooleanSupplier isConnected() {
-    return hangups.isConnected(request);
+  public ClientConnection connection() {
+    return connection;
   }
 
   RequestLimits limits() {

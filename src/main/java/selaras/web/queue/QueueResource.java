@@ -86,7 +86,7 @@ public class QueueResource {
     CompletableFuture<List<Delivery>> deliveries =
         wait.isZero()
             ? queues.consume(queue, command)
-            : call.waitFor(longPolls.consume(queue, command, wait, call.isConnected()))
+            : call.waitFor(longPolls.consume(queue, command, wait, call.connection()::isConnected))
                 .thenApply(QueueAnswers::deliveries);
     return largeResponses
         .ofMessages(deliveries, Delivery::chars)

@@ -63,7 +63,7 @@ public class QueueSubscriptionsResource {
         requests.options(queue, call.query(), () -> definition(queue).visibility());
     // without Redis, the request is answered with a 503 instead of a stream without messages
     definition(queue);
-    BooleanSupplier isConnected = call.isConnected();
+    BooleanSupplier isConnected = call.connection()::isConnected;
     Streams.EventSender sender =
         stream ->
             serve(

@@ -84,7 +84,7 @@ public class SqsReceiver {
   private CompletableFuture<List<Delivery>> waitFor(
       String queue, Consume command, Duration wait, Call call) {
     CompletableFuture<ConsumeOutcome> outcome =
-        call.waitFor(longPolls.consume(queue, command, wait, call.isConnected()));
+        call.waitFor(longPolls.consume(queue, command, wait, call.connection()::isConnected));
     return outcome.thenApply(
         end ->
             switch (end) {

@@ -22,7 +22,7 @@ import selaras.async.RepeatedTask;
  *
  * <p>Thread-safe. Two daemon threads serve all clients. If a check fails, the next one tries again.
  */
-final class HangupWatch implements AutoCloseable {
+public final class HangupWatch implements AutoCloseable {
   /*
    * Grizzly does not read from an HTTP/1 connection until the response to its request is complete.
    * So it does not detect that the client closes the connection, and neither Servlet nor JAX-RS has
@@ -47,7 +47,7 @@ final class HangupWatch implements AutoCloseable {
   private final Queue<WaitingClient> added = new ConcurrentLinkedQueue<>();
   private final List<WaitingClient> callers = new ArrayList<>();
 
-  HangupWatch() {
+  public HangupWatch() {
     try {
       selector = Selector.open();
     } catch (IOException e) {
@@ -55,11 +55,11 @@ final class HangupWatch implements AutoCloseable {
     }
   }
 
-  void start() {
+  public void start() {
     RepeatedTask.every(PAUSE, "the check for clients that have hung up", this::check, threads);
   }
 
-  void add(ClientConnection client, CompletableFuture<?> answer) {
+  void add(GrizzlyConnection client, CompletableFuture<?> answer) {
     added.add(new WaitingClient(client, answer, threads));
   }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
 
 /** A client that waits for a response. Only one check of {@link HangupWatch} at a time uses it. */
 final class WaitingClient {
-  private final ClientConnection client;
+  private final GrizzlyConnection client;
   private final CompletableFuture<?> answer;
   private final Executor threads;
   private Optional<SelectionKey> key = Optional.empty();
@@ -20,7 +20,7 @@ final class WaitingClient {
   /**
    * @param threads the executor that cancels the response after a hang-up
    */
-  WaitingClient(ClientConnection client, CompletableFuture<?> answer, Executor threads) {
+  WaitingClient(GrizzlyConnection client, CompletableFuture<?> answer, Executor threads) {
     this.client = client;
     this.answer = answer;
     this.threads = threads;

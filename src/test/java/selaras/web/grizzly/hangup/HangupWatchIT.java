@@ -94,7 +94,7 @@ class HangupWatchIT {
     public void service(Request request, Response response) {
       response.suspend();
       CompletableFuture<String> answer = new CompletableFuture<>();
-      watch.add(ClientConnection.of(request).orElseThrow(), answer);
+      GrizzlyConnection.of(request, watch).orElseThrow().cancelOnHangup(answer);
       answer.whenComplete((text, hangup) -> write(response, text));
       long millis = Long.parseLong(request.getRequestURI().substring(1));
       answer.completeOnTimeout("there", millis, TimeUnit.MILLISECONDS);

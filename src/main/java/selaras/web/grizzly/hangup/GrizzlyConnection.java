@@ -7,21 +7,25 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.glassfish.grizzly.Closeable;
 import org.glassfish.grizzly.filterchain.FilterChain;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.nio.NIOConnection;
 import org.glassfish.grizzly.ssl.SSLUtils;
 import org.glassfish.grizzly.utils.IdleTimeoutFilter;
+import selaras.web.http.ClientConnection;
 
 /**
- * The connection between this node and the client of one request.
+ * The connection of a request on Payara.
  *
  * @param exchange the part of the connection that one request uses: the whole connection for
  *     HTTP/1, a stream for HTTP/2
  * @param connection the TCP connection
+ * @param watch detects a hang-up while the client waits
  */
-record ClientConnection(Closeable exchange, NIOConnection connection) {
+public record GrizzlyConnection(Closeable exchange, NIOConnection connection, HangupWatch watch)
+    implements ClientConnection {
   /**
    * The time in milliseconds for which {@link #stayOpen} keeps a connection open. It is longer than
    * the pause between two checks of {@link HangupWatch}.
@@ -43,24 +47,31 @@ record ClientConnection(Closeable exchange, NIOConnection connection) {
   private static final Getter GRIZZLY_REQUEST = new Getter("getCoyoteRequest");
 
   /** Returns the connection of a request, or empty if the server is not Payara. */
-  static Optional<ClientConnection> of(HttpServletRequest request) {
+  public static Optional<GrizzlyConnection> of(HttpServletRequest request, HangupWatch watch) {
     try {
-      return of((Request) GRIZZLY_REQUEST.get(CATALINA_REQUEST.get(request)));
+      return of((Request) GRIZZLY_REQUEST.get(CATALINA_REQUEST.get(request)), watch);
     } catch (ReflectiveOperationException | LinkageError e) {
       return Optional.empty();
     }
   }
 
-  static Optional<ClientConnection> of(Request request) {
+  static Optional<GrizzlyConnection> of(Request request, HangupWatch watch) {
     Closeable exchange = request.getRequest().getProcessingState().getHttpContext().getCloseable();
     return request.getContext().getConnection() instanceof NIOConnection connection
-        ? Optional.of(new ClientConnection(exchange, connection))
+        ? Optional.of(new GrizzlyConnection(exchange, connection, watch))
         : Optional.empty();
   }
 
-  /** Returns whether the connection is open as far as Grizzly has detected. */
-  boolean isOpen() {
+  @Override
+  public boolean isOpen() {
     return exchange.isOpen() && connection.isOpen();
+  }
+
+  @Override
+  public void cancelOnHangup(CompletableFuture<?> answer) {
+    if (!answer.isDone()) {
+      watch.add(this, answer);
+    }
   }
 
   /**
@@ -91,11 +102,8 @@ record ClientConnection(Closeable exchange, NIOConnection connection) {
     }
   }
 
-  /**
-   * Returns whether the client is still connected, according to the current state of the socket.
-   * Must only be called while the client waits for a response.
-   */
-  boolean isConnected() {
+  @Override
+  public boolean isConnected() {
     return isOpen() && unreadSocket().map(this::isNotAtEnd).orElse(true);
   }
 

@@ -1,0 +1,53 @@
+package selaras.web.http;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The connection between this node and the client of one request. It shows whether the client has
+ * hung up, so that its request does not wait any longer.
+ *
+ * <p>A client hangs up by closing the connection or its sending half, or over HTTP/2 by resetting
+ * the stream. A client that closes only the sending half counts as gone, although it may still
+ * read; it then receives the response to a cancelled request.
+ *
+ * <p>A hang-up is detected within a second or not at all. It is not detected if the network lost
+ * the message, if a proxy keeps its own connection open, if the client has sent its next request
+ * before it hung up, or on a server other than Payara. Therefore every wait needs a timeout too.
+ * The response to a client that is still connected is never cancelled.
+ *
+ * <p>Thread-safe. The methods of this interface are those of a server that shows no hang-ups.
+ */
+public interface ClientConnection {
+  ClientConnection UNKNOWN = new ClientConnection() {};
+
+  /**
+   * Returns whether the connection is open as far as the server has detected. The server closes a
+   * connection after some responses, as those with status 400. It then still passes on the requests
+   * that the client had already sent behind that one.
+   */
+  default boolean isOpen() {
+    return true;
+  }
+
+  /**
+   * Returns whether the client is still connected. This misses the cases described above, but it
+   * has no delay. Must only be called while the client waits for a response.
+   */
+  default boolean isConnected() {
+    return true;
+  }
+
+  /**
+   * Cancels the future if the client hangs up before it is complete. The body of the request must
+   * have been read.
+   *
+   * @param answer a future that is completed before the response is written
+   */
+  default void cancelOnHangup(CompletableFuture<?> answer) {}
+
+  /** The part of the server that has the connections. */
+  interface Source {
+    ClientConnection connectionOf(HttpServletRequest request);
+  }
+}
