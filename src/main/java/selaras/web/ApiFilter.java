@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import selaras.lifecycle.NodeState;
 import selaras.web.access.AccessChecks;
 import selaras.web.access.SqsCalls;
-import selaras.web.http.BodyParser;
+import selaras.web.http.BodyReader;
 import selaras.web.http.Call;
 import selaras.web.http.ClientConnection;
 import selaras.web.http.Problem;
@@ -53,7 +53,7 @@ public class ApiFilter implements ServletContextListener {
           "/health/locks");
 
   @Inject private AccessChecks access;
-  @Inject private BodyParser bodies;
+  @Inject private BodyReader bodies;
   @Inject private RequestLog log;
   @Inject private NodeState state;
   @Inject private ClientConnection.Source server;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import selaras.access.AccessSettings;
 import selaras.access.Caller;
 import selaras.access.Tokens;
-import selaras.web.http.BodyParser;
+import selaras.web.http.BodyReader;
 import selaras.web.http.Call;
 import selaras.web.http.Problem;
 import selaras.web.http.RequestLimits;
@@ -133,7 +133,7 @@ public class AccessChecks {
 
   /**
    * Refuses a body whose Content-Length is over the limit. If the length is unknown, {@link
-   * BodyParser} applies the limit while it reads.
+   * BodyReader} applies the limit while it reads.
    */
   private void checkLength(HttpServletRequest request) {
     long bytes = request.getContentLengthLong();

@@ -1,23 +1,92 @@
 package selaras.web.http;
 
+import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
+import jakarta.json.stream.JsonParserFactory;
+import jakarta.json.stream.JsonParsingException;
+import java.io.StringReader;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /** The JSON object in the body of a request, or an object within it. */
 public final class Body extends Members {
+  private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of());
+
   private final JsonObject json;
 
-  Body(JsonObject json, String prefix, Call call) {
+  private Body(JsonObject json, String prefix, Call call) {
     super(prefix, call);
     this.json = json;
+  }
+
+  /** Parses the text of a body, which has to be one JSON object of limited depth. */
+  static Body parse(String text, Call call) {
+    int maxDepth = call.limits().jsonDepth();
+    // the parser is recursive, so a very deep body would overflow the stack
+    if (depth(text) > maxDepth) {
+      throw Problem.badMember("body", "nested deeper than " + maxDepth + " levels");
+    }
+    return new Body(parseObject(text), "", call);
+  }
+
+  private static JsonObject parseObject(String text) {
+    try {
+      if (parseAll(text) instanceof JsonObject object) {
+        return object;
+      }
+    } catch (JsonParsingException e) {
+      var at = e.getLocation();
+      throw Problem.badMember(
+          "body",
+          "malformed JSON at line " + at.getLineNumber() + ", column " + at.getColumnNumber());
+    } catch (RuntimeException e) {
+      // the parser throws various exceptions for numbers that do not fit into a BigDecimal
+      throw Problem.badMember("body", "malformed JSON, or a number out of bounds");
+    }
+    throw Problem.badMember("body", "must be a JSON object");
+  }
+
+  private static JsonValue parseAll(String text) {
+    try (var parser = PARSERS.createParser(new StringReader(text))) {
+      parser.next();
+      JsonValue value = parser.getValue();
+      // throws if anything follows the value
+      parser.hasNext();
+      return value;
+    }
+  }
+
+  /**
+   * Returns the greatest number of objects and arrays that are open at once. For text that is not
+   * valid JSON this is an upper bound of the depth that a parser reaches before it finds the error.
+   */
+  static int depth(String text) {
+    int open = 0;
+    int deepest = 0;
+    boolean quoted = false;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (quoted) {
+        // a backslash escapes the next character, which may be a quotation mark
+        i += c == '\\' ? 1 : 0;
+        quoted = c != '"';
+      } else if (c == '"') {
+        quoted = true;
+      } else if (c == '[' || c == '{') {
+        deepest = Math.max(deepest, ++open);
+      } else if (c == ']' || c == '}') {
+        open--;
+      }
+    }
+    return deepest;
   }
 
   @Override

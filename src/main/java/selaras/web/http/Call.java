@@ -38,13 +38,13 @@ public final class Call {
   Runnable releaseHeap = () -> {};
 
   private final HttpServletRequest request;
-  private final BodyParser bodies;
+  private final BodyReader bodies;
   private final ClientConnection connection;
   private String path;
   private String query;
   private Caller caller;
 
-  public Call(HttpServletRequest request, ClientConnection connection, BodyParser bodies) {
+  public Call(HttpServletRequest request, ClientConnection connection, BodyReader bodies) {
     this.request = request;
     this.bodies = bodies;
     this.connection = connection;
@@ -149,12 +149,12 @@ public final class Call {
 
   /** Reads the body, which has to be a JSON object. May be called only once. */
   public Body body() {
-    return new Body(bodies.read(this), "", this);
+    return Body.parse(bodies.readJson(this), this);
   }
 
   /** Reads the body as text in any format. May be called only once. */
   public String text() {
-    return bodies.readText(this);
+    return bodies.read(this);
   }
 
   /** Releases the heap that the body takes. The body must not be used after this. */

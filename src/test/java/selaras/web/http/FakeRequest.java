@@ -48,7 +48,7 @@ public final class FakeRequest {
   }
 
   public Call call() {
-    return new Call(request(), ClientConnection.UNKNOWN, new BodyParser(LIMITS));
+    return new Call(request(), ClientConnection.UNKNOWN, new BodyReader(LIMITS));
   }
 
   private static final class Input extends ServletInputStream {

@@ -1,6 +1,9 @@
 package selaras.web.http;
 
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.NotSupportedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,9 +12,11 @@ import java.util.Arrays;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
+import selaras.input.Utf8;
 
 /**
- * Receives the bytes of request bodies, up to the limit, and decompresses them.
+ * Reads the text of request bodies: it receives their bytes up to the limit, decompresses them and
+ * decodes them as UTF-8.
  *
  * <p>A parsed body takes up to fifty times its length in memory, if each of its values is only one
  * byte long. Therefore all large bodies together may only take a limited part of the heap: one part
@@ -20,7 +25,8 @@ import java.util.zip.GZIPInputStream;
  *
  * <p>Thread-safe.
  */
-final class BodyBytes {
+@Singleton
+public class BodyReader {
   /**
    * The time within which a client has to send a body. The server also has a timeout for each
    * single read, which is set in preboot.asadmin.
@@ -30,7 +36,7 @@ final class BodyBytes {
   private static final String IDENTITY = "identity";
 
   /** The size in bytes above which a body is large, so that it needs a share of the heap. */
-  static final int LARGE_BYTES = 16_384;
+  private static final int LARGE_BYTES = 16_384;
 
   /**
    * The size of the heap divided by this number is how many bytes the large bodies that are being
@@ -44,15 +50,15 @@ final class BodyBytes {
   private static final long TIMEOUT_SECONDS = 5;
   private static final int MAX_WAITING = 32;
 
+  final RequestLimits limits;
   private final int limit;
   private final Semaphore arriving;
   private final Semaphore parsing;
 
-  /**
-   * @param limit the maximum number of bytes of a body
-   */
-  BodyBytes(int limit) {
-    this.limit = limit;
+  @Inject
+  BodyReader(RequestLimits limits) {
+    this.limits = limits;
+    this.limit = limits.bodyBytes();
     this.arriving = bytesOfHeap(ARRIVING_DIVISOR);
     this.parsing = bytesOfHeap(PARSING_DIVISOR);
   }
@@ -66,10 +72,29 @@ final class BodyBytes {
   }
 
   /**
+   * Reads a body that has to be JSON. Its content type, if it has one, was checked by the routing.
+   */
+  String readJson(Call call) {
+    byte[] sent = receive(call.request());
+    if (sent.length == 0) {
+      throw Problem.badMember("body", "is required");
+    }
+    if (call.request().getContentType() == null) {
+      throw new NotSupportedException();
+    }
+    return text(sent, call);
+  }
+
+  /** Reads a body in any format, which may be empty. */
+  String read(Call call) {
+    return text(receive(call.request()), call);
+  }
+
+  /**
    * Reads a body as it was sent. A body that is too long is cut off one byte after the limit. Fails
    * after the timeout, so that a client that sends very slowly does not block a thread.
    */
-  byte[] receive(HttpServletRequest request) {
+  private byte[] receive(HttpServletRequest request) {
     long start = System.nanoTime();
     long length = request.getContentLengthLong();
     try {
@@ -88,13 +113,17 @@ final class BodyBytes {
   }
 
   /**
-   * Returns the uncompressed bytes of a body that will be parsed, and reserves heap for that until
-   * {@link Call#releaseBody}. The limit applies to the compressed and to the uncompressed bytes.
+   * Returns the text of a body that will be parsed, and reserves heap for that until {@link
+   * Call#releaseBody}. The limit applies to the compressed and to the uncompressed bytes.
    */
-  byte[] unpack(byte[] sent, Call call) {
+  private String text(byte[] sent, Call call) {
     byte[] bytes = uncompressed(sent, call.request().getHeader("Content-Encoding"));
     reserveHeap(bytes.length, call);
-    return bytes;
+    try {
+      return Utf8.decode(bytes);
+    } catch (Utf8.NotUtf8Exception e) {
+      throw Problem.badMember("body", e.getMessage());
+    }
   }
 
   private byte[] uncompressed(byte[] sent, String contentEncoding) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class BodyParserTest {
+class BodyTest {
   private static final String JSON = "{\"key\":\"Zoë\"}";
   private static final int MOST_BYTES = FakeRequest.LIMITS.bodyBytes();
 
@@ -99,11 +99,11 @@ class BodyParserTest {
         "[[|2",
       })
   void depth_ofText_mostOpenAtOnce(String text, int depth) {
-    assertThat(BodyParser.depth(text)).isEqualTo(depth);
+    assertThat(Body.depth(text)).isEqualTo(depth);
   }
 
   @Test
   void depth_ofAMillionLevels_found() {
-    assertThat(BodyParser.depth("[".repeat(1_000_000))).isEqualTo(1_000_000);
+    assertThat(Body.depth("[".repeat(1_000_000))).isEqualTo(1_000_000);
   }
 }
