@@ -118,11 +118,11 @@ final class Parts {
   final PendingGrants pendingGrants =
       new PendingGrants(lockCallbacks, () -> this.consensus.announceCommitted());
   @Produces @Singleton final EventLog lockEvents = new EventLog(lockSettings.eventsKept());
-  @Produces @Singleton final LockCounters lockCounters = new LockCounters();
 
   @Produces @Singleton
-  final ReplicatedLocks lockTable =
-      new ReplicatedLocks(List.of(pendingGrants, lockEvents, lockCounters));
+  final ReplicatedLocks lockTable = new ReplicatedLocks(List.of(pendingGrants, lockEvents));
+
+  @Produces @Singleton final LockCounters lockCounters = lockTable.counters();
 
   @Produces @Singleton
   final RatisConsensus consensus =

@@ -4,7 +4,6 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLongArray;
 import selaras.lock.table.LockEvent;
 import selaras.lock.table.LockOutcome;
-import selaras.lock.table.LockViews;
 
 /**
  * Counts the events of locks, on the leader only, so that the sum over all nodes is the count of
@@ -13,7 +12,7 @@ import selaras.lock.table.LockViews;
  *
  * <p>Thread-safe.
  */
-public final class LockCounters implements LockListener {
+public final class LockCounters {
   private final AtomicLongArray counts = new AtomicLongArray(Count.values().length);
 
   /** Used only by the thread that applies the log. */
@@ -46,17 +45,16 @@ public final class LockCounters implements LockListener {
     return counts.get(what.ordinal());
   }
 
-  @Override
-  public void leads(boolean isLeader) {
+  /** Called before each log entry, with whether this node leads. */
+  void leads(boolean isLeader) {
     leads = isLeader;
   }
 
-  @Override
-  public void happened(EventId id, LockEvent event) {
+  void happened(LockEvent event) {
     switch (event) {
       case LockEvent.Granted it -> count(Count.GRANTED);
       case LockEvent.Queued it -> count(Count.QUEUED);
-      case LockEvent.WaitEnded it -> refused(it.outcome());
+      case LockEvent.WaitEnded it -> answered(it.outcome());
       case LockEvent.Freed it ->
           count(
               switch (it.cause()) {
@@ -67,8 +65,8 @@ public final class LockCounters implements LockListener {
     }
   }
 
-  @Override
-  public void refused(LockOutcome outcome) {
+  /** Counts the outcome of a request if it is a refusal. */
+  void answered(LockOutcome outcome) {
     if (outcome instanceof LockOutcome.Deadlock) {
       count(Count.DEADLOCK);
     } else if (outcome instanceof LockOutcome.Held) {
@@ -81,8 +79,4 @@ public final class LockCounters implements LockListener {
       counts.incrementAndGet(what.ordinal());
     }
   }
-
-  /** Counts nothing, since the changes in a snapshot happened before this node led. */
-  @Override
-  public void restored(long index, LockViews copy) {}
 }

@@ -1,7 +1,6 @@
 package selaras.lock;
 
 import selaras.lock.table.LockEvent;
-import selaras.lock.table.LockOutcome;
 import selaras.lock.table.LockViews;
 
 /**
@@ -11,13 +10,7 @@ import selaras.lock.table.LockViews;
  */
 public interface LockListener {
 
-  /** Called before the events of each log entry, with whether this node leads. */
-  default void leads(boolean isLeader) {}
-
   void happened(EventId id, LockEvent event);
-
-  /** Called with the outcome of a request that found a resource held, or a deadlock. */
-  default void refused(LockOutcome outcome) {}
 
   /**
    * Called when a snapshot has replaced this node's copy of the table. Events that the snapshot

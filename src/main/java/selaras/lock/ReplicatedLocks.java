@@ -29,6 +29,7 @@ import selaras.lock.table.TableUsage.Part;
  */
 public final class ReplicatedLocks implements Replicated {
   private final List<LockListener> listeners;
+  private final LockCounters counters = new LockCounters();
   private volatile PrincipalUsage usage = new PrincipalUsage();
   private LockTable table = new LockTable(this::tell, usage);
   private long index;
@@ -44,7 +45,7 @@ public final class ReplicatedLocks implements Replicated {
 
   @Override
   public void leads(boolean isLeader) {
-    listeners.forEach(listener -> listener.leads(isLeader));
+    counters.leads(isLeader);
   }
 
   @Override
@@ -59,13 +60,12 @@ public final class ReplicatedLocks implements Replicated {
   public synchronized byte[] apply(long entry, byte[] command) {
     LockOutcome outcome = table.apply(LockCodec.decode(command));
     footprint = table.footprint();
-    if (outcome instanceof LockOutcome.Held || outcome instanceof LockOutcome.Deadlock) {
-      listeners.forEach(listener -> listener.refused(outcome));
-    }
+    counters.answered(outcome);
     return OutcomeCodec.encode(outcome);
   }
 
   private void tell(LockEvent event) {
+    counters.happened(event);
     EventId id = new EventId(index, ++ordinal);
     listeners.forEach(listener -> listener.happened(id, event));
   }
@@ -93,6 +93,10 @@ public final class ReplicatedLocks implements Replicated {
   /** Runs a query on this copy, which does not change meanwhile. */
   public <T> T look(Function<LockViews, T> question) {
     return read(table -> question.apply(table.views()));
+  }
+
+  public LockCounters counters() {
+    return counters;
   }
 
   OptionalLong nextDeadline() {

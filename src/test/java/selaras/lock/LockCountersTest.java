@@ -33,23 +33,19 @@ final class LockCountersTest {
 
   private void tellAll() {
     LockOutcome held = new LockOutcome.Held(List.of(), 0);
-    tell(new LockEvent.Granted(new LockOutcome.Granted("l", "c", FILE, 1, 1, 1), ""));
-    tell(new LockEvent.Queued("l", "c", FILE, 1));
-    tell(new LockEvent.WaitEnded("l", "c", FILE, held, false));
+    counters.happened(new LockEvent.Granted(new LockOutcome.Granted("l", "c", FILE, 1, 1, 1), ""));
+    counters.happened(new LockEvent.Queued("l", "c", FILE, 1));
+    counters.happened(new LockEvent.WaitEnded("l", "c", FILE, held, false));
     for (LockEvent.Cause cause :
         List.of(
             LockEvent.Cause.RELEASED,
             LockEvent.Cause.EXPIRED,
             LockEvent.Cause.SESSION_EXPIRED,
             LockEvent.Cause.FORCED)) {
-      tell(new LockEvent.Freed("l", "c", FILE, 1, cause, ""));
+      counters.happened(new LockEvent.Freed("l", "c", FILE, 1, cause, ""));
     }
-    counters.refused(held);
-    counters.refused(new LockOutcome.Deadlock(List.of()));
-    counters.refused(new LockOutcome.Done());
-  }
-
-  private void tell(LockEvent event) {
-    counters.happened(new EventId(1, 1), event);
+    counters.answered(held);
+    counters.answered(new LockOutcome.Deadlock(List.of()));
+    counters.answered(new LockOutcome.Done());
   }
 }
