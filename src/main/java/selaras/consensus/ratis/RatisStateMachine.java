@@ -25,6 +25,7 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
@@ -45,7 +46,8 @@ class RatisStateMachine extends BaseStateMachine {
   /** The number of entries that a starting node applies in about a second. */
   private static final long QUICKLY_APPLIED = 10_000;
 
-  private final SnapshotFiles snapshots = new SnapshotFiles();
+  private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+  private final SnapshotFiles snapshots = new SnapshotFiles(storage);
   private final LeaderClock clock = new LeaderClock(System::nanoTime);
   private final BatchedMachine machine;
   private final Optional<Path> restoreFile;
@@ -87,24 +89,9 @@ class RatisStateMachine extends BaseStateMachine {
     }
     loadLatestSnapshot();
     if (!log.isEmpty()) {
-      requireSnapshotBefore(log.getFirst().getPath());
+      snapshots.requireSnapshotBefore(log.getFirst().getPath());
     }
     run();
-  }
-
-  /**
-   * Refuses a log whose purged entries are in no snapshot. Ratis would start with it, and the node
-   * would count as alive and could be elected, but it would never apply an entry.
-   */
-  private void requireSnapshotBefore(Path firstSegment) throws IOException {
-    // the name is log_START-END or log_inprogress_START
-    long start = Long.parseLong(firstSegment.getFileName().toString().split("\\D+")[1]);
-    if (start > snapshotIndex + 1) {
-      throw new IOException(
-          ("%s begins with entry %d, but the snapshot of the entries before it, or its .md5 file,"
-                  + " is missing; put it back, or start this node with an empty disk")
-              .formatted(firstSegment, start));
-    }
   }
 
   /**
@@ -139,13 +126,13 @@ class RatisStateMachine extends BaseStateMachine {
   /** Called when the leader's snapshot has replaced the log. */
   @Override
   public void reinitialize() throws IOException {
-    snapshots.storage().loadLatestSnapshot();
+    storage.loadLatestSnapshot();
     loadLatestSnapshot();
     run();
   }
 
   private void loadLatestSnapshot() throws IOException {
-    SingleFileSnapshotInfo latest = getLatestSnapshot();
+    SingleFileSnapshotInfo latest = storage.getLatestSnapshot();
     if (latest == null) {
       return;
     }
@@ -186,13 +173,8 @@ class RatisStateMachine extends BaseStateMachine {
   }
 
   @Override
-  public SingleFileSnapshotInfo getLatestSnapshot() {
-    return snapshots.latest();
-  }
-
-  @Override
   public StateMachineStorage getStateMachineStorage() {
-    return snapshots.storage();
+    return storage;
   }
 
   /** See {@link selaras.consensus.Consensus#leaderMillis}. */

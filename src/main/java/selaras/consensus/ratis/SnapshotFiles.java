@@ -57,33 +57,43 @@ final class SnapshotFiles {
   /** The return value that tells Ratis that there is no new snapshot. */
   private static final long NO_SNAPSHOT = RaftLog.INVALID_LOG_INDEX;
 
-  private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+  private final SimpleStateMachineStorage storage;
   final SnapshotAttempts attempts = new SnapshotAttempts(System::nanoTime);
   private Path arriving;
+
+  SnapshotFiles(SimpleStateMachineStorage storage) {
+    this.storage = storage;
+  }
 
   void init(RaftStorage raftStorage) throws IOException {
     storage.init(raftStorage);
     arriving = raftStorage.getStorageDir().getTmpDir().toPath();
   }
 
-  SimpleStateMachineStorage storage() {
-    return storage;
+  /** Opens a snapshot. Fails if the file has no digest, or does not match it. */
+  static InputStream open(SingleFileSnapshotInfo snapshot) throws IOException {
+    File file = snapshot.getFile().getPath().toFile();
+    if (!MD5FileUtil.computeMd5ForFile(file).equals(MD5FileUtil.readStoredMd5ForFile(file))) {
+      throw incomplete(file + " has no .md5 file, or does not match it");
+    }
+    return new BufferedInputStream(new FileInputStream(file), 1 << 16);
   }
 
   /**
-   * Returns the latest snapshot, or null. A snapshot without a digest does not count, since it
-   * cannot be checked.
+   * Refuses a log whose purged entries are in no snapshot. Ratis would start with it, and the node
+   * would count as alive and could be elected, but it would never apply an entry.
    */
-  SingleFileSnapshotInfo latest() {
+  void requireSnapshotBefore(Path firstSegment) throws IOException {
+    // the name is log_START-END or log_inprogress_START
+    long start = Long.parseLong(firstSegment.getFileName().toString().split("\\D+")[1]);
     SingleFileSnapshotInfo latest = storage.getLatestSnapshot();
-    return latest == null || latest.getFile().getFileDigest() == null ? null : latest;
+    if (start > (latest == null ? 0 : latest.getIndex() + 1)) {
+      throw incomplete("no snapshot has the entries before " + firstSegment);
+    }
   }
 
-  /** Opens a snapshot. Fails if the file does not match its digest. */
-  static InputStream open(SingleFileSnapshotInfo snapshot) throws IOException {
-    File file = snapshot.getFile().getPath().toFile();
-    MD5FileUtil.verifySavedMD5(file, MD5FileUtil.computeMd5ForFile(file));
-    return new BufferedInputStream(new FileInputStream(file), 1 << 16);
+  private static IOException incomplete(String why) {
+    return new IOException(why + "; put the files back, or start this node with an empty raft.dir");
   }
 
   /**
@@ -95,7 +105,7 @@ final class SnapshotFiles {
     if (!attempts.isDue()) {
       return NO_SNAPSHOT;
     }
-    SingleFileSnapshotInfo latest = latest();
+    SingleFileSnapshotInfo latest = storage.getLatestSnapshot();
     try {
       if (latest == null || latest.getIndex() < last.getIndex()) {
         attempts.begins();

@@ -111,7 +111,7 @@ final class RatisConsensusIT extends ThreeServers {
       }
       assertThatThrownBy(() -> servers.restart(3, 1, 2, 3))
           .rootCause()
-          .hasMessageContaining("the snapshot of the entries before it");
+          .hasMessageContainingAll("snapshot", "put the files back");
       for (Path file : files) {
         Files.move(dir.resolve(file.getFileName()), file);
       }
