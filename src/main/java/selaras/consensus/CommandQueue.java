@@ -1,5 +1,6 @@
 package selaras.consensus;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,14 +8,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * A queue of the commands that wait for the next batch, in the order of their arrival, and the
- * {@link Flight} that a batch becomes. The number and the total size of the commands in the queue
- * are limited. Not thread-safe.
+ * The commands that wait for the next batch, in the order of their arrival. The queue decides when
+ * that batch is due, and which commands it has. Their number and total size are limited.
+ *
+ * <p>A batch is due at once, except after a batch of many callers. Callers often send their next
+ * command as soon as they have a response. Without a short pause they would miss the next batch,
+ * and form two groups that take turns: twice the batches, and twice the wait. A pause ends as soon
+ * as most of them are back. If they do not come back, the next pauses are left out, up to {@value
+ * #MAX_LEFT_OUT} at a time.
+ *
+ * <p>Not thread-safe.
  */
 final class CommandQueue {
+  private static final int FEW_CALLERS = 4;
+  private static final int MAX_LEFT_OUT = 64;
+  private static final long MAX_PAUSE_NANOS = Duration.ofMillis(3).toNanos();
+
   private final GroupCommit.Limits limits;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private long bytes;
+
+  /** The number of waiting commands that ends the pause; 0 if there is none. */
+  private int expected;
+
+  private long pauseEndNanos;
+  private int toLeaveOut;
+  private int leftOut;
 
   CommandQueue(GroupCommit.Limits limits) {
     this.limits = limits;
@@ -43,8 +62,46 @@ final class CommandQueue {
     return waiting.size();
   }
 
-  /** Removes and returns the commands for the next batch. */
+  /**
+   * Begins a pause if it may be useful.
+   *
+   * @param answered the number of commands in the batch that was just answered
+   * @param batchNanos how long that batch took
+   * @param now the time by {@link System#nanoTime}
+   * @return the maximum duration of the pause in nanoseconds; 0 if there is none
+   */
+  long pauseAfter(int answered, long batchNanos, long now) {
+    if (answered < FEW_CALLERS) {
+      return 0;
+    }
+    if (leftOut < toLeaveOut) {
+      leftOut++;
+      return 0;
+    }
+    expected = Math.min(waiting.size() + answered - answered / 4, limits.batchCommands());
+    long nanos = Math.min(batchNanos, MAX_PAUSE_NANOS);
+    pauseEndNanos = now + nanos;
+    return nanos;
+  }
+
+  /** Ends the pause if it has taken its maximum duration. */
+  void endPause(long now) {
+    if (expected > 0 && now - pauseEndNanos >= 0) {
+      expected = 0;
+      leftOut = 0;
+      toLeaveOut = Math.clamp(2L * toLeaveOut, 1, MAX_LEFT_OUT);
+    }
+  }
+
+  /** Removes and returns the commands for the next batch; none while more are expected. */
   List<Waiting> takeBatch() {
+    if (waiting.size() < expected) {
+      return List.of();
+    }
+    if (expected > 0) {
+      expected = 0;
+      toLeaveOut = 0;
+    }
     List<Waiting> taken = new ArrayList<>();
     long room = limits.batchBytes();
     while (!waiting.isEmpty() && taken.size() < limits.batchCommands()) {

@@ -61,7 +61,6 @@ public final class GroupCommit implements AutoCloseable {
   private final long origin;
 
   private final CommandQueue queue;
-  private final BatchPause pause = new BatchPause();
   private long commands;
   private long batches;
   private long lastSequence;
@@ -166,14 +165,13 @@ public final class GroupCommit implements AutoCloseable {
    * if no command waits or if more commands are expected.
    */
   private Flight nextFlight() {
-    if (flight != null
-        || queue.size() == 0
-        || pause.continuesWith(queue.size(), limits.batchCommands())) {
+    List<Waiting> due = flight == null ? queue.takeBatch() : List.of();
+    if (due.isEmpty()) {
       return null;
     }
-    flight = new Flight(++lastSequence, queue.takeBatch());
+    flight = new Flight(++lastSequence, due);
     batches++;
-    commands += flight.stillWaiting().size();
+    commands += due.size();
     return flight;
   }
 
@@ -244,8 +242,7 @@ public final class GroupCommit implements AutoCloseable {
       }
       flight = null;
       long now = System.nanoTime();
-      long pauseNanos =
-          pause.begin(outcomes.size(), queue.size(), now - current.lastAttemptNanos, now);
+      long pauseNanos = queue.pauseAfter(outcomes.size(), now - current.lastAttemptNanos, now);
       if (pauseNanos > 0 && !closed) {
         timer.schedule(this::endPause, pauseNanos, TimeUnit.NANOSECONDS);
       }
@@ -258,7 +255,7 @@ public final class GroupCommit implements AutoCloseable {
   private void endPause() {
     Flight next;
     synchronized (this) {
-      pause.timeOut(System.nanoTime());
+      queue.endPause(System.nanoTime());
       next = nextFlight();
     }
     attempt(next);
