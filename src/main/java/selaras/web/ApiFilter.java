@@ -14,7 +14,6 @@ import jakarta.servlet.annotation.WebListener;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import selaras.lifecycle.NodeState;
@@ -30,8 +29,8 @@ import selaras.web.sqs.SqsApi;
 /**
  * The way into the API. This filter makes a {@link Call} of each request and has it pass the {@link
  * AccessChecks}. Then it drops requests whose connection is already closed, refuses others while
- * the node starts or stops, and counts those in progress. The {@linkplain FastPathRouter fast path}
- * serves a request if possible, else the servlet of Jersey.
+ * the node starts or stops, and counts those in progress. The {@linkplain FastPathDispatcher fast
+ * path} serves a request if possible, else the servlet of Jersey.
  *
  * <p>For the server this is a single filter before all others, since its own work for each filter
  * takes longer than that of the filter. A listener registers it, because the node must not start
@@ -57,7 +56,7 @@ public class ApiFilter implements ServletContextListener {
   @Inject private RequestLog log;
   @Inject private NodeState state;
   @Inject private ClientConnection.Source server;
-  @Inject private FastPathRouter fastPath;
+  @Inject private FastPathDispatcher fastPath;
   private final boolean isTraced = Tracing.isOn();
 
   @Override
@@ -111,10 +110,7 @@ public class ApiFilter implements ServletContextListener {
 
   private void serve(Call call, HttpServletResponse response, FilterChain jersey)
       throws IOException, ServletException {
-    Optional<FastPathCall> fast = fastPath.find(call, isTraced);
-    if (fast.isPresent()) {
-      fast.get().answer(call, response);
-    } else {
+    if (!fastPath.serve(call, response, isTraced)) {
       call.request().setAttribute(Call.ATTRIBUTE, call);
       jersey.doFilter(call.request(), response);
     }

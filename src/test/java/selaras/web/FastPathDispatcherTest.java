@@ -19,13 +19,13 @@ import selaras.web.http.FastPath;
 import selaras.web.http.Operation;
 
 /** Checks which requests the fast path serves. */
-final class FastPathRouterTest {
+final class FastPathDispatcherTest {
   private static final Set<Class<?>> GIVEN = Set.of(Call.class, Body.class);
 
-  private final FastPathRouter calls;
+  private final FastPathDispatcher calls;
 
-  FastPathRouterTest() throws NoSuchMethodException {
-    calls = new FastPathRouter(null, null, null, null, null, null);
+  FastPathDispatcherTest() throws NoSuchMethodException {
+    calls = new FastPathDispatcher(null, null, null, null, null, null);
   }
 
   @Test
@@ -132,7 +132,7 @@ final class FastPathRouterTest {
     assertThat(find("GET", "/queue/consume/orders", null, text)).isEmpty();
   }
 
-  private Optional<FastPathCall> find(
+  private Optional<FastPathDispatcher.Route> find(
       String method, String path, String query, Map<String, String> headers) {
     FakeRequest request = new FakeRequest(method, path).with("getQueryString", query);
     return calls.find(request.headers(headers).call(), false);
