@@ -1,7 +1,6 @@
 package selaras.web.sqs;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import jakarta.servlet.http.HttpServletRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -34,7 +33,7 @@ final class QueryProtocol implements SqsProtocol {
         new QueryXml()
             .begin(action + "Response")
             .begin(action + "Result") // also if it is empty, since programs look for it
-            .members(action, JsonParser.parseString(result.text()).getAsJsonObject())
+            .members(action, result.members())
             .end(action + "Result")
             .begin("ResponseMetadata")
             .text("RequestId", id)

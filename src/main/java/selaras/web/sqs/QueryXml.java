@@ -1,8 +1,10 @@
 package selaras.web.sqs;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import java.util.Map;
+import selaras.web.http.JsonAnswer;
 
 /** Writes responses of the query protocol. */
 final class QueryXml {
@@ -38,32 +40,37 @@ final class QueryXml {
    *
    * @param action names the entries of some lists
    */
-  QueryXml members(String action, JsonObject members) {
-    members.entrySet().forEach(member -> member(action, member.getKey(), member.getValue()));
+  QueryXml members(String action, Map<?, ?> members) {
+    members.forEach((name, value) -> member(action, name.toString(), value));
     return this;
   }
 
-  private void member(String action, String name, JsonElement value) {
-    if (value instanceof JsonArray list) {
-      String entry = QueryNames.entry(action, name);
-      list.forEach(item -> member(action, entry, item));
-    } else if (!(value instanceof JsonObject object)) {
-      text(name, value.getAsString());
-    } else if (QueryNames.MAPS.containsKey(name)) {
-      map(action, object, QueryNames.MAPS.get(name));
-    } else {
-      begin(name).members(action, object).end(name);
+  private void member(String action, String name, Object value) {
+    switch (value) {
+      case JsonAnswer answer -> object(action, name, answer.members());
+      case JsonObject stored -> object(action, name, stored.asMap());
+      case Iterable<?> list ->
+          list.forEach(item -> member(action, QueryNames.entry(action, name), item));
+      case Map<?, ?> object -> object(action, name, object);
+      case JsonNull none -> {}
+      case JsonPrimitive stored -> text(name, stored.getAsString());
+      default -> text(name, value.toString());
     }
   }
 
-  private void map(String action, JsonObject map, QueryNames.Collection names) {
-    map.entrySet()
-        .forEach(
-            entry -> {
-              begin(names.member()).text(names.key(), entry.getKey());
-              member(action, names.value(), entry.getValue());
-              end(names.member());
-            });
+  /** Writes a structure as one element, and a map as one element for each of its entries. */
+  private void object(String action, String name, Map<?, ?> object) {
+    QueryNames.Collection names = QueryNames.MAPS.get(name);
+    if (names == null) {
+      begin(name).members(action, object).end(name);
+      return;
+    }
+    object.forEach(
+        (key, value) -> {
+          begin(names.member()).text(names.key(), key.toString());
+          member(action, names.value(), value);
+          end(names.member());
+        });
   }
 
   /** Escapes what XML reserves, and replaces the characters that it does not allow. */

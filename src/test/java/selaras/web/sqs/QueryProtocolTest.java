@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import selaras.web.http.FakeRequest;
 import selaras.web.http.JsonAnswer;
+import selaras.web.http.Problem;
+import selaras.web.http.WholeResponse;
 
 /**
  * Checks that the query protocol is read into the tree of the JSON protocol, and written from it.
@@ -54,13 +58,15 @@ final class QueryProtocolTest {
   void answer_listsAndMaps_areInTheFormOfTheProtocol() {
     QueryProtocol protocol = new QueryProtocol();
     protocol.read("Action=ReceiveMessage");
-    JsonObject result =
-        json(
-            "{'Messages':[{'Body':'<a & b>\\u0001','Attributes':{'SentTimestamp':'5'},"
-                + "'MessageAttributes':{'n':{'DataType':'String','StringValue':'v'}}}]}");
-    assertThat(
-            new String(
-                protocol.answer(new JsonAnswer(new LinkedHashMap<>(result.asMap()))).body(), UTF_8))
+    JsonAnswer message =
+        new JsonAnswer()
+            .with("Body", "<a & b>\u0001")
+            .with("Attributes", Map.of("SentTimestamp", 5))
+            .with(
+                "MessageAttributes",
+                json("{'n':{'DataType':'String','StringValue':'v','BinaryValue':null}}"));
+    WholeResponse response = protocol.answer(new JsonAnswer().with("Messages", List.of(message)));
+    assertThat(new String(response.body(), UTF_8))
         .startsWith(
             "<?xml version=\"1.0\"?><ReceiveMessageResponse"
                 + " xmlns=\"http://queue.amazonaws.com/doc/2012-11-05/\"><ReceiveMessageResult>"
@@ -70,5 +76,14 @@ final class QueryProtocolTest {
                 + "<StringValue>v</StringValue></Value></MessageAttribute></Message>"
                 + "</ReceiveMessageResult><ResponseMetadata><RequestId>")
         .endsWith("</RequestId></ResponseMetadata></ReceiveMessageResponse>");
+  }
+
+  @Test
+  void refusal_ofANodeThatStops_isAnErrorAfterWhichProgramsRetry() {
+    WholeResponse response =
+        SqsApi.refusal(new FakeRequest("POST", "/").call(), Problem.nodeStops());
+    assertThat(response.status()).isEqualTo(503);
+    assertThat(new String(response.body(), UTF_8))
+        .contains("<Type>Receiver</Type><Code>ServiceUnavailable</Code>");
   }
 }
