@@ -64,7 +64,10 @@ public final class Call {
     return path;
   }
 
-  /** Replaces the path and the query by those of JAX-RS, which escapes illegal characters. */
+  /**
+   * Replaces the path and the query: by those of JAX-RS, which escapes illegal characters, or by
+   * the path of the queue that a call of Amazon SQS names.
+   */
   public void readAs(String escapedPath, String escapedQuery) {
     path = escapedPath;
     query = escapedQuery;

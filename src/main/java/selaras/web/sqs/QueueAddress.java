@@ -18,6 +18,7 @@ import selaras.web.access.SqsCalls;
  */
 record QueueAddress(String root, String region) {
   private static final String DEFAULT_REGION = "us-east-1";
+  private static final int MAX_LOGGED_CHARS = 256;
   private static final Pattern HOST_WITH_PORT = Pattern.compile(".*:[0-9]+");
 
   /** The scope of a signature: {@code Credential=<key>/<date>/<region>/sqs/aws4_request}. */
@@ -76,6 +77,13 @@ record QueueAddress(String root, String region) {
     String[] parts = arn.split(":", 6);
     boolean isQueue = parts.length == 6 && parts[0].equals("arn") && parts[2].equals("sqs");
     return isQueue && !parts[5].isEmpty() ? Optional.of(parts[5]) : Optional.empty();
+  }
+
+  /** Returns the path of a queue from its unchecked URL or ARN, as a short text in one line. */
+  static String pathForLog(String address) {
+    String name = nameInArn(address).orElse(address.substring(address.lastIndexOf('/') + 1));
+    String shown = name.substring(0, Math.min(name.length(), MAX_LOGGED_CHARS));
+    return "/" + SqsCalls.ACCOUNT + "/" + shown.replaceAll("[^!-~]", "_");
   }
 
   private static String encode(String name) {

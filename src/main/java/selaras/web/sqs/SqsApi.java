@@ -1,9 +1,12 @@
 package selaras.web.sqs;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;
+import selaras.access.Role;
 import selaras.async.Futures;
 import selaras.web.access.CallRateLimiter;
 import selaras.web.http.Call;
@@ -42,11 +45,22 @@ public class SqsApi {
     String name = protocol.action(call.request());
     rates.checkForm(call, name);
     SqsActions.Action action = actions.find(name);
+    if (action.operation().role() == Role.OPERATOR) {
+      nameQueueInLog(
+          call, members.get(name.equals("StartMessageMoveTask") ? "SourceArn" : "QueueUrl"));
+    }
     call.begin(action.operation());
     String path = call.request().getRequestURI();
     if (!members.has("QueueUrl") && path.length() > 1) {
       members.addProperty("QueueUrl", path); // old programs call the queue itself
     }
     return action.handler().apply(new SqsRequest(members, call));
+  }
+
+  /** Gives the call the path of its queue, so that the log shows what an operator has changed. */
+  private static void nameQueueInLog(Call call, JsonElement queue) {
+    if (queue instanceof JsonPrimitive address) {
+      call.readAs(QueueAddress.pathForLog(address.getAsString()), null);
+    }
   }
 }

@@ -57,4 +57,13 @@ final class QueueAddressTest {
         .isEqualTo("arn:aws:sqs:eu-west-1:000000000000:q");
     assertThat(address(Map.of()).arn("q")).isEqualTo("arn:aws:sqs:us-east-1:000000000000:q");
   }
+
+  @Test
+  void pathForLog_ofAnyText_isOneShortLine() {
+    String path = "/000000000000/";
+    assertThat(QueueAddress.pathForLog("http://host:8001/1/a.fifo")).isEqualTo(path + "a.fifo");
+    assertThat(QueueAddress.pathForLog("arn:aws:sqs:eu-west-1:1:dead")).isEqualTo(path + "dead");
+    assertThat(QueueAddress.pathForLog("a\nb c")).isEqualTo(path + "a_b_c");
+    assertThat(QueueAddress.pathForLog("x".repeat(100_000))).hasSize(path.length() + 256);
+  }
 }

@@ -128,8 +128,8 @@ final class SqsAccessIT {
       node.api().as(token).send("POST", 1, "/", "application/x-www-form-urlencoded", purge);
     }
     assertThat(node.log())
-        .contains("olga at 127.0.0.1: POST /?Action=PurgeQueue, 200")
-        .contains("carl at 127.0.0.1: POST /?Action=PurgeQueue, 403");
+        .contains("olga at 127.0.0.1: POST /000000000000/purged?Action=PurgeQueue, 200")
+        .contains("carl at 127.0.0.1: POST /000000000000/purged?Action=PurgeQueue, 403");
   }
 
   @Test
