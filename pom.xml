@@ -685,40 +685,13 @@
         <version>3.2.0</version>
         <executions>
           <execution>
-            <!-- Deletes the classes of sources that were moved or renamed. They would stay in the WAR and prevent its
-                 deployment. -->
             <id>orphaned-classes</id>
             <phase>process-resources</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <target>
-                <macrodef name="remove-orphans">
-                  <attribute name="classes"/>
-                  <sequential>
-                    <delete>
-                      <fileset dir="@{classes}" includes="selaras/**/*.class" erroronmissingdir="false">
-                        <not>
-                          <present targetdir="src/main/java">
-                            <regexpmapper from="^([^$$]*)(\$$.*)?\.class$$" to="\1.java"/>
-                          </present>
-                        </not>
-                      </fileset>
-                    </delete>
-                  </sequential>
-                </macrodef>
-                <remove-orphans classes="${project.build.outputDirectory}"/>
-                <remove-orphans classes="${project.build.directory}/selaras/WEB-INF/classes"/>
-                <!-- the same for descriptors, for services of the tests whose class is gone, and for the jar whose name
-                     changes with its content -->
-                <delete>
-                  <fileset dir="${project.build.directory}/core" includes="launcher-*.jar" erroronmissingdir="false"/>
-                  <fileset dir="${project.build.directory}/selaras/WEB-INF/lib" includes="launcher-*.jar" erroronmissingdir="false"/>
-                  <fileset dir="${project.build.directory}/selaras/WEB-INF" includes="*.xml" erroronmissingdir="false"/>
-                  <fileset dir="${project.build.testOutputDirectory}" includes="META-INF/**" erroronmissingdir="false"/>
-                </delete>
-              </target>
+              <target><ant antfile="src/main/artefacts.xml" target="process-resources"/></target>
             </configuration>
           </execution>
           <execution>
@@ -728,43 +701,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <target>
-                <!-- the directories are missing while the Docker image downloads the libraries of the empty project -->
-                <jar destfile="${project.build.directory}/client/classes.jar" modificationtime="01/01/2026 12:00 AM">
-                  <fileset dir="${project.build.outputDirectory}" includes="selaras/client/**,selaras/pem/**"
-                           erroronmissingdir="false"/>
-                  <!-- makes the jar a bean archive -->
-                  <zipfileset dir="src/main/resources/selaras/client/cdi" includes="beans.xml"
-                              prefix="META-INF" erroronmissingdir="false"/>
-                  <zipfileset dir="src/main/resources/selaras/client/cdi" includes="*.Extension"
-                              prefix="META-INF/services" erroronmissingdir="false"/>
-                </jar>
-                <jar destfile="${project.build.directory}/selaras-client-sources.jar" modificationtime="01/01/2026 12:00 AM">
-                  <fileset dir="src/main/java" includes="selaras/client/**,selaras/pem/**" erroronmissingdir="false"/>
-                </jar>
-
-                <jar destfile="${project.build.directory}/connector/classes.jar" modificationtime="01/01/2026 12:00 AM">
-                  <fileset dir="${project.build.outputDirectory}" erroronmissingdir="false"
-                           includes="selaras/connector/**,selaras/client/http/**,selaras/client/json/**,selaras/client/lease/**,selaras/client/queue/**,selaras/pem/**"/>
-                  <zipfileset dir="src/main/resources/selaras/connector" includes="*.Extension"
-                              prefix="META-INF/services" erroronmissingdir="false"/>
-                </jar>
-                <jar destfile="${project.build.directory}/selaras-connector-sources.jar" modificationtime="01/01/2026 12:00 AM">
-                  <fileset dir="src/main/java" includes="selaras/connector/**" erroronmissingdir="false"/>
-                </jar>
-
-                <!-- Classes without annotations, which the server need not scan. In WEB-INF/classes it would also read
-                     all library classes that they refer to, which takes a twelfth of the processor time of a start. -->
-                <jar destfile="${project.build.directory}/core/selaras-core.jar" modificationtime="01/01/2026 12:00 AM">
-                  <fileset dir="${project.build.outputDirectory}" includes="selaras/*/**/*" erroronmissingdir="false"
-                           excludes="selaras/boot/**,selaras/web/**,selaras/client/**,selaras/connector/**,selaras/localnode/**,selaras/launcher/**,selaras/spring/**"/>
-                </jar>
-                <!-- The scripts put all libraries but selaras-core.jar on the class path of the server. Change the number
-                     when the classes change, since installed libraries are known by their names. -->
-                <jar destfile="${project.build.directory}/core/launcher-3.jar" modificationtime="01/01/2026 12:00 AM">
-                  <fileset dir="${project.build.outputDirectory}" includes="selaras/launcher/**" erroronmissingdir="false"/>
-                </jar>
-              </target>
+              <target><ant antfile="src/main/artefacts.xml" target="prepare-package"/></target>
             </configuration>
           </execution>
           <execution>
@@ -774,79 +711,17 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <target>
-                <!-- Payara scans all ten thousand classes of the libraries for annotations, which takes a fifth of the
-                     processor time of a start and finds nothing. It skips a library if the directory exists into which
-                     it would unpack the library, so the WAR contains these directories. -->
-                <touch mkdirs="true">
-                  <fileset dir="${project.build.directory}/selaras/WEB-INF/lib" includes="*.jar"/>
-                  <mapper type="glob" from="*.jar" to="${project.build.directory}/unscanned/WEB-INF__lib__*_jar/unscanned"/>
-                </touch>
-                <zip destfile="${project.build.directory}/selaras.war" update="true"
-                     basedir="${project.build.directory}/unscanned" modificationtime="01/01/2026 12:00 AM"/>
-
-                <!-- a node for the integration tests of users, which contains the WAR -->
-                <jar destfile="${project.build.directory}/selaras-testing.jar" modificationtime="01/01/2026 12:00 AM">
-                  <fileset dir="${project.build.outputDirectory}" includes="selaras/localnode/**" erroronmissingdir="false"/>
-                  <zipfileset dir="${project.build.directory}" includes="selaras.war" prefix="selaras/localnode"/>
-                  <zipfileset dir="payara" includes="*.options,*.json,*.asadmin,*.properties"
-                              prefix="selaras/localnode/payara" erroronmissingdir="false"/>
-                </jar>
-                <jar destfile="${project.build.directory}/selaras-testing-sources.jar" modificationtime="01/01/2026 12:00 AM">
-                  <fileset dir="src/main/java" includes="selaras/localnode/**" erroronmissingdir="false"/>
-                </jar>
-
-                <jar destfile="${project.build.directory}/selaras-spring-boot-starter.jar" modificationtime="01/01/2026 12:00 AM">
-                  <fileset dir="${project.build.outputDirectory}" includes="selaras/spring/*.class" erroronmissingdir="false"/>
-                  <zipfileset dir="src/main/resources/selaras/spring" includes="*.json"
-                              prefix="META-INF" erroronmissingdir="false"/>
-                  <zipfileset dir="src/main/resources/selaras/spring" includes="*.imports"
-                              prefix="META-INF/spring" erroronmissingdir="false"/>
-                </jar>
-                <jar destfile="${project.build.directory}/selaras-spring-boot-starter-sources.jar" modificationtime="01/01/2026 12:00 AM">
-                  <fileset dir="src/main/java" includes="selaras/spring/**" erroronmissingdir="false"/>
-                </jar>
-
-                <!-- the POMs of these two, with the versions filled in -->
-                <copy todir="${project.build.directory}" overwrite="true" failonerror="false">
-                  <fileset dir="src" includes="localnode/pom.xml,spring/pom.xml" erroronmissingdir="false"/>
-                  <filterchain>
-                    <expandproperties/>
-                  </filterchain>
-                </copy>
-
-                <!-- The resource adapter as it is deployed. It is made here and not by the maven-rar-plugin, which would need
-                     a module: a project that builds a WAR has none. -->
-                <zip destfile="${project.build.directory}/selaras.rar" basedir="${project.build.directory}"
-                     includes="selaras-connector.jar" modificationtime="01/01/2026 12:00 AM"/>
-              </target>
+              <target><ant antfile="src/main/artefacts.xml" target="package"/></target>
             </configuration>
           </execution>
           <execution>
-            <!-- the pages of the public classes, which IDEs show -->
             <id>javadoc</id>
             <phase>install</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <target>
-                <macrodef name="document">
-                  <attribute name="artifact"/>
-                  <attribute name="packages"/>
-                  <sequential>
-                    <javadoc destdir="${project.build.directory}/javadoc/@{artifact}" packagenames="@{packages}"
-                             sourcepath="src/main/java" classpathref="maven.compile.classpath" source="17"
-                             encoding="UTF-8" docencoding="UTF-8" charset="UTF-8" failonerror="true"
-                             additionalparam="-Xdoclint:none -notimestamp -quiet"/>
-                    <jar destfile="${project.build.directory}/@{artifact}-javadoc.jar"
-                         basedir="${project.build.directory}/javadoc/@{artifact}" modificationtime="01/01/2026 12:00 AM"/>
-                  </sequential>
-                </macrodef>
-                <document artifact="selaras-client"
-                          packages="selaras.client,selaras.client.exceptions,selaras.client.lease,selaras.client.queue,selaras.client.cdi,selaras.client.shedlock"/>
-                <document artifact="selaras-spring-boot-starter" packages="selaras.spring"/>
-              </target>
+              <target><ant antfile="src/main/artefacts.xml" target="install" inheritRefs="true"/></target>
             </configuration>
           </execution>
           <execution>

@@ -3,8 +3,9 @@
 
 FROM maven:3-eclipse-temurin-25 AS build
 WORKDIR /build
-# Building the empty project downloads all libraries and the server, and is repeated only if pom.xml changes.
+# Building the empty project downloads all libraries and the server, and is repeated only if the build changes.
 COPY pom.xml .
+COPY src/main/artefacts.xml src/main/
 RUN mkdir -p src/main/resources/META-INF \
  && mvn -q -B -Dmaven.test.skip -Dspotless.check.skip package
 COPY docs docs
