@@ -93,7 +93,8 @@ final class SnapshotFiles {
   }
 
   private static IOException incomplete(String why) {
-    return new IOException(why + "; put the files back, or start this node with an empty raft.dir");
+    return new IOException(
+        why + "; put the files back, or empty raft.dir if the other nodes serve");
   }
 
   /**

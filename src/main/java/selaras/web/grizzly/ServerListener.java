@@ -15,6 +15,7 @@ import selaras.web.http.ClientConnection;
 
 /**
  * The listener of Grizzly that has the connections of clients. The first request shows which it is.
+ * Each call gets its {@link ClientConnection} here.
  *
  * <p>All connections are closed when the node stops: after the last request is answered, and before
  * the server removes the application. Otherwise the server would answer requests that arrive after
