@@ -202,10 +202,19 @@ public final class RaftServers implements AutoCloseable {
     Files.move(copy, dir(n));
   }
 
-  private boolean hasSnapshot(int n) {
+  /** Returns the files of a server whose names match a regular expression. */
+  List<Path> files(int n, String names) {
     try (Stream<Path> files = Files.walk(dir(n))) {
-      return files.anyMatch(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+"));
-    } catch (IOException | UncheckedIOException whileItIsWritten) {
+      return files.filter(file -> file.getFileName().toString().matches(names)).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private boolean hasSnapshot(int n) {
+    try {
+      return !files(n, "snapshot\\.\\d+_\\d+").isEmpty();
+    } catch (UncheckedIOException whileItIsWritten) {
       return false;
     }
   }
@@ -217,16 +226,11 @@ public final class RaftServers implements AutoCloseable {
 
   /** Returns the first index of the oldest log segment on the disk. */
   long firstLogIndex(int n) {
-    try (Stream<Path> files = Files.walk(dir(n))) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(name -> name.startsWith("log_"))
-          .mapToLong(name -> Long.parseLong(name.replaceAll("log_(?:inprogress_)?(\\d+).*", "$1")))
-          .min()
-          .orElse(-1);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return files(n, "log_.*").stream()
+        .map(file -> file.getFileName().toString())
+        .mapToLong(name -> Long.parseLong(name.replaceAll("log_(?:inprogress_)?(\\d+).*", "$1")))
+        .min()
+        .orElse(-1);
   }
 
   /**

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static selaras.consensus.ratis.RaftServers.BOUND;
 import static selaras.consensus.ratis.RaftServers.SNAPSHOT_ENTRIES;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
@@ -104,8 +101,8 @@ final class RatisConsensusIT extends ThreeServers {
         "node-3 purged the start of its log", BOUND, () -> servers.firstLogIndex(3) > 2);
     servers.stop(3);
 
-    for (String lost : List.of("snapshot.*", "snapshot.*.md5")) {
-      List<Path> files = filesOf(3, lost);
+    for (String lost : List.of("snapshot.*", "snapshot.*\\.md5")) {
+      List<Path> files = servers.files(3, lost);
       for (Path file : files) {
         Files.move(file, dir.resolve(file.getFileName()));
       }
@@ -119,13 +116,6 @@ final class RatisConsensusIT extends ThreeServers {
 
     servers.restart(3, 1, 2, 3);
     servers.awaitSums(commands);
-  }
-
-  private List<Path> filesOf(int node, String glob) throws IOException {
-    PathMatcher names = dir.getFileSystem().getPathMatcher("glob:" + glob);
-    try (Stream<Path> files = Files.walk(servers.dir(node))) {
-      return files.filter(file -> names.matches(file.getFileName())).toList();
-    }
   }
 
   /** Ratis asks for a snapshot after each entry until it has one. */

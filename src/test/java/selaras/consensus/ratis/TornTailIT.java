@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,9 +45,7 @@ class TornTailIT {
     }
     servers.awaitSums(5);
     servers.stop(3);
-    try (Stream<Path> files = Files.walk(servers.dir(3))) {
-      log = files.filter(file -> file.toString().contains("log_inprogress_")).findFirst().get();
-    }
+    log = servers.files(3, "log_inprogress_.*").getFirst();
     whole = Files.readAllBytes(log);
   }
 
