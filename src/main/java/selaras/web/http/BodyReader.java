@@ -51,14 +51,12 @@ public class BodyReader {
   private static final int MAX_WAITING = 32;
 
   final RequestLimits limits;
-  private final int limit;
   private final Semaphore arriving;
   private final Semaphore parsing;
 
   @Inject
   BodyReader(RequestLimits limits) {
     this.limits = limits;
-    this.limit = limits.bodyBytes();
     this.arriving = bytesOfHeap(ARRIVING_DIVISOR);
     this.parsing = bytesOfHeap(PARSING_DIVISOR);
   }
@@ -68,7 +66,7 @@ public class BodyReader {
    */
   private Semaphore bytesOfHeap(int divisor) {
     long bytes = Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / divisor);
-    return new Semaphore((int) Math.max(bytes, limit + 1));
+    return new Semaphore((int) Math.max(bytes, limits.bodyBytes() + 1));
   }
 
   /**
@@ -98,7 +96,8 @@ public class BodyReader {
     long start = System.nanoTime();
     long length = request.getContentLengthLong();
     try {
-      int maxBytes = (int) (length < 0 ? limit + 1L : Math.min(length, limit + 1L));
+      long cutOff = limits.bodyBytes() + 1L;
+      int maxBytes = (int) (length < 0 ? cutOff : Math.min(length, cutOff));
       return readAll(request.getInputStream(), maxBytes, start);
     } catch (IOException e) {
       checkTimeout(start);
@@ -107,8 +106,8 @@ public class BodyReader {
   }
 
   private void checkSize(byte[] bytes) {
-    if (bytes.length > limit) {
-      throw Problem.tooLarge("body", bytes.length, limit);
+    if (bytes.length > limits.bodyBytes()) {
+      throw Problem.tooLarge("body", bytes.length, limits.bodyBytes());
     }
   }
 
@@ -140,7 +139,7 @@ public class BodyReader {
           .header("Accept-Encoding", "gzip");
     }
     try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(sent))) {
-      byte[] bytes = readAll(in, limit + 1, System.nanoTime());
+      byte[] bytes = readAll(in, limits.bodyBytes() + 1, System.nanoTime());
       checkSize(bytes);
       return bytes;
     } catch (IOException e) {
