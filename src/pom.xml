@@ -16,6 +16,7 @@
   <modules>
     <module>client</module>
     <module>client-jar</module>
+    <module>jms</module>
     <module>connector</module>
     <module>spring</module>
     <module>cli</module>
@@ -86,6 +87,11 @@
         <groupId>jakarta.transaction</groupId>
         <artifactId>jakarta.transaction-api</artifactId>
         <version>2.0.1</version>
+      </dependency>
+      <dependency>
+        <groupId>jakarta.jms</groupId>
+        <artifactId>jakarta.jms-api</artifactId>
+        <version>3.1.0</version>
       </dependency>
       <dependency>
         <groupId>jakarta.json</groupId>

@@ -53,6 +53,12 @@
     </dependency>
     <dependency>
       <groupId>selaras</groupId>
+      <artifactId>selaras-jms</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>selaras</groupId>
       <artifactId>selaras-connector</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

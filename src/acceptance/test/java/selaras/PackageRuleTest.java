@@ -222,6 +222,25 @@ final class PackageRuleTest {
     isKnownOnlyIn("selaras.connector..", "selaras.connector..");
   }
 
+  /** The provider runs on the jar of the client, in which Gson has another package. */
+  @Test
+  void jms_needsOnlyItsApiAndTheClient() {
+    classes()
+        .that()
+        .resideInAPackage("selaras.jms..")
+        .should()
+        .onlyDependOnClassesThat()
+        .resideInAnyPackage(
+            "java..",
+            "javax.naming..",
+            "javax.net.ssl",
+            "javax.transaction.xa",
+            "jakarta.jms",
+            "selaras.client..",
+            "selaras.jms..")
+        .check(CLASSES);
+  }
+
   /** Users get the client as a single jar that needs no other library; Gson is included in it. */
   @Test
   void client_standsAlone() {
