@@ -13,6 +13,7 @@ import selaras.client.lease.LossReason;
 import selaras.client.messaging.ConsumeLoop;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.MessageSource;
+import selaras.client.messaging.Messaging;
 import selaras.client.messaging.Worker;
 import selaras.client.queue.ReceivedMessage;
 
@@ -20,15 +21,14 @@ import selaras.client.queue.ReceivedMessage;
 final class QueueWorkers {
   private static final Duration MAX_CLOSE = Duration.ofSeconds(1);
 
-  /** How long a node may take to respond, before another node is called too. */
-  private static final Duration BEFORE_NEXT = Duration.ofSeconds(1);
-
   private final ClientParts parts;
+  private final Messaging messaging;
   private final Set<ConsumeLoop> loops = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  QueueWorkers(ClientParts parts) {
+  QueueWorkers(ClientParts parts, Messaging messaging) {
     this.parts = parts;
+    this.messaging = messaging;
   }
 
   @SuppressWarnings("unchecked") // the caller names the type
@@ -58,16 +58,8 @@ final class QueueWorkers {
   }
 
   private ConsumeLoop loop(String queue, int threads, Worker.Handler handler) {
-    Options options = parts.options();
-    MessageSource source =
-        new MessageSource(
-            parts.calls().transport(),
-            parts.delayedTasks(),
-            parts.clock(),
-            queue,
-            options.lease(),
-            BEFORE_NEXT);
-    return new Worker(source, threads, parts.workers(), options.timeout(), handler).loop();
+    MessageSource source = messaging.source(queue);
+    return new Worker(source, threads, parts.workers(), messaging.timeout(), handler).loop();
   }
 
   /**

@@ -24,6 +24,7 @@ import selaras.client.http.HttpTransport;
 import selaras.client.http.ServiceNodes;
 import selaras.client.http.Transport;
 import selaras.client.lease.SleepAwareClock;
+import selaras.client.messaging.Messaging;
 import selaras.client.queue.ReceivedMessage;
 
 /**
@@ -59,6 +60,7 @@ public final class Selaras implements AutoCloseable {
   private final Locker locker;
   private final ReadThrough readThrough;
   private final Producer producer;
+  private final Messaging messaging;
   private final QueueWorkers workers;
   private final Set<Leadership> leaderships = ConcurrentHashMap.newKeySet();
 
@@ -68,7 +70,11 @@ public final class Selaras implements AutoCloseable {
     this.locker = new Locker(parts);
     this.readThrough = new ReadThrough(parts);
     this.producer = new Producer(parts);
-    this.workers = new QueueWorkers(parts);
+    Options options = parts.options();
+    this.messaging =
+        new Messaging(
+            transport, parts.delayedTasks(), parts.clock(), options.lease(), options.timeout());
+    this.workers = new QueueWorkers(parts, messaging);
   }
 
   /**
@@ -453,6 +459,16 @@ public final class Selaras implements AutoCloseable {
   /** Returns the operation of a queue: its settings, its statistics and its dead letters. */
   public ManagedQueue queue(String name) {
     return new ManagedQueue(parts, name);
+  }
+
+  /**
+   * Returns the parts on which the provider of Jakarta Messaging is built.
+   *
+   * @hidden This method is internal.
+   */
+  @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+  public Messaging messaging() {
+    return messaging;
   }
 
   /**

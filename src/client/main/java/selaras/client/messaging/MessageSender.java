@@ -1,0 +1,86 @@
+package selaras.client.messaging;
+
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import selaras.client.http.Answer;
+import selaras.client.http.ApiCall;
+import selaras.client.http.CallTimeouts;
+import selaras.client.http.DelayedTasks;
+import selaras.client.http.SharedCalls;
+import selaras.client.http.Transport;
+import selaras.client.messaging.TransactionalQueues.Outgoing;
+
+/**
+ * Sends messages without blocking. Small messages that several threads send to one destination at
+ * about the same time share a call. Each call has a request id, so its messages are stored once
+ * even if several nodes receive it. Safe for use by many threads.
+ */
+public final class MessageSender {
+  /** The characters of a message that shares a call. A hundred fit into the body of a request. */
+  static final int MAX_SHARED_CHARS = 8 << 10;
+
+  private final Transport transport;
+  private final DelayedTasks delayedTasks;
+  private final CallTimeouts timeouts;
+
+  /** The destinations to which a message is on its way, by their paths. */
+  private final Map<String, Busy> busy = new ConcurrentHashMap<>();
+
+  private record Busy(SharedCalls<String> calls, int messages) {
+    /** Returns null if no message is left. */
+    Busy plus(int more) {
+      return messages + more == 0 ? null : new Busy(calls, messages + more);
+    }
+  }
+
+  MessageSender(Transport transport, DelayedTasks delayedTasks, CallTimeouts timeouts) {
+    this.transport = transport;
+    this.delayedTasks = delayedTasks;
+    this.timeouts = timeouts;
+  }
+
+  /** Sends a message, and returns the response for it. */
+  public CompletableFuture<Answer> send(Outgoing message) {
+    String path = message.path();
+    String entry = entry(message);
+    if (entry.length() > MAX_SHARED_CHARS) {
+      return send(path, List.of(entry)).thenApply(answer -> answer.part(0));
+    }
+    Busy shared = busy.compute(path, (its, known) -> known == null ? first(its) : known.plus(1));
+    CompletableFuture<Answer> answer = shared.calls().send(entry);
+    answer.whenComplete(
+        (response, failure) -> busy.computeIfPresent(path, (its, known) -> known.plus(-1)));
+    return answer;
+  }
+
+  private Busy first(String path) {
+    return new Busy(new SharedCalls<>(delayedTasks, entries -> send(path, entries)), 1);
+  }
+
+  /** Returns a new sender whose messages are stored in the order in which it gets them. */
+  public OrderedSender ordered() {
+    return new OrderedSender(this);
+  }
+
+  /** Returns a message as an entry of a batch. Its content is copied without being parsed. */
+  static String entry(Outgoing message) {
+    JsonObject options = message.options().message(JsonNull.INSTANCE);
+    options.remove("message");
+    String rest = options.isEmpty() ? "}" : "," + options.toString().substring(1);
+    return "{\"message\":" + message.json() + rest;
+  }
+
+  /** Sends even one message as a batch, since the response then does not repeat its content. */
+  CompletableFuture<Answer> send(String path, List<String> entries) {
+    String end = "],\"request_id\":\"" + UUID.randomUUID() + "\"}";
+    StringJoiner body = new StringJoiner(",", "{\"messages\":[", end);
+    entries.forEach(body::add);
+    return transport.send(new ApiCall("POST", path, body.toString()), timeouts);
+  }
+}
