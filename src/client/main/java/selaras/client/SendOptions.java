@@ -17,13 +17,17 @@ import selaras.client.messaging.TypedProperties;
  * @param trace the trace context with the members {@code traceparent} and {@code tracestate}; if it
  *     is empty, the message gets that of the sending thread, as OpenTelemetry knows it
  * @param properties the typed properties, which filters of topics read and the consumer gets
+ * @param priority from 0 to 9; a message overtakes all waiting ones with a lower priority
+ * @param timeToLive the time after which the message is no longer delivered; zero for no limit
  */
 public record SendOptions(
     Optional<String> key,
     Duration delay,
     Optional<String> dedupId,
     Map<String, String> trace,
-    Map<String, Object> properties) {
+    Map<String, Object> properties,
+    int priority,
+    Duration timeToLive) {
   private static final SendOptions DEFAULTS =
       new SendOptions(Optional.empty(), Duration.ZERO, Optional.empty());
 
@@ -31,6 +35,17 @@ public record SendOptions(
   public SendOptions {
     trace = Map.copyOf(trace);
     properties = TypedProperties.copyOf(properties);
+    MessageOptions.check(priority, timeToLive);
+  }
+
+  /** Creates options with the default priority and without a time to live. */
+  public SendOptions(
+      Optional<String> key,
+      Duration delay,
+      Optional<String> dedupId,
+      Map<String, String> trace,
+      Map<String, Object> properties) {
+    this(key, delay, dedupId, trace, properties, MessageOptions.DEFAULT_PRIORITY, Duration.ZERO);
   }
 
   /** Creates options without properties. */
@@ -51,12 +66,13 @@ public record SendOptions(
 
   /** Returns a copy with a key. */
   public SendOptions withKey(String key) {
-    return new SendOptions(Optional.of(key), delay, dedupId, trace, properties);
+    return new SendOptions(
+        Optional.of(key), delay, dedupId, trace, properties, priority, timeToLive);
   }
 
   /** Returns a copy with a delay. */
   public SendOptions withDelay(Duration delay) {
-    return new SendOptions(key, delay, dedupId, trace, properties);
+    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
   }
 
   /**
@@ -64,7 +80,8 @@ public record SendOptions(
    * selaras.client.exceptions.UnknownOutcomeException} need one, since they may have been stored.
    */
   public SendOptions withDedupId(String dedupId) {
-    return new SendOptions(key, delay, Optional.of(dedupId), trace, properties);
+    return new SendOptions(
+        key, delay, Optional.of(dedupId), trace, properties, priority, timeToLive);
   }
 
   /**
@@ -72,7 +89,7 @@ public record SendOptions(
    * the message gets the context of the sending thread.
    */
   public SendOptions withTrace(Map<String, String> trace) {
-    return new SendOptions(key, delay, dedupId, trace, properties);
+    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
   }
 
   /**
@@ -87,10 +104,30 @@ public record SendOptions(
 
   /** Returns a copy with more properties; see {@link #withProperty}. */
   public SendOptions withProperties(Map<String, ?> more) {
-    return new SendOptions(key, delay, dedupId, trace, TypedProperties.merged(properties, more));
+    return new SendOptions(
+        key, delay, dedupId, trace, TypedProperties.merged(properties, more), priority, timeToLive);
+  }
+
+  /**
+   * Returns a copy with a priority. The default is 4, and 9 is the most urgent.
+   *
+   * @throws IllegalArgumentException if it is not from 0 to 9
+   */
+  public SendOptions withPriority(int priority) {
+    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
+  }
+
+  /**
+   * Returns a copy with a time to live, which counts from the sending. After it the message is
+   * removed, unless a consumer has it. Zero means no limit.
+   *
+   * @throws IllegalArgumentException if it is negative
+   */
+  public SendOptions withTimeToLive(Duration timeToLive) {
+    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
   }
 
   MessageOptions toMessageOptions() {
-    return new MessageOptions(key, delay, dedupId, trace, properties);
+    return new MessageOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
   }
 }

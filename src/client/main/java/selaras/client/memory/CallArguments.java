@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import selaras.client.http.ApiCall;
+import selaras.client.selector.Selector;
 
 /**
  * The arguments of a call: the segments of its path, and the members of its query or body. Names
@@ -90,5 +91,14 @@ record CallArguments(String method, List<String> path, JsonObject members) {
 
   boolean flag(String member) {
     return members.has(member) && members.get(member).getAsBoolean();
+  }
+
+  /** Parses the selector in a member or parameter, or throws a {@link Refusal}. */
+  static Selector selector(String name, String text) {
+    try {
+      return Selector.of(text);
+    } catch (IllegalArgumentException e) {
+      throw Refusal.badMember(name, e.getMessage());
+    }
   }
 }

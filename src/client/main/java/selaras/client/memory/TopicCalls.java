@@ -5,14 +5,14 @@ import com.google.gson.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import selaras.client.messaging.TypedProperties;
+import selaras.client.selector.Selector;
 
 /** The topic calls of the HTTP API. Copies are in their queues at once. Not thread-safe. */
 final class TopicCalls {
   private static final int MOST_SUBSCRIPTIONS = 100;
 
-  private record Filter(String text, Predicate<Map<String, Object>> condition) {}
+  private record Filter(String text, Selector condition) {}
 
   /** The filters by topic and queue. */
   private final Map<String, Map<String, Filter>> topics = new HashMap<>();
@@ -57,7 +57,7 @@ final class TopicCalls {
           .getOrDefault(topic, Map.of())
           .forEach(
               (queue, filter) -> {
-                if (filter.condition().test(properties)) {
+                if (filter.condition().matches(properties::get, 4)) {
                   queues.named(queue).storeCopy(message, now);
                 }
               });
@@ -74,8 +74,8 @@ final class TopicCalls {
     String text = call.members().get("filter").getAsString();
     Filter filter =
         text.isBlank()
-            ? new Filter(null, any -> true)
-            : new Filter(text, SelectorParser.parse(text));
+            ? new Filter(null, Selector.of("TRUE"))
+            : new Filter(text, CallArguments.selector("filter", text));
     Map<String, Filter> filters = topics.computeIfAbsent(topic, any -> new TreeMap<>());
     if (filters.size() >= MOST_SUBSCRIPTIONS && !filters.containsKey(queue)) {
       throw new Refusal(

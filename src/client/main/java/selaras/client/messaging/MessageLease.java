@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -41,6 +42,8 @@ public final class MessageLease {
   private final int deliveries;
   private final Map<String, String> trace;
   private final Map<String, Object> properties;
+  private final int priority;
+  private final Optional<Instant> expiresAt;
   private final Lease lease;
   private final Renewal renewal;
   private final CompletableFuture<Void> settled = new CompletableFuture<>();
@@ -61,6 +64,8 @@ public final class MessageLease {
     this.deliveries = delivery.get("deliveries").getAsInt();
     this.trace = CurrentTrace.of(delivery);
     this.properties = TypedProperties.of(delivery);
+    this.priority = MessageOptions.priorityOf(delivery);
+    this.expiresAt = MessageOptions.expiryOf(delivery);
     this.lease = new Lease(source.lease, source.clock, asked);
     this.renewal = new Renewal(source.delayedTasks, lease, this::extend);
   }
@@ -92,6 +97,16 @@ public final class MessageLease {
   /** Returns the properties of the message; see {@link TypedProperties}. */
   public Map<String, Object> properties() {
     return properties;
+  }
+
+  /** Returns the priority of the message, from 0 to 9. */
+  public int priority() {
+    return priority;
+  }
+
+  /** Returns when the time to live of the message ends, by the clock of Redis. */
+  public Optional<Instant> expiresAt() {
+    return expiresAt;
   }
 
   /** Returns the trace context of the message; see {@link CurrentTrace}. */

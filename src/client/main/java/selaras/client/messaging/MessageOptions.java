@@ -3,6 +3,7 @@ package selaras.client.messaging;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,23 +13,53 @@ import java.util.Optional;
  *
  * @param delay the time before the message can be delivered
  * @param trace the trace context; if it is empty, that of the thread that creates the options
+ * @param priority from 0 to 9
+ * @param timeToLive the time after which the message is no longer delivered; zero for no limit
  */
 public record MessageOptions(
     Optional<String> key,
     Duration delay,
     Optional<String> dedupId,
     Map<String, String> trace,
-    Map<String, Object> properties) {
+    Map<String, Object> properties,
+    int priority,
+    Duration timeToLive) {
+  public static final int DEFAULT_PRIORITY = 4;
+  public static final int MAX_PRIORITY = 9;
+
+  /** The longest time to live that a node takes. No message outlives a longer one either. */
+  private static final Duration MAX_TIME_TO_LIVE = Duration.ofDays(36_500);
 
   /** Takes the trace context now, since a transaction may send the message from another thread. */
   public MessageOptions {
     trace = CurrentTrace.givenOrCurrent(trace);
+    check(priority, timeToLive);
+  }
+
+  /** Creates options with the default priority and without a time to live. */
+  public MessageOptions(
+      Optional<String> key,
+      Duration delay,
+      Optional<String> dedupId,
+      Map<String, String> trace,
+      Map<String, Object> properties) {
+    this(key, delay, dedupId, trace, properties, DEFAULT_PRIORITY, Duration.ZERO);
   }
 
   /** Creates options without properties. */
   public MessageOptions(
       Optional<String> key, Duration delay, Optional<String> dedupId, Map<String, String> trace) {
     this(key, delay, dedupId, trace, Map.of());
+  }
+
+  /** Throws an {@link IllegalArgumentException} if a value is out of its range. */
+  public static void check(int priority, Duration timeToLive) {
+    if (priority < 0 || priority > MAX_PRIORITY) {
+      throw new IllegalArgumentException("the priority must be from 0 to 9, not " + priority);
+    }
+    if (timeToLive.isNegative()) {
+      throw new IllegalArgumentException("the time to live must not be negative");
+    }
   }
 
   /** Returns a message with this content and these options, as the API takes it. */
@@ -42,6 +73,24 @@ public record MessageOptions(
     if (!delay.isZero()) {
       message.addProperty("delay_ms", delay.toMillis());
     }
+    if (priority != DEFAULT_PRIORITY) {
+      message.addProperty("priority", priority);
+    }
+    if (!timeToLive.isZero()) {
+      Duration bounded = PollTimeouts.shorter(timeToLive, MAX_TIME_TO_LIVE);
+      message.addProperty("ttl_ms", Math.max(1, bounded.toMillis()));
+    }
     return message;
+  }
+
+  /** Returns the priority of a message as the API takes or shows it. */
+  public static int priorityOf(JsonObject message) {
+    return message.has("priority") ? message.get("priority").getAsInt() : DEFAULT_PRIORITY;
+  }
+
+  /** Returns when a message expires that the API shows. */
+  static Optional<Instant> expiryOf(JsonObject message) {
+    return Optional.ofNullable(message.get("expires_at"))
+        .map(at -> Instant.ofEpochMilli(at.getAsLong()));
   }
 }

@@ -30,6 +30,9 @@ public final class MessageSource {
   final Duration lease;
   final Duration beforeNext;
 
+  /** The selector as a parameter of a query, or empty. */
+  private final String selector;
+
   /** The ids of messages that were processed, but are not known to be acknowledged. */
   final Set<String> processed =
       Collections.synchronizedSet(Collections.newSetFromMap(new Newest()));
@@ -52,6 +55,18 @@ public final class MessageSource {
       String queue,
       Duration lease,
       Duration beforeNext) {
+    this(transport, delayedTasks, clock, queue, lease, beforeNext, "");
+  }
+
+  private MessageSource(
+      Transport transport,
+      DelayedTasks delayedTasks,
+      LongSupplier clock,
+      String queue,
+      Duration lease,
+      Duration beforeNext,
+      String selector) {
+    this.selector = selector;
     this.transport = transport;
     this.delayedTasks = delayedTasks;
     this.clock = clock;
@@ -59,6 +74,23 @@ public final class MessageSource {
     this.lease = lease;
     this.beforeNext = beforeNext;
     this.acknowledgements = new SharedCalls<>(delayedTasks, this::acknowledge);
+  }
+
+  /**
+   * Returns a new source of only those messages of the queue that match a selector.
+   *
+   * @param selector null or blank for all messages
+   * @throws IllegalArgumentException if the selector is invalid
+   */
+  public MessageSource withSelector(String selector) {
+    return new MessageSource(
+        transport,
+        delayedTasks,
+        clock,
+        queue,
+        lease,
+        beforeNext,
+        SelectorSyntax.parameter(selector));
   }
 
   /** Keeps the newest ids. Older ones may be those of messages that another process got. */
@@ -110,7 +142,8 @@ public final class MessageSource {
   CompletableFuture<Answer> consume(String poll, int max, Duration wait, CallTimeouts timeouts) {
     String path = "/queue/consume/%s?max=%s&wait_ms=%s&visibility_ms=%s&poll_id=%s";
     return transport.send(
-        ApiCall.get(path.formatted(encoded(), max, wait.toMillis(), lease.toMillis(), poll)),
+        ApiCall.get(
+            path.formatted(encoded(), max, wait.toMillis(), lease.toMillis(), poll) + selector),
         timeouts);
   }
 

@@ -1,0 +1,55 @@
+package selaras.client.messaging;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.function.Function;
+import selaras.client.http.Answer;
+import selaras.client.http.ApiCall;
+
+/**
+ * Reads the ready messages of a queue page by page, in the order of delivery, and leaves them
+ * there. For one thread at a time.
+ */
+public final class MessageBrowser {
+  private static final int PAGE = 100;
+
+  private final Function<ApiCall, Answer> calls;
+  private final String path;
+
+  /** Where the next page begins; empty before the first page, and null after the last one. */
+  private String cursor = "";
+
+  /**
+   * Creates a browser; sends nothing.
+   *
+   * @param calls makes a call, and returns its successful response or throws an exception
+   * @param selector null or blank for all messages
+   * @throws IllegalArgumentException if the selector is invalid
+   */
+  public MessageBrowser(Function<ApiCall, Answer> calls, String queue, String selector) {
+    this.calls = calls;
+    this.path =
+        "/queue/peek/"
+            + ApiCall.encoded(queue)
+            + "?max="
+            + PAGE
+            + SelectorSyntax.parameter(selector);
+  }
+
+  /** Returns the next messages, or none at the end of the queue. */
+  public List<BrowsedMessage> nextPage() {
+    List<BrowsedMessage> page = List.of();
+    while (page.isEmpty() && cursor != null) {
+      String from = cursor.isEmpty() ? "" : "&cursor=" + ApiCall.encoded(cursor);
+      JsonObject body = calls.apply(ApiCall.get(path + from)).body();
+      cursor = body.has("cursor") ? body.get("cursor").getAsString() : null;
+      page =
+          body.getAsJsonArray("messages").asList().stream()
+              .map(JsonElement::getAsJsonObject)
+              .map(BrowsedMessage::of)
+              .toList();
+    }
+    return page;
+  }
+}
