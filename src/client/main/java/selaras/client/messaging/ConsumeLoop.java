@@ -6,6 +6,7 @@ import static selaras.client.messaging.PollTimeouts.shorter;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -108,7 +109,7 @@ public final class ConsumeLoop {
       return;
     }
     Duration wait = nextPollWaits ? settings.pollWait() : shorter(GLANCE, settings.pollWait());
-    Poll sent = new Poll(source, timeouts, max, wait);
+    Poll sent = new Poll(source, timeouts, max, recipient.pollWait(wait));
     poll = sent;
     if (stopped) {
       sent.cancel();
@@ -119,6 +120,7 @@ public final class ConsumeLoop {
 
   private void endPoll(Answer answer, Throwable failure) {
     Duration pause = take(answer, failure);
+    recipient.polled(answer, failure);
     poll.withdrawIfNeeded()
         .thenRun(
             () -> {
@@ -131,7 +133,7 @@ public final class ConsumeLoop {
   private Duration take(Answer answer, Throwable failure) {
     if (failure != null) {
       poll.failed(failure);
-      return failed("" + failure);
+      return failure instanceof CancellationException ? Duration.ZERO : failed("" + failure);
     }
     try {
       List<MessageLease> messages = poll.answered(answer);
@@ -176,9 +178,12 @@ public final class ConsumeLoop {
 
   private Duration foundNothing() {
     checkQueue();
-    boolean wasToWait = nextPollWaits || settings.pollWait().isZero();
+    Duration wait = poll.waitAtNode();
+    boolean wasToWait =
+        wait.compareTo(MIN_WAIT.multipliedBy(2)) > 0
+            || (wait.equals(settings.pollWait()) && (nextPollWaits || wait.isZero()));
     nextPollWaits = !nextPollWaits;
-    long minWait = Math.max(settings.pollWait().toNanos() / 2, MIN_WAIT.toNanos());
+    long minWait = Math.max(wait.toNanos() / 2, MIN_WAIT.toNanos());
     return wasToWait && poll.ageNanos() < minWait ? whenEmpty.next() : Duration.ZERO;
   }
 
@@ -219,13 +224,18 @@ public final class ConsumeLoop {
    */
   public void stop() {
     stopped = true;
+    cancelPoll();
+    CompletableFuture<Void> ended = pollEnded;
+    source.delayedTasks.after(LAST_POLL_TIMEOUT, () -> ended.complete(null));
+    handovers.forEach(Handover::giveBackUnlessBegun);
+  }
+
+  /** Cancels and withdraws the poll in flight, if there is one. Does not block. */
+  public void cancelPoll() {
     Poll last = poll;
     if (last != null) {
       last.cancel();
     }
-    CompletableFuture<Void> ended = pollEnded;
-    source.delayedTasks.after(LAST_POLL_TIMEOUT, () -> ended.complete(null));
-    handovers.forEach(Handover::giveBackUnlessBegun);
   }
 
   /** Returns a future that is completed when all messages of a stopped loop are settled. */

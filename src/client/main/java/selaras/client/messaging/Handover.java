@@ -54,13 +54,23 @@ public final class Handover {
     }
   }
 
+  /**
+   * Leaves it to the recipient how long the message may wait.
+   *
+   * @return completed when {@link #run} does not block any more
+   */
+  public CompletableFuture<?> keep() {
+    hasThread = true;
+    return mayBegin;
+  }
+
   /** Returns a future that is completed when the work has ended or will never begin. */
   public CompletableFuture<Void> ended() {
     return ended;
   }
 
   /** Returns the message to the queue without counting this delivery, unless its work has begun. */
-  void giveBackUnlessBegun() {
+  public void giveBackUnlessBegun() {
     if (claimed.compareAndSet(false, true)) {
       message.giveBackUntried();
       ended.complete(null);

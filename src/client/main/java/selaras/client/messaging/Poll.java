@@ -50,6 +50,10 @@ final class Poll {
     return answer;
   }
 
+  Duration waitAtNode() {
+    return wait;
+  }
+
   long ageNanos() {
     return source.clock.getAsLong() - sent;
   }

@@ -1,8 +1,11 @@
 package selaras.client.messaging;
 
+import java.time.Duration;
+import selaras.client.http.Answer;
+
 /**
- * Receives the messages of a {@link ConsumeLoop}: the handlers of a worker, or the instances of a
- * message-driven bean. The loop calls one method at a time. The recipient calls {@link
+ * Receives the messages of a {@link ConsumeLoop}: the handlers of a worker, the instances of a
+ * message-driven bean, or a consumer of Jakarta Messaging. The loop calls one method at a time. The recipient calls {@link
  * ConsumeLoop#wake} when it may have more room than before.
  */
 public interface Recipient {
@@ -16,9 +19,26 @@ public interface Recipient {
   int room(int unsettled);
 
   /**
+   * Returns how long the poll for which there is room waits at its node.
+   *
+   * @param proposed the wait that the loop would choose
+   */
+  default Duration pollWait(Duration proposed) {
+    return proposed;
+  }
+
+  /**
    * Passes a message to a thread, which calls {@link Handover#run}.
    *
    * @throws Exception if there is no thread; the loop returns the message to the queue
    */
   void start(Handover handover) throws Exception;
+
+  /**
+   * Is told that a poll has ended, after its messages were started.
+   *
+   * @param answer the response, which may be a refusal; null if there is none
+   * @param failure why there is no response, or null
+   */
+  default void polled(Answer answer, Throwable failure) {}
 }
