@@ -10,6 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import selaras.client.messaging.UnfinishedCommit;
+import selaras.connector.payara.PayaraObject;
 
 /**
  * Connects the recovery of this package to Payara. There is one for all instances of the adapter,

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import javax.transaction.xa.XAResource;
+import selaras.connector.payara.PayaraObject;
 import selaras.connector.recovery.TransactionService.Resources;
 
 /** The XA resources that Payara recovers. It has a handler for each kind of pool. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.transaction.xa.Xid;
+import selaras.connector.payara.PayaraObject;
 
 /** The transaction manager of Payara, and what it knows of its transactions. Thread-safe. */
 final class PayaraTransactionService implements TransactionService {

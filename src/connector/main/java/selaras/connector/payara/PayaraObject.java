@@ -1,8 +1,11 @@
-package selaras.connector.recovery;
+package selaras.connector.payara;
 
+import java.lang.annotation.Annotation;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.List;
 
@@ -12,8 +15,8 @@ import java.util.List;
  *
  * @param value the object, which may be null; a {@link Class} stands for its static members
  */
-record PayaraObject(Object value) {
-  static Class<?> type(String name) {
+public record PayaraObject(Object value) {
+  public static Class<?> type(String name) {
     try {
       return Class.forName(name, false, PayaraObject.class.getClassLoader());
     } catch (ClassNotFoundException e) {
@@ -21,16 +24,50 @@ record PayaraObject(Object value) {
     }
   }
 
-  static PayaraObject statics(String className) {
+  public static PayaraObject statics(String className) {
     return new PayaraObject(type(className));
   }
 
   /** Returns the registry of the services of the server. */
-  static PayaraObject services() {
+  public static PayaraObject services() {
     return statics("org.glassfish.internal.api.Globals").call("getDefaultHabitat");
   }
 
-  PayaraObject get(String name) {
+  /** Returns a service of the server. */
+  public static PayaraObject service(String className) {
+    return services().call("getService", type(className), new Annotation[0]);
+  }
+
+  /** Creates an object by its constructor without parameters. */
+  static PayaraObject create(String className) {
+    try {
+      return new PayaraObject(type(className).getConstructor().newInstance());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** The body of a method with one parameter. */
+  interface MethodBody {
+    Object run(PayaraObject argument) throws Exception;
+  }
+
+  /** Implements an interface that has only one method. */
+  static Object implement(String interfaceName, MethodBody body) {
+    Class<?> type = type(interfaceName);
+    return Proxy.newProxyInstance(
+        type.getClassLoader(),
+        new Class<?>[] {type},
+        (proxy, method, arguments) ->
+            switch (method.getName()) {
+              case "equals" -> proxy == arguments[0];
+              case "hashCode" -> System.identityHashCode(proxy);
+              case "toString" -> "Selaras as " + interfaceName;
+              default -> body.run(new PayaraObject(arguments[0]));
+            });
+  }
+
+  public PayaraObject get(String name) {
     try {
       return new PayaraObject(field(name).get(value));
     } catch (IllegalAccessException e) {
@@ -38,7 +75,7 @@ record PayaraObject(Object value) {
     }
   }
 
-  void set(String name, Object other) {
+  public void set(String name, Object other) {
     try {
       field(name).set(value, other);
     } catch (IllegalAccessException e) {
@@ -47,7 +84,7 @@ record PayaraObject(Object value) {
   }
 
   /** Calls the first method of that name which accepts the arguments. */
-  PayaraObject call(String name, Object... arguments) {
+  public PayaraObject call(String name, Object... arguments) {
     try {
       return new PayaraObject(method(name, arguments).invoke(value, arguments));
     } catch (IllegalAccessException e) {
@@ -57,12 +94,21 @@ record PayaraObject(Object value) {
     }
   }
 
-  boolean isTrue() {
+  public boolean isTrue() {
     return (Boolean) value;
   }
 
+  /** Returns this string, or an empty one for null. */
+  String text() {
+    return value == null ? "" : (String) value;
+  }
+
+  boolean isA(String className) {
+    return type(className).isInstance(value);
+  }
+
   /** Returns the elements of this collection. */
-  List<PayaraObject> elements() {
+  public List<PayaraObject> elements() {
     return ((Collection<?>) value).stream().map(PayaraObject::new).toList();
   }
 
@@ -98,7 +144,7 @@ record PayaraObject(Object value) {
     Class<?>[] types = method.getParameterTypes();
     boolean fits = types.length == arguments.length;
     for (int i = 0; fits && i < types.length; i++) {
-      fits = types[i].isInstance(arguments[i]);
+      fits = MethodType.methodType(types[i]).wrap().returnType().isInstance(arguments[i]);
     }
     return fits;
   }
