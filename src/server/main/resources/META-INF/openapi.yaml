@@ -673,7 +673,7 @@ paths:
       summary: Return a message to its queue, to be delivered again
       description: >-
         For the role client.
-        The body has a receipt or a poll_id. With a poll_id, all messages of that consume call return to their places,
+        The body has a receipt, receipts or a poll_id. With a poll_id, all messages of that consume call return to their places,
         and their deliveries are not counted. This is for a response that has not arrived, and may be repeated.
       requestBody:
         required: true
@@ -683,6 +683,7 @@ paths:
               type: object
               properties:
                 receipt: {$ref: "#/components/schemas/Name"}
+                receipts: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Name"}}
                 request_id: {$ref: "#/components/schemas/Name"}
                 delay_ms: {type: integer, minimum: 0, maximum: 43200000, default: 0, description: milliseconds until it can be delivered again}
                 dead: {type: boolean, default: false, description: "makes it a dead letter at once, because another delivery would not help"}
@@ -710,10 +711,13 @@ paths:
         content:
           application/json:
             schema:
-              allOf:
-                - {$ref: "#/components/schemas/Receipt"}
-                - type: object
-                  properties: {visibility_ms: {type: integer, minimum: 1, maximum: 43200000, default: 30000, description: milliseconds from now}}
+              type: object
+              description: receipt, or receipts
+              properties:
+                receipt: {$ref: "#/components/schemas/Name"}
+                receipts: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Name"}}
+                request_id: {$ref: "#/components/schemas/Name"}
+                visibility_ms: {type: integer, minimum: 1, maximum: 43200000, default: 30000, description: milliseconds from now}
             examples:
               aMinute: {value: {receipt: 0-1-57c68840ccfd287a.1.b57145abf94d11a4, visibility_ms: 60000}}
       responses:
@@ -1888,12 +1892,6 @@ components:
         request_id: {$ref: "#/components/schemas/Name"}
     LockRequest:
       allOf: [{$ref: "#/components/schemas/Resource"}, {$ref: "#/components/schemas/Terms"}]
-    Receipt:
-      type: object
-      required: [receipt]
-      properties:
-        receipt: {$ref: "#/components/schemas/Name"}
-        request_id: {$ref: "#/components/schemas/Name"}
     Granted:
       type: object
       required: [success, lock_id, lock_type, resource_id, holder_id, fencing_token, expires_in_ms]

@@ -153,7 +153,7 @@ final class QueueInMemory implements Transport {
     } else {
       JsonObject request = JsonParser.parseString(call.body()).getAsJsonObject();
       if (request.has("receipts")) {
-        body.add("results", acknowledgeAll(request));
+        body.add("results", postEach(call.path(), request));
       } else {
         isDone = post(call.path(), request);
       }
@@ -213,11 +213,13 @@ final class QueueInMemory implements Transport {
     return delivery;
   }
 
-  private JsonArray acknowledgeAll(JsonObject request) throws LostException {
-    String requestId = request.get("request_id").getAsString();
+  private JsonArray postEach(String path, JsonObject request) throws LostException {
     JsonArray results = new JsonArray();
     for (JsonElement receipt : request.getAsJsonArray("receipts")) {
-      boolean isDone = acknowledge(receipt.getAsString(), results.size() + requestId);
+      JsonObject single = request.deepCopy();
+      single.add("receipt", receipt);
+      single.addProperty("request_id", results.size() + "" + request.get("request_id"));
+      boolean isDone = post(path, single);
       JsonObject result = new JsonObject();
       result.addProperty("success", isDone);
       result.addProperty("status", isDone ? 200 : 409);

@@ -106,12 +106,16 @@ final class QueueCalls {
 
   private static Reply settle(QueueBook queue, CallArguments call, long now) {
     if (call.members().has("receipts")) {
-      return acknowledge(queue, call.members().getAsJsonArray("receipts"));
+      return settleEach(queue, call, now);
     }
     if (call.members().has("poll_id")) {
       return withdraw(queue, call);
     }
-    StoredMessage message = queue.held(call.name("receipt"));
+    return settle(queue, queue.held(call.name("receipt")), call, now);
+  }
+
+  private static Reply settle(
+      QueueBook queue, StoredMessage message, CallArguments call, long now) {
     switch (call.path().get(1)) {
       case "ack" -> queue.acknowledge(message);
       case "extend" ->
@@ -131,12 +135,11 @@ final class QueueCalls {
     return Reply.success();
   }
 
-  private static Reply acknowledge(QueueBook queue, JsonArray receipts) {
+  private static Reply settleEach(QueueBook queue, CallArguments call, long now) {
     JsonArray results = new JsonArray();
-    for (JsonElement receipt : receipts) {
+    for (JsonElement receipt : call.members().getAsJsonArray("receipts")) {
       try {
-        queue.acknowledge(queue.held(receipt.getAsString()));
-        results.add(Reply.success().body());
+        results.add(settle(queue, queue.held(receipt.getAsString()), call, now).body());
       } catch (Refusal refusal) {
         results.add(refusal.reply().body());
       }

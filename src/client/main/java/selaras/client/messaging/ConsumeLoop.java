@@ -248,6 +248,11 @@ public final class ConsumeLoop {
     return pollEnded.thenCompose(ended -> handovers.settled(each -> !each.isRunning()));
   }
 
+  /** Does the same as {@link #allSettled}, but leaves out the messages that are still held. */
+  public CompletableFuture<Void> releasedSettled() {
+    return pollEnded.thenCompose(ended -> handovers.settled(Handover::isReleased));
+  }
+
   /** Returns whether the loop is stopped and all its messages are settled. */
   public boolean hasEnded() {
     return stopped && pollEnded.isDone() && handovers.size() == 0;

@@ -77,6 +77,11 @@ public final class Handover {
     }
   }
 
+  /** Returns whether this process has begun to acknowledge or return the message. */
+  boolean isReleased() {
+    return !message.lease().isHeld() && message.lease().loss().isEmpty();
+  }
+
   boolean isRunning() {
     return hasThread && !ended.isDone();
   }

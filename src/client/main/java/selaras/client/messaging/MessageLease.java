@@ -8,14 +8,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import selaras.client.http.Answer;
 import selaras.client.http.CallTimeouts;
 import selaras.client.lease.Lease;
 import selaras.client.lease.LossReason;
 import selaras.client.lease.Renewal;
-import selaras.client.messaging.MessageSource.Processed;
+import selaras.client.messaging.MessageSource.Receipt;
 
 /**
  * A message that is leased to this process until it is acknowledged or returned to the queue. If
@@ -47,6 +47,7 @@ public final class MessageLease {
   private final Lease lease;
   private final Renewal renewal;
   private final CompletableFuture<Void> settled = new CompletableFuture<>();
+  private volatile String settleFailure;
 
   /**
    * @param delivery the message as the service returned it
@@ -162,9 +163,8 @@ public final class MessageLease {
    * arrives.
    */
   private CompletableFuture<Answer> extend(CallTimeouts timeouts) {
-    JsonObject body = receiptBody();
-    body.addProperty("visibility_ms", lease.length().toMillis());
-    return source.call("extend", body, timeouts.total());
+    long end = source.clock.getAsLong() + timeouts.total().toNanos();
+    return source.extensions.send(new Receipt(receipt, end));
   }
 
   private JsonObject receiptBody() {
@@ -191,16 +191,12 @@ public final class MessageLease {
     if (!lease.left().isZero()) { // otherwise the handler was interrupted, and may have given up
       source.processed.add(id);
     }
-    endLease();
-    acknowledge(source.clock.getAsLong() + lease.length().toNanos());
+    settle("ack", source.acknowledgements::send);
   }
 
-  private void acknowledge(long end) {
-    source
-        .acknowledgements
-        .send(new Processed(receipt, end))
-        .whenComplete(
-            (answer, failure) -> answered("ack", answer, failure, end, () -> acknowledge(end)));
+  /** Returns why the cluster has not confirmed the call that {@link #settled} the message. */
+  public Optional<String> settleFailure() {
+    return Optional.ofNullable(settleFailure);
   }
 
   /** Returns the message to the queue, which delivers it again after the delay. */
@@ -214,6 +210,10 @@ public final class MessageLease {
    * @param error why the message has failed, which its dead letter will show; may be empty
    */
   public void giveBack(Duration delay, String error) {
+    if (delay.isZero() && error.isEmpty()) {
+      settle("nack", source.returns::send);
+      return;
+    }
     JsonObject body = failureBody(error);
     body.addProperty("delay_ms", delay.toMillis());
     returnWith(body);
@@ -237,9 +237,7 @@ public final class MessageLease {
    * started.
    */
   public void giveBackUntried() {
-    JsonObject body = receiptBody();
-    body.addProperty("untried", true);
-    returnWith(body);
+    settle("nack", source.untriedReturns::send);
   }
 
   /** Moves the message to the dead letters. */
@@ -278,18 +276,24 @@ public final class MessageLease {
   }
 
   private void returnWith(JsonObject body) {
-    endLease();
-    returnWith(body, source.clock.getAsLong() + lease.length().toNanos());
+    settle(
+        "nack",
+        its -> {
+          MessageSource.addRequestId(body);
+          return source.call("nack", body, Duration.ofNanos(its.end() - source.clock.getAsLong()));
+        });
   }
 
-  private void returnWith(JsonObject body, long end) {
-    // a new id for each attempt, since the service repeats a refusal for the same id
-    body.addProperty("request_id", UUID.randomUUID().toString());
-    source
-        .call("nack", body, Duration.ofNanos(end - source.clock.getAsLong()))
+  private void settle(String verb, Function<Receipt, CompletableFuture<Answer>> call) {
+    endLease();
+    settle(verb, call, source.clock.getAsLong() + lease.length().toNanos());
+  }
+
+  private void settle(String verb, Function<Receipt, CompletableFuture<Answer>> call, long end) {
+    call.apply(new Receipt(receipt, end))
         .whenComplete(
             (answer, failure) ->
-                answered("nack", answer, failure, end, () -> returnWith(body, end)));
+                answered(verb, answer, failure, end, () -> settle(verb, call, end)));
   }
 
   /** Repeats a call while the cluster responds that it has too many, and ends otherwise. */
@@ -310,15 +314,17 @@ public final class MessageLease {
 
   private void onSettled(String verb, Answer answer, Throwable failure) {
     boolean isSuccess = answer != null && answer.isSuccess();
+    if (!isSuccess) {
+      settleFailure = answer == null ? "" + failure : answer.description();
+    }
     if (verb.equals("ack") && isSuccess) {
       source.processed.remove(id);
     } else if (verb.equals("ack")) {
-      String why = answer == null ? "" + failure : answer.description();
       LOG.log(
           Level.WARNING,
           "{0} was processed but not acknowledged, and will be redelivered: {1}",
           this,
-          why);
+          settleFailure);
     }
     settled.complete(null);
   }

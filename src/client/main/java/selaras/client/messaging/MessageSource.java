@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import selaras.client.http.Answer;
@@ -38,7 +39,13 @@ public final class MessageSource {
       Collections.synchronizedSet(Collections.newSetFromMap(new Newest()));
 
   /** Messages that are processed while an acknowledgement is under way share the next one. */
-  final SharedCalls<Processed> acknowledgements;
+  final SharedCalls<Receipt> acknowledgements;
+
+  /** Likewise for a consumer that holds many messages, and extends or returns them together. */
+  final SharedCalls<Receipt> extensions;
+
+  final SharedCalls<Receipt> returns;
+  final SharedCalls<Receipt> untriedReturns;
 
   /**
    * Creates a source of messages; sends nothing.
@@ -73,7 +80,16 @@ public final class MessageSource {
     this.queue = queue;
     this.lease = lease;
     this.beforeNext = beforeNext;
-    this.acknowledgements = new SharedCalls<>(delayedTasks, this::acknowledge);
+    this.acknowledgements = shared("ack", MessageSource::addRequestId);
+    this.extensions = shared("extend", body -> body.addProperty("visibility_ms", lease.toMillis()));
+    this.returns = shared("nack", MessageSource::addRequestId);
+    this.untriedReturns =
+        shared(
+            "nack",
+            body -> {
+              body.addProperty("untried", true);
+              addRequestId(body);
+            });
   }
 
   /**
@@ -105,13 +121,21 @@ public final class MessageSource {
   }
 
   /**
-   * A message to acknowledge.
+   * A message to acknowledge, extend or return.
    *
    * @param end when it is too late, by the clock of the source
    */
-  record Processed(String receipt, long end) {}
+  record Receipt(String receipt, long end) {}
 
-  private CompletableFuture<Answer> acknowledge(List<Processed> messages) {
+  /**
+   * @param members adds the members of a request other than its receipts
+   */
+  private SharedCalls<Receipt> shared(String verb, Consumer<JsonObject> members) {
+    return new SharedCalls<>(delayedTasks, messages -> call(verb, members, messages));
+  }
+
+  private CompletableFuture<Answer> call(
+      String verb, Consumer<JsonObject> members, List<Receipt> messages) {
     JsonObject body = new JsonObject();
     if (messages.size() == 1) {
       body.addProperty("receipt", messages.get(0).receipt());
@@ -120,10 +144,14 @@ public final class MessageSource {
       messages.forEach(message -> receipts.add(message.receipt()));
       body.add("receipts", receipts);
     }
-    // a new id for each call, since the service repeats a refusal for the same id
+    members.accept(body);
+    long end = messages.stream().mapToLong(Receipt::end).min().orElseThrow();
+    return call(verb, body, Duration.ofNanos(Math.max(1, end - clock.getAsLong())));
+  }
+
+  /** Each call gets a new id, since the service repeats a refusal for the same id. */
+  static void addRequestId(JsonObject body) {
     body.addProperty("request_id", UUID.randomUUID().toString());
-    long end = messages.stream().mapToLong(Processed::end).min().orElseThrow();
-    return call("ack", body, Duration.ofNanos(Math.max(1, end - clock.getAsLong())));
   }
 
   /** Returns the executor of the responses. */

@@ -158,9 +158,7 @@ class QueueRequests {
   }
 
   /** Reads a nack. With {@code "dead":true} the message becomes a dead letter at once. */
-  LeaseCommand nack(Body body) {
-    String receipt = receipt(body);
-    Optional<String> requestId = body.requestId();
+  LeaseCommand nack(Body body, String receipt, Optional<String> requestId) {
     boolean dead = body.flag("dead");
     if (body.flag("untried")) {
       if (dead || body.has("delay_ms")) {
@@ -202,8 +200,8 @@ class QueueRequests {
         .messageId();
   }
 
-  LeaseCommand extend(Body body) {
-    return new LeaseCommand.Extend(receipt(body), visibility(body), body.requestId());
+  LeaseCommand extend(Body body, String receipt, Optional<String> requestId) {
+    return new LeaseCommand.Extend(receipt, visibility(body), requestId);
   }
 
   QueueDefinition definition(String queue, Body body) {

@@ -16,10 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import selaras.access.Role;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
+import selaras.queue.LeaseOutcome;
 import selaras.queue.WorkQueue;
 import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.RecentConsumers;
@@ -105,23 +108,31 @@ public class QueueResource {
     }
     BatchEntries<String> receipts = requests.receipts(body);
     Optional<String> requestId = body.requestId();
+    return results(
+        queue, receipts, () -> queues.ackAll(queue, receipts.values(REFUSED), requestId));
+  }
+
+  private static CompletionStage<JsonAnswer> results(
+      String queue,
+      BatchEntries<String> receipts,
+      Supplier<CompletableFuture<List<LeaseOutcome>>> call) {
     return receipts
         .run(
-            () -> queues.ackAll(queue, receipts.values(REFUSED), requestId),
+            call,
             (receipt, outcome) -> QueueAnswers.settled(JsonAnswer.success(), receipt, outcome),
             (receipt, problem) -> problem.asResult("receipt", receipt))
         .thenApply(QueueAnswers.success(queue)::withResults);
   }
 
-  /** Returns the message of a {@code receipt}, or the messages of a {@code poll_id}. */
+  /** Returns the messages of a {@code receipt}, of {@code receipts} or of a {@code poll_id}. */
   @POST
   @Path("/nack/{queue}")
   @RequiresRole(Role.CLIENT)
-  @Reads(body = "receipt delay_ms dead error untried poll_id except request_id")
+  @Reads(body = "receipt receipts delay_ms dead error untried poll_id except request_id")
   public CompletionStage<JsonAnswer> nack(Body body) {
     String queue = body.call().name();
-    if (body.has("receipt") || !body.has("poll_id")) {
-      return settle(queue, requests.nack(body));
+    if (body.has("receipt") || body.has("receipts") || !body.has("poll_id")) {
+      return settleEach(body, (receipt, requestId) -> requests.nack(body, receipt, requestId));
     }
     return queues
         .withdraw(queue, requests.withdraw(body))
@@ -131,9 +142,37 @@ public class QueueResource {
   @POST
   @Path("/extend/{queue}")
   @RequiresRole(Role.CLIENT)
-  @Reads(body = "receipt visibility_ms request_id")
+  @Reads(body = "receipt receipts visibility_ms request_id")
   public CompletionStage<JsonAnswer> extend(Body body) {
-    return settle(body.call().name(), requests.extend(body));
+    return settleEach(body, (receipt, requestId) -> requests.extend(body, receipt, requestId));
+  }
+
+  /**
+   * Carries out a command for one {@code receipt}, or for each of several {@code receipts}.
+   *
+   * @param command makes the command from a receipt and a request id
+   */
+  private CompletionStage<JsonAnswer> settleEach(
+      Body body, BiFunction<String, Optional<String>, LeaseCommand> command) {
+    String queue = body.call().name();
+    if (!body.isList("receipts", "receipt")) {
+      return settle(queue, command.apply(requests.receipt(body), body.requestId()));
+    }
+    BatchEntries<String> receipts = requests.receipts(body);
+    Optional<String> requestId = body.requestId();
+    List<LeaseCommand> commands =
+        receipts.values(REFUSED).stream()
+            .map(receipt -> command.apply(receipt, requestId.map(id -> id + " " + receipt)))
+            .toList();
+    return results(queue, receipts, () -> settleAll(queue, commands));
+  }
+
+  private CompletableFuture<List<LeaseOutcome>> settleAll(
+      String queue, List<LeaseCommand> commands) {
+    List<CompletableFuture<LeaseOutcome>> outcomes =
+        commands.stream().map(command -> queues.settle(queue, command)).toList();
+    return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))
+        .thenApply(done -> outcomes.stream().map(CompletableFuture::join).toList());
   }
 
   private CompletionStage<JsonAnswer> settle(String queue, LeaseCommand command) {

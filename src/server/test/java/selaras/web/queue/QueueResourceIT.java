@@ -291,6 +291,37 @@ class QueueResourceIT {
   }
 
   @Test
+  void batch_ofReceipts_isExtendedAndReturned() {
+    post("produce", "{\"messages\":[{\"message\":1},{\"message\":2},{\"message\":3}]}").ok();
+    List<String> receipts =
+        consume("?max=3").json().getJsonArray("messages").getValuesAs(JsonObject.class).stream()
+            .map(message -> message.getString("receipt"))
+            .toList();
+    String firstTwo = "{\"receipts\":[\"%s\",\"%s\"],".formatted(receipts.get(0), receipts.get(1));
+    String lastTwo = "{\"receipts\":[\"%s\",\"%s\"],".formatted(receipts.get(1), receipts.get(2));
+
+    assertThat(statuses("extend", firstTwo + "\"visibility_ms\":60000}")).containsExactly(200, 200);
+    assertThat(statuses("nack", firstTwo + "\"request_id\":\"r\"}")).containsExactly(200, 200);
+    assertThat(statuses("nack", firstTwo + "\"request_id\":\"r\"}")).containsExactly(200, 200);
+    assertThat(statuses("nack", lastTwo + "\"untried\":true}")).containsExactly(409, 200);
+
+    assertThat(consume("?max=3").json().getJsonArray("messages").getValuesAs(JsonObject.class))
+        .extracting(message -> message.getInt("deliveries"))
+        .containsExactly(2, 2, 1);
+  }
+
+  private List<Integer> statuses(String verb, String body) {
+    return post(verb, body)
+        .ok()
+        .json()
+        .getJsonArray("results")
+        .getValuesAs(JsonObject.class)
+        .stream()
+        .map(result -> result.getInt("status", 200))
+        .toList();
+  }
+
+  @Test
   void batch_wrongEntry_refusedNamingIt() {
     String body = "{\"messages\":[{\"message\":1},{\"message\":2,\"delay_ms\":-1}]}";
     assertThat(post("produce", body).problem(400).string("member"))
