@@ -105,7 +105,7 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <excludePackageNames>selaras.connector.xa:selaras.connector.recovery</excludePackageNames>
+          <excludePackageNames>selaras.connector.recovery</excludePackageNames>
         </configuration>
       </plugin>
       <plugin>

@@ -217,6 +217,7 @@ final class PackageRuleTest {
             "selaras.client.lease",
             "selaras.client.memory",
             "selaras.client.messaging",
+            "selaras.client.xa",
             "selaras.connector..")
         .check(CLASSES);
     isKnownOnlyIn("selaras.connector..", "selaras.connector..");
@@ -253,7 +254,12 @@ final class PackageRuleTest {
         .doNotHaveFullyQualifiedName("selaras.client.messaging.CurrentTrace$OpenTelemetry")
         .should()
         .onlyDependOnClassesThat()
-        .resideInAnyPackage("java..", "javax.net.ssl..", "com.google.gson..", "selaras.client..")
+        .resideInAnyPackage(
+            "java..",
+            "javax.net.ssl..",
+            "javax.transaction.xa",
+            "com.google.gson..",
+            "selaras.client..")
         .check(CLASSES);
   }
 

@@ -20,6 +20,8 @@ import selaras.client.http.Transport;
 import selaras.client.lease.SleepAwareClock;
 import selaras.client.messaging.MessageSource;
 import selaras.client.messaging.TransactionalQueues;
+import selaras.client.xa.TransactedCalls;
+import selaras.client.xa.UnansweredCalls;
 import selaras.connector.recovery.PayaraRecovery;
 
 /**

@@ -5,7 +5,8 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import selaras.client.messaging.MessageLease;
-import selaras.connector.xa.XaErrors;
+import selaras.client.xa.TransactedCalls;
+import selaras.client.xa.XaErrors;
 
 /**
  * The XA resource of a delivery in the transaction of the container. With other resources, such as

@@ -7,11 +7,13 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.transaction.xa.XAException;
+import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
-import selaras.connector.xa.Branch;
+import selaras.client.xa.Branch;
+import selaras.client.xa.TransactedCalls;
 
 /**
- * The local transaction of a connection, which sends all its messages or none, without a two-phase
+ * The local transaction of a connection, which does all its work or none, without a two-phase
  * commit. Only the container begins and ends it, so it fires no events. The container may call it
  * from any thread.
  */
@@ -42,14 +44,29 @@ final class LocalSendingTransaction implements LocalTransaction {
 
   /** Adds a message to the transaction. Returns false if none has begun. */
   boolean add(Outgoing message) throws ResourceException {
+    return add(branch -> branch.add(message, calls.get().queues()));
+  }
+
+  /** Adds a received message, which the transaction settles. Returns false if none has begun. */
+  boolean add(MessageLease message) throws ResourceException {
+    return add(branch -> branch.add(message, calls.get().queues()));
+  }
+
+  private interface Addition {
+    /** Returns whether it is the first work of the branch. */
+    boolean addTo(Branch branch) throws XAException;
+  }
+
+  private boolean add(Addition addition) throws ResourceException {
     Branch branch = current;
-    if (branch == null) {
-      return false;
+    try {
+      if (branch != null && addition.addTo(branch)) {
+        branch.setWatched(caller.whenEnded(() -> ended(branch)));
+      }
+    } catch (XAException e) {
+      throw new ResourceException(e.getMessage());
     }
-    if (branch.add(message, () -> calls.get().messagesMax())) {
-      branch.setWatched(caller.whenEnded(() -> ended(branch)));
-    }
-    return true;
+    return branch != null;
   }
 
   /** Shows the messages, after the container has committed the databases of its transaction. */
@@ -69,8 +86,12 @@ final class LocalSendingTransaction implements LocalTransaction {
 
   /** Drops the transaction, if there is one. */
   void discard() {
+    Branch branch = current;
     begunBy = null;
     current = null;
+    if (branch != null) {
+      branch.giveBack();
+    }
   }
 
   @Override
@@ -85,27 +106,36 @@ final class LocalSendingTransaction implements LocalTransaction {
   @Override
   public void commit() throws ResourceException {
     Branch branch = take();
-    if (!branch.beginStoring()) {
+    if (!branch.closeForWork()) {
+      branch.giveBack();
       throw new LocalTransactionException("no message was sent, since one of them has failed");
     }
-    if (branch.size() == 0) {
+    if (branch.work().isEmpty()) {
       return;
     }
     try {
-      calls.get().commitLocal(branch.id(), branch.messages(), branch.isWatched());
+      if (!branch.isWatched() && branch.needsRecentNodes()) {
+        calls.get().commitAtOnce(branch.id(), branch.work());
+      } else {
+        calls.get().commitLocal(branch.id(), branch.work(), branch.isWatched());
+      }
     } catch (XAException e) {
+      branch.giveBack();
       String outcome =
           e.errorCode == XAException.XA_HEURHAZ
               ? "all messages or none were sent: "
               : "no message was sent: ";
       throw new LocalTransactionException(outcome + e.getMessage(), e);
     }
+    branch.leaveToService();
     branch.decided();
   }
 
   @Override
   public void rollback() throws ResourceException {
-    take().fail();
+    Branch branch = take();
+    branch.fail();
+    branch.giveBack();
   }
 
   private synchronized Branch take() throws ResourceException {

@@ -17,8 +17,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import javax.security.auth.Subject;
 import javax.transaction.xa.XAResource;
+import selaras.client.http.Answer;
+import selaras.client.http.NoAnswerException;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
-import selaras.connector.xa.Branch;
+import selaras.client.xa.Branch;
+import selaras.client.xa.TransactedCalls;
 
 /**
  * A connection in the pool of the container. It has no socket of its own: all of them share the
@@ -59,7 +62,16 @@ final class ManagedQueueConnection implements ManagedConnection {
     if (caller.isRollingBack() || (transaction.hasFailed() && caller.isRolledBack())) {
       throw new ResourceException("the transaction is rolled back");
     }
-    calls.get().send(message);
+    try {
+      Answer answer = calls.get().send(message);
+      if (!answer.isSuccess()) {
+        throw new ResourceException("the message was refused: " + answer.description());
+      }
+    } catch (NoAnswerException e) {
+      throw new ResourceException(
+          e.mayHaveBeenApplied() ? "the message may have been sent" : "the message was not sent",
+          e);
+    }
   }
 
   /**

@@ -21,7 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 import javax.security.auth.Subject;
-import selaras.connector.xa.Branch;
+import selaras.client.xa.Branch;
+import selaras.client.xa.TransactedCalls;
 
 /**
  * A factory for the connections of a pool. Properties that are not set on the pool have the values

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeoutException;
 import selaras.client.messaging.ConsumeLoop;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.MessageSource;
+import selaras.client.xa.TransactedCalls;
 
 /**
  * The consumption of one queue by one message-driven bean, from its activation to its deactivation.

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.transaction.xa.XAResource;
 import selaras.client.messaging.MessageSource;
+import selaras.client.xa.TransactedCalls;
 import selaras.connector.recovery.PayaraRecovery;
 
 /**

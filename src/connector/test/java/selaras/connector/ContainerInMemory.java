@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
-import selaras.connector.xa.XidText;
+import selaras.client.xa.XidText;
 
 /**
  * The parts of a container that deliver messages. Like Payara, it ignores exceptions during a

@@ -22,7 +22,8 @@ import selaras.client.http.DelayedTasks;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.MessageSource;
 import selaras.client.messaging.UnfinishedCommit;
-import selaras.connector.xa.XidText;
+import selaras.client.xa.TransactedCalls;
+import selaras.client.xa.XidText;
 
 /** Tests a message that is acknowledged in the transaction of its bean. */
 class DeliveryTransactionTest {

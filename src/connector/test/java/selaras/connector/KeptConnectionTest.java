@@ -18,8 +18,9 @@ import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import selaras.client.http.DelayedTasks;
-import selaras.connector.xa.Branch;
-import selaras.connector.xa.XidText;
+import selaras.client.xa.Branch;
+import selaras.client.xa.TransactedCalls;
+import selaras.client.xa.XidText;
 
 /**
  * Tests a connection that stays open while the transaction of its thread changes. Containers do not
@@ -125,7 +126,7 @@ class KeptConnectionTest {
     Thread.startVirtualThread(send);
     send.get(30, TimeUnit.SECONDS);
     assertThat(service.calls).isEmpty();
-    assertThat(branches.get(OUTER.toString()).size()).isEqualTo(1);
+    assertThat(branches.get(OUTER.toString()).work().messageCount()).isEqualTo(1);
   }
 
   @Test

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import selaras.client.http.DelayedTasks;
 import selaras.client.messaging.Handover;
 import selaras.client.messaging.MessageSource;
+import selaras.client.xa.TransactedCalls;
 import selaras.connector.QueueInMemory.Extension;
 import selaras.testing.Eventually;
 

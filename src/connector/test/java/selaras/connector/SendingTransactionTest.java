@@ -22,7 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import selaras.client.http.DelayedTasks;
-import selaras.connector.xa.XidText;
+import selaras.client.xa.TransactedCalls;
+import selaras.client.xa.XidText;
 import selaras.testing.Eventually;
 
 /** Tests a connection that takes part in the transactions of a container. */

@@ -20,6 +20,8 @@ import selaras.client.http.NoAnswerException;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
 import selaras.client.messaging.TransactionalQueues;
+import selaras.client.xa.TransactedCalls;
+import selaras.client.xa.UnansweredCalls;
 
 /**
  * A transport that records calls and returns configured responses. The default response is a

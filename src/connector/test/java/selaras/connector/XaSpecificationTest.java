@@ -41,8 +41,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import selaras.client.http.DelayedTasks;
 import selaras.client.messaging.UnfinishedCommit;
-import selaras.connector.xa.Branch;
-import selaras.connector.xa.XidText;
+import selaras.client.xa.Branch;
+import selaras.client.xa.TransactedCalls;
+import selaras.client.xa.XidText;
 
 /**
  * Tests a connection against the contracts of XAResource, LocalTransaction and ManagedConnection.

@@ -7,7 +7,6 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -17,8 +16,8 @@ import selaras.client.http.CallTimeouts;
 import selaras.client.http.Transport;
 
 /**
- * Sends messages to queues, either at once or in a transaction with two-phase commit, which can
- * also acknowledge a message. Safe for use by many threads.
+ * Sends messages to queues, either at once or in a transaction, which can also acknowledge
+ * messages. Safe for use by many threads.
  */
 public final class TransactionalQueues {
   private static final String TRANSACTIONS = "/transactions";
@@ -32,9 +31,21 @@ public final class TransactionalQueues {
   /** Makes the nodes keep the outcome if an operator ends the transaction. */
   private static final String AS_XA = "coordinator=xa";
 
+  /** The time that a node gets in addition for a large transaction. */
+  private static final Duration PER_MEBIBYTE = Duration.ofSeconds(1);
+
+  /** The number of messages that all nodes accept, so that few transactions ask for the limit. */
+  private static final int FEW = 10;
+
+  private static final int ENTRIES_MAX = 10_000;
+
+  /** The highest limit of nodes that are too old to name theirs. */
+  private static final int UNTOLD = 1_000;
+
   private final Transport transport;
   private final CallTimeouts timeouts;
   private final CallTimeouts timeoutsWhenDecided;
+  private volatile Limit limit;
 
   /**
    * @param beforeNext how long a node may take to respond, before another node is called too. A
@@ -95,17 +106,61 @@ public final class TransactionalQueues {
     return transport.send(ApiCall.post(message.path(), body), timeouts);
   }
 
+  /** Acknowledges a message outside of a transaction. */
+  CompletableFuture<Answer> acknowledge(MessageLease message) {
+    JsonObject body = message.transacted();
+    String path = "/queue/ack/" + ApiCall.encoded(body.remove("queue").getAsString());
+    body.addProperty("request_id", UUID.randomUUID().toString());
+    return transport.send(ApiCall.post(path, body), timeoutsWhenDecided);
+  }
+
+  /** Sends the messages and acknowledges the received ones, all of them or none. */
+  CompletableFuture<Answer> commitAtOnce(String id, TransactedWork work) {
+    return send("POST", path(id), work.messages(), work.received(), timeoutsWhenDecided);
+  }
+
   /**
-   * Stores the messages of a transaction. Consumers cannot receive them until the transaction is
-   * committed.
+   * Stores the messages of a transaction, which consumers cannot receive until it is committed. The
+   * received messages stay leased until it ends.
    */
-  public CompletableFuture<Answer> prepare(String id, List<Outgoing> messages) {
-    return prepare(path(id) + "?" + AS_XA, "messages", entries(messages));
+  public CompletableFuture<Answer> prepare(String id, TransactedWork work) {
+    return send("PUT", path(id) + "?" + AS_XA, work.messages(), work.received(), timeouts);
   }
 
   /** Does the same for a caller that commits at once. The nodes roll back what it leaves. */
-  public CompletableFuture<Answer> prepareLocal(String id, List<Outgoing> messages) {
-    return prepare(path(id) + "?coordinator=local", "messages", entries(messages));
+  public CompletableFuture<Answer> prepareLocal(String id, TransactedWork work) {
+    return send("PUT", path(id) + "?coordinator=local", work.messages(), work.received(), timeouts);
+  }
+
+  /**
+   * Prepares the acknowledgement of a message, which stays leased until the transaction ends. Nodes
+   * of earlier versions refuse that with a 400.
+   */
+  public CompletableFuture<Answer> prepare(String id, MessageLease message) {
+    return send("PUT", path(id) + "?" + AS_XA, List.of(), List.of(message), timeouts);
+  }
+
+  private CompletableFuture<Answer> send(
+      String method,
+      String path,
+      List<Outgoing> messages,
+      List<MessageLease> received,
+      CallTimeouts ofSmallCall) {
+    JsonObject body = new JsonObject();
+    if (!messages.isEmpty()) {
+      body.add("messages", entries(messages));
+    }
+    if (!received.isEmpty()) {
+      JsonArray receipts = new JsonArray();
+      received.forEach(message -> receipts.add(message.transacted()));
+      body.add("receipts", receipts);
+    }
+    String text = body.toString();
+    Duration extra = PER_MEBIBYTE.multipliedBy(text.length() >> 20);
+    return transport.send(
+        new ApiCall(method, path, text),
+        CallTimeouts.of(
+            ofSmallCall.total().plus(extra.multipliedBy(3)), ofSmallCall.beforeNext().plus(extra)));
   }
 
   private static JsonArray entries(List<Outgoing> messages) {
@@ -116,22 +171,6 @@ public final class TransactionalQueues {
       entries.add(entry);
     }
     return entries;
-  }
-
-  /**
-   * Prepares the acknowledgement of a message, which stays leased until the transaction ends. Nodes
-   * of earlier versions refuse that with a 400.
-   */
-  public CompletableFuture<Answer> prepare(String id, MessageLease message) {
-    JsonArray entries = new JsonArray();
-    entries.add(message.transacted());
-    return prepare(path(id) + "?" + AS_XA, "receipts", entries);
-  }
-
-  private CompletableFuture<Answer> prepare(String path, String member, JsonArray entries) {
-    JsonObject body = new JsonObject();
-    body.add(member, entries);
-    return transport.send(ApiCall.put(path, body), timeouts);
   }
 
   /**
@@ -183,13 +222,39 @@ public final class TransactionalQueues {
   }
 
   /**
-   * Returns the maximum number of messages of a transaction from a successful response to {@link
-   * #list}, or empty if the node has an earlier version, which does not tell.
+   * Returns how many messages a transaction may send, and how many it may receive. May block, to
+   * ask the nodes. If none responds, the transaction is checked only at its end.
+   *
+   * @param present the number that the transaction has so far
    */
-  public static OptionalInt messagesMax(Answer listed) {
-    return listed.body().has("messages_max")
-        ? OptionalInt.of((int) listed.number("messages_max"))
-        : OptionalInt.empty();
+  public int entriesMax(int present) {
+    if (present < FEW) {
+      return FEW;
+    }
+    Limit known = limit;
+    if (known == null || (present >= known.entries() && known.isOld())) {
+      Answer listed = list().exceptionally(failure -> null).join();
+      if (listed == null) {
+        return ENTRIES_MAX;
+      }
+      boolean tells = listed.isSuccess() && listed.body().has("messages_max");
+      known = new Limit(tells ? (int) listed.number("messages_max") : UNTOLD, System.nanoTime());
+      limit = known;
+    }
+    return known.entries();
+  }
+
+  /** The limit that the nodes have named. It rises when all of them have been upgraded. */
+  private record Limit(int entries, long asked) {
+    boolean isOld() {
+      return System.nanoTime() - asked > Duration.ofSeconds(10).toNanos();
+    }
+  }
+
+  /** Returns why a call was refused, with the queue if the refusal names one. */
+  public static String reason(Answer refusal) {
+    String queue = refusal.string("queue");
+    return refusal.description() + (queue.isEmpty() ? "" : " (queue " + queue + ")");
   }
 
   private static String path(String id) {

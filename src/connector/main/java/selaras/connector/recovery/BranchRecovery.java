@@ -11,9 +11,10 @@ import java.util.function.LongSupplier;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
+import selaras.client.xa.QueueXaResource;
+import selaras.client.xa.XaErrors;
+import selaras.client.xa.XidText;
 import selaras.connector.recovery.TransactionService.Resources;
-import selaras.connector.xa.XaErrors;
-import selaras.connector.xa.XidText;
 
 /**
  * Ends the prepared branches that the server has left. A branch is committed if the {@link

@@ -3,6 +3,7 @@ package selaras.connector.recovery;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
+import selaras.client.xa.QueueXaResource;
 
 /**
  * A resource as the recovery of the server gets it. A branch whose transaction is in the {@link

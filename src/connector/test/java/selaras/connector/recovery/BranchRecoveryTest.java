@@ -20,7 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import selaras.connector.xa.XidText;
+import selaras.client.xa.QueueXaResource;
+import selaras.client.xa.XidText;
 
 class BranchRecoveryTest {
   private static final Logger LOG = Logger.getLogger(BranchRecovery.class.getName());

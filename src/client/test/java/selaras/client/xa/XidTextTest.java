@@ -1,4 +1,4 @@
-package selaras.connector.xa;
+package selaras.client.xa;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

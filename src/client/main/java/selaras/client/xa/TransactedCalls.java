@@ -1,12 +1,12 @@
-package selaras.connector;
+package selaras.client.xa;
 
-import jakarta.resource.ResourceException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -17,18 +17,17 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import selaras.client.http.Answer;
 import selaras.client.http.NoAnswerException;
+import selaras.client.messaging.LocalCommit;
 import selaras.client.messaging.MessageLease;
+import selaras.client.messaging.TransactedWork;
 import selaras.client.messaging.TransactionalQueues;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
-import selaras.connector.xa.ReportedOutcomes;
-import selaras.connector.xa.XaErrors;
-import selaras.connector.xa.XidText;
 
 /**
  * Makes the calls of transactions, and reports their outcomes by the error codes of XA. A code that
  * stands for an outcome is only used if a node has decided it. Safe for use by many threads.
  */
-final class TransactedCalls {
+public final class TransactedCalls {
   private static final System.Logger LOG = System.getLogger(TransactedCalls.class.getName());
 
   /** The pause between two requests for the transactions to recover. */
@@ -39,15 +38,11 @@ final class TransactedCalls {
   /** How long a thread waits for a call that is repeated in the background. */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  /** The maximum number of messages of a transaction, unless the nodes have a lower one. */
-  private static final int MESSAGES_MAX = 1_000;
-
   private final BooleanSupplier mayWait;
   private final UnansweredCalls unanswered;
   private final Runnable onRecovery;
   private final BooleanSupplier isRecovered;
   private final ReportedOutcomes reported = new ReportedOutcomes();
-  private volatile int messagesMax;
 
   /**
    * @param mayWait returns whether a recovery has to go on waiting for the nodes
@@ -55,7 +50,7 @@ final class TransactedCalls {
    * @param onRecovery called when the container has got the transactions to recover
    * @param isRecovered returns whether it has ever got those of these nodes
    */
-  TransactedCalls(
+  public TransactedCalls(
       TransactionalQueues queues,
       BooleanSupplier mayWait,
       UnansweredCalls unanswered,
@@ -68,54 +63,41 @@ final class TransactedCalls {
     this.mayWait = mayWait;
   }
 
-  /**
-   * Returns the maximum number of messages of a transaction. Asks the nodes once. If none responds,
-   * the transaction is checked only when it is prepared.
-   */
-  int messagesMax() {
-    if (messagesMax == 0) {
-      try {
-        Answer listed = await(queues.list());
-        messagesMax =
-            listed.isSuccess()
-                ? TransactionalQueues.messagesMax(listed).orElse(MESSAGES_MAX)
-                : MESSAGES_MAX;
-      } catch (NoAnswerException e) {
-        return MESSAGES_MAX;
-      }
-    }
-    return messagesMax;
+  /** Returns the calls themselves, whose responses are not translated for XA. */
+  public TransactionalQueues queues() {
+    return queues;
   }
 
-  /** Sends a message outside of a transaction. */
-  void send(Outgoing message) throws ResourceException {
-    try {
-      Answer answer = await(queues.send(message));
-      if (!answer.isSuccess()) {
-        throw new ResourceException("the message was refused: " + answer.description());
-      }
-    } catch (NoAnswerException e) {
-      throw new ResourceException(
-          e.mayHaveBeenApplied() ? "the message may have been sent" : "the message was not sent",
-          e);
-    }
+  /** Runs a task after a pause, unless the future is cancelled before. */
+  Future<?> after(Duration pause, Runnable task) {
+    return unanswered.after(pause, task);
+  }
+
+  /**
+   * Sends a message outside of a transaction.
+   *
+   * @throws NoAnswerException if no node responds
+   */
+  public Answer send(Outgoing message) {
+    return await(queues.send(message));
   }
 
   /** Returns whether the container completes transactions of these nodes after a crash. */
-  boolean isRecovered() {
+  public boolean isRecovered() {
     return isRecovered.getAsBoolean();
   }
 
   /** Prepares a transaction. If that fails or no node responds, the transaction is rolled back. */
-  void prepare(String id, List<Outgoing> messages) throws XAException {
-    prepare(id, queues.prepare(id, messages), Answer::isSuccess);
+  void prepare(String id, TransactedWork work) throws XAException {
+    work.stopExtending();
+    prepare(id, queues.prepare(id, work), Answer::isSuccess);
   }
 
   /**
    * Prepares the acknowledgement of a message in the same way. Returns false if the node has an
    * earlier version, in which a transaction cannot acknowledge messages.
    */
-  boolean prepare(String id, MessageLease message) throws XAException {
+  public boolean prepare(String id, MessageLease message) throws XAException {
     Answer answer =
         prepare(id, queues.prepare(id, message), it -> it.isSuccess() || it.status() == 400);
     if (!answer.isSuccess()) {
@@ -133,7 +115,7 @@ final class TransactedCalls {
       if (isAccepted.test(answer)) {
         return answer;
       }
-      why = reason(answer);
+      why = TransactionalQueues.reason(answer);
     } catch (NoAnswerException e) {
       why = e.getMessage();
     }
@@ -155,9 +137,21 @@ final class TransactedCalls {
    *
    * @param isHidden whether the messages stay hidden until {@link #show}
    */
-  void commitLocal(String id, List<Outgoing> messages, boolean isHidden) throws XAException {
-    prepare(id, queues.prepareLocal(id, messages), Answer::isSuccess);
+  public void commitLocal(String id, TransactedWork work, boolean isHidden) throws XAException {
+    work.stopExtending();
+    prepare(id, queues.prepareLocal(id, work), Answer::isSuccess);
     commitAlone(id, isHidden ? queues.decide(id) : queues.commit(id));
+  }
+
+  /** Commits work that was not prepared, in one call; otherwise like {@link #commitAlone}. */
+  public void commitAtOnce(String id, TransactedWork work) throws XAException {
+    LocalCommit commit = LocalCommit.run(queues, work);
+    if (commit.outcome() == LocalCommit.Outcome.UNKNOWN) {
+      throw heuristic(XAException.XA_HEURHAZ, "commit", id, commit.reason());
+    }
+    if (commit.outcome() == LocalCommit.Outcome.ROLLED_BACK) {
+      throw failure(XAException.XA_RBROLLBACK, "commit", id, commit.reason());
+    }
   }
 
   private void commitAlone(String id, CompletableFuture<Answer> call) throws XAException {
@@ -165,7 +159,7 @@ final class TransactedCalls {
       Answer answer = await(call);
       requireNotHeuristic("commit", id, answer);
       if (!answer.isSuccess()) {
-        endRefusedCommit(id, reason(answer));
+        endRefusedCommit(id, TransactionalQueues.reason(answer));
       }
     } catch (NoAnswerException e) {
       rollBackOrFinish(id);
@@ -189,7 +183,7 @@ final class TransactedCalls {
   }
 
   /** Commits a prepared transaction, whose messages stay hidden until {@link #show}. */
-  void decide(String id) throws XAException {
+  public void decide(String id) throws XAException {
     requireCommitted(id, queues.decide(id));
   }
 
@@ -197,11 +191,11 @@ final class TransactedCalls {
    * Shows the messages of a decided transaction. If no node responds soon, that goes on in the
    * background.
    */
-  void show(String id) {
+  public void show(String id) {
     awaitSoon(unanswered.untilEnded(() -> queues.commit(id)));
   }
 
-  void commit(String id) throws XAException {
+  public void commit(String id) throws XAException {
     requireCommitted(id, queues.commit(id));
   }
 
@@ -209,7 +203,7 @@ final class TransactedCalls {
    * Commits a transaction in a recovery. Its messages are shown after a pause, in which the
    * container commits the other resources.
    */
-  void commitRecovered(String id) throws XAException {
+  public void commitRecovered(String id) throws XAException {
     decide(id);
     unanswered.laterUntilEnded(() -> queues.commit(id));
   }
@@ -236,18 +230,12 @@ final class TransactedCalls {
     }
   }
 
-  /** Returns why a call was refused, with the queue if the refusal names one. */
-  private static String reason(Answer refusal) {
-    String queue = refusal.string("queue");
-    return refusal.description() + (queue.isEmpty() ? "" : " (queue " + queue + ")");
-  }
-
   /**
    * Rolls a prepared transaction back. If no node responds soon, that goes on in the background. A
    * transaction whose commit was decided is finished instead: its container has forgotten it since
    * all other resources have committed.
    */
-  void rollBack(String id) throws XAException {
+  public void rollBack(String id) throws XAException {
     Answer answer = rollBackSoon(id);
     if (answer == null) {
       return;
@@ -282,7 +270,7 @@ final class TransactedCalls {
   }
 
   /** Removes the heuristic outcome of a transaction. */
-  void forget(String id) throws XAException {
+  public void forget(String id) throws XAException {
     if (reported.forget(id)) {
       return;
     }
@@ -293,7 +281,8 @@ final class TransactedCalls {
     requireSuccess("forget", id, answer);
   }
 
-  private static void awaitSoon(CompletableFuture<?> ended) {
+  /** Waits a few seconds for something that goes on in the background after that. */
+  public static void awaitSoon(CompletableFuture<?> ended) {
     try {
       ended.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
@@ -307,7 +296,7 @@ final class TransactedCalls {
    * Returns all prepared and heuristically ended branches of this caller at the start of a scan,
    * and nothing in the later steps of the scan.
    */
-  Xid[] recover(int flags) throws XAException {
+  public Xid[] recover(int flags) throws XAException {
     XaErrors.requireScanFlags(flags);
     Xid[] branches = (flags & XAResource.TMSTARTRSCAN) == 0 ? new Xid[0] : awaitBranches();
     onRecovery.run();
@@ -352,7 +341,7 @@ final class TransactedCalls {
 
   private static void pause() throws XAException {
     try {
-      Thread.sleep(PAUSE);
+      Thread.sleep(PAUSE.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw failure(XAException.XAER_RMFAIL, "recover", "", "interrupted");

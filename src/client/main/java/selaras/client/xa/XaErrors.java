@@ -1,4 +1,4 @@
-package selaras.connector.xa;
+package selaras.client.xa;
 
 import static javax.transaction.xa.XAException.XAER_INVAL;
 import static javax.transaction.xa.XAResource.TMENDRSCAN;

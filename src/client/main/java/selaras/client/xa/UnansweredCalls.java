@@ -1,7 +1,8 @@
-package selaras.connector;
+package selaras.client.xa;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -10,9 +11,9 @@ import selaras.client.http.DelayedTasks;
 
 /**
  * Repeats calls that end a transaction in the background, until a node has carried them out or the
- * adapter stops. Thread-safe.
+ * adapter or the client stops. Thread-safe.
  */
-final class UnansweredCalls {
+public final class UnansweredCalls {
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   /** The maximum number of repeated calls. Further transactions are left to the recovery. */
@@ -22,7 +23,7 @@ final class UnansweredCalls {
   private final BooleanSupplier isRunning;
   private final AtomicInteger waiting = new AtomicInteger();
 
-  UnansweredCalls(DelayedTasks tasks, BooleanSupplier isRunning) {
+  public UnansweredCalls(DelayedTasks tasks, BooleanSupplier isRunning) {
     this.tasks = tasks;
     this.isRunning = isRunning;
   }
@@ -41,6 +42,10 @@ final class UnansweredCalls {
   /** Does the same after a pause. */
   void laterUntilEnded(Supplier<CompletableFuture<Answer>> call) {
     tasks.after(PAUSE, () -> untilEnded(call));
+  }
+
+  Future<?> after(Duration pause, Runnable task) {
+    return tasks.after(pause, task);
   }
 
   private void attempt(Supplier<CompletableFuture<Answer>> call, CompletableFuture<Void> ended) {

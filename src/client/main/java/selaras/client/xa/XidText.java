@@ -1,4 +1,4 @@
-package selaras.connector.xa;
+package selaras.client.xa;
 
 import java.util.Arrays;
 import java.util.Base64;
@@ -63,9 +63,7 @@ public final class XidText {
             text.encodeToString(xid.getBranchQualifier()));
   }
 
-  /**
-   * Parses the text of an id. Returns empty if the transaction was not prepared by this adapter.
-   */
+  /** Parses the text of an id. Returns empty if the transaction was not prepared through XA. */
   public static Optional<Xid> parse(String text) {
     Matcher parts = TEXT.matcher(text);
     if (!parts.matches()) {

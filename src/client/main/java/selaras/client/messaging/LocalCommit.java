@@ -1,0 +1,83 @@
+package selaras.client.messaging;
+
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import selaras.client.http.Answer;
+import selaras.client.http.NoAnswerException;
+
+/**
+ * The commit of a transaction that has no other resources, in one call.
+ *
+ * @param reason why the transaction was not committed, or why that is not known
+ * @param refusal the response, if the service has refused the commit
+ */
+public record LocalCommit(Outcome outcome, String reason, Optional<Answer> refusal) {
+  private static final LocalCommit DONE = new LocalCommit(Outcome.COMMITTED, "", Optional.empty());
+
+  /** How a commit has ended. */
+  public enum Outcome {
+    COMMITTED,
+    ROLLED_BACK,
+    /** No node has responded in time. Either all the work takes effect, or none of it. */
+    UNKNOWN
+  }
+
+  /**
+   * Commits the work. Blocks until a node responds or the time of the call is over. Unless the
+   * outcome is {@code COMMITTED}, the caller has to give the received messages back, which does no
+   * harm if they were acknowledged after all.
+   */
+  public static LocalCommit run(TransactionalQueues queues, TransactedWork work) {
+    if (work.isEmpty()) {
+      return DONE;
+    }
+    work.stopExtending();
+    LocalCommit commit =
+        work.messageCount() + work.receivedCount() == 1 ? plain(queues, work) : whole(queues, work);
+    if (commit.outcome == Outcome.COMMITTED) {
+      work.leaveToService();
+    }
+    return commit;
+  }
+
+  /** A single message or receipt is atomic by itself. */
+  private static LocalCommit plain(TransactionalQueues queues, TransactedWork work) {
+    return await(
+        work.messageCount() == 1
+            ? queues.send(work.messages().get(0))
+            : queues.acknowledge(work.received().get(0)));
+  }
+
+  private static LocalCommit whole(TransactionalQueues queues, TransactedWork work) {
+    String id = "local-" + UUID.randomUUID();
+    LocalCommit commit = await(queues.commitAtOnce(id, work));
+    if (commit.outcome == Outcome.UNKNOWN) {
+      queues.rollBack(id); // frees the received messages if a node has died while it held them
+    }
+    return commit;
+  }
+
+  private static LocalCommit await(CompletableFuture<Answer> call) {
+    try {
+      return of(call.join());
+    } catch (CancellationException e) {
+      return new LocalCommit(Outcome.UNKNOWN, "the client was closed", Optional.empty());
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof NoAnswerException none) {
+        Outcome outcome = none.mayHaveBeenApplied() ? Outcome.UNKNOWN : Outcome.ROLLED_BACK;
+        return new LocalCommit(outcome, none.getMessage(), Optional.empty());
+      }
+      throw e;
+    }
+  }
+
+  private static LocalCommit of(Answer answer) {
+    return answer.isSuccess()
+        ? DONE
+        : new LocalCommit(
+            Outcome.ROLLED_BACK, TransactionalQueues.reason(answer), Optional.of(answer));
+  }
+}

@@ -1,0 +1,50 @@
+package selaras.jms.transaction;
+
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import selaras.client.http.DelayedTasks;
+import selaras.client.messaging.TransactionalQueues;
+import selaras.client.xa.Branch;
+import selaras.client.xa.BranchResource;
+import selaras.client.xa.Container;
+import selaras.client.xa.TransactedCalls;
+import selaras.client.xa.UnansweredCalls;
+
+/**
+ * Creates the transactions of the sessions of one client. Their XA resources are one resource
+ * manager, so they can join each other's branches. Thread-safe.
+ */
+public final class SessionTransactions {
+  private final TransactedCalls calls;
+  private final ConcurrentMap<String, Branch> branches = new ConcurrentHashMap<>();
+
+  /**
+   * @param tasks repeats calls in the background, until it is closed
+   */
+  public SessionTransactions(TransactionalQueues queues, DelayedTasks tasks) {
+    this.calls =
+        new TransactedCalls(
+            queues, () -> false, new UnansweredCalls(tasks, () -> true), () -> {}, () -> true);
+  }
+
+  /**
+   * Returns the transactions of a transacted session.
+   *
+   * @param beforeRedelivery runs before a rollback gives received messages back, so that the
+   *     session can first give back the later ones that it has fetched ahead
+   */
+  public SessionTransaction local(Runnable beforeRedelivery) {
+    return new LocalSessionTransaction(calls.queues(), beforeRedelivery);
+  }
+
+  /**
+   * Returns the transactions of an XA session.
+   *
+   * @param beforeRedelivery as for {@link #local}, but on any thread, also after the session is
+   *     closed
+   */
+  public XaSessionTransaction xa(Runnable beforeRedelivery) {
+    return new XaSessionTransaction(
+        new BranchResource(branches, () -> calls, Container.NONE), beforeRedelivery);
+  }
+}

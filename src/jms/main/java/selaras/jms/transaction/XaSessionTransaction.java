@@ -1,0 +1,81 @@
+package selaras.jms.transaction;
+
+import jakarta.jms.JMSException;
+import jakarta.jms.ResourceAllocationException;
+import jakarta.jms.TransactionInProgressException;
+import jakarta.jms.TransactionRolledBackException;
+import java.util.concurrent.CompletableFuture;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import selaras.client.messaging.MessageLease;
+import selaras.client.messaging.TransactionalQueues.Outgoing;
+import selaras.client.xa.BranchResource;
+import selaras.client.xa.XaErrors;
+
+/**
+ * The transactions of an XA session, which a transaction manager begins and ends. Between them the
+ * session works as one that acknowledges automatically.
+ */
+public final class XaSessionTransaction implements SessionTransaction {
+  private final BranchResource resource;
+  private final Runnable beforeRedelivery;
+
+  XaSessionTransaction(BranchResource resource, Runnable beforeRedelivery) {
+    this.resource = resource;
+    this.beforeRedelivery = beforeRedelivery;
+  }
+
+  public XAResource resource() {
+    return resource;
+  }
+
+  @Override
+  public boolean send(Outgoing message) throws JMSException {
+    try {
+      return requireOutsideOnPurpose(resource.send(message));
+    } catch (XAException e) {
+      throw refusal(e);
+    }
+  }
+
+  @Override
+  public boolean receive(MessageLease message) throws JMSException {
+    try {
+      return requireOutsideOnPurpose(resource.receive(message, beforeRedelivery));
+    } catch (XAException e) {
+      message.giveBackUntried();
+      throw refusal(e);
+    }
+  }
+
+  private boolean requireOutsideOnPurpose(boolean isInTransaction) throws XAException {
+    if (!isInTransaction && resource.wasRolledBackBehindCaller()) {
+      throw XaErrors.of(
+          XAException.XA_RBROLLBACK, "another thread has rolled the transaction back");
+    }
+    return isInTransaction;
+  }
+
+  private static JMSException refusal(XAException e) {
+    return switch (e.errorCode) {
+      case XAException.XA_RBROLLBACK -> new TransactionRolledBackException(e.getMessage());
+      case XAException.XAER_RMERR -> new ResourceAllocationException(e.getMessage());
+      default -> new jakarta.jms.IllegalStateException(e.getMessage());
+    };
+  }
+
+  @Override
+  public void commit() throws JMSException {
+    throw new TransactionInProgressException("the transaction manager commits an XA session");
+  }
+
+  @Override
+  public void rollback() throws JMSException {
+    throw new TransactionInProgressException("the transaction manager rolls an XA session back");
+  }
+
+  @Override
+  public CompletableFuture<Void> close() {
+    return resource.whenBranchesEnd();
+  }
+}
