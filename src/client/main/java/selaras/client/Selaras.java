@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -26,6 +27,9 @@ import selaras.client.http.Transport;
 import selaras.client.lease.SleepAwareClock;
 import selaras.client.messaging.Messaging;
 import selaras.client.queue.ReceivedMessage;
+import selaras.client.temporary.NamedSubscription;
+import selaras.client.temporary.Temporary;
+import selaras.client.temporary.TemporaryLeases;
 
 /**
  * A client of a Selaras cluster, with locks, queues and a cache. Create one per process, share it
@@ -62,6 +66,7 @@ public final class Selaras implements AutoCloseable {
   private final Producer producer;
   private final Messaging messaging;
   private final QueueWorkers workers;
+  private final TemporaryLeases temporaries;
   private final Set<Leadership> leaderships = ConcurrentHashMap.newKeySet();
 
   private Selaras(Transport transport, ClientParts parts) {
@@ -75,6 +80,12 @@ public final class Selaras implements AutoCloseable {
         new Messaging(
             transport, parts.delayedTasks(), parts.clock(), options.lease(), options.timeout());
     this.workers = new QueueWorkers(parts, messaging);
+    this.temporaries =
+        new TemporaryLeases(
+            transport,
+            new TemporaryLeases.Waits(parts.calls()::call, ServiceCalls::awaitEnd),
+            parts.delayedTasks(),
+            parts.options().lease());
   }
 
   /**
@@ -414,6 +425,31 @@ public final class Selaras implements AutoCloseable {
   }
 
   /**
+   * Creates a queue that ends when it or this client is closed, or this process dies. Any client
+   * can send to it, for example a reply. If the nodes require tokens, only this principal can read
+   * it.
+   */
+  public Temporary temporaryQueue() {
+    locker.checkOpen();
+    return temporaries.create("queue");
+  }
+
+  /**
+   * Creates a topic that ends like a {@linkplain #temporaryQueue temporary queue}. Only temporary
+   * queues can be subscribed to it.
+   */
+  public Temporary temporaryTopic() {
+    locker.checkOpen();
+    return temporaries.create("topic");
+  }
+
+  /** Returns a subscription whose queue the cluster creates and deletes, to join or delete it. */
+  public NamedSubscription subscription(String name) {
+    locker.checkOpen();
+    return new NamedSubscription(temporaries, ClientParts.segment("name", name));
+  }
+
+  /**
    * Consumes the messages of a queue until the subscription or this client is closed. Does not
    * block: the handler runs on the threads of {@link Options#withWorkers}.
    *
@@ -499,8 +535,10 @@ public final class Selaras implements AutoCloseable {
     leaderships.forEach(Leadership::stop);
     workers.stop(LONGEST_CLOSE.dividedBy(2));
     workers.interrupt();
+    CompletableFuture<?> deleted = temporaries.deleteAll();
     locker.close(LONGEST_CLOSE.minusNanos(System.nanoTime() - begun));
     workers.awaitEnd(LONGEST_CLOSE.minusNanos(System.nanoTime() - begun));
+    ServiceCalls.awaitEnd(deleted, LONGEST_CLOSE.minusNanos(System.nanoTime() - begun));
     transport.close();
     parts.delayedTasks().close();
     parts.delayedTasks().threads().awaitEnd(LONGEST_CLOSE.minusNanos(System.nanoTime() - begun));

@@ -50,6 +50,15 @@ public final class Topic {
     calls.call(ApiCall.delete(pathOf(queue)));
   }
 
+  /**
+   * Blocks until a subscribed queue has its copies of all that was published before, for one second
+   * at most. Returns false if some are still on their way, or the queue is full.
+   */
+  public boolean awaitCopies(String queue) {
+    Answer answer = calls.call(ApiCall.get(pathOf(queue) + "/copied"));
+    return answer.body().get("copied").getAsBoolean();
+  }
+
   private String pathOf(String queue) {
     return path + "/subscriptions/" + ClientParts.segment("queue", queue);
   }

@@ -27,11 +27,13 @@ enum CallKind {
     }
     if (path.equals("/lock/renew")
         || path.equals("/locks/renew")
+        || path.equals("/temporaries/renew")
         || path.startsWith("/queue/extend/")
         || call.equals(ApiCall.HEALTH)) {
       return URGENT;
     }
     if (path.equals("/unlock")
+        || path.equals("/temporaries/delete")
         || path.startsWith("/queue/ack/")
         || path.startsWith("/queue/nack/")) {
       return RELEASE;

@@ -29,6 +29,8 @@ final class OwnResponses {
           entry("queue", List.of("queue")),
           entry("queues", List.of("queues", "queue")),
           entry("topic", List.of("topic")),
+          entry("temporaries", List.of("name", "ended")),
+          entry("subscriptions", List.of("subscription", "subscriptions")),
           entry("topics", List.of("topics")),
           entry("cache", List.of("key", "entries", "results", "hit_rate")),
           entry("transactions", List.of("transaction_id", "transactions")),

@@ -1,0 +1,64 @@
+package selaras.jms.destination;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import selaras.client.Topic;
+import selaras.client.exceptions.SelarasException;
+
+/** The queue that one consumer reads. Safe for use by many threads. */
+public final class ConsumedQueue implements AutoCloseable {
+  private final String name;
+  private final String selector;
+  private final Topic topic;
+  private final Runnable release;
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+
+  /**
+   * @param topic the topic that the queue is subscribed to, or null
+   */
+  ConsumedQueue(String name, String selector, Topic topic, Runnable release) {
+    this.name = name;
+    this.selector = selector;
+    this.topic = topic;
+    this.release = release;
+  }
+
+  /** Returns the native name of the queue. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the selector for consume calls. It is null for a topic, which filters by itself. */
+  public String selector() {
+    return selector;
+  }
+
+  /**
+   * Blocks until the queue has what was published before, for about a second at most. A receive
+   * that has found nothing and has no time to wait calls this, and then looks once more.
+   *
+   * @return whether another look may find more; false at once for a consumer of a queue
+   */
+  public boolean awaitCopies() {
+    if (topic == null) {
+      return false;
+    }
+    try {
+      topic.awaitCopies(name);
+      return true;
+    } catch (SelarasException e) {
+      return false; // the messages stay for the next receive
+    }
+  }
+
+  /**
+   * Ends the consumer, and a non-durable subscription with its last one. Its messages may still be
+   * acknowledged or committed afterwards. Blocks for a few seconds at most. Further calls have no
+   * effect.
+   */
+  @Override
+  public void close() {
+    if (isClosed.compareAndSet(false, true)) {
+      release.run();
+    }
+  }
+}
