@@ -91,7 +91,9 @@ public final class AllowedClasses {
     }
     Status status = classes.checkInput(info);
     boolean isAllowed =
-        status == Status.UNDECIDED ? isJdkValue(type) || own.contains(type) : status == Status.ALLOWED;
+        status == Status.UNDECIDED
+            ? isJdkValue(type) || own.contains(type)
+            : status == Status.ALLOWED;
     return isAllowed
         ? null
         : "the class "

@@ -78,7 +78,9 @@ public final class Conversions {
     return value instanceof byte[] bytes ? bytes.clone() : value;
   }
 
-  /** Returns a copy of a value for a map or a stream, unless it has a type that they cannot hold. */
+  /**
+   * Returns a copy of a value for a map or a stream, unless it has a type that they cannot hold.
+   */
   static Object checkedCopy(Object value) throws MessageFormatException {
     if (value != null && FieldType.of(value) == null) {
       throw notPrimitive(value);

@@ -11,6 +11,8 @@ import java.util.Map;
 public record EncodedMessage(String json, Map<String, Object> properties) {
   /** Returns the key of the message in its queue, which is its {@code JMSXGroupID}, or null. */
   public String key() {
-    return properties.get(MessageCodec.GROUP_ID) instanceof String group && !group.isEmpty() ? group : null;
+    return properties.get(MessageCodec.GROUP_ID) instanceof String group && !group.isEmpty()
+        ? group
+        : null;
   }
 }

@@ -41,8 +41,26 @@ final class OwnClasses {
   /** Second parts of package names that many projects share, as in org.apache or uk.co. */
   private static final Set<String> SHARED_NAMES =
       Set.of(
-          "apache", "eclipse", "jboss", "glassfish", "codehaus", "google", "github", "gitlab", "sf",
-          "sourceforge", "ac", "co", "com", "edu", "go", "gov", "ne", "net", "or", "org");
+          "apache",
+          "eclipse",
+          "jboss",
+          "glassfish",
+          "codehaus",
+          "google",
+          "github",
+          "gitlab",
+          "sf",
+          "sourceforge",
+          "ac",
+          "co",
+          "com",
+          "edu",
+          "go",
+          "gov",
+          "ne",
+          "net",
+          "or",
+          "org");
 
   private static final ClassValue<Boolean> IS_IN_FOLDER =
       new ClassValue<>() {

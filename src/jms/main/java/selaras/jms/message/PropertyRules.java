@@ -53,7 +53,8 @@ public final class PropertyRules {
   private static boolean isIdentifier(String name) {
     for (int i = 0; i < name.length(); i = name.offsetByCodePoints(i, 1)) {
       int c = name.codePointAt(i);
-      boolean fits = i == 0 ? Character.isJavaIdentifierStart(c) : Character.isJavaIdentifierPart(c);
+      boolean fits =
+          i == 0 ? Character.isJavaIdentifierStart(c) : Character.isJavaIdentifierPart(c);
       if (!fits || Character.isISOControl(c)) {
         return false;
       }

@@ -45,13 +45,13 @@ public final class SelarasBytesMessage extends SelarasMessage implements BytesMe
   @Override
   public <T> T getBody(Class<T> wanted) throws JMSException {
     reset();
-return super.getBody(wanted);
+    return super.getBody(wanted);
   }
 
   @Override
   public void clearBody() {
     super.clearBody();
-buffer = ByteBuffer.allocate(0);
+    buffer = ByteBuffer.allocate(0);
   }
 
   @Override
@@ -67,14 +67,15 @@ buffer = ByteBuffer.allocate(0);
   @Override
   public long getBodyLength() throws JMSException {
     checkReadable();
-return buffer.limit();
+    return buffer.limit();
   }
 
   /** Returns the buffer, if this many bytes can be read from it. */
   private ByteBuffer readable(int bytes) throws JMSException {
     checkReadable();
     if (buffer.remaining() < bytes) {
-      throw new MessageEOFException("the value needs " + bytes + " bytes, but only " + buffer.remaining() + " are left");
+      throw new MessageEOFException(
+          "the value needs " + bytes + " bytes, but only " + buffer.remaining() + " are left");
     }
     return buffer;
   }
@@ -156,7 +157,7 @@ return buffer.limit();
   @Override
   public int readBytes(byte[] target) throws JMSException {
     checkReadable();
-return readBytes(target, target.length);
+    return readBytes(target, target.length);
   }
 
   @Override
@@ -231,7 +232,7 @@ return readBytes(target, target.length);
   @Override
   public void writeBytes(byte[] value, int offset, int length) throws JMSException {
     Objects.checkFromIndexSize(offset, length, value.length);
-writable(length).put(value, offset, length);
+    writable(length).put(value, offset, length);
   }
 
   @Override
@@ -242,17 +243,16 @@ writable(length).put(value, offset, length);
       throw Conversions.notPrimitive(value);
     }
     switch (type) {
-case BOOLEAN -> writeBoolean((Boolean) value);
-case BYTE -> writeByte((Byte) value);
-case SHORT -> writeShort((Short) value);
-case CHAR -> writeChar((Character) value);
-case INT -> writeInt((Integer) value);
-case LONG -> writeLong((Long) value);
-case FLOAT -> writeFloat((Float) value);
-case DOUBLE -> writeDouble((Double) value);
-case TEXT -> writeUTF((String) value);
-case BYTES -> writeBytes((byte[]) value);
-}
+      case BOOLEAN -> writeBoolean((Boolean) value);
+      case BYTE -> writeByte((Byte) value);
+      case SHORT -> writeShort((Short) value);
+      case CHAR -> writeChar((Character) value);
+      case INT -> writeInt((Integer) value);
+      case LONG -> writeLong((Long) value);
+      case FLOAT -> writeFloat((Float) value);
+      case DOUBLE -> writeDouble((Double) value);
+      case TEXT -> writeUTF((String) value);
+      case BYTES -> writeBytes((byte[]) value);
+    }
   }
-
 }

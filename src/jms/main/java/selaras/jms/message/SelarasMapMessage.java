@@ -29,7 +29,7 @@ public final class SelarasMapMessage extends SelarasMessage implements MapMessag
   @Override
   public void clearBody() {
     super.clearBody();
-entries.clear();
+    entries.clear();
   }
 
   @Override
@@ -159,7 +159,6 @@ entries.clear();
   @Override
   public void setBytes(String name, byte[] value, int offset, int length) throws JMSException {
     Objects.checkFromIndexSize(offset, length, value.length);
-setObject(name, Arrays.copyOfRange(value, offset, offset + length));
+    setObject(name, Arrays.copyOfRange(value, offset, offset + length));
   }
-
 }

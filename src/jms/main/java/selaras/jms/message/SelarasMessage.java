@@ -86,7 +86,8 @@ public class SelarasMessage implements Message {
   public <T> T getBody(Class<T> wanted) throws JMSException {
     Object body = body();
     if (body != null && !wanted.isInstance(body)) {
-      throw new MessageFormatException("the body is a " + body.getClass().getTypeName() + ", not a " + wanted.getTypeName());
+      throw new MessageFormatException(
+          "the body is a " + body.getClass().getTypeName() + ", not a " + wanted.getTypeName());
     }
     return body == null ? null : wanted.cast(body);
   }
@@ -214,7 +215,9 @@ public class SelarasMessage implements Message {
 
   @Override
   public String getJMSCorrelationID() {
-    return correlationId instanceof byte[] bytes ? new String(bytes, UTF_8) : (String) correlationId;
+    return correlationId instanceof byte[] bytes
+        ? new String(bytes, UTF_8)
+        : (String) correlationId;
   }
 
   @Override
@@ -224,7 +227,9 @@ public class SelarasMessage implements Message {
 
   @Override
   public byte[] getJMSCorrelationIDAsBytes() {
-    return correlationId instanceof String text ? text.getBytes(UTF_8) : (byte[]) Conversions.copy(correlationId);
+    return correlationId instanceof String text
+        ? text.getBytes(UTF_8)
+        : (byte[]) Conversions.copy(correlationId);
   }
 
   @Override
@@ -235,7 +240,7 @@ public class SelarasMessage implements Message {
   @Override
   public void clearProperties() {
     properties.clear();
- arePropertiesReadOnly = false;
+    arePropertiesReadOnly = false;
   }
 
   @Override
@@ -296,7 +301,8 @@ public class SelarasMessage implements Message {
   @Override
   public void setObjectProperty(String name, Object value) throws JMSException {
     if (arePropertiesReadOnly) {
-      throw new MessageNotWriteableException("the properties are read-only until clearProperties() is called");
+      throw new MessageNotWriteableException(
+          "the properties are read-only until clearProperties() is called");
     }
     PropertyRules.check(name, value);
     properties.put(name, value);
@@ -347,5 +353,4 @@ public class SelarasMessage implements Message {
   public String toString() {
     return getClass().getSimpleName() + "[" + messageId + " to " + destination + "]";
   }
-
 }

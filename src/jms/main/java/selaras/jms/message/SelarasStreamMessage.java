@@ -36,16 +36,16 @@ public final class SelarasStreamMessage extends SelarasMessage implements Stream
   @Override
   public void clearBody() {
     super.clearBody();
-fields.clear();
-position = 0;
-bytesRead = NOT_BEGUN;
+    fields.clear();
+    position = 0;
+    bytesRead = NOT_BEGUN;
   }
 
   @Override
   public void reset() {
     makeBodyReadOnly();
-position = 0;
-bytesRead = NOT_BEGUN;
+    position = 0;
+    bytesRead = NOT_BEGUN;
   }
 
   private Object current() throws JMSException {
@@ -143,7 +143,7 @@ bytesRead = NOT_BEGUN;
   @Override
   public void writeObject(Object value) throws JMSException {
     checkWritable();
-fields.add(Conversions.checkedCopy(value));
+    fields.add(Conversions.checkedCopy(value));
   }
 
   @Override
@@ -199,7 +199,6 @@ fields.add(Conversions.checkedCopy(value));
   @Override
   public void writeBytes(byte[] value, int offset, int length) throws JMSException {
     Objects.checkFromIndexSize(offset, length, value.length);
-writeObject(Arrays.copyOfRange(value, offset, offset + length));
+    writeObject(Arrays.copyOfRange(value, offset, offset + length));
   }
-
 }

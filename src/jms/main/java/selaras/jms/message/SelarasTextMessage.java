@@ -20,16 +20,17 @@ public final class SelarasTextMessage extends SelarasMessage implements TextMess
   @Override
   public void setText(String text) throws JMSException {
     checkWritable();
-this.text = text;
+    this.text = text;
   }
 
-@Override
-Object body() { return text; }
+  @Override
+  Object body() {
+    return text;
+  }
 
   @Override
   public void clearBody() {
     super.clearBody();
-text = null;
+    text = null;
   }
-
 }
