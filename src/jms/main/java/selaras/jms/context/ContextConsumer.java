@@ -22,7 +22,8 @@ final class ContextConsumer implements JMSConsumer {
   private final MessageConsumer consumer;
   private final Consumer<Message> onReceived;
 
-  private record Relay(Consumer<Message> onReceived, MessageListener listener) implements MessageListener {
+  private record Relay(Consumer<Message> onReceived, MessageListener listener)
+      implements MessageListener {
     @Override
     public void onMessage(Message message) {
       onReceived.accept(message);
@@ -47,7 +48,9 @@ final class ContextConsumer implements JMSConsumer {
 
   @Override
   public void setMessageListener(MessageListener listener) {
-    run(() -> consumer.setMessageListener(listener == null ? null : new Relay(onReceived, listener)));
+    run(
+        () ->
+            consumer.setMessageListener(listener == null ? null : new Relay(onReceived, listener)));
   }
 
   @Override
@@ -86,10 +89,12 @@ final class ContextConsumer implements JMSConsumer {
   public <T> T receiveBody(Class<T> type, long timeout) {
     Objects.requireNonNull(type, "type");
     if (!(consumer instanceof CheckingConsumer checking)) {
-      throw new JMSRuntimeException("receiveBody needs a consumer of Selaras, not " + consumer.getClass().getName());
+      throw new JMSRuntimeException(
+          "receiveBody needs a consumer of Selaras, not " + consumer.getClass().getName());
     }
     AtomicReference<T> body = new AtomicReference<>();
-    Message message = call(() -> checking.receive(timeout, next -> body.set(bodyOf(received(next), type))));
+    Message message =
+        call(() -> checking.receive(timeout, next -> body.set(bodyOf(received(next), type))));
     return message == null ? null : body.get();
   }
 
@@ -105,5 +110,4 @@ final class ContextConsumer implements JMSConsumer {
   public void close() {
     run(consumer::close);
   }
-
 }

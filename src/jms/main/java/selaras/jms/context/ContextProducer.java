@@ -50,7 +50,7 @@ final class ContextProducer implements JMSProducer {
   @Override
   public JMSProducer send(Destination destination, Message message) {
     run(() -> sendChecked(destination, message));
-return this;
+    return this;
   }
 
   private void sendChecked(Destination destination, Message message) throws JMSException {
@@ -120,7 +120,7 @@ return this;
   @Override
   public JMSProducer setDisableMessageID(boolean disableMessageId) {
     this.disableMessageId = disableMessageId;
-return this;
+    return this;
   }
 
   @Override
@@ -131,7 +131,7 @@ return this;
   @Override
   public JMSProducer setDisableMessageTimestamp(boolean disableMessageTimestamp) {
     this.disableMessageTimestamp = disableMessageTimestamp;
-return this;
+    return this;
   }
 
   @Override
@@ -142,10 +142,10 @@ return this;
   @Override
   public JMSProducer setDeliveryMode(int deliveryMode) {
     if (deliveryMode != DeliveryMode.PERSISTENT && deliveryMode != DeliveryMode.NON_PERSISTENT) {
-throw new JMSRuntimeException(deliveryMode + " is none of the modes of DeliveryMode");
-}
-this.deliveryMode = deliveryMode;
-return this;
+      throw new JMSRuntimeException(deliveryMode + " is none of the modes of DeliveryMode");
+    }
+    this.deliveryMode = deliveryMode;
+    return this;
   }
 
   @Override
@@ -156,10 +156,10 @@ return this;
   @Override
   public JMSProducer setPriority(int priority) {
     if (priority < 0 || priority > MAX_PRIORITY) {
-throw new JMSRuntimeException("the priority must be from 0 to 9, not " + priority);
-}
-this.priority = priority;
-return this;
+      throw new JMSRuntimeException("the priority must be from 0 to 9, not " + priority);
+    }
+    this.priority = priority;
+    return this;
   }
 
   @Override
@@ -170,7 +170,7 @@ return this;
   @Override
   public JMSProducer setTimeToLive(long timeToLive) {
     this.timeToLive = timeToLive;
-return this;
+    return this;
   }
 
   @Override
@@ -181,7 +181,7 @@ return this;
   @Override
   public JMSProducer setDeliveryDelay(long deliveryDelay) {
     this.deliveryDelay = deliveryDelay;
-return this;
+    return this;
   }
 
   @Override
@@ -192,7 +192,7 @@ return this;
   @Override
   public JMSProducer setAsync(CompletionListener completionListener) {
     this.completionListener = completionListener;
-return this;
+    return this;
   }
 
   @Override
@@ -203,8 +203,8 @@ return this;
   @Override
   public JMSProducer setJMSCorrelationIDAsBytes(byte[] correlationId) {
     headers.setJMSCorrelationIDAsBytes(correlationId);
-isCorrelatedByBytes = correlationId != null;
-return this;
+    isCorrelatedByBytes = correlationId != null;
+    return this;
   }
 
   @Override
@@ -215,8 +215,8 @@ return this;
   @Override
   public JMSProducer setJMSCorrelationID(String correlationId) {
     headers.setJMSCorrelationID(correlationId);
-isCorrelatedByBytes = false;
-return this;
+    isCorrelatedByBytes = false;
+    return this;
   }
 
   @Override
@@ -227,7 +227,7 @@ return this;
   @Override
   public JMSProducer setJMSType(String type) {
     headers.setJMSType(type);
-return this;
+    return this;
   }
 
   @Override
@@ -238,7 +238,7 @@ return this;
   @Override
   public JMSProducer setJMSReplyTo(Destination replyTo) {
     headers.setJMSReplyTo(replyTo);
-return this;
+    return this;
   }
 
   @Override
@@ -249,8 +249,8 @@ return this;
   @Override
   public JMSProducer setProperty(String name, Object value) {
     run(() -> PropertyRules.check(name, value));
-properties.put(name, value);
-return this;
+    properties.put(name, value);
+    return this;
   }
 
   @Override
@@ -351,7 +351,6 @@ return this;
   @Override
   public JMSProducer clearProperties() {
     properties.clear();
-return this;
+    return this;
   }
-
 }

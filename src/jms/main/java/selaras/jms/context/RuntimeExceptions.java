@@ -54,27 +54,27 @@ public final class RuntimeExceptions {
   public static JMSRuntimeException of(JMSException e) {
     String text = e.getMessage();
     String code = e.getErrorCode();
-if (e instanceof jakarta.jms.IllegalStateException) {
-return new IllegalStateRuntimeException(text, code, e);
-} else if (e instanceof InvalidClientIDException) {
-return new InvalidClientIDRuntimeException(text, code, e);
-} else if (e instanceof InvalidDestinationException) {
-return new InvalidDestinationRuntimeException(text, code, e);
-} else if (e instanceof InvalidSelectorException) {
-return new InvalidSelectorRuntimeException(text, code, e);
-} else if (e instanceof JMSSecurityException) {
-return new JMSSecurityRuntimeException(text, code, e);
-} else if (e instanceof MessageFormatException) {
-return new MessageFormatRuntimeException(text, code, e);
-} else if (e instanceof MessageNotWriteableException) {
-return new MessageNotWriteableRuntimeException(text, code, e);
-} else if (e instanceof ResourceAllocationException) {
-return new ResourceAllocationRuntimeException(text, code, e);
-} else if (e instanceof TransactionInProgressException) {
-return new TransactionInProgressRuntimeException(text, code, e);
-} else if (e instanceof TransactionRolledBackException) {
-return new TransactionRolledBackRuntimeException(text, code, e);
-}
-return new JMSRuntimeException(text, code, e);
-}
+    if (e instanceof jakarta.jms.IllegalStateException) {
+      return new IllegalStateRuntimeException(text, code, e);
+    } else if (e instanceof InvalidClientIDException) {
+      return new InvalidClientIDRuntimeException(text, code, e);
+    } else if (e instanceof InvalidDestinationException) {
+      return new InvalidDestinationRuntimeException(text, code, e);
+    } else if (e instanceof InvalidSelectorException) {
+      return new InvalidSelectorRuntimeException(text, code, e);
+    } else if (e instanceof JMSSecurityException) {
+      return new JMSSecurityRuntimeException(text, code, e);
+    } else if (e instanceof MessageFormatException) {
+      return new MessageFormatRuntimeException(text, code, e);
+    } else if (e instanceof MessageNotWriteableException) {
+      return new MessageNotWriteableRuntimeException(text, code, e);
+    } else if (e instanceof ResourceAllocationException) {
+      return new ResourceAllocationRuntimeException(text, code, e);
+    } else if (e instanceof TransactionInProgressException) {
+      return new TransactionInProgressRuntimeException(text, code, e);
+    } else if (e instanceof TransactionRolledBackException) {
+      return new TransactionRolledBackRuntimeException(text, code, e);
+    }
+    return new JMSRuntimeException(text, code, e);
+  }
 }

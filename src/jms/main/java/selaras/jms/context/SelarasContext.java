@@ -108,7 +108,8 @@ public class SelarasContext implements JMSContext {
   public JMSContext createContext(int sessionMode) {
     checkOpen();
     checkMode(sessionMode);
-    SelarasContext other = new SelarasContext(connection, () -> connection.get().createSession(sessionMode));
+    SelarasContext other =
+        new SelarasContext(connection, () -> connection.get().createSession(sessionMode));
     other.session(); // an application server refuses a second session, and must say so here
     connection.addUser();
     return other;
@@ -136,7 +137,7 @@ public class SelarasContext implements JMSContext {
   @Override
   public JMSProducer createProducer() {
     session();
-return new ContextProducer(this);
+    return new ContextProducer(this);
   }
 
   @Override
@@ -177,13 +178,13 @@ return new ContextProducer(this);
   @Override
   public void setAutoStart(boolean autoStart) {
     checkOpen();
-this.autoStart = autoStart;
+    this.autoStart = autoStart;
   }
 
   @Override
   public boolean getAutoStart() {
     checkOpen();
-return autoStart;
+    return autoStart;
   }
 
   @Override
@@ -316,7 +317,8 @@ return autoStart;
   }
 
   @Override
-  public JMSConsumer createDurableConsumer(Topic topic, String name, String selector, boolean noLocal) {
+  public JMSConsumer createDurableConsumer(
+      Topic topic, String name, String selector, boolean noLocal) {
     return consumer(() -> session().createDurableConsumer(topic, name, selector, noLocal));
   }
 

@@ -26,5 +26,4 @@ public final class SelarasXaContext extends SelarasContext implements XAJMSConte
   public XAResource getXAResource() {
     return ((XASession) session()).getXAResource();
   }
-
 }
