@@ -31,9 +31,23 @@ class Refused(Exception):
     """The service refused the call. A retry would get the same response."""
 
 
+IDLE = []  # the name and the latest number of each series of request ids that has no open call
+
+
 def call(method, path, body=None, wait=0, patience=15):
+    """Makes a call with the next id of a series, so that the cluster can forget the response before it."""
+    try:
+        name, number = IDLE.pop()
+    except IndexError:
+        name, number = uuid.uuid4().hex, 0
+    try:  # the process id keeps a forked process out of the series of its parent
+        return send(method, path, body, f"series~{name}-{os.getpid()}~{number + 1}", wait, patience)
+    finally:
+        IDLE.append((name, number + 1))
+
+
+def send(method, path, body, request_id, wait, patience):
     """Calls one node after the other until one responds. All attempts have one request_id, so they take effect once."""
-    request_id = str(uuid.uuid4())
     if method == "GET":
         path, data = f"{path}&request_id={request_id}", None
     else:
@@ -106,7 +120,12 @@ class Lock:
 def work(queue, handle, lease=30, rounds=itertools.count()):
     """Calls handle(message, held) for each message. A failed message is redelivered, and duplicates are possible."""
     for _ in rounds:
-        got = call("GET", f"/queue/consume/{queue}?wait_ms=20000&visibility_ms={lease * 1000}", wait=20)
+        try:
+            got = call("GET", f"/queue/consume/{queue}?wait_ms=20000&visibility_ms={lease * 1000}", wait=20)
+        except Refused as refusal:
+            if refusal.args[0]["title"] != "request superseded":
+                raise
+            continue  # a response was lost, and its message has gone to another consumer
         if "receipt" not in got:
             continue
         receipt = {"receipt": got["receipt"]}

@@ -11,7 +11,10 @@ info:
     member and query parameter that it does not know. Any other call answers 400 to one of its own in another
     spelling or place, such as ttl for ttl_ms, and ignores the rest. Every call
     that changes something accepts a request_id. If it is sent again with the same request_id within five minutes,
-    to any node, it gets the same response and has no second effect.
+    to any node, it gets the same response and has no second effect. A request_id of the form series~NAME~NUMBER,
+    with a random name of 16 to 64 characters and a number from 1, belongs to a series of calls that are made one
+    after the other. Only the latest response of a series is kept, and a call with a lower number may get 409 request
+    superseded.
 servers:
   - {url: /, description: This node}
 tags:
@@ -1746,7 +1749,7 @@ components:
     Locked:
       description: >-
         locked by another holder (with the holders), deadlock (with the cycle), permits differ, session of
-        another holder, or request id reused
+        another holder, request id reused, or request superseded
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}

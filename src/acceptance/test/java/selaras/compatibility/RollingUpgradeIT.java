@@ -11,10 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import selaras.client.Selaras;
 import selaras.testing.Answer;
 import selaras.testing.Api;
 import selaras.testing.Directories;
@@ -24,11 +27,11 @@ import selaras.testing.Ports;
 import selaras.testing.RealRedis;
 
 /**
- * Tests a rolling upgrade from the release to this build. All nodes but the last are replaced one
- * after the other by nodes of this build, which continue with the files of the replaced nodes.
- * After each step every node must share locks, messages and cached values with the next one. There
- * are two nodes by default, so that both have to write every log entry; {@code
- * -Dselaras.upgrade.nodes=3} adds a third one.
+ * Tests a rolling upgrade from the release to this build. All nodes are replaced one after the
+ * other by nodes of this build, which continue with the files of the replaced nodes. After each
+ * step every node must share locks, messages and cached values with the next one. There are two
+ * nodes by default, so that both have to write every log entry; {@code -Dselaras.upgrade.nodes=3}
+ * adds a third one.
  */
 @Tag("long")
 class RollingUpgradeIT {
@@ -39,6 +42,8 @@ class RollingUpgradeIT {
 
   private static final String TRACE =
       "\"traceparent\":\"00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01\"";
+
+  private static final String SERIES = "series~0123456789abcdef~";
 
   private final int port = Ports.free(2 * NODES.size());
   private final RealRedis redis = RealRedis.inMemory();
@@ -54,7 +59,7 @@ class RollingUpgradeIT {
     nodes.forEach(NodeProcess::awaitReady);
     String kept = lock(0, "kept").string("lock_id");
 
-    for (int node : NODES.subList(0, NODES.size() - 1)) {
+    for (int node : NODES) {
       nodes.get(node).close();
       nodes.set(node, start(node, Path.of("")));
       nodes.get(node).awaitReady();
@@ -62,7 +67,53 @@ class RollingUpgradeIT {
       NODES.forEach(this::worksWithTheOthers);
       Answer renewed = post(node, "/lock/renew", "{\"lock_id\":\"" + kept + "\"}");
       assertThat(renewed.number("fencing_token")).isEqualTo(1);
+      if (node == 0) {
+        numberedIdsWorkAsPlainOnes();
+      }
     }
+    numberedIdsBecomeSeries();
+  }
+
+  /** Repeats calls in falling order at every node, and uses the Java client with each. */
+  private void numberedIdsWorkAsPlainOnes() {
+    for (int node : NODES) {
+      for (int number : List.of(2, 1)) {
+        numberedLock(node, number).ok();
+        numberedProduce(node, number).ok();
+      }
+      try (Selaras client = Selaras.connect("http://127.0.0.1:" + (port + 2 * node))) {
+        client.lock("of-client", TIMEOUT).close();
+        client.send("of-client", node);
+        client.evict("of-client");
+      }
+    }
+    assertThat(api(0).get(1, "/queue/stats/numbered").ok().number("depth")).isEqualTo(2);
+  }
+
+  private void numberedIdsBecomeSeries() {
+    AtomicInteger number = new AtomicInteger(2);
+    Eventually.holds(
+        "delayed calls are refused",
+        TIMEOUT,
+        () -> {
+          int later = number.addAndGet(2);
+          numberedLock(0, later);
+          numberedProduce(0, later);
+          return Stream.of(numberedLock(1, later - 1), numberedProduce(1, later - 1))
+              .allMatch(
+                  it -> it.status() == 409 && it.string("title").equals("request superseded"));
+        });
+    numberedLock(1, 1).ok();
+  }
+
+  private Answer numberedLock(int node, int number) {
+    String body = "{\"resource_id\":\"numbered\",\"holder_id\":\"h\",\"request_id\":\"%s\"}";
+    return api(node).post(1, "/lock", body.formatted(SERIES + number));
+  }
+
+  private Answer numberedProduce(int node, int number) {
+    String body = "{\"message\":1,\"key\":\"k\",\"request_id\":\"%s\"}";
+    return api(node).post(1, "/queue/produce/numbered", body.formatted(SERIES + number));
   }
 
   /** Checks that a lock, a message and a cached value can pass from this node to the next one. */

@@ -143,7 +143,7 @@ public final class LockSpec {
    *
    * @param lease the lease time to request, unless the lock has a longer minimum time
    */
-  ApiCall call(String holderId, String requestId, Duration lease, Duration wait) {
+  ApiCall call(String holderId, Duration lease, Duration wait) {
     JsonObject body = parts.size() == 1 ? parts.get(0).json() : new JsonObject();
     if (parts.size() > 1) {
       JsonArray resources = new JsonArray();
@@ -151,7 +151,6 @@ public final class LockSpec {
       body.add("resources", resources);
     }
     body.addProperty("holder_id", holderId);
-    body.addProperty("request_id", requestId);
     body.addProperty("ttl_ms", Math.max(lease.toMillis(), atLeast.toMillis()));
     body.addProperty("wait_ms", wait.toMillis());
     body.addProperty("delay_ms", delay.toMillis());

@@ -147,8 +147,7 @@ final class Locker {
   Optional<Reservation> reserve(String resource, Duration time) {
     checkOpen();
     LockSpec spec = LockSpec.exclusive(resource);
-    String requestId = ClientParts.randomId();
-    Answer answer = sendRequest(spec, holderId(requestId), requestId, time, Duration.ZERO);
+    Answer answer = sendRequest(spec, newHolderId(), time, Duration.ZERO);
     if (answer.isProblem("locked-by-another-holder")) {
       return Optional.empty();
     }
@@ -157,8 +156,8 @@ final class Locker {
     return taken.releaseIfExpired() ? Optional.empty() : Optional.of(taken);
   }
 
-  private String holderId(String requestId) {
-    return parts.options().name() + "/" + requestId;
+  private String newHolderId() {
+    return parts.options().name() + "/" + ClientParts.randomId();
   }
 
   private Duration until(long end) {
@@ -172,11 +171,9 @@ final class Locker {
 
   private Optional<HeldLock> acquireUntil(LockSpec spec, long end, Duration longestWait) {
     while (true) {
-      String requestId = ClientParts.randomId();
-      String holderId = holderId(requestId);
+      String holderId = newHolderId();
       Duration lease = parts.options().lease();
-      Answer answer =
-          sendRequest(spec, holderId, requestId, lease, shorter(until(end), longestWait));
+      Answer answer = sendRequest(spec, holderId, lease, shorter(until(end), longestWait));
       if (answer.isSuccess()) {
         Optional<HeldLock> lock = start(spec, holderId, answer);
         if (lock.isPresent() || isOver(end)) {
@@ -203,10 +200,9 @@ final class Locker {
     }
   }
 
-  private Answer sendRequest(
-      LockSpec spec, String holderId, String requestId, Duration lease, Duration wait) {
+  private Answer sendRequest(LockSpec spec, String holderId, Duration lease, Duration wait) {
     Duration timeout = parts.options().timeout();
-    ApiCall call = spec.call(holderId, requestId, lease, wait);
+    ApiCall call = spec.call(holderId, lease, wait).withRequestId();
     CallTimeouts timeouts =
         wait.isZero()
             ? CallTimeouts.of(timeout)

@@ -39,7 +39,7 @@ public final class ManagedQueue {
   public void define(QueueSettings settings) {
     JsonObject body = new JsonObject();
     settings.members().forEach((member, value) -> body.add(member, json(value)));
-    parts.calls().call(ApiCall.put("/queue/" + name, withId(body)));
+    parts.calls().call(ApiCall.put("/queue/" + name, body).withRequestId());
   }
 
   private static JsonPrimitive json(Object value) {
@@ -116,11 +116,9 @@ public final class ManagedQueue {
 
   private int redrive(JsonObject body) {
     return (int)
-        parts.calls().call(ApiCall.post("/queue/redrive/" + name, withId(body))).number("redriven");
-  }
-
-  private static JsonObject withId(JsonObject body) {
-    body.addProperty("request_id", ClientParts.randomId());
-    return body;
+        parts
+            .calls()
+            .call(ApiCall.post("/queue/redrive/" + name, body).withRequestId())
+            .number("redriven");
   }
 }

@@ -52,8 +52,7 @@ final class Producer {
   }
 
   private Answer produce(String path, JsonObject body) {
-    body.addProperty("request_id", ClientParts.randomId());
-    return parts.calls().call(ApiCall.post(path, body));
+    return parts.calls().call(ApiCall.post(path, body).withRequestId());
   }
 
   /**

@@ -208,8 +208,7 @@ final class ReadThrough {
   }
 
   private CompletableFuture<Answer> remove(String key) {
-    String path = "/cache/%s?consistency=strict&request_id=%s";
-    ApiCall call = ApiCall.delete(path.formatted(encoded(key), ClientParts.randomId()));
+    ApiCall call = ApiCall.delete("/cache/" + encoded(key) + "?consistency=strict").withRequestId();
     return parts.calls().send(call, CallTimeouts.of(parts.options().timeout()));
   }
 

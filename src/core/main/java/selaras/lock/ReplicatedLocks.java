@@ -10,7 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import selaras.access.Owner;
 import selaras.consensus.Replicated;
+import selaras.input.NumberedId;
 import selaras.lock.table.LockCodec;
+import selaras.lock.table.LockCommand;
 import selaras.lock.table.LockEvent;
 import selaras.lock.table.LockLimits;
 import selaras.lock.table.LockOutcome;
@@ -35,6 +37,7 @@ public final class ReplicatedLocks implements Replicated {
   private long index;
   private int ordinal;
   private volatile long footprint;
+  private volatile boolean missesSeries;
 
   /**
    * @param listeners receive each event of the table, one after the other
@@ -58,7 +61,10 @@ public final class ReplicatedLocks implements Replicated {
 
   @Override
   public synchronized byte[] apply(long entry, byte[] command) {
-    LockOutcome outcome = table.apply(LockCodec.decode(command));
+    LockCommand decoded = LockCodec.decode(command);
+    LockOutcome outcome = table.apply(decoded);
+    missesSeries =
+        !table.keepsSeries() && (missesSeries || NumberedId.parse(decoded.requestId()).isPresent());
     footprint = table.footprint();
     counters.answered(outcome);
     return OutcomeCodec.encode(outcome);
@@ -105,6 +111,11 @@ public final class ReplicatedLocks implements Replicated {
 
   public long now() {
     return read(LockTable::now);
+  }
+
+  /** Returns whether callers send numbered request ids, which the table takes for plain ones. */
+  boolean missesSeries() {
+    return missesSeries;
   }
 
   LockLimits limits() {

@@ -1,11 +1,11 @@
 -- Acknowledges delivered messages, which are then removed.
--- Uses    queue/prelude, queue/together, queue/report, queue/meta, queue/discard
+-- Uses    queue/prelude, queue/together, queue/report, queue/meta, queue/discard, store/answers
 -- Calls   queue/next-of-keys
 -- KEYS    of each call (together.lua): the key of the remembered answer, if the client sent a request id
 -- ARGV    of each call: its id, or '' if the client sent one; then the sequence of each message; then
 --         <delivery>:<token>: from the receipt of each message
 -- Returns for each call a text with commas between the results: for each message 'done', or 'not latest' if the
---         receipt is not that of the latest delivery
+--         receipt is not that of the latest delivery. Or 'superseded' for the whole call
 local each = tonumber(ARGV[1]) -- the number of messages of a call
 local answer_ms = ARGV[2] -- how long the answers to request ids of clients are remembered
 local IDS, ANSWERS = 2, 13 -- the numbers of arguments and keys before those of the first call
@@ -17,12 +17,13 @@ local RECEIPTS = SEQUENCES + messages
 local known = redis.call('HMGET', RECENT, 'begun', unpack(ARGV, IDS + 1, SEQUENCES))
 local key_of = {} -- only for calls whose clients sent a request id
 if KEYS[ANSWERS + 1] then
-  local theirs, last = redis.call('MGET', unpack(KEYS, ANSWERS + 1)), 0
+  local theirs, last = recall_answers(ANSWERS + 1, #KEYS), 0
   for call = 1, calls do
     if ARGV[IDS + call] == '' then
       last = last + 1
       key_of[call] = KEYS[ANSWERS + last]
-      known[1 + call] = theirs[last] and table.concat(cmsgpack.unpack(theirs[last]), ',')
+      local kept = theirs[last]
+      known[1 + call] = kept and (kept == 'superseded' and kept or table.concat(cmsgpack.unpack(kept), ','))
     end
   end
 end
@@ -75,7 +76,7 @@ for call = 1, calls do
     for word in string.gmatch(out[call], '[^,]+') do
       words[#words + 1] = word
     end
-    redis.call('SET', key_of[call], cmsgpack.pack(words), 'PX', answer_ms)
+    keep_answer(key_of[call], cmsgpack.pack(words), answer_ms)
   elseif out[call] ~= 'not latest' then
     new[#new + 1] = ARGV[IDS + call]
     new[#new + 1] = out[call]

@@ -1,12 +1,12 @@
 -- Appends messages after it has checked their request id, their deduplication id and the fence. They may have a delay.
 -- The answer for each message is remembered under a key of its own, unless the message was refused.
--- Uses    queue/producing, store/fence
+-- Uses    queue/producing, store/fence, store/answers
 -- KEYS    common (together.lua): 14 the fence, if there is a token;
 --         of each call: for each message the key of its answer; then for each message the key that remembers its
 --         deduplication id, or the key of its answer again if it has none
 -- ARGV    of each call: the label of each message, then the content of each (message.lua), then the delay of each in ms
 -- Returns for each call a text with commas between the results: for each message its id, 'duplicate' and the id of
---         the message that was stored before, 'full', or 'stale' and the newest token
+--         the message that was stored before, 'full', 'superseded', or 'stale' and the newest token
 local answer_ms = ARGV[4] -- how long the answers are remembered
 local dedup_ms = ARGV[5] -- how long deduplication ids are remembered
 local fence, seen_elsewhere, token, fence_ms = KEYS[14], ARGV[6], ARGV[7], ARGV[8] -- see store/fence.lua
@@ -37,7 +37,7 @@ local function store(i)
   local has_dedup_id = dedup_key ~= answer_key
   local twin = has_dedup_id and twin_of(dedup_key)
   if twin then
-    redis.call('SET', answer_key, 'duplicate ' .. twin, 'PX', answer_ms)
+    keep_answer(answer_key, 'duplicate ' .. twin, answer_ms)
     return 'duplicate ' .. twin
   end
   if newer == nil then
@@ -50,14 +50,14 @@ local function store(i)
   if not id then
     return 'full'
   end
-  redis.call('SET', answer_key, id, 'PX', answer_ms)
+  keep_answer(answer_key, id, answer_ms)
   if has_dedup_id then
     redis.call('SET', dedup_key, id, 'PX', dedup_ms)
   end
   return id
 end
 
-local known = redis.call('MGET', unpack(KEYS, ANSWERS + 1, DEDUPS))
+local known = recall_answers(ANSWERS + 1, DEDUPS)
 local out = {}
 for call = 1, calls do
   local answers = {}

@@ -65,6 +65,7 @@ public class Node implements ServletContextListener {
     System.gc();
     parts.consensus.start();
     parts.leaseExpirer.start();
+    parts.seriesStarter.start();
     parts.lockMirror.start(parts.settings.mirrorInterval);
     parts.store.startChecks();
     parts.invalidationListener.start();
@@ -132,6 +133,7 @@ public class Node implements ServletContextListener {
     parts.invalidationListener.close();
     parts.cacheOrigin.close();
     parts.lockMirror.close();
+    parts.seriesStarter.close();
     parts.leaseExpirer.close();
     parts.consensus.close();
     parts.callbacks.close();

@@ -31,6 +31,7 @@ import selaras.lock.LockSettings;
 import selaras.lock.Locks;
 import selaras.lock.PendingGrants;
 import selaras.lock.ReplicatedLocks;
+import selaras.lock.SeriesStarter;
 import selaras.lock.TableRoom;
 import selaras.lock.redis.RedisMirror;
 import selaras.queue.HiddenQueue;
@@ -57,6 +58,7 @@ import selaras.queue.redis.TopicQueues;
 import selaras.queue.transaction.TransactionKeeper;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisStore;
+import selaras.store.redis.RememberedAnswers;
 import selaras.topic.Forwarders;
 import selaras.topic.redis.RedisTopicLog;
 import selaras.topic.redis.RedisTopics;
@@ -120,6 +122,8 @@ final class Parts {
 
   private final Fences fences = new Fences(settings.fenceMemory, store);
 
+  private final RememberedAnswers answers = new RememberedAnswers(() -> this.upgradeGate.wasOpen());
+
   // locks
 
   final PendingGrants pendingGrants =
@@ -137,6 +141,8 @@ final class Parts {
 
   final LeaseExpirer leaseExpirer =
       new LeaseExpirer(self, consensus, lockTable, pendingGrants, lockSettings.limits());
+  final SeriesStarter seriesStarter =
+      new SeriesStarter(consensus, lockTable, consensus::areAllUpgraded);
   final LockMirror lockMirror =
       new LockMirror(
           consensus, lockTable, lockEvents, new RedisMirror(self, store, settings.mirrorKey));
@@ -149,7 +155,8 @@ final class Parts {
 
   // the cache
 
-  final RedisOrigin cacheOrigin = new RedisOrigin(self, store, settings.cacheChannels, fences);
+  final RedisOrigin cacheOrigin =
+      new RedisOrigin(self, store, settings.cacheChannels, fences, answers);
 
   @Produces @Singleton
   final CoherentCache cache =
@@ -169,7 +176,7 @@ final class Parts {
 
   @Produces @Singleton final PartitionOwners partitionOwners = new PartitionOwners(self, liveNodes);
   private final PartitionScripts partitions =
-      new PartitionScripts(store.scripts(), settings.queueCallsMax);
+      new PartitionScripts(store.scripts(), settings.queueCallsMax, answers);
 
   @Produces @Singleton
   final RedisQueueCatalog queueCatalog =

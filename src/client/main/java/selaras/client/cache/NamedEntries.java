@@ -175,8 +175,8 @@ public final class NamedEntries {
   CompletableFuture<Answer> writeStrictly(Found read, Content content, Duration ttl) {
     JsonObject body = body(read, content, ttl);
     body.addProperty("consistency", "strict");
-    body.addProperty("request_id", randomId()); // a retry must not conflict with the first attempt
-    return transport.send(ApiCall.post("/cache", body), patient);
+    // with an id, since a retry must not conflict with the first attempt
+    return transport.send(ApiCall.post("/cache", body).withRequestId(), patient);
   }
 
   /** Returns whether a write has stored its entry, and throws if it was refused. */

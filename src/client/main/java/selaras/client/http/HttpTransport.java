@@ -31,6 +31,7 @@ public final class HttpTransport implements Transport {
   final LongSupplier nanos;
   private final Supplier<Optional<String>> token;
   private final WireClient wire;
+  private final RequestSeries series;
   private final LeaderChoice leaders = new LeaderChoice(this);
   private final Set<RetriedCall> open = ConcurrentHashMap.newKeySet();
   private final Set<FailoverStream> streams = ConcurrentHashMap.newKeySet();
@@ -54,6 +55,7 @@ public final class HttpTransport implements Transport {
     this.delayedTasks = delayedTasks;
     this.nanos = nanos;
     this.token = token;
+    this.series = new RequestSeries(nanos);
     for (CallKind kind : CallKind.values()) {
       slots.put(kind, new Slots(kind == CallKind.WAIT ? Integer.MAX_VALUE : MAX_CALLS));
     }
@@ -66,6 +68,14 @@ public final class HttpTransport implements Transport {
 
   @Override
   public CompletableFuture<Answer> send(ApiCall call, CallTimeouts timeouts) {
+    if (call.ownId().isEmpty()) {
+      return start(call, timeouts, () -> {});
+    }
+    RequestSeries.Id id = series.begin();
+    return start(call.withOwnId(id.toString()), timeouts, () -> series.end(id));
+  }
+
+  private CompletableFuture<Answer> start(ApiCall call, CallTimeouts timeouts, Runnable atEnd) {
     if (closed) {
       String why = call + ": the client is closed";
       return CompletableFuture.failedFuture(new NoAnswerException(why, false));
@@ -73,6 +83,7 @@ public final class HttpTransport implements Transport {
     RetriedCall sending = new RetriedCall(this, call, timeouts);
     open.add(sending);
     CompletableFuture<Answer> answer = sending.start();
+    answer.whenComplete((decision, failure) -> atEnd.run());
     if (closed) {
       sending.fail("the client is closed");
     }

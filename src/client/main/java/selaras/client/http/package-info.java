@@ -8,7 +8,8 @@
  * error, a broken connection, a timeout or a response that is not from Selaras ({@code
  * OwnResponses}) does not decide it. Then the same request goes to the next node, and the earlier
  * attempt stays open, because the first decision of any node is valid. Therefore every call that
- * changes something either carries a {@code request_id} or is idempotent.
+ * changes something either is idempotent or carries a request id ({@code ApiCall.withRequestId}),
+ * which the transport numbers ({@code RequestSeries}).
  *
  * <p>Everything here is asynchronous and limited by the timeouts of {@link
  * selaras.client.http.CallTimeouts}. Cancelling the future of a call closes the connections of its

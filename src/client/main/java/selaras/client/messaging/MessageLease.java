@@ -278,10 +278,8 @@ public final class MessageLease {
   private void returnWith(JsonObject body) {
     settle(
         "nack",
-        its -> {
-          MessageSource.addRequestId(body);
-          return source.call("nack", body, Duration.ofNanos(its.end() - source.clock.getAsLong()));
-        });
+        its ->
+            source.callOnce("nack", body, Duration.ofNanos(its.end() - source.clock.getAsLong())));
   }
 
   private void settle(String verb, Function<Receipt, CompletableFuture<Answer>> call) {

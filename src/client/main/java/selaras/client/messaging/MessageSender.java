@@ -5,7 +5,6 @@ import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import selaras.client.http.Answer;
@@ -78,9 +77,8 @@ public final class MessageSender {
 
   /** Sends even one message as a batch, since the response then does not repeat its content. */
   CompletableFuture<Answer> send(String path, List<String> entries) {
-    String end = "],\"request_id\":\"" + UUID.randomUUID() + "\"}";
-    StringJoiner body = new StringJoiner(",", "{\"messages\":[", end);
+    StringJoiner body = new StringJoiner(",", "{\"messages\":[", "]}");
     entries.forEach(body::add);
-    return transport.send(new ApiCall("POST", path, body.toString()), timeouts);
+    return transport.send(new ApiCall("POST", path, body.toString()).withRequestId(), timeouts);
   }
 }

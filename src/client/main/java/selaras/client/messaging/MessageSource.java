@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -80,16 +79,10 @@ public final class MessageSource {
     this.queue = queue;
     this.lease = lease;
     this.beforeNext = beforeNext;
-    this.acknowledgements = shared("ack", MessageSource::addRequestId);
+    this.acknowledgements = shared("ack", body -> {});
     this.extensions = shared("extend", body -> body.addProperty("visibility_ms", lease.toMillis()));
-    this.returns = shared("nack", MessageSource::addRequestId);
-    this.untriedReturns =
-        shared(
-            "nack",
-            body -> {
-              body.addProperty("untried", true);
-              addRequestId(body);
-            });
+    this.returns = shared("nack", body -> {});
+    this.untriedReturns = shared("nack", body -> body.addProperty("untried", true));
   }
 
   /**
@@ -146,12 +139,8 @@ public final class MessageSource {
     }
     members.accept(body);
     long end = messages.stream().mapToLong(Receipt::end).min().orElseThrow();
-    return call(verb, body, Duration.ofNanos(Math.max(1, end - clock.getAsLong())));
-  }
-
-  /** Each call gets a new id, since the service repeats a refusal for the same id. */
-  static void addRequestId(JsonObject body) {
-    body.addProperty("request_id", UUID.randomUUID().toString());
+    Duration left = Duration.ofNanos(Math.max(1, end - clock.getAsLong()));
+    return verb.equals("extend") ? call(verb, body, left) : callOnce(verb, body, left);
   }
 
   /** Returns the executor of the responses. */
@@ -251,8 +240,15 @@ public final class MessageSource {
 
   /** Sends a call about a message, and retries it for the given time. */
   CompletableFuture<Answer> call(String verb, JsonObject body, Duration atMost) {
-    return transport.send(
-        ApiCall.post("/queue/" + verb + "/" + encoded(), body),
-        CallTimeouts.of(atMost, beforeNext));
+    return transport.send(post(verb, body), CallTimeouts.of(atMost, beforeNext));
+  }
+
+  /** Does the same under a new request id, for a call that must not take effect twice. */
+  CompletableFuture<Answer> callOnce(String verb, JsonObject body, Duration atMost) {
+    return transport.send(post(verb, body).withRequestId(), CallTimeouts.of(atMost, beforeNext));
+  }
+
+  private ApiCall post(String verb, JsonObject body) {
+    return ApiCall.post("/queue/" + verb + "/" + encoded(), body);
   }
 }

@@ -7,7 +7,6 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import selaras.client.http.Answer;
@@ -101,17 +100,14 @@ public final class TransactionalQueues {
 
   /** Sends a message outside of a transaction. */
   public CompletableFuture<Answer> send(Outgoing message) {
-    JsonObject body = message.body();
-    body.addProperty("request_id", UUID.randomUUID().toString());
-    return transport.send(ApiCall.post(message.path(), body), timeouts);
+    return transport.send(ApiCall.post(message.path(), message.body()).withRequestId(), timeouts);
   }
 
   /** Acknowledges a message outside of a transaction. */
   CompletableFuture<Answer> acknowledge(MessageLease message) {
     JsonObject body = message.transacted();
     String path = "/queue/ack/" + ApiCall.encoded(body.remove("queue").getAsString());
-    body.addProperty("request_id", UUID.randomUUID().toString());
-    return transport.send(ApiCall.post(path, body), timeoutsWhenDecided);
+    return transport.send(ApiCall.post(path, body).withRequestId(), timeoutsWhenDecided);
   }
 
   /** Sends the messages and acknowledges the received ones, all of them or none. */

@@ -8,7 +8,7 @@ import selaras.store.redis.RememberedAnswers;
 /**
  * The names of the Redis keys that belong to one key of the cache. All of them have the hash tag of
  * the key's partition, so they are in one slot. Two different keys of the cache never have an entry
- * or a remembered response of the same name.
+ * of the same name, and share a remembered response only within a series of requests.
  */
 record EntryKeys(int partition, String key) {
   /** The Redis key of the set of nodes that may be serving copies. */
@@ -32,12 +32,12 @@ record EntryKeys(int partition, String key) {
    * Returns the Redis keys for a write or deletion: the entry, its partition, and the remembered
    * response if the request has an id.
    */
-  List<String> forWriting(String verb, Optional<String> requestId) {
+  List<String> forWriting(String verb, Optional<String> requestId, RememberedAnswers answers) {
     List<String> all = new ArrayList<>(3);
     all.add(entry());
     all.add(partition(partition));
     String prefix = partition(partition) + ":request:";
-    requestId.ifPresent(id -> all.add(RememberedAnswers.key(prefix, verb, key, id)));
+    requestId.ifPresent(id -> all.add(answers.reference(prefix, verb, key, id)));
     return all;
   }
 }

@@ -40,14 +40,21 @@ public final class RedisOrigin implements Origin, AutoCloseable {
   private final RedisScripts scripts;
   private final ChannelSettings settings;
   private final Fences fences;
+  private final RememberedAnswers answers;
   private final DirectoryCleaner directory;
 
-  public RedisOrigin(NodeId self, RedisStore store, ChannelSettings settings, Fences fences) {
+  public RedisOrigin(
+      NodeId self,
+      RedisStore store,
+      ChannelSettings settings,
+      Fences fences,
+      RememberedAnswers answers) {
     this.self = self.value();
     this.store = store;
     this.scripts = store.scripts();
     this.settings = settings;
     this.fences = fences;
+    this.answers = answers;
     this.directory = new DirectoryCleaner(self, store);
   }
 
@@ -88,7 +95,7 @@ public final class RedisOrigin implements Origin, AutoCloseable {
             text(put.ttlMillis()),
             text(put.ifVersion()),
             answerMemory(put.requestId()));
-    var keys = keys(put.key()).forWriting("put", put.requestId());
+    var keys = keys(put.key()).forWriting("put", put.requestId(), answers);
     return begin(WRITE, keys, args, put.fence())
         .thenApply(reply -> answer((List<?>) reply, put.fence()));
   }
@@ -102,7 +109,7 @@ public final class RedisOrigin implements Origin, AutoCloseable {
             settings.changes(),
             settings.invalidations(),
             answerMemory(delete.requestId()));
-    var keys = keys(delete.key()).forWriting("delete", delete.requestId());
+    var keys = keys(delete.key()).forWriting("delete", delete.requestId(), answers);
     return begin(DELETE, keys, args, delete.fence())
         .thenApply(reply -> answer((List<?>) reply, delete.fence()));
   }
@@ -154,6 +161,7 @@ public final class RedisOrigin implements Origin, AutoCloseable {
 
   /** Parses a reply. The header of each script describes it. */
   private static Answer answer(List<?> reply, Optional<Fence> fence) {
+    RememberedAnswers.checkNotSuperseded(reply.get(3));
     return new Answer(
         outcome(reply, fence),
         (Long) reply.get(0) == 1,

@@ -18,6 +18,7 @@ import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Server;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
@@ -29,9 +30,9 @@ import selaras.cluster.Peer;
 import selaras.consensus.DiskRecord;
 
 /**
- * The service on the Raft port by which nodes tell each other the records of their disks. Nodes
- * that take part in Raft have it beside the services of Ratis. Nodes of earlier releases do not
- * have it.
+ * The service on the Raft port by which nodes tell each other the records of their disks, and which
+ * entries of the log they can read. Nodes that take part in Raft have it beside the services of
+ * Ratis. Nodes of earlier releases do not have it.
  *
  * <p>An instance is the server of a node with an empty disk. Votes and log entries are refused
  * there, because it has no other services.
@@ -39,12 +40,16 @@ import selaras.consensus.DiskRecord;
 final class DiskService implements AutoCloseable {
   private static final String NAME = "selaras.Disk";
 
-  /** The only method. The question is empty, and the answer is the text of a record. */
-  private static final MethodDescriptor<String, String> RECORD =
-      MethodDescriptor.newBuilder(new Text(), new Text())
-          .setType(MethodDescriptor.MethodType.UNARY)
-          .setFullMethodName(MethodDescriptor.generateFullMethodName(NAME, "record"))
-          .build();
+  /** The question is empty, and the answer is the text of a record. */
+  private static final MethodDescriptor<String, String> RECORD = method("record");
+
+  /**
+   * The question is empty, and the answer is the newest version of the log that the node reads.
+   * Nodes of release 0.3, which read version 1, do not have this method.
+   */
+  private static final MethodDescriptor<String, String> READS = method("reads");
+
+  private static final int LOG_VERSION = 2;
 
   private static final int ANSWER_SECONDS = 1;
   private static final int CLOSE_SECONDS = 5;
@@ -53,6 +58,13 @@ final class DiskService implements AutoCloseable {
 
   private DiskService(Server server) {
     this.server = server;
+  }
+
+  private static MethodDescriptor<String, String> method(String name) {
+    return MethodDescriptor.newBuilder(new Text(), new Text())
+        .setType(MethodDescriptor.MethodType.UNARY)
+        .setFullMethodName(MethodDescriptor.generateFullMethodName(NAME, name))
+        .build();
   }
 
   static DiskService start(Peer me, RatisSettings settings, Supplier<DiskRecord> disk)
@@ -77,40 +89,56 @@ final class DiskService implements AutoCloseable {
   /** Returns the service that tells the record of a disk. */
   static ServerServiceDefinition of(Supplier<DiskRecord> disk) {
     return ServerServiceDefinition.builder(NAME)
-        .addMethod(
-            RECORD,
-            ServerCalls.asyncUnaryCall(
-                (question, answer) -> {
-                  answer.onNext(disk.get().text());
-                  answer.onCompleted();
-                }))
+        .addMethod(RECORD, answering(() -> disk.get().text()))
+        .addMethod(READS, answering(() -> Integer.toString(LOG_VERSION)))
         .build();
   }
 
-  /**
-   * Returns the records of the nodes that respond within a second. Each question uses a new
-   * connection, since gRPC waits ever longer before it connects again.
-   */
+  private static ServerCallHandler<String, String> answering(Supplier<String> text) {
+    return ServerCalls.asyncUnaryCall(
+        (question, answer) -> {
+          answer.onNext(text.get());
+          answer.onCompleted();
+        });
+  }
+
+  /** Returns the records of the nodes that respond within a second. */
   static Map<NodeId, DiskRecord> ask(List<Peer> nodes, Optional<RatisTls> tls)
+      throws InterruptedException {
+    return ask(nodes, tls, RECORD, DiskService::record);
+  }
+
+  /** Returns whether all nodes say within a second that they read what this release logs. */
+  static boolean readAllEntries(List<Peer> nodes, Optional<RatisTls> tls)
+      throws InterruptedException {
+    return ask(nodes, tls, READS, DiskService::sufficientVersion).size() == nodes.size();
+  }
+
+  /** Each question uses a new connection, since gRPC waits ever longer before it connects again. */
+  private static <T> Map<NodeId, T> ask(
+      List<Peer> nodes,
+      Optional<RatisTls> tls,
+      MethodDescriptor<String, String> method,
+      AnswerReader<T> reader)
       throws InterruptedException {
     Map<Peer, ManagedChannel> channels = new HashMap<>();
     Map<Peer, ListenableFuture<String>> asked = new HashMap<>();
-    Map<NodeId, DiskRecord> records = new HashMap<>();
+    Map<NodeId, T> answers = new HashMap<>();
     try {
       for (Peer node : nodes) {
         channels.put(node, connect(node, tls));
         CallOptions options =
             CallOptions.DEFAULT.withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS);
         asked.put(
-            node, ClientCalls.futureUnaryCall(channels.get(node).newCall(RECORD, options), ""));
+            node, ClientCalls.futureUnaryCall(channels.get(node).newCall(method, options), ""));
       }
       for (Peer node : nodes) {
-        record(asked.get(node)).ifPresent(disk -> records.put(node.id(), disk));
+        reader.read(asked.get(node)).ifPresent(answer -> answers.put(node.id(), answer));
       }
     } finally {
       channels.values().forEach(ManagedChannel::shutdownNow);
     }
-    return records;
+    return answers;
   }
 
   private static ManagedChannel connect(Peer node, Optional<RatisTls> tls) {
@@ -131,6 +159,19 @@ final class DiskService implements AutoCloseable {
     } catch (IllegalArgumentException ofAnotherFormat) {
       return Optional.empty();
     }
+  }
+
+  private static Optional<Integer> sufficientVersion(ListenableFuture<String> answer)
+      throws InterruptedException {
+    try {
+      return Optional.of(Integer.parseInt(answer.get())).filter(version -> version >= LOG_VERSION);
+    } catch (ExecutionException | NumberFormatException olderOrSilent) {
+      return Optional.empty();
+    }
+  }
+
+  private interface AnswerReader<T> {
+    Optional<T> read(ListenableFuture<String> answer) throws InterruptedException;
   }
 
   private static final class Text implements MethodDescriptor.Marshaller<String> {

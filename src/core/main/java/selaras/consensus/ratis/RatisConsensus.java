@@ -236,6 +236,21 @@ public final class RatisConsensus implements Consensus, Membership, AutoCloseabl
     return started == null ? topology.peers() : started.members();
   }
 
+  /**
+   * Asks the members whether they read all entries that this release logs. One that is down could
+   * come back with an older release, so it counts as no. Blocks for a second at most.
+   */
+  public boolean areAllUpgraded() {
+    List<Peer> others =
+        members().stream().filter(member -> !member.id().equals(topology.self())).toList();
+    try {
+      return DiskService.readAllEntries(others, settings.tls());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
   @Override
   public CompletableFuture<Boolean> isChanging() {
     RaftNode started = raft;

@@ -98,6 +98,7 @@ public final class LockCodec {
         out.writeUTF(close.requestId());
         out.writeUTF(close.sessionId());
       }
+      case LockCommand.StartSeries start -> out.writeByte(15);
     }
   }
 
@@ -116,6 +117,7 @@ public final class LockCodec {
           new LockCommand.OpenSession(in.readUTF(), in.readUTF(), in.readUTF(), in.readLong());
       case 13 -> new LockCommand.Heartbeat(in.readUTF(), in.readUTF());
       case 14 -> new LockCommand.CloseSession(in.readUTF(), in.readUTF());
+      case 15 -> new LockCommand.StartSeries();
       default -> throw new IllegalArgumentException("unknown command: " + tag);
     };
   }

@@ -78,4 +78,10 @@ public sealed interface LockCommand {
 
   /** A change of the limits of the table, which have to be the same on every node. */
   record Configure(LockLimits limits) implements LockCommand {}
+
+  /**
+   * The point in the log from which the table remembers only the latest request of each series.
+   * Nodes of release 0.3 can read neither this command nor the snapshots after it.
+   */
+  record StartSeries() implements LockCommand {}
 }

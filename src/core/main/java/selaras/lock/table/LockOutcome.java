@@ -162,6 +162,9 @@ public sealed interface LockOutcome {
   /** A refusal: the request id was used for a different request before. */
   record Reused() implements LockOutcome {}
 
+  /** A refusal: a request with a higher number of the same series has been received. */
+  record Superseded() implements LockOutcome {}
+
   /** The outcome of a command that has no result of its own. */
   record Done() implements LockOutcome {}
 }

@@ -16,7 +16,11 @@ import java.util.Map;
  * and each queue is restored in its order.
  */
 public final class LockSnapshot {
-  private static final int FORMAT = 2;
+  /** The format until {@link LockCommand.StartSeries}, which nodes of release 0.3 read. */
+  private static final int WITHOUT_SERIES = 2;
+
+  /** The same, with a number after the key of each remembered outcome. */
+  private static final int WITH_SERIES = 3;
 
   private LockSnapshot() {}
 
@@ -51,7 +55,8 @@ public final class LockSnapshot {
   }
 
   private static void write(DataOutput out, LockState state) throws IOException {
-    out.writeInt(FORMAT);
+    boolean hasSeries = state.requests.keepsSeries;
+    out.writeInt(hasSeries ? WITH_SERIES : WITHOUT_SERIES);
     out.writeLong(state.now);
     out.writeLong(state.lastToken);
     out.writeLong(state.lastArrival);
@@ -66,12 +71,13 @@ public final class LockSnapshot {
         state.waiters.values().stream().sorted(Waiter.BY_ARRIVAL).toList(),
         LockSnapshot::writeWaiter);
     ByteCodec.writeAll(out, delays(state), LockSnapshot::writeDelay);
-    ByteCodec.writeAll(out, state.requests.answers.entrySet(), LockSnapshot::writeAnswered);
+    ByteCodec.writeAll(
+        out, state.requests.answers.entrySet(), (to, entry) -> writeAnswered(to, entry, hasSeries));
   }
 
   private static void read(DataInput in, LockState state) throws IOException {
     int format = in.readInt();
-    if (format != FORMAT) {
+    if (format != WITHOUT_SERIES && format != WITH_SERIES) {
       throw new IllegalArgumentException("unknown format of lock table: " + format);
     }
     state.now = in.readLong();
@@ -85,8 +91,10 @@ public final class LockSnapshot {
     ByteCodec.readAll(in, LockSnapshot::readWaiter).forEach(state::add);
     ByteCodec.readAll(in, LockSnapshot::readDelay)
         .forEach(delay -> state.delay(delay.resource(), delay.holderId(), delay.until()));
+    state.requests.keepsSeries = format == WITH_SERIES;
     for (int left = in.readInt(); left > 0; left--) {
-      state.requests.put(in.readUTF(), in.readLong(), in.readLong(), OutcomeCodec.read(in));
+      var place = new RequestMemory.Place(in.readUTF(), format == WITH_SERIES ? in.readLong() : 0);
+      state.requests.put(place, in.readLong(), in.readLong(), OutcomeCodec.read(in));
     }
   }
 
@@ -160,9 +168,13 @@ public final class LockSnapshot {
     return new Delay(in.readUTF(), in.readUTF(), in.readLong());
   }
 
-  private static void writeAnswered(DataOutput out, Map.Entry<String, RequestMemory.Answered> entry)
+  private static void writeAnswered(
+      DataOutput out, Map.Entry<String, RequestMemory.Answered> entry, boolean hasNumber)
       throws IOException {
     out.writeUTF(entry.getKey());
+    if (hasNumber) {
+      out.writeLong(entry.getValue().number());
+    }
     out.writeLong(entry.getValue().millis());
     out.writeLong(entry.getValue().fingerprint());
     out.write(entry.getValue().encoded());

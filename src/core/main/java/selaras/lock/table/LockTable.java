@@ -66,6 +66,11 @@ public final class LockTable {
     return state.limits;
   }
 
+  /** Returns whether {@link LockCommand.StartSeries} has been applied. */
+  public boolean keepsSeries() {
+    return state.requests.keepsSeries;
+  }
+
   /** Returns an estimate of the memory that the table takes, in bytes. */
   public long footprint() {
     return state.footprint.bytes();
@@ -94,27 +99,40 @@ public final class LockTable {
 
   /** Applies one command at the current log time. */
   public LockOutcome apply(LockCommand command) {
-    RequestMemory.Answered before = state.requests.find(command.requestId());
+    if (command.requestId().isEmpty()) {
+      return carryOut(command);
+    }
+    RequestMemory.Place place = state.requests.placeOf(command.requestId());
+    RequestMemory.Answered before = state.requests.find(place);
     if (before != null) {
       return answerAgain(command, before);
     }
-    boolean remembered = !command.requestId().isEmpty();
-    if (remembered && state.requests.isFull(state.limits.requests())) {
+    RequestMemory.Answered predecessor = state.requests.predecessor(place);
+    if (predecessor == null && state.requests.isFull(state.limits.requests())) {
       return new LockOutcome.OverLimit(LockOutcome.OverLimit.REQUESTS, state.limits.requests());
     }
+    if (predecessor != null
+        && predecessor.waits()
+        && predecessor.outcome() instanceof LockOutcome.Queued givenUp) {
+      endWaits(List.of(state.waiters.get(givenUp.lockId())), new LockOutcome.Superseded());
+    }
+    LockOutcome outcome = carryOut(command);
+    state.requests.put(place, state.now, LockCodec.fingerprint(command), outcome);
+    return outcome;
+  }
+
+  private LockOutcome carryOut(LockCommand command) {
     LockOutcome outcome = decide(command);
     agenda.run();
-    if (remembered) {
-      state.requests.put(command.requestId(), state.now, LockCodec.fingerprint(command), outcome);
-    }
     return outcome;
   }
 
   private LockOutcome answerAgain(LockCommand command, RequestMemory.Answered before) {
-    if (before.fingerprint() != LockCodec.fingerprint(command)) {
+    LockOutcome outcome = before.outcome();
+    if (!(outcome instanceof LockOutcome.Superseded)
+        && before.fingerprint() != LockCodec.fingerprint(command)) {
       return new LockOutcome.Reused();
     }
-    LockOutcome outcome = before.outcome();
     if (command instanceof LockCommand.Acquire acquire
         && outcome instanceof LockOutcome.Queued queued) {
       state.waiters.get(queued.lockId()).caller = acquire.lockId();
@@ -150,6 +168,10 @@ public final class LockTable {
       case LockCommand.Tick tick -> new LockOutcome.Done();
       case LockCommand.Configure configure -> {
         state.limits = configure.limits();
+        yield new LockOutcome.Done();
+      }
+      case LockCommand.StartSeries start -> {
+        state.requests.keepsSeries = true;
         yield new LockOutcome.Done();
       }
     };

@@ -139,7 +139,8 @@ public final class LockViews {
    * already or because it releases something.
    */
   public boolean needsNoRoom(LockCommand command) {
-    return state.requests.find(command.requestId()) != null || givesBack(command);
+    return state.requests.find(state.requests.placeOf(command.requestId())) != null
+        || givesBack(command);
   }
 
   /**

@@ -46,6 +46,7 @@ public final class OutcomeCodec {
       }
       case LockOutcome.OverShare over -> throw new IllegalArgumentException("not logged: " + over);
       case LockOutcome.Reused reused -> out.writeByte(8);
+      case LockOutcome.Superseded superseded -> out.writeByte(21);
       case LockOutcome.Done done -> out.writeByte(9);
       case LockOutcome.Granted granted -> {
         out.writeByte(10);
@@ -133,6 +134,7 @@ public final class OutcomeCodec {
       case 18 -> new LockOutcome.SessionClosed(in.readUTF(), in.readInt());
       case 19 -> new LockOutcome.NoSession(in.readUTF());
       case 20 -> new LockOutcome.SessionOfOtherHolder(in.readUTF());
+      case 21 -> new LockOutcome.Superseded();
       default -> throw new IllegalArgumentException("unknown outcome: " + tag);
     };
   }

@@ -25,6 +25,7 @@ import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
 import selaras.queue.QueueBusyException;
 import selaras.queue.WorkQueue;
+import selaras.store.RequestSupersededException;
 
 /**
  * The long polls on this node, for all queues. A waiting consumer blocks no thread. Instead a few
@@ -241,7 +242,23 @@ public final class LongPolls implements AutoCloseable {
   private void startPoll(String name, WaitingLine line, WaitingLine.SharedPoll poll) {
     consumeOrEmpty(name, poll.command())
         .thenAccept(deliveries -> endPoll(name, line, poll, deliveries))
-        .exceptionally(failure -> fail(line, failure));
+        .exceptionally(
+            failure ->
+                Futures.causeOf(failure) instanceof RequestSupersededException
+                    ? failAlone(name, line, poll, failure)
+                    : fail(line, failure));
+  }
+
+  /** Fails only the consumers for which a poll was made. The others of the line wait on. */
+  private Void failAlone(
+      String name, WaitingLine line, WaitingLine.SharedPoll poll, Throwable failure) {
+    List<LongPoll> refused;
+    synchronized (lock) {
+      refused = line.refuse(poll);
+    }
+    refused.forEach(waiter -> callbacks.execute(() -> fail(waiter, failure)));
+    pollIfDue(name);
+    return null;
   }
 
   private void endPoll(

@@ -152,6 +152,15 @@ final class WaitingLine {
     return clear();
   }
 
+  /** Ends a shared poll whose request was refused, and removes the consumers that sent it. */
+  List<LongPoll> refuse(SharedPoll poll) {
+    polling = false;
+    List<LongPoll> senders =
+        line.stream().filter(waiter -> waiter.command().equals(poll.terms())).toList();
+    senders.forEach(line::remove);
+    return senders;
+  }
+
   /** Removes all consumers. */
   List<LongPoll> clear() {
     List<LongPoll> all = List.copyOf(line);

@@ -12,6 +12,7 @@ import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.store.redis.LuaScript;
+import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
 
 /**
@@ -126,7 +127,7 @@ final class ConsumeCall {
       script = QueueScripts.CONSUME_REMEMBERED;
       common.add(request.rememberMillis());
       common.add(command.waits());
-      keys = List.of(PartitionKeys.answer(partition, "consume", request.id()));
+      keys = List.of(partitions.answerKey(partition, "consume", request, 0));
     }
     String drawn = command.pollId().map(WithdrawCall::tokenOf).orElseGet(RequestId::random);
     String token = command.owner().mark(command.watcher() + drawn);
@@ -153,6 +154,7 @@ final class ConsumeCall {
   }
 
   private void read(Partition partition, Object reply) {
+    RememberedAnswers.checkNotSuperseded(reply);
     if ("too many in flight".equals(reply)) {
       isInFlightLimitReached = true;
     } else {

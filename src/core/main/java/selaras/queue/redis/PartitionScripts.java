@@ -17,6 +17,7 @@ import selaras.queue.QueueBusyException;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
+import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
 
 /**
@@ -51,6 +52,7 @@ public final class PartitionScripts {
 
   private final RedisScripts scripts;
   private final int callsMax;
+  private final RememberedAnswers answers;
   private final LongSupplier nanos;
   private final Map<String, Integer> calls = new ConcurrentHashMap<>();
   private final String node = RequestId.random();
@@ -60,11 +62,22 @@ public final class PartitionScripts {
   /**
    * @param callsMax the maximum number of calls in flight for one queue
    */
+  public PartitionScripts(RedisScripts scripts, int callsMax, RememberedAnswers answers) {
+    this(scripts, callsMax, answers, System::nanoTime);
+  }
+
+  /** Creates the scripts of a cluster whose nodes are all upgraded. */
   public PartitionScripts(RedisScripts scripts, int callsMax) {
     this(scripts, callsMax, System::nanoTime);
   }
 
   PartitionScripts(RedisScripts scripts, int callsMax, LongSupplier nanos) {
+    this(scripts, callsMax, new RememberedAnswers(() -> true), nanos);
+  }
+
+  private PartitionScripts(
+      RedisScripts scripts, int callsMax, RememberedAnswers answers, LongSupplier nanos) {
+    this.answers = answers;
     this.scripts = scripts;
     this.callsMax = callsMax;
     this.nanos = nanos;
@@ -72,6 +85,12 @@ public final class PartitionScripts {
 
   CompletableFuture<Object> run(Partition partition, ScriptCall call) {
     return limited(partition.queue(), () -> scripts.runWithRetries(call));
+  }
+
+  /** Returns the key of the answer to a part of a call, as {@code store/answers.lua} takes it. */
+  String answerKey(Partition partition, String verb, RequestId request, int part) {
+    String key = PartitionKeys.answer(partition, verb, request.part(part));
+    return request.numbered().map(id -> answers.reference(key, id)).orElse(key);
   }
 
   /** Runs a script with the keys of the partition, and blocks until its result is there. */

@@ -18,6 +18,7 @@ import selaras.queue.ProduceOutcome.AlreadyRefused;
 import selaras.queue.ProduceOutcome.TooLarge;
 import selaras.queue.QueueDefinition;
 import selaras.store.redis.Fences;
+import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
 
 /** One produce call, which stores the messages for each partition with one script. */
@@ -170,8 +171,11 @@ final class ProduceCall {
   private List<String> keys(Partition partition, List<Integer> indexes) {
     List<String> keys = new ArrayList<>();
     for (int i : indexes) {
-      String id = message(i).origin().map(RequestId::ofMove).orElse(request.part(i));
-      keys.add(PartitionKeys.answer(partition, "produce", id));
+      keys.add(
+          message(i)
+              .origin()
+              .map(from -> PartitionKeys.answer(partition, "produce", RequestId.ofMove(from)))
+              .orElseGet(() -> partitions.answerKey(partition, "produce", request, i)));
     }
     for (int i : indexes) {
       keys.add(
@@ -184,6 +188,7 @@ final class ProduceCall {
 
   private void read(Partition partition, List<Integer> indexes, String[] answers) {
     for (int i = 0; i < answers.length; i++) {
+      RememberedAnswers.checkNotSuperseded(answers[i]);
       outcomes[indexes.get(i)] = outcome(partition, answers[i].split(" "));
     }
   }

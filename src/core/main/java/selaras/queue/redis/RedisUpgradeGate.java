@@ -47,6 +47,11 @@ public final class RedisUpgradeGate implements UpgradeGate, LiveNodes {
     return isOpen;
   }
 
+  /** Returns what the latest heartbeat has decided. Never blocks. */
+  public boolean wasOpen() {
+    return isOpen;
+  }
+
   @Override
   public void announce() {
     nodes.announce();

@@ -4,6 +4,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
+import selaras.input.NumberedId;
 import selaras.queue.MessageOrigin;
 import selaras.queue.QueueLimits;
 
@@ -17,6 +18,7 @@ import selaras.queue.QueueLimits;
  */
 record RequestId(String id, boolean sent, Duration rememberFor) {
   private static final SecureRandom RANDOM = new SecureRandom();
+  private static final String OF_CLIENT = "c:";
   private static final Duration OWN_ATTEMPTS = Duration.ofSeconds(10);
 
   /** A time that is longer than any transaction lasts, since Redis needs a number. */
@@ -25,7 +27,7 @@ record RequestId(String id, boolean sent, Duration rememberFor) {
   static RequestId of(Optional<String> sentId, QueueLimits limits) {
     // the prefixes keep ids of clients and generated ids apart
     return sentId
-        .map(id -> new RequestId("c:" + id, true, limits.rememberFor()))
+        .map(id -> new RequestId(OF_CLIENT + id, true, limits.rememberFor()))
         .orElseGet(() -> new RequestId("n:" + random(), false, OWN_ATTEMPTS));
   }
 
@@ -52,6 +54,13 @@ record RequestId(String id, boolean sent, Duration rememberFor) {
   /** Returns the id of one part of the call. The first part has the id of the call. */
   String part(int index) {
     return index == 0 ? id : index + ":" + id;
+  }
+
+  /** Returns the place of the call in a series of its client, if it has one. */
+  Optional<NumberedId> numbered() {
+    return id.startsWith(OF_CLIENT)
+        ? NumberedId.parse(id.substring(OF_CLIENT.length()))
+        : Optional.empty();
   }
 
   long rememberMillis() {

@@ -15,6 +15,7 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.Receipt;
 import selaras.store.redis.LuaScript;
+import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
 
 /** Settles messages by their receipts, which contain the partition. Thread-safe. */
@@ -85,7 +86,7 @@ final class SettleCalls {
           }
           case LeaseCommand.HandBack back -> QueueScripts.HAND_BACK;
         };
-    List<String> keys = List.of(PartitionKeys.answer(partition, script.name(), request.id()));
+    List<String> keys = List.of(partitions.answerKey(partition, script.name(), request, 0));
     return partitions
         .run(
             partition,
@@ -107,6 +108,7 @@ final class SettleCalls {
   }
 
   private static LeaseOutcome outcome(Object reply) {
+    RememberedAnswers.checkNotSuperseded(reply);
     return "done".equals(reply) ? LeaseOutcome.DONE : LeaseOutcome.NOT_LATEST;
   }
 
@@ -156,7 +158,7 @@ final class SettleCalls {
     List<String> keys = List.of();
     List<String> args = new ArrayList<>();
     if (request.sent()) {
-      keys = List.of(PartitionKeys.answer(partition, QueueScripts.ACK.name(), request.id()));
+      keys = List.of(partitions.answerKey(partition, QueueScripts.ACK.name(), request, 0));
       args.add("");
     } else {
       args.add(request.id());

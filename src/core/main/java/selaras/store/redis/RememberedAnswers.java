@@ -2,13 +2,27 @@ package selaras.store.redis;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import selaras.input.NumberedId;
+import selaras.store.RequestSupersededException;
 
 /**
  * The key and the lifetime with which a script stores its result for a request id, so that a
- * repeated request gets the same result.
+ * repeated request gets the same result. All requests of a series ({@link NumberedId}) share one
+ * key, as {@code store/answers.lua} describes. Thread-safe.
  */
 public final class RememberedAnswers {
-  private RememberedAnswers() {}
+  /** Is in no name and in no request id, which have no control characters. */
+  private static final char SEPARATOR = '\u001e';
+
+  private final BooleanSupplier areAllUpgraded;
+
+  /**
+   * @param areAllUpgraded whether every node looks for the key of a series; must not block
+   */
+  public RememberedAnswers(BooleanSupplier areAllUpgraded) {
+    this.areAllUpgraded = areAllUpgraded;
+  }
 
   /**
    * Returns the key of the result. The key is unique for each combination of verb, name and id,
@@ -20,6 +34,41 @@ public final class RememberedAnswers {
     // the key contains the length of the name; otherwise the name "a" with the id "bc" would have
     // the same key as the name "ab" with the id "c"
     return prefix + verb + ":" + name.length() + ":" + name + requestId;
+  }
+
+  /**
+   * Returns what a script with {@code answers.lua} gets in the place of a key.
+   *
+   * @param key the key of the result, which ends with the request id
+   */
+  public String reference(String key, NumberedId id) {
+    String number = Long.toString(id.number());
+    return key.substring(0, key.length() - number.length()) + SEPARATOR + number + mode();
+  }
+
+  /** Does the same for a series whose requests share one key although they have different names. */
+  public String reference(String prefix, String verb, String name, String requestId) {
+    String key = key(prefix, verb, name, requestId);
+    return NumberedId.parse(requestId)
+        .map(id -> prefix + id.series() + SEPARATOR + id.number() + mode() + key)
+        .orElse(key);
+  }
+
+  private char mode() {
+    return areAllUpgraded.getAsBoolean() ? 's' : 'p';
+  }
+
+  /** Returns a key, or the part of a reference that all requests of its series have in common. */
+  static String sharedPart(String reference) {
+    int end = reference.indexOf(SEPARATOR);
+    return end < 0 ? reference : reference.substring(0, end);
+  }
+
+  /** Throws a {@link RequestSupersededException} if that is the result of a script. */
+  public static void checkNotSuperseded(Object result) {
+    if ("superseded".equals(result)) {
+      throw new RequestSupersededException();
+    }
   }
 
   /** Returns the lifetime in milliseconds, or {@code ""} for a request without an id. */

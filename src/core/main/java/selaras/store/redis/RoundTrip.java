@@ -2,7 +2,6 @@ package selaras.store.redis;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -58,20 +57,20 @@ final class RoundTrip {
     int chars;
 
     /**
-     * Returns whether the call may join this script. A call that occurs twice, or shares a key with
-     * another, must see the result of the other call, so it goes into a later script.
+     * Returns whether the call may join this script. A call that occurs twice, or shares a key or a
+     * series with another, must see the result of the other call, so it goes into a later script.
      */
     boolean canAdd(ScriptCall call) {
       return calls.size() < CALLS_MAX
           && chars + call.chars() <= ScriptCall.CHARS_MAX
           && calls.stream().noneMatch(other -> other == call)
-          && Collections.disjoint(keys, call.ownKeys());
+          && call.ownKeys().stream().map(RememberedAnswers::sharedPart).noneMatch(keys::contains);
     }
 
     void add(ScriptCall call, int place) {
       calls.add(call);
       places.add(place);
-      keys.addAll(call.ownKeys());
+      call.ownKeys().forEach(key -> keys.add(RememberedAnswers.sharedPart(key)));
       chars += call.chars();
     }
 

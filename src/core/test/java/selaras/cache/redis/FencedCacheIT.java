@@ -1,10 +1,12 @@
 package selaras.cache.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,7 @@ import selaras.cache.WriteOutcome;
 import selaras.cache.WriteOutcome.VersionConflict;
 import selaras.cache.WriteOutcome.Written;
 import selaras.store.Fence;
+import selaras.store.RequestSupersededException;
 import selaras.testing.Eventually;
 import selaras.testing.RealRedis;
 
@@ -103,6 +106,21 @@ class FencedCacheIT {
     assertThat(one.putUnder(OLD, "a", "1", Optional.of("other")))
         .isEqualTo(new WriteOutcome.StaleFence(OLD, 18));
     assertThat(stored("a")).containsEntry("v", "2").containsEntry("n", "2");
+  }
+
+  @Test
+  void put_inASeries_remembersOneResponseAndRefusesDelayedDuplicates() {
+    String series = "series~0123456789abcdef~";
+    one.putOnce("a", "1", series + 1);
+    one.putOnce("a", "2", series + 2);
+
+    assertThat(two.putOnce("a", "2", series + 2)).isEqualTo(new Written(2, Mesi.M));
+    assertThatThrownBy(() -> two.putOnce("a", "1", series + 1))
+        .isInstanceOf(RequestSupersededException.class);
+    assertThatThrownBy(() -> two.delete(new Delete("a", Optional.of(series + 2), Optional.empty())))
+        .isInstanceOf(RequestSupersededException.class);
+    assertThat(stored("a")).containsEntry("v", "2").containsEntry("n", "2");
+    assertThat(one.store.<Set<String>>call(client -> client.keys("*:request:*"))).hasSize(1);
   }
 
   @Test

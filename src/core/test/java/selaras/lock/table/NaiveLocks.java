@@ -3,6 +3,7 @@ package selaras.lock.table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,6 +56,8 @@ final class NaiveLocks {
   final Map<String, Open> sessions = new HashMap<>();
   final List<Delay> delays = new ArrayList<>();
   private final Map<String, Answer> answers = new HashMap<>();
+  private final Set<String> inSeries = new HashSet<>();
+  private boolean keepsSeries;
   private long requestMillis;
   private long now;
 
@@ -110,15 +113,50 @@ final class NaiveLocks {
 
   /** Returns the kind of outcome that the table has to return. */
   Class<? extends LockOutcome> apply(LockCommand command) {
-    Answer before = answers.get(command.requestId());
+    String id = command.requestId();
+    Answer before = answers.get(id);
     if (before != null) {
       return answerAgain(command, before);
+    }
+    if (keepsSeries && id.startsWith("series~")) {
+      String name = id.substring(0, id.lastIndexOf('~') + 1);
+      Optional<String> latest =
+          answers.keySet().stream()
+              .filter(it -> it.startsWith(name) && inSeries.contains(it))
+              .findAny();
+      if (latest.isPresent() && number(latest.get()) > number(id)) {
+        return LockOutcome.Superseded.class;
+      }
+      latest.ifPresent(this::supersede);
+      inSeries.add(id);
     }
     Class<? extends LockOutcome> outcome = decide(command);
     if (!command.requestId().isEmpty()) {
       answers.put(command.requestId(), new Answer(command, outcome, now));
     }
     return outcome;
+  }
+
+  private static long number(String requestId) {
+    return Long.parseLong(requestId.substring(requestId.lastIndexOf('~') + 1));
+  }
+
+  private void supersede(String requestId) {
+    answers.remove(requestId);
+    leave(
+        waits.stream().filter(wait -> wait.ask.requestId().equals(requestId)).toList(),
+        LockOutcome.Superseded.class);
+  }
+
+  /** Forgets a withdrawn request, but not that its series has come so far. */
+  private void forget(String requestId) {
+    Answer old = answers.remove(requestId);
+    if (inSeries.contains(requestId) && number(requestId) > 1) {
+      String before =
+          requestId.substring(0, requestId.lastIndexOf('~') + 1) + (number(requestId) - 1);
+      answers.put(before, new Answer(new LockCommand.Tick(), LockOutcome.Superseded.class, old.at));
+      inSeries.add(before);
+    }
   }
 
   private Class<? extends LockOutcome> answerAgain(LockCommand command, Answer before) {
@@ -167,6 +205,10 @@ final class NaiveLocks {
         yield LockOutcome.SessionClosed.class;
       }
       case LockCommand.Tick tick -> LockOutcome.Done.class;
+      case LockCommand.StartSeries start -> {
+        keepsSeries = true;
+        yield LockOutcome.Done.class;
+      }
       case LockCommand.Configure configure -> {
         requestMillis = configure.limits().requestMillis();
         yield LockOutcome.Done.class;
@@ -304,7 +346,7 @@ final class NaiveLocks {
     if (wait.isEmpty()) {
       return LockOutcome.NotHeld.class;
     }
-    answers.remove(wait.get().ask.requestId());
+    forget(wait.get().ask.requestId());
     leave(List.of(wait.get()), LockOutcome.Held.class);
     return LockOutcome.Done.class;
   }

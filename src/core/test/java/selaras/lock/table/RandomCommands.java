@@ -7,17 +7,22 @@ import java.util.Random;
 
 /**
  * Generates random commands of every kind, from a few holders that compete for a few locks and
- * semaphores. Some have a request id, and some of those are sent again.
+ * semaphores. Some have a request id, and some of those are sent again. From the start of the
+ * series on, half of the ids are numbered, so that most repetitions of those are delayed
+ * duplicates.
  */
 public final class RandomCommands {
   private static final List<String> LOCKS = List.of("a", "b", "c", "d");
   private static final List<String> SEMAPHORES = List.of("s", "t");
   private static final int RECENT = 8;
+  private static final int DRAWN_BEFORE_SERIES = 5_000;
 
   private final Random random;
   private final List<String> lockIds = new ArrayList<>();
   private final List<String> sessionIds = new ArrayList<>();
   private final List<LockCommand> named = new ArrayList<>();
+  private final int[] numbers = new int[3];
+  private boolean hasSeries;
   private int drawn;
 
   public RandomCommands(Random random) {
@@ -25,7 +30,11 @@ public final class RandomCommands {
   }
 
   public LockCommand next() {
-    if (random.nextInt(40) == 0 && !named.isEmpty()) {
+    if (!hasSeries && drawn > DRAWN_BEFORE_SERIES) {
+      hasSeries = true;
+      return new LockCommand.StartSeries();
+    }
+    if (random.nextInt(hasSeries ? 12 : 40) == 0 && !named.isEmpty()) {
       return sentAgain(recent(named));
     }
     LockCommand command = fresh();
@@ -120,6 +129,10 @@ public final class RandomCommands {
   }
 
   private String requestId() {
+    if (hasSeries && random.nextInt(4) == 0) {
+      int series = random.nextInt(numbers.length);
+      return "series~" + String.valueOf(series).repeat(16) + "~" + ++numbers[series];
+    }
     return random.nextInt(4) == 0 ? "request-" + ++drawn : "";
   }
 

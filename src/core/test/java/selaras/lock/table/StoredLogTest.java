@@ -1,5 +1,6 @@
 package selaras.lock.table;
 
+import java.util.HexFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,6 +37,8 @@ class StoredLogTest {
         .flatMap(reply -> StoredLog.answers(reply).stream())
         .forEach(answer -> outcomes.add(OutcomeCodec.decode(answer).getClass().getSimpleName()));
 
+    commands.add("StartSeries"); // logged only when all members can read it
+    outcomes.add("Superseded"); // only after that
     assertThat(commands).containsExactlyInAnyOrderElementsOf(kinds(LockCommand.class));
     outcomes.add("OverShare"); // in no log, since a node refuses such a request before
     assertThat(outcomes).containsExactlyInAnyOrderElementsOf(kinds(LockOutcome.class));
@@ -73,6 +76,20 @@ class StoredLogTest {
     BatchedMachine restored = machine();
     restored.restore(released.entries().size(), Snapshots.in(released.snapshot()));
     assertThat(Snapshots.of(restored::snapshot)).isEqualTo(released.snapshot());
+  }
+
+  @Test
+  void series_areStoredAsTheyFirstWere() {
+    LockTable table = new LockTable(event -> {});
+    table.apply(LockCodec.decode(new byte[] {15}));
+    table.apply(new LockCommand.Release("series~0000000000000000~2", "none"));
+    LockOutcome late = table.apply(new LockCommand.Release("series~0000000000000000~1", "none"));
+
+    assertThat(OutcomeCodec.encode(late)).containsExactly(21);
+    assertThat(HexFormat.of().formatHex(Snapshots.of(out -> LockSnapshot.write(table, out))))
+        .startsWith("00000003")
+        // the end of the key, the number, the log time, the fingerprint and the outcome
+        .matches(".*307e1e" + "0{15}2" + "0{16}" + "0{8}[0-9a-f]{8}" + "06");
   }
 
   @Test

@@ -23,6 +23,7 @@ import selaras.queue.QueueLimits;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.RedisStore;
+import selaras.store.redis.RememberedAnswers;
 
 /**
  * The queues on a real Redis with small limits, and short names for what the tests do with them.
@@ -50,6 +51,7 @@ final class RedisQueues implements AutoCloseable {
   final BlockingWorkQueue queue;
   final RedisQueueAdmin admin;
   final RedisMessageMoves moves;
+  volatile boolean areAllUpgraded = true;
   private final ElasticExecutor answers = new ElasticExecutor("redis-answers");
 
   RedisQueues(URI redis) {
@@ -62,7 +64,8 @@ final class RedisQueues implements AutoCloseable {
 
   RedisQueues(URI redis, QueueLimits limits, int connections) {
     store = new RedisStore(new RedisSettings(redis, Duration.ofMillis(500), connections), answers);
-    var scripts = new PartitionScripts(store.scripts(), 108);
+    var scripts =
+        new PartitionScripts(store.scripts(), 108, new RememberedAnswers(() -> areAllUpgraded));
     catalog = new RedisQueueCatalog(store, scripts, limits, PrincipalShare.WHOLE);
     work =
         new RedisWorkQueue(

@@ -96,7 +96,7 @@ final class RedisBackedNode implements AutoCloseable {
     admin = new RedisQueueAdmin(catalog, scripts, LIMITS);
     mirror = new RedisMirror(self, store, "selaras:locks");
     ChannelSettings channels = channels();
-    origin = new RedisOrigin(self, store, channels, fences);
+    origin = new RedisOrigin(self, store, channels, fences, new RememberedAnswers(() -> true));
     cache =
         new CoherentCache(
             self,

@@ -106,6 +106,16 @@ public final class Problem extends RuntimeException {
     return unavailable("node stops", "send this call to another node", false);
   }
 
+  /** Returns the 409 for a delayed request whose caller has gone on in its series. */
+  public static Problem superseded() {
+    return of(
+            409,
+            "request superseded",
+            "a later request of this series has been received, or the messages of this one are no"
+                + " longer leased to it")
+        .with("member", "request_id");
+  }
+
   /** Returns the 499 for a request whose client has hung up. The client does not receive it. */
   static Problem clientGone() {
     return of(

@@ -70,6 +70,7 @@ final class LockAnswers {
                   "request id reused",
                   "this request_id belongs to a different earlier request")
               .with("member", "request_id");
+      case LockOutcome.Superseded superseded -> throw Problem.superseded();
       case LockOutcome.Granted granted -> throw unexpected(granted);
       case LockOutcome.Held held -> throw unexpected(held);
       case LockOutcome.Queued queued -> throw unexpected(queued);

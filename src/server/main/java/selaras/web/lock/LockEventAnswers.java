@@ -76,6 +76,7 @@ final class LockEventAnswers {
   private static String cause(LockOutcome outcome) {
     return switch (outcome) {
       case LockOutcome.Held held -> "gave_up";
+      case LockOutcome.Superseded superseded -> "gave_up";
       case LockOutcome.Deadlock deadlock -> "deadlock";
       case LockOutcome.NoSession none -> "session_ended";
       case LockOutcome.NotHeld notHeld -> "not_held";
