@@ -1,7 +1,6 @@
 package selaras.client.temporary;
 
 import com.google.gson.JsonObject;
-import java.util.UUID;
 import selaras.client.exceptions.RefusedException;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
@@ -38,8 +37,7 @@ public final class NamedSubscription {
     body.addProperty("filter", terms.filter());
     body.addProperty("durable", terms.durable());
     body.addProperty("shared", terms.shared());
-    body.addProperty("request_id", UUID.randomUUID().toString());
-    Answer joined = leases.call(ApiCall.post(path, body));
+    Answer joined = leases.call(ApiCall.post(path, body).withRequestId());
     return new SubscriptionConsumer(joined.string("queue"), leases.hold(joined.string("consumer")));
   }
 
@@ -50,7 +48,7 @@ public final class NamedSubscription {
    * @throws RefusedException if it has a consumer
    */
   public boolean delete() {
-    Answer answer = leases.call(ApiCall.delete(path + "?request_id=" + UUID.randomUUID()));
+    Answer answer = leases.call(ApiCall.delete(path).withRequestId());
     return answer.body().get("removed").getAsBoolean();
   }
 }

@@ -18,7 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import selaras.access.Role;
+import selaras.input.NumberedId;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
@@ -160,9 +162,11 @@ public class QueueResource {
     }
     BatchEntries<String> receipts = requests.receipts(body);
     Optional<String> requestId = body.requestId();
+    List<String> values = receipts.values(REFUSED);
     List<LeaseCommand> commands =
-        receipts.values(REFUSED).stream()
-            .map(receipt -> command.apply(receipt, requestId.map(id -> id + " " + receipt)))
+        IntStream.range(0, values.size())
+            .mapToObj(
+                i -> command.apply(values.get(i), requestId.map(id -> NumberedId.ofEntry(id, i))))
             .toList();
     return results(queue, receipts, () -> settleAll(queue, commands));
   }
