@@ -47,7 +47,7 @@ final class ClientId {
     }
     ClientId own = new ClientId(client, id, onLoss);
     own.hold(
-        ClusterCalls.call(() -> client.tryLock(own.spec, Duration.ZERO)).orElseThrow(own::taken));
+        DestinationCalls.call(() -> client.tryLock(own.spec, Duration.ZERO)).orElseThrow(own::taken));
     return own;
   }
 

@@ -94,7 +94,7 @@ public final class Subscriptions implements AutoCloseable {
 
   private String create(Supplier<Temporary> creation) throws JMSException {
     checkUsable();
-    Temporary created = ClusterCalls.call(creation);
+    Temporary created = DestinationCalls.call(creation);
     temporaries.add(created);
     watch(created, created.name());
     return created.name();
@@ -183,7 +183,7 @@ public final class Subscriptions implements AutoCloseable {
       throws JMSException {
     Runnable release = temporaries.addConsumer(topic);
     try {
-      SubscriptionConsumer consumer = ClusterCalls.call(call);
+      SubscriptionConsumer consumer = DestinationCalls.call(call);
       leases.add(consumer.lease());
       watch(consumer.lease(), "a consumer of the topic " + topic.name());
       return new ConsumedQueue(
@@ -205,7 +205,7 @@ public final class Subscriptions implements AutoCloseable {
   public void unsubscribe(String name) throws JMSException {
     checkUsable();
     String nativeName = nativeName(name);
-    if (!ClusterCalls.call(() -> client.subscription(nativeName).delete())) {
+    if (!DestinationCalls.call(() -> client.subscription(nativeName).delete())) {
       throw new InvalidDestinationException("there is no durable subscription " + name);
     }
   }
@@ -228,7 +228,7 @@ public final class Subscriptions implements AutoCloseable {
       SelectorSyntax.check(selector);
       return selector == null || selector.isBlank() ? "" : selector;
     } catch (IllegalArgumentException e) {
-      throw ClusterCalls.caused(new InvalidSelectorException(e.getMessage()), e);
+      throw DestinationCalls.caused(new InvalidSelectorException(e.getMessage()), e);
     }
   }
 

@@ -11,8 +11,8 @@ import selaras.client.exceptions.ProblemException;
 import selaras.client.exceptions.SelarasException;
 
 /** Makes calls about destinations, and turns their failures into those of Jakarta Messaging. */
-final class ClusterCalls {
-  private ClusterCalls() {}
+final class DestinationCalls {
+  private DestinationCalls() {}
 
   static <T> T call(Supplier<T> call) throws JMSException {
     try {
