@@ -71,6 +71,11 @@ public final class AllowedClasses {
     return new AllowedClasses(classes.toString(), limits.toString());
   }
 
+  /** Returns the pattern for the classes that code in this package may read by default. */
+  public static String patternFor(String packageName) {
+    return OwnClasses.organizationOf(packageName + ".Any") + ".**";
+  }
+
   private static ObjectInputFilter filter(String patterns) {
     try {
       return ObjectInputFilter.Config.createFilter(patterns);

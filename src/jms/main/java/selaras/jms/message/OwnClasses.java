@@ -1,7 +1,6 @@
 package selaras.jms.message;
 
-import java.net.URISyntaxException;
-import java.net.URL;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
@@ -67,7 +66,7 @@ final class OwnClasses {
         @Override
         protected Boolean computeValue(Class<?> type) {
           CodeSource source = type.getProtectionDomain().getCodeSource();
-          return source != null && source.getLocation() != null && isFolder(source.getLocation());
+          return source != null && isFolder(String.valueOf(source.getLocation()));
         }
       };
 
@@ -106,13 +105,14 @@ final class OwnClasses {
     return String.join(".", parts.subList(0, Math.min(wanted, packageParts)));
   }
 
-  static boolean isFolder(URL location) {
-    if (location.toString().matches(".*[/!](WEB|BOOT)-INF/classes[/!]*")) {
+  /** Returns whether the URL of a code source names a folder. */
+  static boolean isFolder(String location) {
+    if (location.matches(".*[/!](WEB|BOOT)-INF/classes[/!]*")) {
       return true;
     }
     try {
-      return location.getProtocol().equals("file") && Files.isDirectory(Path.of(location.toURI()));
-    } catch (URISyntaxException | IllegalArgumentException notAPath) {
+      return location.startsWith("file:") && Files.isDirectory(Path.of(URI.create(location)));
+    } catch (IllegalArgumentException notAPath) {
       return false;
     }
   }
