@@ -577,7 +577,9 @@ paths:
         Each message is sent to the url by POST, signed in X-Hub-Signature-256. A 2xx response acknowledges it; after
         any other response it is retried later. Only the hosts in queue.webhook.hosts can be called. The body is the
         message. The headers Selaras-Queue, Selaras-Message-Id, Selaras-Deliveries and Selaras-Key describe it, with
-        names percent-encoded. The signature is sha256= and the HMAC-SHA-256 of the body in hexadecimal, as GitHub does
+        names percent-encoded. Selaras-Properties has its properties as a query string of at most 4096 characters, and
+        Selaras-Properties-Omitted counts those that did not fit.
+        The signature is sha256= and the HMAC-SHA-256 of the body in hexadecimal, as GitHub does
         it. Redirects are not followed. After ten failures in a row only one call is made at a time, so that a receiver
         that is down causes few dead letters.
       requestBody:

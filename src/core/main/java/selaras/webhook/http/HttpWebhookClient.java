@@ -9,6 +9,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
+import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,6 +19,7 @@ import javax.crypto.spec.SecretKeySpec;
 import selaras.async.Futures;
 import selaras.queue.Delivery;
 import selaras.queue.TraceContext;
+import selaras.queue.property.MessageProperty;
 import selaras.webhook.Webhook;
 import selaras.webhook.WebhookClient;
 
@@ -28,6 +31,9 @@ import selaras.webhook.WebhookClient;
  * <p>Thread-safe. Follows no redirects, since only the host of the webhook is known to be allowed.
  */
 public final class HttpWebhookClient implements WebhookClient, AutoCloseable {
+  /** Many servers refuse a request whose headers have more than 8 KiB together. */
+  private static final int MAX_PROPERTIES_CHARS = 4096;
+
   private final ExecutorService threads =
       // the client resolves host names on these threads; a slow lookup must not delay other calls
       Executors.newCachedThreadPool(
@@ -72,7 +78,28 @@ public final class HttpWebhookClient implements WebhookClient, AutoCloseable {
             .POST(BodyPublishers.ofByteArray(body));
     delivery.message().key().ifPresent(key -> request.header("Selaras-Key", encoded(key)));
     delivery.message().trace().ifPresent(trace -> add(trace, request));
+    add(delivery.message().properties(), request);
     return request.build();
+  }
+
+  /** Adds the properties that fit, in the form of a query string, and counts the others. */
+  private static void add(Map<String, MessageProperty> properties, HttpRequest.Builder request) {
+    StringJoiner header = new StringJoiner("&");
+    int omitted = 0;
+    for (Map.Entry<String, MessageProperty> each : properties.entrySet()) {
+      String pair = encoded(each.getKey()) + "=" + encoded(each.getValue().text());
+      if (header.length() + pair.length() < MAX_PROPERTIES_CHARS) {
+        header.add(pair);
+      } else {
+        omitted++;
+      }
+    }
+    if (header.length() > 0) {
+      request.header("Selaras-Properties", header.toString());
+    }
+    if (omitted > 0) {
+      request.header("Selaras-Properties-Omitted", Integer.toString(omitted));
+    }
   }
 
   private static void add(TraceContext trace, HttpRequest.Builder request) {

@@ -12,6 +12,8 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -26,6 +28,8 @@ import selaras.queue.Message;
 import selaras.queue.MessageId;
 import selaras.queue.Receipt;
 import selaras.queue.TraceContext;
+import selaras.queue.property.MessageProperty;
+import selaras.queue.property.PropertyType;
 import selaras.webhook.Webhook;
 
 /** Checks which requests the receiver of a webhook gets, and how its responses are interpreted. */
@@ -35,6 +39,7 @@ class HttpWebhookClientIT {
 
   private final HttpWebhookClient calls = new HttpWebhookClient();
   private final CountDownLatch end = new CountDownLatch(1);
+  private final Map<String, MessageProperty> properties = new LinkedHashMap<>();
   private HttpServer server;
 
   @BeforeEach
@@ -54,7 +59,8 @@ class HttpWebhookClientIT {
     URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path);
     MessageId id = new MessageId(0, "7", "a");
     var trace = Optional.of(new TraceContext(TRACEPARENT, "a=x y"));
-    Message message = new Message(id.toString(), "{\"text\":\"é\"}", Optional.of("k 1"), trace);
+    Message message =
+        new Message(id.toString(), "{\"text\":\"é\"}", Optional.of("k 1"), trace, properties);
     return calls.call(
         new Webhook("bücher/alt", url, "s3cret", 1, timeout),
         new Delivery(message, new Receipt(id, 3, "t"), 0, 0));
@@ -88,6 +94,24 @@ class HttpWebhookClientIT {
     // printf '{"text":"é"}' | openssl dgst -sha256 -hmac s3cret
     assertThat(headers.join().getFirst("X-Hub-Signature-256"))
         .isEqualTo("sha256=02399106fb9d76d5dd4292f308279eebf1954d7822662feab4e53a34785f1ca9");
+  }
+
+  @Test
+  void call_withProperties_sendsThoseThatFit() {
+    CompletableFuture<Headers> headers = new CompletableFuture<>();
+    answer(
+        "/hook",
+        exchange -> {
+          headers.complete(exchange.getRequestHeaders());
+          exchange.sendResponseHeaders(204, -1);
+        });
+    properties.put("a=b", MessageProperty.string("é &\r\n"));
+    properties.put("large", MessageProperty.string("x".repeat(4096)));
+    properties.put("amount", new MessageProperty(PropertyType.INT, "12", ""));
+    assertThat(call("/hook", Duration.ofSeconds(10)).join()).isEqualTo(204);
+    assertThat(headers.join().getFirst("Selaras-Properties"))
+        .isEqualTo("a%3Db=%C3%A9%20%26%0D%0A&amount=12");
+    assertThat(headers.join().getFirst("Selaras-Properties-Omitted")).isEqualTo("1");
   }
 
   @Test
