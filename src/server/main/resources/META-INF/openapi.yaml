@@ -1157,7 +1157,7 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Transactions"}
-              example: {success: true, messages_max: 100, transactions: [{transaction_id: transfer-7, principal: shop, state: prepared, age_ms: 1200, messages: 2, queues: [orders, bills]}], heuristic: []}
+              example: {success: true, messages_max: 10000, transactions: [{transaction_id: transfer-7, principal: shop, state: prepared, age_ms: 1200, messages: 2, queues: [orders, bills]}], heuristic: []}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
@@ -1179,29 +1179,41 @@ paths:
         required: true
         content:
           application/json:
-            schema:
-              type: object
-              properties:
-                messages:
-                  type: array
-                  maxItems: 100
-                  items:
-                    allOf:
-                      - {$ref: "#/components/schemas/Message"}
-                      - type: object
-                        description: has either a queue or a topic
-                        properties: {queue: {$ref: "#/components/schemas/Name"}, topic: {$ref: "#/components/schemas/Name"}}
-                receipts:
-                  type: array
-                  maxItems: 100
-                  items:
-                    type: object
-                    required: [queue, receipt]
-                    properties: {queue: {$ref: "#/components/schemas/Name"}, receipt: {type: string}}
+            schema: {$ref: "#/components/schemas/TransactedWork"}
             examples:
               twoQueues: {value: {messages: [{queue: transfers, message: {item: book}, key: customer-7}, {queue: receipts, message: 12.5, delay_ms: 100}]}}
       responses:
         "200": {$ref: "#/components/responses/Transaction"}
+        "409": {$ref: "#/components/responses/TransactionEnded"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      tags: [queue]
+      operationId: commitTransactionAtOnce
+      summary: Send and acknowledge messages in one call, all of them or none
+      description: >-
+        For the role client.
+        The transaction needs messages, receipts or both. Its body may be four times as large as that of other calls. If a
+        receipt is not the latest (409) or a queue is full (429), nothing takes effect, and the response names the queue.
+        Without a response, or after a 503, repeat the call with the same transaction_id at any node. The outcome is
+        remembered for five minutes; a transaction that was refused gets a 409 at each repetition.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TransactedWork"}
+            examples:
+              twoQueues: {value: {messages: [{queue: transfers, message: {item: pen}}, {queue: receipts, message: 2.5}]}}
+      responses:
+        "200":
+          description: All messages are in their queues, and all receipts are acknowledged
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Committed"}
+              example: {success: true, transaction_id: transfer-7, messages: 2}
         "409": {$ref: "#/components/responses/TransactionEnded"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "429": {$ref: "#/components/responses/TooMany"}
@@ -2271,6 +2283,25 @@ components:
         dedup_window_ms: {type: integer, format: int64}
         retention_ms: {type: integer, format: int64}
         dead_letter_queue: {type: string}
+    TransactedWork:
+      type: object
+      properties:
+        messages:
+          type: array
+          maxItems: 10000
+          items:
+            allOf:
+              - {$ref: "#/components/schemas/Message"}
+              - type: object
+                description: has either a queue or a topic
+                properties: {queue: {$ref: "#/components/schemas/Name"}, topic: {$ref: "#/components/schemas/Name"}}
+        receipts:
+          type: array
+          maxItems: 10000
+          items:
+            type: object
+            required: [queue, receipt]
+            properties: {queue: {$ref: "#/components/schemas/Name"}, receipt: {type: string}}
     Transaction:
       type: object
       required: [success, transaction_id]
@@ -2291,7 +2322,7 @@ components:
       required: [success, messages_max, transactions]
       properties:
         success: {$ref: "#/components/schemas/Success"}
-        messages_max: {type: integer, description: maximum number of messages of a transaction}
+        messages_max: {type: integer, description: "maximum number of messages of a transaction, and of its receipts"}
         transactions:
           type: array
           items:

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import selaras.queue.Partition;
 import selaras.queue.QueueLimits;
 import selaras.queue.Receipt;
@@ -47,8 +48,8 @@ final class HeldMessages {
       TransactionId id, List<TransactedReceipt> receipts, long since) {
     long latest = since + limits.rememberFor().toMillis();
     AtomicReference<String> refused = new AtomicReference<>();
-    return PartitionScripts.inTurn(
-            byPartition(receipts),
+    return inTurn(
+            receipts,
             (partition, those) ->
                 refused.get() != null
                     ? CompletableFuture.completedFuture(null)
@@ -70,8 +71,8 @@ final class HeldMessages {
   CompletableFuture<Void> end(
       TransactionId id, List<TransactedReceipt> receipts, boolean isCommitted) {
     long refuseFor = limits.rememberFor().toMillis();
-    return PartitionScripts.inTurn(
-        byPartition(receipts),
+    return inTurn(
+        receipts,
         (partition, those) ->
             (isCommitted
                     ? CompletableFuture.completedFuture(0L)
@@ -86,7 +87,15 @@ final class HeldMessages {
                 .thenAccept(done -> {}));
   }
 
-  private static Map<Partition, List<Receipt>> byPartition(List<TransactedReceipt> receipts) {
+  private static CompletableFuture<Void> inTurn(
+      List<TransactedReceipt> receipts,
+      BiFunction<Partition, List<Receipt>, CompletableFuture<Void>> call) {
+    return PartitionScripts.inTurn(
+        byPartition(receipts),
+        (partition, all) -> Chunks.inTurn(all, those -> call.apply(partition, those)));
+  }
+
+  static Map<Partition, List<Receipt>> byPartition(List<TransactedReceipt> receipts) {
     Map<Partition, List<Receipt>> parts = new LinkedHashMap<>();
     for (TransactedReceipt each : receipts) {
       var partition = new Partition(each.queue(), each.receipt().messageId().partition());

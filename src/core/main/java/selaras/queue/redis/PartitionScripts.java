@@ -2,6 +2,7 @@ package selaras.queue.redis;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -9,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import selaras.async.Futures;
@@ -105,20 +107,25 @@ public final class PartitionScripts {
    */
   static <T> CompletableFuture<Void> inTurn(
       Map<Partition, T> parts, BiFunction<Partition, T, CompletableFuture<Void>> call) {
+    return inTurn(parts.entrySet(), part -> call.apply(part.getKey(), part.getValue()));
+  }
+
+  /** Does the same for parts of any kind. */
+  static <T> CompletableFuture<Void> inTurn(
+      Collection<T> parts, Function<T, CompletableFuture<Void>> call) {
     CompletableFuture<Void> all = null;
-    for (Map.Entry<Partition, T> part : parts.entrySet()) {
+    for (T part : parts) {
       all =
           all == null
-              ? call.apply(part.getKey(), part.getValue())
+              ? call.apply(part)
               : all.thenCompose(
-                  done ->
-                      call.apply(part.getKey(), part.getValue())
-                          .exceptionallyCompose(PartitionScripts::mayHaveHappened));
+                  done -> call.apply(part).exceptionallyCompose(PartitionScripts::mayHaveHappened));
     }
     return all == null ? CompletableFuture.completedFuture(null) : all;
   }
 
-  private static CompletableFuture<Void> mayHaveHappened(Throwable wrapped) {
+  /** Marks a temporary failure as one after which the command may have taken effect. */
+  static <T> CompletableFuture<T> mayHaveHappened(Throwable wrapped) {
     Throwable failure = Futures.causeOf(wrapped);
     return CompletableFuture.failedFuture(
         isTemporary(failure)

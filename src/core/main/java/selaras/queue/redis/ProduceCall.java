@@ -54,7 +54,12 @@ final class ProduceCall {
    */
   CompletableFuture<List<ProduceOutcome>> run(int depthMax) {
     return PartitionScripts.inTurn(
-            byPartition(), (partition, indexes) -> send(partition, indexes, depthMax))
+            byPartition(),
+            (partition, indexes) ->
+                Chunks.inTurn(
+                    indexes,
+                    i -> Chunks.chars(message(i)),
+                    those -> send(partition, those, depthMax)))
         .thenApply(done -> List.of(outcomes));
   }
 
@@ -75,17 +80,43 @@ final class ProduceCall {
   }
 
   private CompletableFuture<Long> room(Partition partition) {
+    return partitions.run(partition, roomCall(partition)).thenApply(Long.class::cast);
+  }
+
+  private ScriptCall roomCall(Partition partition) {
+    List<Integer> args = List.of(definition.depthMax());
     if (HiddenQueue.isOne(queue)) {
-      var call =
-          new ScriptCall(
-              QueueScripts.TOPIC_ROOM, PartitionKeys.of(partition), List.of(definition.depthMax()));
-      return partitions.run(partition, call).thenApply(Long.class::cast);
+      return new ScriptCall(QueueScripts.TOPIC_ROOM, PartitionKeys.of(partition), args);
     }
     List<String> keys =
         List.of(PartitionKeys.part(partition, "body"), PartitionKeys.part(partition, "dead"));
-    return partitions
-        .run(partition, new ScriptCall(QueueScripts.DEPTH, keys, List.of()))
-        .thenApply(depth -> definition.depthMax() - (Long) depth);
+    return new ScriptCall(QueueScripts.QUEUE_ROOM, keys, args);
+  }
+
+  /**
+   * The scripts for the messages of one partition, which a {@link DirectCommit} runs.
+   *
+   * @param room returns for how many messages the partition has room
+   * @param full the refusal if that is too few
+   * @param store stores the messages in any case
+   */
+  record Step(
+      Partition partition, int messages, ScriptCall room, ProduceOutcome full, ScriptCall store) {}
+
+  /**
+   * Returns the scripts of this call without running them, or none if a message is too large. The
+   * command must have no fence.
+   */
+  List<Step> steps() {
+    List<Step> steps = new ArrayList<>();
+    var full = new ProduceOutcome.QueueFull(definition.depthMax());
+    byPartition()
+        .forEach(
+            (partition, indexes) -> {
+              ScriptCall store = call(partition, indexes, Integer.MAX_VALUE).join();
+              steps.add(new Step(partition, indexes.size(), roomCall(partition), full, store));
+            });
+    return Stream.of(outcomes).allMatch(Objects::isNull) ? steps : List.of();
   }
 
   /**

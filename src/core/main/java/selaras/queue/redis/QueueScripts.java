@@ -14,7 +14,7 @@ final class QueueScripts {
   static final LuaScript PRODUCE_CHECKED = LuaScript.load("queue/produce-checked");
   static final LuaScript PUBLISH = LuaScript.load("topic/publish");
   static final LuaScript PUBLISH_CHECKED = LuaScript.load("topic/publish-checked");
-  static final LuaScript TOPIC_ROOM = LuaScript.load("topic/room").alsoWhenFull();
+  static final LuaScript TOPIC_ROOM = LuaScript.load("transaction/topic-room").alsoWhenFull();
   static final LuaScript CONSUME = LuaScript.load("queue/consume").alsoWhenFull();
   static final LuaScript CONSUME_REMEMBERED =
       LuaScript.load("queue/consume-remembered").alsoWhenFull();
@@ -44,7 +44,10 @@ final class QueueScripts {
   static final LuaScript REPLACE = LuaScript.load("queue/replace").alsoWhenFull();
   static final LuaScript DELETE = LuaScript.load("queue/delete").alsoWhenFull();
 
-  static final LuaScript DEPTH = LuaScript.load("transaction/depth").alsoWhenFull();
+  static final LuaScript QUEUE_ROOM = LuaScript.load("transaction/queue-room").alsoWhenFull();
+  static final LuaScript COUNT_LATEST = LuaScript.load("transaction/count-latest");
+  static final LuaScript COMMIT_DIRECTLY = LuaScript.load("transaction/commit-directly");
+  static final LuaScript COMMIT_RECEIPTS = COMMIT_DIRECTLY.alsoWhenFull();
   static final LuaScript PREPARE = LuaScript.load("transaction/prepare");
 
   /** For a transaction without messages, since acknowledgements free memory. */

@@ -19,6 +19,7 @@ import selaras.queue.transaction.TransactedReceipt;
 import selaras.queue.transaction.TransactionId;
 import selaras.queue.transaction.TransactionOutcome;
 import selaras.queue.transaction.Transactions;
+import selaras.store.StoreUnavailableException;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
 import selaras.store.redis.ScriptCall;
@@ -31,7 +32,7 @@ import selaras.store.redis.ScriptCall;
  */
 public final class RedisTransactions implements Transactions {
   private static final String PREFIX = "selaras:q:{transactions}:";
-  private static final String ALL = PREFIX + "all";
+  static final String ALL = PREFIX + "all";
   private static final String HEURISTIC = PREFIX + "heuristic";
   private static final String ROLLED_BACK = "rolled back";
   private static final String COMMITTED = "committed ";
@@ -138,6 +139,60 @@ public final class RedisTransactions implements Transactions {
   }
 
   @Override
+  public CompletableFuture<TransactionOutcome> commitAtOnce(
+      TransactionId id, List<TransactedMessage> messages, List<TransactedReceipt> receipts) {
+    return new DirectCommit(id, messages, receipts, queues, rememberMillis)
+        .run(scripts)
+        .thenCompose(
+            outcome ->
+                outcome
+                    .map(CompletableFuture::completedFuture)
+                    .orElseGet(() -> commitInSteps(id, messages, receipts)));
+  }
+
+  /**
+   * Prepares and commits. A failure says that the call may have taken effect, since another attempt
+   * can commit what this one has prepared.
+   */
+  private CompletableFuture<TransactionOutcome> commitInSteps(
+      TransactionId id, List<TransactedMessage> messages, List<TransactedReceipt> receipts) {
+    return prepare(id, messages, receipts, Coordinator.LOCAL)
+        .thenCompose(prepared -> commitUnlessRefused(id, prepared))
+        .exceptionallyCompose(PartitionScripts::mayHaveHappened);
+  }
+
+  /**
+   * A refusal counts only once the transaction is rolled back. It may be due to an earlier attempt
+   * that has begun to commit, and so has filled a queue or used up the receipts.
+   */
+  private CompletableFuture<TransactionOutcome> commitUnlessRefused(
+      TransactionId id, TransactionOutcome prepared) {
+    if (prepared instanceof TransactionOutcome.Prepared
+        || prepared instanceof TransactionOutcome.Ended) {
+      return finish(id);
+    }
+    return rollBack(id)
+        .thenCompose(
+            isRolledBack ->
+                isRolledBack ? CompletableFuture.completedFuture(prepared) : finish(id));
+  }
+
+  /** A refusal is no outcome here: the commit has begun, and the nodes are going to finish it. */
+  private CompletableFuture<TransactionOutcome> finish(TransactionId id) {
+    return commit(id, Coordinator.LOCAL)
+        .thenApply(
+            outcome -> {
+              if (outcome instanceof TransactionOutcome.Refused it) {
+                throw new StoreUnavailableException(
+                    "the commit has begun, but " + it.queue() + " refuses messages now",
+                    true,
+                    null);
+              }
+              return outcome;
+            });
+  }
+
+  @Override
   public CompletableFuture<TransactionOutcome> decide(TransactionId id, Coordinator caller) {
     return beginCommit(id, "1", caller);
   }
@@ -167,7 +222,12 @@ public final class RedisTransactions implements Transactions {
             });
   }
 
-  private static TransactionOutcome ended(String how) {
+  /** Returns how Redis remembers that a transaction has sent so many messages. */
+  static String committed(int messages) {
+    return COMMITTED + messages;
+  }
+
+  static TransactionOutcome ended(String how) {
     return switch (how) {
       case ROLLED_BACK -> new TransactionOutcome.RolledBack();
       case "unknown" -> new TransactionOutcome.Unknown();
@@ -201,7 +261,7 @@ public final class RedisTransactions implements Transactions {
   }
 
   private CompletableFuture<TransactionOutcome> end(TransactionId id, int messages) {
-    return end(id, COMMITTED + messages, Coordinator.NONE).thenApply(RedisTransactions::ended);
+    return end(id, committed(messages), Coordinator.NONE).thenApply(RedisTransactions::ended);
   }
 
   @Override
@@ -255,9 +315,12 @@ public final class RedisTransactions implements Transactions {
     return scripts.runWithRetries(new ScriptCall(script, keys(id.scoped()), all));
   }
 
+  static String outcomeKey(String id) {
+    return PREFIX + "ended:" + id;
+  }
+
   private static List<String> keys(String id) {
-    return List.of(
-        ALL, PREFIX + "messages", PREFIX + "ended:" + id, PREFIX + "receipts", HEURISTIC);
+    return List.of(ALL, PREFIX + "messages", outcomeKey(id), PREFIX + "receipts", HEURISTIC);
   }
 
   @Override

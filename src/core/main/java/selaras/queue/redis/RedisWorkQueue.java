@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import selaras.access.Owner;
 import selaras.async.ResponseBacklog;
 import selaras.queue.Consume;
 import selaras.queue.DefineOutcome;
@@ -75,6 +76,14 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
 
   DeadLetterTrigger deadLetters() {
     return deadLetters;
+  }
+
+  SettleCalls settling() {
+    return settling;
+  }
+
+  PartitionScripts partitionScripts() {
+    return partitions;
   }
 
   /** Returns the messages that transactions acknowledge. */
@@ -148,6 +157,24 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
         ? completedFuture(refusal)
         : withQueue(
             queue, command, Optional::of, it -> call(queue, command, it, request).refusal());
+  }
+
+  /**
+   * Returns the scripts that would store the messages, or none if the queue refuses them whatever
+   * its depth. Creates the queue if it does not exist.
+   */
+  CompletableFuture<List<ProduceCall.Step>> steps(
+      String queue, Produce command, RequestId request) {
+    return withQueue(
+        queue,
+        command,
+        refusal -> List.of(),
+        it -> completedFuture(call(queue, command, it, request).steps()));
+  }
+
+  /** Returns why all queues, or all of a principal, refuse messages now. */
+  Optional<ProduceOutcome> overMessageLimit(String queue, Owner producer) {
+    return messageLimit.refusal(queue, producer);
   }
 
   /**

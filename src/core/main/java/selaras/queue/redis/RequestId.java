@@ -28,7 +28,20 @@ record RequestId(String id, boolean sent, Duration rememberFor) {
     // the prefixes keep ids of clients and generated ids apart
     return sentId
         .map(id -> new RequestId(OF_CLIENT + id, true, limits.rememberFor()))
-        .orElseGet(() -> new RequestId("n:" + random(), false, OWN_ATTEMPTS));
+        .orElseGet(RequestId::ofNode);
+  }
+
+  /** Returns a new id, for the retries of this node. */
+  static RequestId ofNode() {
+    return new RequestId("n:" + random(), false, OWN_ATTEMPTS);
+  }
+
+  /**
+   * Returns the id under which a {@link DirectCommit} produces. It selects the same partitions at
+   * each attempt; the commit remembers its outcome itself.
+   */
+  static RequestId ofDirectCommit(String id) {
+    return new RequestId("d:" + id, false, Duration.ofMillis(1));
   }
 
   /**

@@ -154,7 +154,7 @@ final class SettleCalls {
             });
   }
 
-  private ScriptCall ack(Partition partition, Collection<Receipt> receipts, RequestId request) {
+  ScriptCall ack(Partition partition, Collection<Receipt> receipts, RequestId request) {
     List<String> keys = List.of();
     List<String> args = new ArrayList<>();
     if (request.sent()) {

@@ -108,11 +108,15 @@ final class TransactionCommit {
    * messages are known to be in their queues.
    */
   CompletableFuture<Void> forget(RedisScripts scripts, long afterMillis) {
-    CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
-    for (List<String> keys : answers.values()) {
-      var call = new ScriptCall(QueueScripts.FORGET, keys, List.of(afterMillis));
-      done = done.thenCompose(any -> scripts.runWithRetries(call)).thenAccept(any -> {});
-    }
-    return done;
+    return PartitionScripts.inTurn(
+        answers.values(),
+        all ->
+            Chunks.inTurn(
+                all,
+                keys ->
+                    scripts
+                        .runWithRetries(
+                            new ScriptCall(QueueScripts.FORGET, keys, List.of(afterMillis)))
+                        .thenAccept(any -> {})));
   }
 }

@@ -6,13 +6,24 @@ import java.util.concurrent.CompletableFuture;
 import selaras.access.Owner;
 
 /**
- * Transactions that produce and acknowledge messages with a two-phase commit. Prepared messages are
- * stored, but no consumer receives them before the commit. Messages whose receipts are prepared
- * stay leased until the end. Each call is idempotent, and can be retried on any node.
+ * Transactions that produce and acknowledge messages, in one call or in two phases. Prepared
+ * messages are stored, but no consumer receives them before the commit. Messages whose receipts are
+ * prepared stay leased until the end. Each call is idempotent, and can be retried on any node.
  *
  * <p>Thread-safe. The futures fail as those of {@link selaras.queue.WorkQueue} do.
  */
 public interface Transactions {
+  /** The maximum number of messages of a transaction, and of its receipts. */
+  int ENTRIES_MAX = 10_000;
+
+  /**
+   * Sends the messages and acknowledges the receipts, all of them or none, without a preparation by
+   * the caller. Each repetition has the same outcome, though a refusal becomes {@link
+   * TransactionOutcome.RolledBack}.
+   */
+  CompletableFuture<TransactionOutcome> commitAtOnce(
+      TransactionId id, List<TransactedMessage> messages, List<TransactedReceipt> receipts);
+
   /**
    * Stores the messages of a transaction, if their queues have room for them, and holds those that
    * it acknowledges. A transaction that is prepared already keeps what it has.

@@ -94,7 +94,11 @@ public record LuaScript(String name, String source, String digest) {
 
   private static String function(String name) {
     String word = name.substring(name.lastIndexOf('/') + 1).replace('-', '_');
-    return "local function " + word + "(KEYS, ARGV)\n" + assembled(name) + "end\n";
+    return "local function "
+        + word
+        + "(KEYS, ARGV) -- luacheck: ignore 432/KEYS 432/ARGV\n"
+        + assembled(name)
+        + "end\n";
   }
 
   private static String read(String name) {

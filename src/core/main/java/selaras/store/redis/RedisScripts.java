@@ -47,6 +47,17 @@ public final class RedisScripts {
     this.callbacks = callbacks;
   }
 
+  /** Returns whether the keys of a script are known to need a common hash slot. */
+  public boolean isCluster() {
+    return servers instanceof ClusterServers;
+  }
+
+  /** Returns whether Redis has refused a script since its keys are in several hash slots. */
+  public static boolean isCrossSlot(Throwable failure) {
+    return Futures.causeOf(failure) instanceof JedisException refusal
+        && String.valueOf(refusal.getMessage()).contains("CROSSSLOT");
+  }
+
   /** Runs an idempotent call, with {@linkplain Retries retries} after a transient failure. */
   public CompletableFuture<Object> runWithRetries(ScriptCall call) {
     long start = System.nanoTime();

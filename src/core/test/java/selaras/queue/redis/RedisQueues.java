@@ -63,9 +63,12 @@ final class RedisQueues implements AutoCloseable {
   }
 
   RedisQueues(URI redis, QueueLimits limits, int connections) {
-    store = new RedisStore(new RedisSettings(redis, Duration.ofMillis(500), connections), answers);
-    var scripts =
-        new PartitionScripts(store.scripts(), 108, new RememberedAnswers(() -> areAllUpgraded));
+    this(new RedisSettings(redis, Duration.ofMillis(500), connections), limits);
+  }
+
+  RedisQueues(RedisSettings settings, QueueLimits limits) {
+    store = new RedisStore(settings, answers);
+    var scripts = new PartitionScripts(store.scripts(), 108, new RememberedAnswers(() -> areAllUpgraded));
     catalog = new RedisQueueCatalog(store, scripts, limits, PrincipalShare.WHOLE);
     work =
         new RedisWorkQueue(

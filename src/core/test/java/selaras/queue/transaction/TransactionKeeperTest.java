@@ -21,6 +21,12 @@ class TransactionKeeperTest {
   /** The transactions of this test, which records those that are committed. */
   private final class Recorder implements Transactions {
     @Override
+    public CompletableFuture<TransactionOutcome> commitAtOnce(
+        TransactionId id, List<TransactedMessage> messages, List<TransactedReceipt> receipts) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
     public List<PreparedTransaction> list(Optional<Owner> owner) {
       return open;
     }

@@ -74,7 +74,7 @@ public class AccessChecks {
       if (limitsRates) {
         rates.check(call, kind);
       }
-      checkLength(request);
+      checkLength(call);
     } catch (Problem refusal) {
       refusals.count(refusal.status());
       throw refusal;
@@ -135,10 +135,11 @@ public class AccessChecks {
    * Refuses a body whose Content-Length is over the limit. If the length is unknown, {@link
    * BodyReader} applies the limit while it reads.
    */
-  private void checkLength(HttpServletRequest request) {
-    long bytes = request.getContentLengthLong();
-    if (bytes > limits.bodyBytes()) {
-      throw Problem.tooLarge("body", bytes, limits.bodyBytes());
+  private void checkLength(Call call) {
+    int limit = limits.bodyBytes(call.path());
+    long bytes = call.request().getContentLengthLong();
+    if (bytes > limit) {
+      throw Problem.tooLarge("body", bytes, limit);
     }
   }
 }

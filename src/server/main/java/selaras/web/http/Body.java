@@ -21,6 +21,9 @@ import java.util.stream.IntStream;
 public final class Body extends Members {
   private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of());
 
+  /** An oversized body may have one value for so many bytes of the usual limit. */
+  private static final int BYTES_PER_VALUE = 4;
+
   final JsonObject json;
 
   private Body(JsonObject json, String prefix, Call call) {
@@ -32,8 +35,16 @@ public final class Body extends Members {
   static Body parse(String text, Call call) {
     int maxDepth = call.limits().jsonDepth();
     // the parser is recursive, so a very deep body would overflow the stack
-    if (depth(text) > maxDepth) {
+    Shape shape = shape(text);
+    if (shape.depth() > maxDepth) {
       throw Problem.badMember("body", "nested deeper than " + maxDepth + " levels");
+    }
+    int maxValues = call.limits().bodyBytes() / BYTES_PER_VALUE;
+    if (call.isOversized && shape.values() > maxValues) {
+      throw Problem.of(
+          413,
+          "too large",
+          "body: has more than " + maxValues + " JSON values; send fewer messages");
     }
     return new Body(parseObject(text), "", call);
   }
@@ -70,6 +81,16 @@ public final class Body extends Members {
    * valid JSON this is an upper bound of the depth that a parser reaches before it finds the error.
    */
   static int depth(String text) {
+    return shape(text).depth();
+  }
+
+  /**
+   * @param values about the number of values, each of which takes memory when it is parsed
+   */
+  private record Shape(int depth, int values) {}
+
+  private static Shape shape(String text) {
+    int values = 0;
     int open = 0;
     int deepest = 0;
     boolean quoted = false;
@@ -83,11 +104,14 @@ public final class Body extends Members {
         quoted = true;
       } else if (c == '[' || c == '{') {
         deepest = Math.max(deepest, ++open);
+        values++;
+      } else if (c == ',') {
+        values++;
       } else if (c == ']' || c == '}') {
         open--;
       }
     }
-    return deepest;
+    return new Shape(deepest, values);
   }
 
   @Override

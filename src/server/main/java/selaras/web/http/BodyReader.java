@@ -49,31 +49,35 @@ public class BodyReader {
 
   private static final long TIMEOUT_SECONDS = 5;
   private static final int MAX_WAITING = 32;
+  private static final int MAX_OVERSIZED_WAITING = 4;
 
   final RequestLimits limits;
   private final Semaphore arriving;
   private final Semaphore parsing;
 
+  /** Admits one body at a time that is over the usual limit. {@link Body} limits its values. */
+  private final Semaphore oversized = new Semaphore(1, true);
+
   @Inject
   BodyReader(RequestLimits limits) {
     this.limits = limits;
-    this.arriving = bytesOfHeap(ARRIVING_DIVISOR);
-    this.parsing = bytesOfHeap(PARSING_DIVISOR);
+    this.arriving = bytesOfHeap(ARRIVING_DIVISOR, limits.bodyBytes(RequestLimits.TRANSACTIONS));
+    this.parsing = bytesOfHeap(PARSING_DIVISOR, limits.bodyBytes());
   }
 
   /**
    * Returns a semaphore with a permit for each byte, and with enough permits for at least one body.
    */
-  private Semaphore bytesOfHeap(int divisor) {
+  private static Semaphore bytesOfHeap(int divisor, int body) {
     long bytes = Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / divisor);
-    return new Semaphore((int) Math.max(bytes, limits.bodyBytes() + 1));
+    return new Semaphore((int) Math.max(bytes, body + 1));
   }
 
   /**
    * Reads a body that has to be JSON. Its content type, if it has one, was checked by the routing.
    */
   String readJson(Call call) {
-    byte[] sent = receive(call.request());
+    byte[] sent = receive(call);
     if (sent.length == 0) {
       throw Problem.badMember("body", "is required");
     }
@@ -85,18 +89,19 @@ public class BodyReader {
 
   /** Reads a body in any format, which may be empty. */
   String read(Call call) {
-    return text(receive(call.request()), call);
+    return text(receive(call), call);
   }
 
   /**
    * Reads a body as it was sent. A body that is too long is cut off one byte after the limit. Fails
    * after the timeout, so that a client that sends very slowly does not block a thread.
    */
-  private byte[] receive(HttpServletRequest request) {
+  private byte[] receive(Call call) {
+    HttpServletRequest request = call.request();
     long start = System.nanoTime();
     long length = request.getContentLengthLong();
     try {
-      long cutOff = limits.bodyBytes() + 1L;
+      long cutOff = limits.bodyBytes(call.path()) + 1L;
       int maxBytes = (int) (length < 0 ? cutOff : Math.min(length, cutOff));
       return readAll(request.getInputStream(), maxBytes, start);
     } catch (IOException e) {
@@ -105,9 +110,9 @@ public class BodyReader {
     }
   }
 
-  private void checkSize(byte[] bytes) {
-    if (bytes.length > limits.bodyBytes()) {
-      throw Problem.tooLarge("body", bytes.length, limits.bodyBytes());
+  private static void checkSize(byte[] bytes, int limit) {
+    if (bytes.length > limit) {
+      throw Problem.tooLarge("body", bytes.length, limit);
     }
   }
 
@@ -116,7 +121,9 @@ public class BodyReader {
    * Call#releaseBody}. The limit applies to the compressed and to the uncompressed bytes.
    */
   private String text(byte[] sent, Call call) {
-    byte[] bytes = uncompressed(sent, call.request().getHeader("Content-Encoding"));
+    byte[] bytes =
+        uncompressed(
+            sent, call.request().getHeader("Content-Encoding"), limits.bodyBytes(call.path()));
     reserveHeap(bytes.length, call);
     try {
       return Utf8.decode(bytes);
@@ -125,8 +132,8 @@ public class BodyReader {
     }
   }
 
-  private byte[] uncompressed(byte[] sent, String contentEncoding) {
-    checkSize(sent);
+  private byte[] uncompressed(byte[] sent, String contentEncoding, int limit) {
+    checkSize(sent, limit);
     String encoding = contentEncoding == null ? IDENTITY : contentEncoding.strip();
     if (encoding.isEmpty() || encoding.equalsIgnoreCase(IDENTITY)) {
       return sent;
@@ -139,8 +146,8 @@ public class BodyReader {
           .header("Accept-Encoding", "gzip");
     }
     try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(sent))) {
-      byte[] bytes = readAll(in, limits.bodyBytes() + 1, System.nanoTime());
-      checkSize(bytes);
+      byte[] bytes = readAll(in, limit + 1, System.nanoTime());
+      checkSize(bytes, limit);
       return bytes;
     } catch (IOException e) {
       throw Problem.badMember("body", "is not gzip, although its Content-Encoding says so");
@@ -191,12 +198,15 @@ public class BodyReader {
   /** Reserves a share of the heap for a large body, and blocks until there is enough. */
   private void reserveHeap(int bytes, Call call) {
     if (bytes > LARGE_BYTES) {
+      call.isOversized = bytes > limits.bodyBytes();
+      Semaphore share = call.isOversized ? oversized : parsing;
+      int permits = call.isOversized ? 1 : bytes;
       try {
-        if (parsing.getQueueLength() >= MAX_WAITING
-            || !parsing.tryAcquire(bytes, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+        if (share.getQueueLength() >= (call.isOversized ? MAX_OVERSIZED_WAITING : MAX_WAITING)
+            || !share.tryAcquire(permits, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
           throw tooMany();
         }
-        call.releaseHeap = () -> parsing.release(bytes);
+        call.releaseHeap = () -> share.release(permits);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw Problem.clientGone();

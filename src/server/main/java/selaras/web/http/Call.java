@@ -41,6 +41,8 @@ public final class Call {
   /** Gives back the heap that was reserved for a large body. */
   Runnable releaseHeap = () -> {};
 
+  boolean isOversized;
+
   private final HttpServletRequest request;
   private final BodyReader bodies;
   private final ClientConnection connection;
@@ -213,6 +215,11 @@ public final class Call {
   /** Reads the body as text in any format. May be called only once. */
   public String text() {
     return bodies.read(this);
+  }
+
+  /** Returns whether the body is over the usual limit, as only that of a transaction may be. */
+  public boolean isOversized() {
+    return isOversized;
   }
 
   /** Releases the heap that the body takes. The body must not be used after this. */

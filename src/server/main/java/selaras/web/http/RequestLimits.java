@@ -17,8 +17,21 @@ public record RequestLimits(int nameChars, int bodyBytes, int valueBytes, int js
    */
   private static final int LEAST_NAME_CHARS = 128;
 
+  static final String TRANSACTIONS = "/transactions/";
+  private static final long TRANSACTION_BODIES = 4;
+
   public RequestLimits {
     Bound.atLeast("api.name.max_chars", LEAST_NAME_CHARS, nameChars);
     Bound.notUnder("api.body.max_bytes", bodyBytes, "api.value.max_bytes", valueBytes);
+  }
+
+  /**
+   * Returns the maximum bytes of the body of a request with this path. A transaction cannot be
+   * split as a batch can, so it may be oversized.
+   */
+  public int bodyBytes(String path) {
+    return path.startsWith(TRANSACTIONS)
+        ? (int) Math.min(TRANSACTION_BODIES * bodyBytes, Integer.MAX_VALUE - 1)
+        : bodyBytes;
   }
 }

@@ -12,12 +12,16 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import selaras.access.Owner;
 import selaras.access.Role;
+import selaras.async.Futures;
 import selaras.queue.HiddenQueue;
 import selaras.queue.NewMessage;
 import selaras.queue.QueueCatalog;
@@ -27,6 +31,7 @@ import selaras.queue.transaction.Coordinator;
 import selaras.queue.transaction.TransactedMessage;
 import selaras.queue.transaction.TransactedReceipt;
 import selaras.queue.transaction.TransactionId;
+import selaras.queue.transaction.TransactionOutcome;
 import selaras.queue.transaction.Transactions;
 import selaras.store.UpgradeGate;
 import selaras.web.http.Body;
@@ -38,8 +43,8 @@ import selaras.web.http.Reads;
 import selaras.web.http.RequiresRole;
 
 /**
- * The operations that send and acknowledge messages in a two-phase commit, for coordinators of
- * distributed transactions.
+ * The operations that send and acknowledge messages together: in one call, or in a two-phase commit
+ * for coordinators of distributed transactions.
  */
 @Path("/transactions")
 @ApplicationScoped
@@ -47,6 +52,9 @@ import selaras.web.http.RequiresRole;
 public class TransactionsResource {
   private static final String MESSAGES = "messages";
   private static final String RECEIPTS = "receipts";
+
+  private static final String WORK =
+      "messages(queue topic " + QueueRequests.MESSAGE + ") receipts(queue receipt)";
 
   @Inject private Transactions transactions;
   @Inject private QueueCatalog catalog;
@@ -63,14 +71,45 @@ public class TransactionsResource {
   @Path("/{transaction_id}")
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.CLIENT)
-  @Reads(
-      body = "messages(queue topic " + QueueRequests.MESSAGE + ") receipts(queue receipt)",
-      query = "coordinator")
+  @Reads(body = WORK, query = "coordinator")
   public CompletionStage<JsonAnswer> prepare(Body body) {
     TransactionId id = new TransactionId(body.call().owner(), body.call().name());
-    return transactions
-        .prepare(id, messages(body), receipts(body), coordinator(body.call()))
-        .thenApply(outcome -> TransactionAnswers.of(id.word(), outcome));
+    Coordinator caller = coordinator(body.call());
+    return answer(id, body, transactions.prepare(id, messages(body), receipts(body), caller));
+  }
+
+  /** Sends the messages and acknowledges the receipts, all of them or none. */
+  @POST
+  @Path("/{transaction_id}")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RequiresRole(Role.CLIENT)
+  @Reads(body = WORK)
+  public CompletionStage<JsonAnswer> commitAtOnce(Body body) {
+    upgrade.require("commits in one call");
+    TransactionId id = new TransactionId(body.call().owner(), body.call().name());
+    return answer(id, body, transactions.commitAtOnce(id, messages(body), receipts(body)));
+  }
+
+  /**
+   * Waits for the end of an oversized call, so that the node keeps its body's share of the heap.
+   */
+  private static CompletionStage<JsonAnswer> answer(
+      TransactionId id, Body body, CompletableFuture<TransactionOutcome> call) {
+    if (body.call().isOversized()) {
+      Futures.await(call);
+    }
+    return call.thenApply(outcome -> TransactionAnswers.of(id.word(), outcome));
+  }
+
+  /**
+   * Reads a list of a transaction. Older nodes could not finish one that is longer than a batch.
+   */
+  private List<Body> entries(Body body, String list) {
+    List<Body> entries = body.objects(list, Transactions.ENTRIES_MAX);
+    if (entries.size() > limits.batchMax()) {
+      upgrade.require("transactions of more than " + limits.batchMax() + " messages");
+    }
+    return entries;
   }
 
   /**
@@ -82,17 +121,22 @@ public class TransactionsResource {
     if (body.isList(RECEIPTS, MESSAGES) && !body.isList(MESSAGES, RECEIPTS)) {
       return messages;
     }
-    for (Body entry : body.objects(MESSAGES, limits.batchMax())) {
+    Map<String, Integer> sizes = new HashMap<>();
+    for (Body entry : entries(body, MESSAGES)) {
       String queue = destination(entry, messages.size());
       NewMessage message = requests.message(entry);
       int bytes = message.bytes();
-      int limit = catalog.definition(queue).orElse(limits.defaults()).messageBytes();
+      int limit = sizes.computeIfAbsent(queue, this::messageBytes);
       if (bytes > limit) {
         throw Problem.tooLarge("messages[" + messages.size() + "].message", bytes, limit);
       }
       messages.add(new TransactedMessage(queue, message));
     }
     return messages;
+  }
+
+  private int messageBytes(String queue) {
+    return catalog.definition(queue).orElse(limits.defaults()).messageBytes();
   }
 
   /** Returns the queue of a message, or the hidden queue of its topic. */
@@ -111,7 +155,7 @@ public class TransactionsResource {
   private List<TransactedReceipt> receipts(Body body) {
     List<TransactedReceipt> receipts = new ArrayList<>();
     if (body.isList(RECEIPTS, MESSAGES)) {
-      for (Body entry : body.objects(RECEIPTS, limits.batchMax())) {
+      for (Body entry : entries(body, RECEIPTS)) {
         String queue = entry.name("queue");
         receipts.add(
             Receipt.parse(requests.receipt(entry))
@@ -179,7 +223,8 @@ public class TransactionsResource {
     return largeResponses.ofList(
         () ->
             JsonAnswer.success()
-                .with("messages_max", limits.batchMax())
+                .with(
+                    "messages_max", upgrade.isOpen() ? Transactions.ENTRIES_MAX : limits.batchMax())
                 .with(
                     "transactions",
                     transactions.list(owner).stream().map(TransactionAnswers::open).toList())

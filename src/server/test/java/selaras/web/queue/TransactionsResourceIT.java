@@ -100,6 +100,38 @@ class TransactionsResourceIT {
     assertThat(consume().string("status")).isEqualTo("empty");
   }
 
+  private Answer commitAtOnce(String body) {
+    return api.post(1, "/transactions/" + id, body.replace("QUEUE", queue).replace('\'', '"'));
+  }
+
+  @Test
+  void commitAtOnce_repeated_sendsAndAcknowledgesOnce() {
+    api.post(1, "/queue/produce/" + queue, "{\"message\":1}").ok();
+    String body =
+        "{'messages':[{'queue':'QUEUE','message':2}],'receipts':[{'queue':'QUEUE','receipt':'%s'}]}"
+            .formatted(consume().string("receipt"));
+    assertThat(commitAtOnce(body).ok().number("messages")).isEqualTo(1);
+    assertThat(commitAtOnce(body).ok().number("messages")).isEqualTo(1);
+    assertThat(consume().number("message")).isEqualTo(2);
+    assertThat(consume().string("status")).isEqualTo("empty");
+    assertThat(api.get(1, "/queue/stats/" + queue).ok().number("acknowledged")).isEqualTo(1);
+
+    Answer refused =
+        api.post(1, "/transactions/other-" + id, body.replace("QUEUE", queue).replace('\'', '"'));
+    assertThat(refused.problem(409).string("title")).isEqualTo("receipt not the latest");
+    assertThat(consume().string("status")).isEqualTo("empty");
+  }
+
+  @Test
+  void commitAtOnce_overItsLimits_refused() {
+    String entry = "{'queue':'QUEUE','message':1}";
+    String tooMany = "{'messages':[" + (entry + ",").repeat(10_000) + entry + "]}";
+    assertThat(commitAtOnce(tooMany).problem(400).string("member")).isEqualTo("messages");
+    String manyValues = "{'messages':[" + "1,".repeat(2_200_000) + "1]}";
+    assertThat(commitAtOnce(manyValues).problem(413).string("detail")).contains("JSON values");
+    assertThat(api.get(1, "/transactions").ok().number("messages_max")).isEqualTo(10_000);
+  }
+
   @Test
   void commit_neverPrepared_notFound() {
     commit().problem(404);
