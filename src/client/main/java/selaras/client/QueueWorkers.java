@@ -33,18 +33,35 @@ final class QueueWorkers {
 
   @SuppressWarnings("unchecked") // the caller names the type
   <T> Subscription listen(String queue, int threads, Type type, MessageHandler<T> handler) {
+    Objects.requireNonNull(type, "type");
+    Objects.requireNonNull(handler, "handler");
+    return start(queue, threads, message -> handler.handle((T) argument(message, type)));
+  }
+
+  @SuppressWarnings("unchecked") // the caller names the type
+  <T> Subscription listenInTransaction(
+      String queue, int threads, Type type, QueueTransaction.Handler<T> handler) {
+    Objects.requireNonNull(type, "type");
+    Objects.requireNonNull(handler, "handler");
+    return start(
+        queue,
+        threads,
+        message ->
+            new QueueTransaction(parts, messaging.transactions(), true)
+                .handle(handler, (T) argument(message, type), message));
+  }
+
+  private Subscription start(String queue, int threads, Worker.Handler handler) {
     if (threads < 1) {
       throw new IllegalArgumentException("threads: " + threads + "; there has to be one");
     }
     ClientParts.checkName("queue", queue);
-    Objects.requireNonNull(type, "type");
-    Objects.requireNonNull(handler, "handler");
     ApplicationLoader loader = ApplicationLoader.ofCaller();
     Worker.Handler bound =
         message -> {
           Scope scope = loader.enter();
           try (scope) {
-            handler.handle((T) argument(message, type));
+            handler.handle(message);
           }
         };
     ConsumeLoop loop = loop(queue, threads, bound);

@@ -492,6 +492,28 @@ public final class Selaras implements AutoCloseable {
     return workers.listen(queue, threads, GenericType.plain(type), handler);
   }
 
+  /** Begins a transaction, whose messages are sent together or not at all. Sends nothing yet. */
+  public QueueTransaction transaction() {
+    locker.checkOpen();
+    return new QueueTransaction(parts, messaging.transactions(), false);
+  }
+
+  /**
+   * Consumes messages like {@link #listen(String, int, Class, MessageHandler)}, each in a
+   * transaction. What the handler sends in it takes effect together with the acknowledgement, and
+   * so once for each message, even if the handler runs twice.
+   */
+  public <T> Subscription listenInTransaction(
+      String queue, int threads, Class<T> type, QueueTransaction.Handler<T> handler) {
+    return workers.listenInTransaction(queue, threads, type, handler);
+  }
+
+  /** Consumes messages of a generic type, each in a transaction. */
+  public <T> Subscription listenInTransaction(
+      String queue, int threads, GenericType<T> type, QueueTransaction.Handler<T> handler) {
+    return workers.listenInTransaction(queue, threads, GenericType.plain(type), handler);
+  }
+
   /** Returns the operation of a queue: its settings, its statistics and its dead letters. */
   public ManagedQueue queue(String name) {
     return new ManagedQueue(parts, name);

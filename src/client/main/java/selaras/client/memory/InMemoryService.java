@@ -29,6 +29,7 @@ public final class InMemoryService {
   private final LockCalls lockCalls = new LockCalls(locks);
   private final QueueCalls queues = new QueueCalls();
   private final TopicCalls topics = new TopicCalls(queues);
+  private final TransactionCalls transactions = new TransactionCalls(queues, topics);
   private final CacheBook cache = new CacheBook();
   private final long begun = System.nanoTime();
   private long wakesAt = Long.MAX_VALUE;
@@ -72,6 +73,7 @@ public final class InMemoryService {
       case "lock", "locks", "semaphore", "unlock" -> lockCalls.call(call, answer, now);
       case "queue" -> queues.call(call, answer, now);
       case "topic" -> answer.complete(topics.call(call, now));
+      case "transactions" -> answer.complete(transactions.call(call, now));
       case "cache" -> answer.complete(cache.call(call, now));
       default -> throw new Refusal(404, "not found", call.path() + " is not a call");
     }

@@ -57,6 +57,11 @@ final class QueueBook {
     terms = changed;
   }
 
+  /** Throws the {@link Refusal} that {@link #store} would throw. */
+  void check(CallArguments call, long now) {
+    var unused = new StoredMessage(call, terms, lastSequence + 1, now);
+  }
+
   /** Stores a message unless it is a duplicate, and returns the response for it. */
   JsonObject store(CallArguments call, long now) {
     StoredMessage message = new StoredMessage(call, terms, lastSequence + 1, now);

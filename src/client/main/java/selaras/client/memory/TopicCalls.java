@@ -46,7 +46,7 @@ final class TopicCalls {
     return describe(topics.get(topic));
   }
 
-  private JsonObject publish(String topic, CallArguments message, long now) {
+  JsonObject publish(String topic, CallArguments message, long now) {
     QueueBook entrance =
         entrances.computeIfAbsent(topic, any -> new QueueBook(QueueTerms.DEFAULTS));
     JsonObject answer = entrance.store(message, now);

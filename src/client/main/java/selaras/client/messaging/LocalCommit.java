@@ -7,6 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import selaras.client.http.Answer;
 import selaras.client.http.NoAnswerException;
+import selaras.client.messaging.TransactionalQueues.Outgoing;
+import selaras.client.temporary.TemporaryKind;
 
 /**
  * The commit of a transaction that has no other resources, in one call.
@@ -45,10 +47,16 @@ public record LocalCommit(Outcome outcome, String reason, Optional<Answer> refus
 
   /** A single message or receipt is atomic by itself. */
   private static LocalCommit plain(TransactionalQueues queues, TransactedWork work) {
-    return await(
-        work.messageCount() == 1
-            ? queues.send(work.messages().get(0))
-            : queues.acknowledge(work.received().get(0)));
+    if (work.receivedCount() == 1) {
+      return await(queues.acknowledge(work.received().get(0)));
+    }
+    Outgoing message = work.messages().get(0);
+    LocalCommit commit = await(queues.send(message));
+    TemporaryKind kind = message.isTopic() ? TemporaryKind.TOPIC : TemporaryKind.QUEUE;
+    // any transaction drops a message for a temporary destination that has ended
+    boolean isDropped =
+        commit.refusal.filter(Answer::isNotFound).isPresent() && kind.names(message.queue());
+    return isDropped ? DONE : commit;
   }
 
   private static LocalCommit whole(TransactionalQueues queues, TransactedWork work) {

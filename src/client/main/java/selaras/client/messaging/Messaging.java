@@ -23,6 +23,7 @@ public final class Messaging {
   private final Duration lease;
   private final Duration timeout;
   private final MessageSender sender;
+  private final TransactionalQueues transactions;
 
   /**
    * @param clock the clock of the leases, in nanoseconds
@@ -40,6 +41,7 @@ public final class Messaging {
     this.clock = clock;
     this.lease = lease;
     this.timeout = timeout;
+    this.transactions = new TransactionalQueues(transport, timeout.dividedBy(3));
     this.sender = new MessageSender(transport, delayedTasks, CallTimeouts.of(timeout));
   }
 
@@ -66,7 +68,7 @@ public final class Messaging {
 
   /** Returns the calls of transactions. */
   public TransactionalQueues transactions() {
-    return new TransactionalQueues(transport, timeout.dividedBy(3));
+    return transactions;
   }
 
   /** Makes a call that any running node decides. It gets a 401 if the token is not accepted. */

@@ -31,7 +31,7 @@ public final class Worker implements Recipient {
   private final ConsumeLoop loop;
   private final HandlerThreads threads;
 
-  /** Handles a message without settling it. */
+  /** Handles a message. It may leave the message to a transaction, but not settle it otherwise. */
   public interface Handler {
     void handle(MessageLease message) throws Exception;
   }
@@ -82,7 +82,9 @@ public final class Worker implements Recipient {
       return;
     }
     guard.end();
-    message.acknowledge();
+    if (!message.settled().isDone()) {
+      message.acknowledge();
+    }
   }
 
   private static void failed(MessageLease message, Throwable why) {

@@ -8,7 +8,13 @@ import selaras.client.Selaras;
 
 /** The behavior that applications can rely on, with both a real cluster and the in-memory one. */
 abstract class ClusterContract
-    implements LockCases, LeaseCases, QueueCases, TopicCases, CacheCases, RefusalCases {
+    implements LockCases,
+        LeaseCases,
+        QueueCases,
+        TopicCases,
+        TransactionCases,
+        CacheCases,
+        RefusalCases {
   private final List<Selaras> clients = new ArrayList<>();
   private final String prefix = "contract-" + System.nanoTime() + "/";
   private Selaras one;
