@@ -68,7 +68,8 @@ final class RedisQueues implements AutoCloseable {
 
   RedisQueues(RedisSettings settings, QueueLimits limits) {
     store = new RedisStore(settings, answers);
-    var scripts = new PartitionScripts(store.scripts(), 108, new RememberedAnswers(() -> areAllUpgraded));
+    var scripts =
+        new PartitionScripts(store.scripts(), 108, new RememberedAnswers(() -> areAllUpgraded));
     catalog = new RedisQueueCatalog(store, scripts, limits, PrincipalShare.WHOLE);
     work =
         new RedisWorkQueue(
