@@ -39,10 +39,7 @@ public final class Handover {
    * @param work handles the message and settles it
    */
   public void run(Consumer<MessageLease> work) {
-    hasThread = true;
-    if (!mayBegin.join() || !message.lease().isHeld()) {
-      giveBackUnlessBegun();
-    } else if (claimed.compareAndSet(false, true)) {
+    if (begin()) {
       try {
         CurrentTrace.run(message.trace(), () -> work.accept(message));
       } catch (RuntimeException | Error e) {
@@ -55,9 +52,27 @@ public final class Handover {
   }
 
   /**
+   * Leaves the message to the caller, who settles it. Returns false if it was returned or another
+   * consumer may have it.
+   */
+  public boolean claim() {
+    boolean isClaimed = begin();
+    ended.complete(null);
+    return isClaimed;
+  }
+
+  private boolean begin() {
+    hasThread = true;
+    if (!mayBegin.join() || !message.lease().isHeld()) {
+      giveBackUnlessBegun();
+    }
+    return claimed.compareAndSet(false, true);
+  }
+
+  /**
    * Leaves it to the recipient how long the message may wait.
    *
-   * @return completed when {@link #run} does not block any more
+   * @return completed when {@link #claim} does not block any more
    */
   public CompletableFuture<?> keep() {
     hasThread = true;

@@ -16,6 +16,7 @@ import selaras.client.lease.Lease;
 import selaras.client.lease.LossReason;
 import selaras.client.lease.Renewal;
 import selaras.client.messaging.MessageSource.Receipt;
+import selaras.client.temporary.TemporaryKind;
 
 /**
  * A message that is leased to this process until it is acknowledged or returned to the queue. If
@@ -192,6 +193,11 @@ public final class MessageLease {
       source.processed.add(id);
     }
     settle("ack", source.acknowledgements::send);
+  }
+
+  /** Returns whether the queue of the message may have ended meanwhile, and the message with it. */
+  public boolean isFromTemporaryQueue() {
+    return TemporaryKind.QUEUE.names(source.queue);
   }
 
   /** Returns why the cluster has not confirmed the call that {@link #settled} the message. */

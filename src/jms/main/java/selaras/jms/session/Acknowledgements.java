@@ -1,0 +1,211 @@
+package selaras.jms.session;
+
+import jakarta.jms.JMSException;
+import jakarta.jms.Session;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import selaras.client.messaging.MessageLease;
+import selaras.client.messaging.Messaging;
+import selaras.jms.session.Deliveries.Delivery;
+import selaras.jms.transaction.SessionTransaction;
+
+/**
+ * Settles the messages that one session has given to the application. A message belongs to the
+ * session's transaction if there is one, and is otherwise acknowledged as the mode says.
+ * Thread-safe.
+ */
+final class Acknowledgements {
+  /**
+   * How long the consumers wait after a rollback for messages that it does not return, because they
+   * belong to another branch of an XA transaction.
+   */
+  private static final Duration OTHER_BRANCHES = Duration.ofSeconds(1);
+
+  private final Deliveries deliveries;
+  private final Messaging messaging;
+  private final int mode;
+  private final boolean alwaysWaits;
+  private final SessionTransaction transaction;
+  private final Set<MessageLease> inTransactions = ConcurrentHashMap.newKeySet();
+
+  /** The messages that the application has still to acknowledge, or whose listener is running. */
+  private List<MessageLease> unacknowledged = new ArrayList<>();
+
+  /** The messages that are being acknowledged in the background. */
+  private final Set<MessageLease> acknowledging = ConcurrentHashMap.newKeySet();
+
+  /**
+   * @param transactions as for {@link SelarasConnection#createSession(int, Function)}; may be null
+   */
+  Acknowledgements(
+      Deliveries deliveries,
+      ConnectionParts parts,
+      int mode,
+      Function<Runnable, ? extends SessionTransaction> transactions) {
+    this.deliveries = deliveries;
+    this.messaging = parts.messaging();
+    this.mode = mode;
+    this.alwaysWaits = mode == Session.AUTO_ACKNOWLEDGE && parts.settings().blockOnAcknowledge();
+    this.transaction = transactions == null ? null : transactions.apply(this::beforeRollback);
+  }
+
+  /** Returns the transactions of the session, or null. */
+  SessionTransaction transaction() {
+    return transaction;
+  }
+
+  /**
+   * Notes that the application is about to get a message.
+   *
+   * @return whether the caller must then call {@link #processed}, {@link #failed} or {@link
+   *     #refused}
+   * @throws JMSException if the transaction cannot take the message, which is returned then
+   */
+  boolean delivering(MessageLease message) throws JMSException {
+    if (transaction != null && addToTransaction(message)) {
+      return false;
+    }
+    synchronized (this) {
+      unacknowledged.add(message);
+    }
+    return mode != Session.CLIENT_ACKNOWLEDGE;
+  }
+
+  private boolean addToTransaction(MessageLease message) throws JMSException {
+    try {
+      boolean isAdded = transaction.receive(message);
+      if (isAdded) {
+        track(inTransactions, message);
+      }
+      return isAdded;
+    } catch (JMSException e) {
+      deliveries.holdUntil(message.settled());
+      throw e;
+    }
+  }
+
+  private static void track(Set<MessageLease> unsettled, MessageLease message) {
+    unsettled.add(message);
+    message.settled().thenRun(() -> unsettled.remove(message));
+  }
+
+  /**
+   * Acknowledges a message, unless its listener has recovered the session. Only a fast consumer
+   * goes on before the cluster has confirmed that.
+   */
+  void processed(Delivery delivery) {
+    MessageLease message = delivery.message();
+    if (!forget(message)) {
+      return;
+    }
+    message.acknowledge();
+    if (alwaysWaits || !acknowledgesInBackground(delivery)) {
+      Waits.end(message.settled(), messaging.timeout());
+    }
+  }
+
+  private boolean acknowledgesInBackground(Delivery delivery) {
+    synchronized (deliveries) {
+      Inbox inbox = delivery.inbox();
+      if (inbox == null || !(inbox.isFast() || mode == Session.DUPS_OK_ACKNOWLEDGE)) {
+        return false;
+      }
+      inbox.acknowledging(delivery.message());
+    }
+    track(acknowledging, delivery.message());
+    return true;
+  }
+
+  /** Has a message delivered again at once, ahead of the later ones. */
+  void failed(MessageLease message, Throwable why) {
+    if (forget(message)) {
+      deliveries.holdUntil(message.settled());
+      message.giveBack(Duration.ZERO, why.toString());
+      Waits.end(message.settled(), messaging.timeout());
+    }
+  }
+
+  /** Does the same without counting the delivery. */
+  void refused(MessageLease message) {
+    if (forget(message)) {
+      deliveries.holdUntil(message.settled());
+      message.giveBackUntried();
+      Waits.end(message.settled(), messaging.timeout());
+    }
+  }
+
+  private synchronized boolean forget(MessageLease message) {
+    return unacknowledged.remove(message);
+  }
+
+  private synchronized List<MessageLease> forgetAll() {
+    List<MessageLease> all = unacknowledged;
+    unacknowledged = new ArrayList<>();
+    return all;
+  }
+
+  /** Does what {@link jakarta.jms.Message#acknowledge} does, and waits for the cluster. */
+  void acknowledge() throws JMSException {
+    if (mode != Session.CLIENT_ACKNOWLEDGE) {
+      return;
+    }
+    List<MessageLease> all = forgetAll();
+    all.forEach(MessageLease::acknowledge);
+    Waits.end(Waits.allSettled(all), messaging.timeout());
+    for (MessageLease message : all) {
+      if (!message.settled().isDone()) {
+        throw new JMSException(
+            "no node has confirmed the acknowledgement in time", Failures.OUTCOME_UNKNOWN);
+      }
+      Optional<String> failure = message.settleFailure();
+      if (failure.isPresent() && !message.isFromTemporaryQueue()) {
+        throw new JMSException(
+            message + " is not acknowledged, and may be delivered again: " + failure.get());
+      }
+    }
+  }
+
+  /** Has the unacknowledged messages delivered again, ahead of the later ones. */
+  void recover() {
+    Waits.end(returnUnacknowledged(), messaging.timeout());
+  }
+
+  private CompletableFuture<Void> returnUnacknowledged() {
+    List<MessageLease> all = forgetAll();
+    CompletableFuture<Void> returned = Waits.allSettled(all);
+    if (!all.isEmpty()) {
+      deliveries.holdUntil(returned);
+      all.forEach(message -> message.giveBack(Duration.ZERO));
+    }
+    return returned;
+  }
+
+  private void beforeRollback() {
+    List<MessageLease> all = List.copyOf(inTransactions);
+    CompletableFuture<Void> returned = Waits.allSettled(all);
+    deliveries.holdUntil(returned);
+    Runnable skipHeld =
+        () ->
+            Waits.allSettled(all.stream().filter(it -> !it.lease().isHeld()).toList())
+                .thenRun(() -> returned.complete(null));
+    messaging.delayedTasks().after(OTHER_BRANCHES, skipHeld);
+  }
+
+  /**
+   * Returns the unacknowledged messages, and rolls a local transaction back.
+   *
+   * @return completed when no transaction of the session needs the client any more
+   */
+  CompletableFuture<Void> close() {
+    CompletableFuture<Void> ended =
+        CompletableFuture.allOf(returnUnacknowledged(), Waits.allSettled(acknowledging));
+    Waits.end(ended, messaging.timeout());
+    return transaction == null ? CompletableFuture.completedFuture(null) : transaction.close();
+  }
+}

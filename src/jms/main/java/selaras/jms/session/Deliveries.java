@@ -1,0 +1,166 @@
+package selaras.jms.session;
+
+import jakarta.jms.JMSException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import selaras.client.messaging.MessageLease;
+
+/**
+ * Lets the threads of the application take messages from the inboxes of one session, while its
+ * connection is started. It knows the deliveries in progress, for which stopping and closing wait.
+ * Thread-safe; it is the monitor of its inboxes.
+ */
+final class Deliveries {
+  /** How long a receive outlasts its timeout for the response to a poll. */
+  private static final long GRACE_NANOS = 1_000_000_000;
+
+  private final List<Inbox> inboxes = new ArrayList<>();
+  private final List<Delivery> inProgress = new ArrayList<>();
+  private boolean isStarted;
+  private boolean isClosed;
+
+  /**
+   * A message that a thread is giving to the application.
+   *
+   * @param inbox where it comes from; null for a message of a connection consumer
+   */
+  record Delivery(MessageLease message, Inbox inbox, Thread thread, boolean isToListener) {}
+
+  synchronized void add(Inbox inbox) {
+    inboxes.add(inbox);
+  }
+
+  /**
+   * Closes an inbox, which ends a receive that waits for it.
+   *
+   * @return as {@link Inbox#close}
+   */
+  synchronized CompletableFuture<Void> remove(Inbox inbox) {
+    inboxes.remove(inbox);
+    notifyAll();
+    return inbox.close();
+  }
+
+  synchronized boolean isDelivering() {
+    return isStarted && !isClosed;
+  }
+
+  synchronized void start() {
+    isStarted = true;
+    notifyAll();
+  }
+
+  /** Lets no further delivery begin, and returns the fetched messages to their queues. */
+  synchronized void stop() {
+    isStarted = false;
+    for (Inbox inbox : inboxes) {
+      inbox.wantNothing();
+      inbox.returnAll();
+    }
+    notifyAll();
+  }
+
+  /** Stops for good, and ends the receives that wait. */
+  synchronized void close() {
+    isClosed = true;
+    stop();
+  }
+
+  /** Returns the fetched messages, and lets no inbox poll before the future is completed. */
+  synchronized void holdUntil(CompletableFuture<?> end) {
+    for (Inbox inbox : inboxes) {
+      inbox.holdUntil(end);
+      inbox.returnAll();
+    }
+  }
+
+  /**
+   * Waits for a message. Even without time to wait, it waits for one response of the cluster.
+   *
+   * @param nanos how long to wait, from 0 to {@link Inbox#FOREVER}
+   * @param responseNanos how long a receive without time to wait waits for that response
+   * @return a delivery that the caller must {@link #end}; null if no message came
+   */
+  synchronized Delivery receive(Inbox inbox, long nanos, long responseNanos) throws JMSException {
+    long end = System.nanoTime() + nanos;
+    long grace = nanos == 0 ? responseNanos : GRACE_NANOS;
+    try {
+      while (!isClosed && inboxes.contains(inbox)) {
+        Delivery delivery = take(inbox, false);
+        if (delivery != null) {
+          return delivery;
+        }
+        long left = end - System.nanoTime();
+        if (isStarted && !inbox.isWanted()) {
+          inbox.want(Math.max(0, left));
+        }
+        if (isStarted && (inbox.isRefused() || (nanos == 0 && inbox.failure() != null))) {
+          throw inbox.failure();
+        }
+        if (left <= 0 && (!isStarted || inbox.hasLooked())) {
+          return null;
+        }
+        if (left + grace <= 0) {
+          return noResponse(nanos);
+        }
+        TimeUnit.NANOSECONDS.timedWait(this, left > 0 ? left : left + grace);
+      }
+      return null;
+    } catch (InterruptedException e) {
+      throw Failures.interrupted(e);
+    } finally {
+      inbox.wantNothing();
+    }
+  }
+
+  /** A receive that does not wait must not report an empty queue that it has not seen. */
+  private static Delivery noResponse(long nanos) throws JMSException {
+    if (nanos == 0) {
+      throw new JMSException("no node has responded in time", Failures.UNAVAILABLE);
+    }
+    return null;
+  }
+
+  /** Begins the delivery of the next message of an inbox. Returns null if none is ready. */
+  synchronized Delivery take(Inbox inbox, boolean isToListener) {
+    MessageLease message = isDelivering() ? inbox.take() : null;
+    return message == null ? null : begin(message, inbox, isToListener);
+  }
+
+  /** Begins the delivery of a message of a connection consumer. Returns null after a stop. */
+  synchronized Delivery begin(MessageLease message) {
+    return isDelivering() ? begin(message, null, true) : null;
+  }
+
+  private Delivery begin(MessageLease message, Inbox inbox, boolean isToListener) {
+    Delivery delivery = new Delivery(message, inbox, Thread.currentThread(), isToListener);
+    inProgress.add(delivery);
+    return delivery;
+  }
+
+  synchronized void end(Delivery delivery) {
+    inProgress.remove(delivery);
+    notifyAll();
+  }
+
+  /** Returns whether the calling thread is in a message listener of this session. */
+  synchronized boolean isInListener() {
+    return inProgress.stream().anyMatch(it -> it.isToListener() && isOwn(it));
+  }
+
+  /** Blocks until no other thread delivers a message. */
+  synchronized void awaitOthers() {
+    Waits.until(this, () -> inProgress.stream().allMatch(Deliveries::isOwn));
+  }
+
+  /** Blocks until no other thread delivers a message of this inbox. */
+  synchronized void awaitOthers(Inbox inbox) {
+    Waits.until(this, () -> inProgress.stream().allMatch(it -> it.inbox() != inbox || isOwn(it)));
+  }
+
+  private static boolean isOwn(Delivery delivery) {
+    return delivery.thread() == Thread.currentThread();
+  }
+}

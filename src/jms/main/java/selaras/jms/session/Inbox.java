@@ -1,0 +1,357 @@
+package selaras.jms.session;
+
+import jakarta.jms.JMSException;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import selaras.client.http.Answer;
+import selaras.client.messaging.ConsumeLoop;
+import selaras.client.messaging.Handover;
+import selaras.client.messaging.LoopSettings;
+import selaras.client.messaging.MessageLease;
+import selaras.client.messaging.MessageSource;
+import selaras.client.messaging.Messaging;
+import selaras.client.messaging.Recipient;
+
+/**
+ * The messages that one consumer has fetched and not yet given to the application.
+ *
+ * <p>It polls when the application asks for a message, and ahead of that as far as its {@link Pace}
+ * allows. Only a poll for which somebody waits also waits at its node, and not for longer. So a
+ * consumer that nobody uses has no poll in flight.
+ *
+ * <p>Messages return to the queue all together, with those of the poll in flight, and the next poll
+ * waits until they are back. Otherwise a later message could overtake them.
+ *
+ * <p>All state is guarded by the monitor of the session, which is notified of each change. Callers
+ * hold it, except in the methods of {@link Recipient}.
+ */
+final class Inbox implements Recipient {
+  /** The timeout of a demand that does not end. */
+  static final long FOREVER = Long.MAX_VALUE / 2;
+
+  private static final Logger LOG = System.getLogger("selaras.jms");
+  private static final int MAX_POLL = 100;
+  private static final Duration MAX_POLL_WAIT = Duration.ofSeconds(5);
+
+  /** How long after its response a node counts as well, so that a poll may wait there at once. */
+  private static final long TRUST_NANOS = 1_000_000_000;
+
+  /** How long a fetched message waits for the application. */
+  private static final long FIRST_PATIENCE_NANOS = 200_000_000;
+
+  private static final long MAX_PATIENCE_NANOS = 60_000_000_000L;
+
+  /** No poll is sent while so many acknowledgements are on their way. */
+  private static final int MAX_ACKNOWLEDGING = 200;
+
+  private final Object monitor;
+  private final Messaging messaging;
+  private final ConsumeLoop loop;
+  private final Consumer<JMSException> onFailure;
+  private final Pace pace = new Pace();
+  private final Deque<Fetched> fetched = new ArrayDeque<>();
+
+  /** The messages of the poll that is ending. Only the loop uses this list. */
+  private final List<Handover> arriving = new ArrayList<>();
+
+  private boolean isWanted;
+  private long wantedUntil;
+
+  /** Whether a poll has ended that was sent after the demand had begun. */
+  private boolean hasLooked;
+
+  private PollState poll = PollState.NONE;
+  private int pollSize;
+  private boolean pollWaits;
+  private boolean wasLastPollFull;
+  private long trustedUntil = System.nanoTime();
+  private JMSException failure;
+  private boolean isFailureLasting;
+
+  /** The number of reasons for which no poll may be sent now. */
+  private int holds;
+
+  private int acknowledging;
+  private long patienceNanos = FIRST_PATIENCE_NANOS;
+  private boolean isCheckScheduled;
+
+  private record Fetched(Handover handover, long arrived) {}
+
+  private enum PollState {
+    NONE,
+    /** Sent for the present demand. */
+    CURRENT,
+    /** Sent before the present demand, so it may miss a message that is there now. */
+    EARLIER,
+    /** Sent before messages were returned, so its messages would overtake them. */
+    OVERTAKING
+  }
+
+  /**
+   * @param onFailure is told when polls begin to fail for a reason that does not pass by itself
+   */
+  Inbox(
+      Object monitor,
+      Messaging messaging,
+      MessageSource source,
+      String name,
+      Consumer<JMSException> onFailure) {
+    this.monitor = monitor;
+    this.messaging = messaging;
+    this.onFailure = onFailure;
+    LoopSettings settings =
+        new LoopSettings(name, LOG, Integer.MAX_VALUE, MAX_POLL_WAIT, messaging.timeout(), false);
+    this.loop = new ConsumeLoop(source, settings, this);
+  }
+
+  /** Notes that the application waits for a message, until it takes one or the time is over. */
+  void want(long nanos) {
+    long now = System.nanoTime();
+    pace.asked(now);
+    isWanted = true;
+    wantedUntil = now + nanos;
+    hasLooked = false;
+    if (poll == PollState.CURRENT) {
+      poll = PollState.EARLIER;
+    }
+    wake();
+  }
+
+  boolean isWanted() {
+    return isWanted;
+  }
+
+  /** Notes that the application no longer waits. */
+  void wantNothing() {
+    isWanted = false;
+    if (poll != PollState.NONE && pollWaits) {
+      loop.cancelPoll();
+    }
+  }
+
+  /** Returns whether the queue was asked since {@link #want}, and no response is outstanding. */
+  boolean hasLooked() {
+    return hasLooked && poll == PollState.NONE;
+  }
+
+  /** Returns why the latest poll of the present demand has failed, or null. */
+  JMSException failure() {
+    return hasLooked ? failure : null;
+  }
+
+  /** Returns whether that failure is a refusal which another poll would get too. */
+  boolean isRefused() {
+    return failure() != null && isFailureLasting;
+  }
+
+  /** Takes the next message. Returns null if there is none, or if its lease is lost. */
+  MessageLease take() {
+    if (fetched.isEmpty()) {
+      return null;
+    }
+    Handover next = fetched.peek().handover();
+    if (!next.claim()) {
+      returnAll();
+      return null;
+    }
+    fetched.poll();
+    isWanted = false;
+    patienceNanos = FIRST_PATIENCE_NANOS;
+    pace.taken(next.message().json().length(), System.nanoTime());
+    wake();
+    return next.message();
+  }
+
+  /** Returns whether the application takes messages so quickly that some are fetched ahead. */
+  boolean isFast() {
+    return pace.ahead() > 0;
+  }
+
+  /** Counts a message until the cluster has confirmed its acknowledgement. */
+  void acknowledging(MessageLease message) {
+    acknowledging++;
+    whenDone(message.settled(), () -> acknowledging--);
+  }
+
+  /** Returns the fetched messages to the queue without counting their delivery. */
+  void returnAll() {
+    if (poll != PollState.NONE) {
+      poll = PollState.OVERTAKING;
+    }
+    List<Handover> all = fetched.stream().map(Fetched::handover).toList();
+    fetched.clear();
+    pace.reset();
+    hasLooked = false;
+    giveBack(all);
+  }
+
+  private void giveBack(List<Handover> handovers) {
+    if (!handovers.isEmpty()) {
+      holdUntil(Waits.allSettled(handovers.stream().map(Handover::message).toList()));
+      handovers.forEach(Handover::giveBackUnlessBegun);
+    }
+  }
+
+  /** Sends no poll before the future is completed. */
+  void holdUntil(CompletableFuture<?> end) {
+    holds++;
+    whenDone(end, () -> holds--);
+  }
+
+  private void whenDone(CompletableFuture<?> future, Runnable change) {
+    future.thenRun(
+        () -> {
+          synchronized (monitor) {
+            change.run();
+            wake();
+          }
+        });
+  }
+
+  /**
+   * Stops polling, and returns the fetched messages to the queue.
+   *
+   * @return completed when these and the acknowledgements on their way have reached the cluster
+   */
+  CompletableFuture<Void> close() {
+    isWanted = false;
+    returnAll();
+    loop.stop();
+    return loop.releasedSettled();
+  }
+
+  private void wake() {
+    if (needed() > 0) {
+      loop.wake();
+    }
+  }
+
+  private int needed() {
+    if (poll != PollState.NONE || holds > 0 || acknowledging >= MAX_ACKNOWLEDGING) {
+      return 0;
+    }
+    int ahead = pace.ahead();
+    if (isAwaited()) {
+      return Math.min(1 + ahead, MAX_POLL);
+    }
+    boolean isLow = wasLastPollFull && fetched.size() <= ahead / 2;
+    return isLow ? Math.min(ahead - fetched.size(), MAX_POLL) : 0;
+  }
+
+  private boolean isAwaited() {
+    return isWanted && fetched.isEmpty() && (!hasLooked || wantedUntil - System.nanoTime() > 0);
+  }
+
+  @Override
+  public int room(int unsettled) {
+    synchronized (monitor) {
+      int needed = needed();
+      if (needed > 0) {
+        poll = PollState.CURRENT;
+        pollSize = needed;
+      }
+      return needed;
+    }
+  }
+
+  @Override
+  public Duration pollWait(Duration proposed) {
+    synchronized (monitor) {
+      long now = System.nanoTime();
+      long longest = (trustedUntil - now > 0 ? MAX_POLL_WAIT : proposed).toNanos();
+      long nanos = isAwaited() ? Math.max(0, Math.min(longest, wantedUntil - now)) : 0;
+      pollWaits = nanos > FIRST_PATIENCE_NANOS;
+      return Duration.ofMillis((nanos + 999_999) / 1_000_000);
+    }
+  }
+
+  @Override
+  public void start(Handover handover) {
+    arriving.add(handover);
+  }
+
+  @Override
+  public void polled(Answer answer, Throwable why) {
+    List<Handover> arrived = List.copyOf(arriving);
+    arriving.clear();
+    CompletableFuture.allOf(arrived.stream().map(Handover::keep).toArray(CompletableFuture[]::new))
+        .thenRun(
+            () -> {
+              synchronized (monitor) {
+                boolean isCancelled = why instanceof CancellationException;
+                if (!isCancelled) {
+                  noteOutcome(answer, why);
+                }
+                endPoll(arrived, isCancelled);
+                monitor.notifyAll();
+                wake();
+              }
+            });
+  }
+
+  private void noteOutcome(Answer answer, Throwable why) {
+    if (answer != null && answer.isSuccess()) {
+      failure = null;
+      trustedUntil = System.nanoTime() + TRUST_NANOS;
+      return;
+    }
+    boolean isFirst = failure == null;
+    failure = answer == null ? Failures.of(why) : Failures.of(answer);
+    isFailureLasting = answer != null && !Failures.isPassing(answer);
+    trustedUntil = System.nanoTime();
+    if (isFirst && (answer == null || isFailureLasting)) {
+      onFailure.accept(failure);
+    }
+  }
+
+  private void endPoll(List<Handover> arrived, boolean isCancelled) {
+    PollState ended = poll;
+    poll = PollState.NONE;
+    wasLastPollFull = arrived.size() >= pollSize;
+    if (ended == PollState.OVERTAKING) {
+      giveBack(arrived);
+      return;
+    }
+    hasLooked |= ended == PollState.CURRENT && !isCancelled;
+    long now = System.nanoTime();
+    arrived.forEach(handover -> fetched.add(new Fetched(handover, now)));
+    scheduleCheck();
+  }
+
+  private void scheduleCheck() {
+    if (!isCheckScheduled && !fetched.isEmpty()) {
+      isCheckScheduled = true;
+      messaging.delayedTasks().after(Duration.ofNanos(patienceLeft()), this::returnOverdue);
+    }
+  }
+
+  private long patienceLeft() {
+    return fetched.peek().arrived() + patienceNanos - System.nanoTime();
+  }
+
+  /**
+   * A message for which the application has asked may have waited behind a slow listener of the
+   * same session. The next one waits longer, since this consumer might otherwise never get a turn.
+   */
+  private void returnOverdue() {
+    synchronized (monitor) {
+      isCheckScheduled = false;
+      if (!fetched.isEmpty() && patienceLeft() <= 0) {
+        if (isWanted) {
+          patienceNanos = Math.min(2 * patienceNanos, MAX_PATIENCE_NANOS);
+        }
+        isWanted = false;
+        returnAll();
+        monitor.notifyAll();
+      }
+      scheduleCheck();
+    }
+  }
+}

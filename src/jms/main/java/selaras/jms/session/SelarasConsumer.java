@@ -1,0 +1,184 @@
+package selaras.jms.session;
+
+import jakarta.jms.Destination;
+import jakarta.jms.IllegalStateException;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+import jakarta.jms.Queue;
+import jakarta.jms.QueueReceiver;
+import jakarta.jms.Topic;
+import jakarta.jms.TopicSubscriber;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import selaras.client.messaging.MessageSource;
+import selaras.client.messaging.Messaging;
+import selaras.jms.destination.ConsumedQueue;
+import selaras.jms.message.CheckingConsumer;
+import selaras.jms.session.Deliveries.Delivery;
+
+/** A consumer of a queue or of a subscription. Any thread may close it. */
+final class SelarasConsumer implements QueueReceiver, TopicSubscriber, CheckingConsumer {
+  /** A receive with a shorter timeout may end before the copy of a published message is made. */
+  private static final long SHORT_WAIT_NANOS = 1_000_000_000;
+
+  private final SessionParts session;
+  private final Terms terms;
+  private final ConsumedQueue queue;
+  private final Inbox inbox;
+  private volatile MessageListener listener;
+  private volatile boolean isClosed;
+
+  /** What the application has asked for. */
+  record Terms(Destination destination, String selector, boolean noLocal) {}
+
+  SelarasConsumer(SessionParts session, Terms terms, ConsumedQueue queue) {
+    this.session = session;
+    this.terms = terms;
+    this.queue = queue;
+    Messaging messaging = session.messaging();
+    MessageSource source = messaging.source(queue.name()).withSelector(queue.selector());
+    String name = "consumer of " + terms.destination();
+    this.inbox =
+        new Inbox(
+            session.deliveries(),
+            messaging,
+            source,
+            name,
+            session.connection().exceptions()::reportPollFailure);
+    session.deliveries().add(inbox);
+  }
+
+  @Override
+  public String getMessageSelector() throws JMSException {
+    checkOpen();
+    return terms.selector() == null || terms.selector().isBlank() ? null : terms.selector();
+  }
+
+  @Override
+  public Queue getQueue() throws JMSException {
+    checkOpen();
+    return terms.destination() instanceof Queue its ? its : null;
+  }
+
+  @Override
+  public Topic getTopic() throws JMSException {
+    checkOpen();
+    return terms.destination() instanceof Topic its ? its : null;
+  }
+
+  @Override
+  public boolean getNoLocal() throws JMSException {
+    checkOpen();
+    return terms.noLocal();
+  }
+
+  @Override
+  public MessageListener getMessageListener() throws JMSException {
+    checkOpen();
+    return listener;
+  }
+
+  @Override
+  public void setMessageListener(MessageListener its) throws JMSException {
+    checkOpen();
+    listener = its;
+    setHandler(
+        its == null ? null : delivery -> session.deliver(delivery, terms.destination(), its));
+  }
+
+  void setHandler(Consumer<Delivery> handler) {
+    session.listeners().set(inbox, handler);
+  }
+
+  @Override
+  public Message receive() throws JMSException {
+    return receive(0);
+  }
+
+  @Override
+  public Message receiveNoWait() throws JMSException {
+    return receive(-1);
+  }
+
+  @Override
+  public Message receive(long timeoutMs) throws JMSException {
+    return receive(timeoutMs, message -> {});
+  }
+
+  @Override
+  public Message receive(long timeoutMs, Check check) throws JMSException {
+    checkOpen();
+    if (listener != null) {
+      throw new IllegalStateException("a consumer with a message listener cannot receive");
+    }
+    long nanos = TimeUnit.MILLISECONDS.toNanos(Math.max(0, timeoutMs));
+    Delivery delivery = await(timeoutMs == 0 ? Inbox.FOREVER : Math.min(nanos, Inbox.FOREVER));
+    if (delivery == null) {
+      return null;
+    }
+    try {
+      return accept(delivery, check);
+    } finally {
+      session.deliveries().end(delivery);
+    }
+  }
+
+  private Delivery await(long nanos) throws JMSException {
+    Deliveries deliveries = session.deliveries();
+    long responseNanos = session.messaging().timeout().toNanos();
+    Delivery delivery = deliveries.receive(inbox, nanos, responseNanos);
+    boolean mayBeEarly = delivery == null && nanos < SHORT_WAIT_NANOS;
+    if (mayBeEarly && !isClosed && deliveries.isDelivering() && queue.awaitCopies()) {
+      return deliveries.receive(inbox, Math.min(nanos, 1), responseNanos);
+    }
+    return delivery;
+  }
+
+  private Message accept(Delivery delivery, Check check) throws JMSException {
+    Acknowledgements acknowledgements = session.acknowledgements();
+    boolean isAutomatic = acknowledgements.delivering(delivery.message());
+    Message message;
+    try {
+      message = session.decode(delivery.message(), terms.destination());
+      check.check(message);
+    } catch (JMSException | RuntimeException | Error e) {
+      if (isAutomatic) {
+        acknowledgements.refused(delivery.message());
+      }
+      throw e;
+    }
+    if (isAutomatic) {
+      acknowledgements.processed(delivery);
+    }
+    return message;
+  }
+
+  /** Its unacknowledged messages stay with the session. */
+  @Override
+  public void close() {
+    CompletableFuture<Void> returned = beginClose();
+    session.deliveries().awaitOthers(inbox);
+    Waits.end(returned, session.messaging().timeout());
+    endClose();
+  }
+
+  /** Stops the consumer, and returns a future that is completed when it has nothing fetched. */
+  CompletableFuture<Void> beginClose() {
+    setHandler(null);
+    return session.deliveries().remove(inbox);
+  }
+
+  void endClose() {
+    isClosed = true;
+    Waits.despiteInterrupt(queue::close);
+    session.consumers().remove(this);
+  }
+
+  private void checkOpen() throws JMSException {
+    if (isClosed) {
+      throw Failures.closed("consumer");
+    }
+  }
+}

@@ -1,0 +1,179 @@
+package selaras.jms.session;
+
+import jakarta.jms.Destination;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import selaras.client.messaging.CurrentTrace;
+import selaras.client.messaging.MessageLease;
+import selaras.client.messaging.Messaging;
+import selaras.jms.session.Deliveries.Delivery;
+import selaras.jms.transaction.SessionTransaction;
+
+/** The objects that the producers and consumers of a session share, and their end. Thread-safe. */
+final class SessionParts {
+  private static final Logger LOG = System.getLogger("selaras.jms");
+
+  private final ConnectionParts connection;
+  private final Deliveries deliveries = new Deliveries();
+  private final ListenerThread listeners;
+  private final Acknowledgements acknowledgements;
+  private final Sends sends;
+  private final LoadedMessages loaded = new LoadedMessages(this);
+  private final Set<SelarasConsumer> consumers = ConcurrentHashMap.newKeySet();
+  private final ReentrantLock closing = new ReentrantLock();
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private volatile boolean isClosed;
+
+  /**
+   * @param transactions as for {@link SelarasConnection#createSession(int, Function)}; may be null
+   */
+  SessionParts(
+      ConnectionParts connection,
+      int mode,
+      Function<Runnable, ? extends SessionTransaction> transactions) {
+    this.connection = connection;
+    this.listeners = new ListenerThread(deliveries, messaging().delayedTasks().threads());
+    this.acknowledgements = new Acknowledgements(deliveries, connection, mode, transactions);
+    this.sends = new Sends(connection, acknowledgements.transaction());
+  }
+
+  ConnectionParts connection() {
+    return connection;
+  }
+
+  Messaging messaging() {
+    return connection.messaging();
+  }
+
+  Deliveries deliveries() {
+    return deliveries;
+  }
+
+  ListenerThread listeners() {
+    return listeners;
+  }
+
+  Acknowledgements acknowledgements() {
+    return acknowledgements;
+  }
+
+  Sends sends() {
+    return sends;
+  }
+
+  LoadedMessages loaded() {
+    return loaded;
+  }
+
+  Set<SelarasConsumer> consumers() {
+    return consumers;
+  }
+
+  /** Returns a future that is completed when the session and its transactions have ended. */
+  CompletableFuture<Void> ended() {
+    return ended;
+  }
+
+  Message decode(MessageLease message, Destination from) {
+    return ReceivedMessages.of(message, from, connection.settings().codec(), this::acknowledge);
+  }
+
+  private void acknowledge() throws JMSException {
+    checkOpen();
+    acknowledgements.acknowledge();
+  }
+
+  /**
+   * Calls a listener. If it throws, a message that would have been acknowledged automatically is
+   * delivered again at once; any other one stays with the session.
+   */
+  void deliver(Delivery delivery, Destination from, MessageListener listener) {
+    MessageLease message = delivery.message();
+    boolean isAutomatic;
+    try {
+      isAutomatic = acknowledgements.delivering(message);
+    } catch (JMSException e) {
+      pauseAfter(e);
+      return;
+    }
+    try {
+      CurrentTrace.run(message.trace(), () -> listener.onMessage(decode(message, from)));
+    } catch (Exception | Error e) {
+      LOG.log(Level.WARNING, "the listener of " + from + " has failed with " + message, e);
+      if (isAutomatic) {
+        acknowledgements.failed(message, e);
+      }
+      return;
+    }
+    if (isAutomatic) {
+      acknowledgements.processed(delivery);
+    }
+  }
+
+  /**
+   * Reports why a message has found no taker, and pauses, since the next would find none either.
+   */
+  void pauseAfter(JMSException refusal) {
+    connection.exceptions().report(refusal);
+    CompletableFuture<Void> pause = new CompletableFuture<>();
+    deliveries.holdUntil(pause);
+    messaging().delayedTasks().after(messaging().timeout(), () -> pause.complete(null));
+  }
+
+  void start() {
+    deliveries.start();
+    listeners.startIfNeeded();
+  }
+
+  /** Returns whether the calling thread is in a message listener or a completion listener. */
+  boolean isInListener() {
+    return deliveries.isInListener() || sends.async().isInListener();
+  }
+
+  void checkOpen() throws JMSException {
+    if (isClosed) {
+      throw Failures.closed("session");
+    }
+  }
+
+  /** Blocks until the listeners have returned. They can use the session until then. */
+  void awaitListeners() {
+    deliveries.awaitOthers();
+    sends.async().awaitListeners();
+  }
+
+  /** Closes the session, or blocks until another thread has done so. */
+  void close() {
+    closing.lock();
+    try {
+      if (!isClosed) {
+        deliveries.close();
+        awaitListeners();
+        isClosed = true;
+        Waits.despiteInterrupt(this::release);
+      }
+    } finally {
+      closing.unlock();
+    }
+  }
+
+  /** The consumers stop first, so that they do not fetch what the session returns. */
+  private void release() {
+    CompletableFuture<Void> stopped =
+        Waits.all(consumers.stream().map(SelarasConsumer::beginClose).toList());
+    Waits.end(CompletableFuture.allOf(stopped, loaded.returnAll()), messaging().timeout());
+    try {
+      acknowledgements.close().whenComplete((done, failure) -> ended.complete(null));
+    } finally {
+      consumers.forEach(SelarasConsumer::endClose);
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package selaras.jms.session;
+
+import jakarta.jms.JMSException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import selaras.client.http.Answer;
+import selaras.client.messaging.MessageLease;
+
+/** The ways in which a thread of the application waits. All leave its interrupt status set. */
+final class Waits {
+  private Waits() {}
+
+  /** Waits for the response to a call, which has a timeout of its own. It may be a refusal. */
+  static Answer answer(CompletableFuture<Answer> call) throws JMSException {
+    try {
+      return call.get();
+    } catch (ExecutionException | CancellationException e) {
+      throw Failures.of(e);
+    } catch (InterruptedException e) {
+      throw Failures.interrupted(e);
+    }
+  }
+
+  /** Waits for the response to a call, and throws an exception if it is a refusal. */
+  static Answer success(CompletableFuture<Answer> call) throws JMSException {
+    Answer answer = answer(call);
+    if (!answer.isSuccess()) {
+      throw Failures.of(answer);
+    }
+    return answer;
+  }
+
+  /** Waits despite interrupts until a future is completed in any way, or the time is over. */
+  static void end(CompletableFuture<?> future, Duration atMost) {
+    boolean isInterrupted = false;
+    long end = System.nanoTime() + atMost.toNanos();
+    while (!future.isDone()) {
+      try {
+        future.get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+      } catch (InterruptedException e) {
+        isInterrupted = true;
+      } catch (ExecutionException | TimeoutException e) {
+        break;
+      }
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Waits despite interrupts until a condition holds. This has no timeout, since it is for the end
+   * of the application's own listeners. The caller holds the monitor.
+   */
+  static void until(Object monitor, BooleanSupplier condition) {
+    boolean isInterrupted = false;
+    while (!condition.getAsBoolean()) {
+      try {
+        monitor.wait();
+      } catch (InterruptedException e) {
+        isInterrupted = true;
+      }
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Runs a step of closing, whose calls would fail at once in an interrupted thread. */
+  static void despiteInterrupt(Runnable step) {
+    boolean isInterrupted = Thread.interrupted();
+    try {
+      step.run();
+    } finally {
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  static CompletableFuture<Void> allSettled(Collection<MessageLease> messages) {
+    return all(messages.stream().map(MessageLease::settled).toList());
+  }
+
+  static CompletableFuture<Void> all(Collection<? extends CompletableFuture<?>> futures) {
+    return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new));
+  }
+}
