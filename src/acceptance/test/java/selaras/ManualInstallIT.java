@@ -171,6 +171,7 @@ final class ManualInstallIT {
       ProcessBuilder shell = new ProcessBuilder("bash", "-c", text).directory(directory.toFile());
       Map<String, String> environment = shell.environment();
       environment.put("JAVA_HOME", System.getProperty("java.home"));
+      environment.put("JAVA_OPTS", String.join(" ", Processes.jvmOptions()));
       environment.put("FIRST_PORT", "" + port);
       return Processes.output(shell, TIMEOUT);
     }

@@ -18,9 +18,9 @@ public final class Ports {
   private static final int FIRST = 12_000;
 
   /** The number of ports for each JVM that runs tests; each has its own range. */
-  private static final int RANGE = 4_000;
+  private static final int RANGE = 2_000;
 
-  private static final int LOWEST = FIRST + Directories.JVM % 4 * RANGE;
+  private static final int LOWEST = FIRST + Directories.JVM % 8 * RANGE;
   private static final int TRIES = 200;
   private static final Set<Integer> RESERVED = new HashSet<>();
 
