@@ -16,7 +16,6 @@ x-settings: &settings
 
 x-server: &server
   image: redis:7.0-alpine
-  user: redis
   entrypoint: [sh, /redis-failover.sh]
   environment:
     SERVERS: ${SUBNET:-172.29.66}.11:6379 ${SUBNET:-172.29.66}.12:6379 ${SUBNET:-172.29.66}.13:6379

@@ -51,4 +51,5 @@ EOF
 file=$directory/$part.conf
 if [ ! -e "$file" ]; then "${part}_settings" >"$file.new" && mv "$file.new" "$file"; fi
 [ "$part" = redis ] || set -- --sentinel "$@"
-exec "${REDIS_SERVER:-redis-server}" "$file" "$@"
+# The entry point of Redis's image gives the directory to the user redis, and runs the server as that user.
+exec "${REDIS_SERVER:-$(command -v docker-entrypoint.sh || echo redis-server)}" "$file" "$@"
