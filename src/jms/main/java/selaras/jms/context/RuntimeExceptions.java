@@ -51,6 +51,7 @@ public final class RuntimeExceptions {
   }
 
   /** Returns the counterpart, with the same text and code, and the exception as its cause. */
+  @SuppressWarnings("IfChainToSwitch") // Java 17 has no switch on types
   public static JMSRuntimeException of(JMSException e) {
     String text = e.getMessage();
     String code = e.getErrorCode();

@@ -46,6 +46,7 @@ final class ForeignMessages {
     }
   }
 
+  @SuppressWarnings("IfChainToSwitch") // Java 17 has no switch on types
   private static SelarasMessage withBodyOf(Message foreign) throws JMSException {
     if (foreign instanceof TextMessage text) {
       return new SelarasTextMessage(text.getText());
