@@ -10,7 +10,7 @@
   </parent>
   <artifactId>selaras-spring-boot-starter</artifactId>
   <name>Selaras for Spring Boot</name>
-  <description>Locks, queue workers and a cache manager of Selaras in a Spring Boot application</description>
+  <description>Locks, queue workers, JMS and a cache manager of Selaras in a Spring Boot application</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -22,6 +22,11 @@
     <dependency>
       <groupId>selaras</groupId>
       <artifactId>selaras-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>selaras</groupId>
+      <artifactId>selaras-jms</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -39,6 +44,12 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-jackson</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-jms</artifactId>
       <version>${spring-boot.version}</version>
       <scope>provided</scope>
     </dependency>

@@ -31,7 +31,7 @@ final class SpringApplicationIT {
   private static final long BOUND_SECONDS = 120;
   private static final Pattern LIBRARIES =
       Pattern.compile(
-          ".*/(spring-(?!cloud-)|jackson-|commons-logging|jspecify|micrometer-|reactor-|reactive-|shedlock-).*");
+          ".*/(spring-(?!cloud-|jms|boot-jms)|jackson-|commons-logging|jspecify|micrometer-|reactor-|reactive-|shedlock-).*");
 
   @TempDir private Path directory;
 

@@ -114,9 +114,9 @@ final class SelarasAutoConfigurationTest {
     for (JsonNode property : file.get("properties")) {
       described.add(property.get("name").asString());
     }
-    assertThat(described)
-        .isEqualTo(names("selaras", SelarasProperties.class))
-        .allMatch(ConfigurationPropertyName::isValid);
+    Set<String> existing = names("selaras", SelarasProperties.class);
+    existing.addAll(names("selaras.jms", SelarasJmsProperties.class));
+    assertThat(described).isEqualTo(existing).allMatch(ConfigurationPropertyName::isValid);
   }
 
   private static Set<String> names(String prefix, Class<?> type) {
@@ -139,7 +139,8 @@ final class SelarasAutoConfigurationTest {
             Files.readString(
                     RESOURCES.resolve(
                         "spring/org.springframework.boot.autoconfigure.AutoConfiguration.imports"))
-                .strip())
-        .isEqualTo(SelarasAutoConfiguration.class.getName());
+                .lines())
+        .containsExactly(
+            SelarasAutoConfiguration.class.getName(), SelarasJmsAutoConfiguration.class.getName());
   }
 }
