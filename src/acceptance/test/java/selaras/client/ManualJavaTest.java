@@ -81,6 +81,7 @@ final class ManualJavaTest {
     "../README.md, 17",
     "java.md, 17",
     "spring.md, 17",
+    "jms.md, 17",
     "jakarta-ee.md, 21",
     "transactions.md, 21"
   })
