@@ -39,6 +39,7 @@ final class PackageRuleTest {
     "selaras.queue.transaction",
     "selaras.cache",
     "selaras.store",
+    "selaras.temporary",
     "selaras.topic",
     "selaras.webhook"
   };

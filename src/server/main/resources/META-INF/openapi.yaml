@@ -22,6 +22,7 @@ tags:
   - {name: sessions, description: One heartbeat for many locks}
   - {name: queue, description: "At least once, first in, first out"}
   - {name: topic, description: One message for many queues}
+  - {name: temporary, description: "Temporary queues and topics, and named subscriptions"}
   - {name: cache, description: Coherent copies of values in Redis}
   - {name: node, description: Status of this node and its view of the others}
   - {name: cluster, description: For operators}
@@ -1058,6 +1059,26 @@ paths:
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
+  /topic/{topic}/subscriptions/{queue}/copied:
+    parameters: [{$ref: "#/components/parameters/topic"}, {$ref: "#/components/parameters/queue"}]
+    get:
+      tags: [topic]
+      operationId: awaitCopies
+      summary: Wait until a subscribed queue has all that was published before
+      description: >-
+        For the role client.
+        The call waits for less than a second.
+      responses:
+        "200":
+          description: Whether the queue has its copies
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TopicChanged"}
+              example: {success: true, topic: orders, queue: billing, copied: true}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
   /topic/{topic}:
     parameters: [{$ref: "#/components/parameters/topic"}]
     put:
@@ -1140,6 +1161,181 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Topics"}
               example: {success: true, topics: [{topic: orders, depth: 0, depth_max: 100000, published: 7, subscriptions: [{queue: billing, state: ok, backlog: 0, oldest_age_ms: 0}]}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /temporaries:
+    post:
+      tags: [temporary]
+      operationId: createTemporary
+      summary: Create a temporary queue or topic
+      description: >-
+        For the role client.
+        It ends with its lease. Every client can send to it, and only its creator can read it.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                kind: {type: string, enum: [queue, topic], default: queue}
+                ttl_ms: {$ref: "#/components/schemas/Ttl"}
+            examples:
+              replies: {value: {kind: queue, ttl_ms: 30000}}
+      responses:
+        "200":
+          description: Created
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Temporary"}
+              example: {success: true, name: temporary-queue-5b0c7e1d9a3f48c2b6e4d07f1a9c3e58, ttl_ms: 30000}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /temporaries/renew:
+    post:
+      tags: [temporary]
+      operationId: renewTemporaries
+      summary: Renew the leases of temporaries
+      description: >-
+        For the role client.
+        Each lease then lasts at least ttl_ms. The response names those that have ended.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [names]
+              properties:
+                names: {type: array, minItems: 1, maxItems: 500, items: {type: string}}
+                ttl_ms: {$ref: "#/components/schemas/Ttl"}
+            examples:
+              one: {value: {names: [temporary-queue-5b0c7e1d9a3f48c2b6e4d07f1a9c3e58], ttl_ms: 30000}}
+      responses:
+        "200":
+          description: Renewed, except for those that have ended
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TemporariesEnded"}
+              example: {success: true, ended: []}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /temporaries/delete:
+    post:
+      tags: [temporary]
+      operationId: deleteTemporaries
+      summary: End temporaries at once
+      description: >-
+        For the role client.
+        Their messages and subscriptions end with them. It succeeds also for those that have ended before.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [names]
+              properties:
+                names: {type: array, minItems: 1, maxItems: 500, items: {type: string}}
+            examples:
+              one: {value: {names: [temporary-queue-5b0c7e1d9a3f48c2b6e4d07f1a9c3e58]}}
+      responses:
+        "200":
+          description: Ended
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TemporariesEnded"}
+              example: {success: true, ended: [temporary-queue-5b0c7e1d9a3f48c2b6e4d07f1a9c3e58]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /subscriptions/{subscription}:
+    parameters: [{name: subscription, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: billing}]
+    post:
+      tags: [temporary]
+      operationId: joinSubscription
+      summary: Become a consumer of a named subscription
+      description: >-
+        For the role client.
+        The subscription is created if it does not exist, and replaced if it has another topic or filter and no consumer.
+        The consumer is a temporary, which is renewed and deleted like the others.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [topic]
+              properties:
+                topic: {$ref: "#/components/schemas/Name"}
+                filter: {type: string, maxLength: 4096, description: a JMS selector on the properties; missing for all messages}
+                durable: {type: boolean, default: false, description: whether it stays without consumers}
+                shared: {type: boolean, default: false, description: whether it may have several consumers}
+                ttl_ms: {$ref: "#/components/schemas/Ttl"}
+                request_id: {$ref: "#/components/schemas/Name"}
+            examples:
+              durable: {value: {topic: orders, durable: true, shared: true}}
+      responses:
+        "200":
+          description: Joined
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/NamedSubscriptionChanged"}
+              example: {success: true, subscription: billing, queue: billing.7f1a9c3e58d0, consumer: temporary-consumer-5b0c7e1d9a3f48c2b6e4d07f1a9c3e58, ttl_ms: 30000, created: true}
+        "409":
+          description: The subscription has a consumer, or only one of it and the wanted one is shared
+          content:
+            application/problem+json:
+              schema: {$ref: "#/components/schemas/Problem"}
+              example: {success: false, type: "urn:selaras:problem:subscription-in-use", title: subscription in use, status: 409, detail: billing has a consumer}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      tags: [temporary]
+      operationId: deleteSubscription
+      summary: Delete a durable subscription with its queue
+      description: >-
+        For the role client.
+      parameters: [{name: request_id, in: query, schema: {$ref: "#/components/schemas/Name"}}]
+      responses:
+        "200":
+          description: There is no such subscription any more
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/NamedSubscriptionChanged"}
+              example: {success: true, subscription: billing, removed: true}
+        "409":
+          description: The subscription has a consumer, or only one of it and the wanted one is shared
+          content:
+            application/problem+json:
+              schema: {$ref: "#/components/schemas/Problem"}
+              example: {success: false, type: "urn:selaras:problem:subscription-in-use", title: subscription in use, status: 409, detail: billing has a consumer}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /subscriptions:
+    get:
+      tags: [temporary]
+      operationId: listSubscriptions
+      summary: List the durable subscriptions, by name
+      description: >-
+        For the role reader.
+      parameters:
+        - {name: max, in: query, description: subscriptions on a page, schema: {type: integer, minimum: 1, maximum: 100, default: 100}, example: 10}
+        - {name: after, in: query, description: the last name of the previous page, schema: {type: string}}
+      responses:
+        "200":
+          description: A page of subscriptions
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/NamedSubscriptions"}
+              example: {success: true, subscriptions: [{subscription: billing, topic: orders, shared: true, queue: billing.7f1a9c3e58d0, consumers: 2}]}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
@@ -2113,6 +2309,7 @@ components:
         filter: {type: string}
         created: {type: boolean, description: false if it existed before}
         removed: {type: boolean, description: false if the queue was not subscribed}
+        copied: {type: boolean, description: false if copies are still on their way or the queue is full}
     Topic:
       type: object
       required: [topic, depth, depth_max, published, subscriptions]
@@ -2122,17 +2319,58 @@ components:
         depth: {type: integer, format: int64, description: messages that some subscription has not got yet}
         depth_max: {type: integer}
         published: {type: integer, format: int64, description: messages since the topic was created}
+        subscriptions: {type: array, items: {$ref: "#/components/schemas/Subscribed"}}
+        leaving: {type: array, description: queues that were unsubscribed and are too full for their last messages, items: {$ref: "#/components/schemas/Subscribed"}}
+    Subscribed:
+      type: object
+      required: [queue, state, backlog, oldest_age_ms]
+      properties:
+        queue: {type: string}
+        filter: {type: string}
+        state: {type: string, enum: [ok, full, failing, no queue]}
+        backlog: {type: integer, format: int64, description: messages that wait in the topic for this queue}
+        oldest_age_ms: {type: integer, format: int64, description: the time since the first of these was published}
+    Temporary:
+      type: object
+      required: [success, name, ttl_ms]
+      properties:
+        success: {$ref: "#/components/schemas/Success"}
+        name: {type: string}
+        ttl_ms: {type: integer}
+    TemporariesEnded:
+      type: object
+      required: [success, ended]
+      properties:
+        success: {$ref: "#/components/schemas/Success"}
+        ended: {type: array, description: those of the names that no longer exist, items: {type: string}}
+    NamedSubscriptionChanged:
+      type: object
+      required: [success, subscription]
+      properties:
+        success: {$ref: "#/components/schemas/Success"}
+        subscription: {type: string}
+        queue: {type: string, description: the queue to consume}
+        consumer: {type: string, description: the name of the temporary that keeps the caller's place}
+        ttl_ms: {type: integer}
+        created: {type: boolean, description: true if the subscription is new or was replaced}
+        removed: {type: boolean, description: false if there was no such subscription}
+    NamedSubscriptions:
+      type: object
+      required: [success, subscriptions]
+      properties:
+        success: {$ref: "#/components/schemas/Success"}
         subscriptions:
           type: array
           items:
             type: object
-            required: [queue, state, backlog, oldest_age_ms]
+            required: [subscription, topic, shared, queue, consumers]
             properties:
-              queue: {type: string}
+              subscription: {type: string}
+              topic: {type: string}
               filter: {type: string}
-              state: {type: string, enum: [ok, full, failing, no queue]}
-              backlog: {type: integer, format: int64, description: messages that wait in the topic for this queue}
-              oldest_age_ms: {type: integer, format: int64, description: the time since the first of these was published}
+              shared: {type: boolean}
+              queue: {type: string}
+              consumers: {type: integer}
     Topics:
       type: object
       required: [success, topics]

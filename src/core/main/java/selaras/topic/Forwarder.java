@@ -125,7 +125,7 @@ public final class Forwarder {
         places.add(i);
       }
     }
-    int stored = copies.isEmpty() ? 0 : store(target, copies, pending.hasEnded());
+    int stored = copies.isEmpty() ? 0 : store(target, copies, pending.overflow());
     int passed = stored == copies.size() ? messages.size() : places.get(stored);
     return new Progress(
         pending.subscriptionId(),
@@ -141,11 +141,11 @@ public final class Forwarder {
   }
 
   /** Returns how many copies are done with. Those for a queue that does not exist are dropped. */
-  private int store(Target target, List<TopicCopy> copies, boolean beyondLimits) {
-    OptionalInt stored = log.store(topic, target.queue, target.queue, copies, beyondLimits);
+  private int store(Target target, List<TopicCopy> copies, int overflow) {
+    OptionalInt stored = log.store(topic, target.queue, target.queue, copies, overflow);
     Optional<String> fallback = target.rule.fallbackQueue();
     if (stored.isEmpty() && fallback.isPresent()) {
-      stored = log.store(topic, target.queue, fallback.get(), copies, beyondLimits);
+      stored = log.store(topic, target.queue, fallback.get(), copies, overflow);
     }
     return stored.orElse(copies.size());
   }

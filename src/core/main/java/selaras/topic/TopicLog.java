@@ -24,9 +24,10 @@ public interface TopicLog {
   /**
    * The next messages of a subscription, at least one.
    *
-   * @param hasEnded whether the subscription only waits for its last messages
+   * @param overflow by how many messages its queue may exceed its maximum depth. It is zero unless
+   *     the queue is no longer subscribed, and then the maximum depth of the topic
    */
-  record Pending(String subscriptionId, boolean hasEnded, List<PublishedMessage> messages) {}
+  record Pending(String subscriptionId, int overflow, List<PublishedMessage> messages) {}
 
   /** Returns the names of all topics, including deleted ones that still have messages. */
   Set<String> names();
@@ -47,5 +48,5 @@ public interface TopicLog {
    * @return how many of the first copies the queue has now; empty if it does not exist
    */
   OptionalInt store(
-      String topic, String subscriber, String target, List<TopicCopy> copies, boolean beyondLimits);
+      String topic, String subscriber, String target, List<TopicCopy> copies, int overflow);
 }

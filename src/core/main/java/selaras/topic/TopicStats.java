@@ -8,13 +8,15 @@ import java.util.List;
  * @param depth the number of messages that some subscription has not got yet
  * @param published the number of messages since the topic was created
  * @param subscriptions the subscriptions that have not ended, by the names of their queues
+ * @param leaving the queues that are no longer subscribed, and do not take their last messages
  */
 public record TopicStats(
     String topic,
     TopicDefinition definition,
     long depth,
     long published,
-    List<Subscribed> subscriptions) {
+    List<Subscribed> subscriptions,
+    List<Subscribed> leaving) {
   /**
    * A subscription, and how far it is behind.
    *
@@ -22,5 +24,14 @@ public record TopicStats(
    * @param oldestAgeMs the time since the first of these was published
    */
   public record Subscribed(
-      SubscriptionDefinition definition, SubscriptionState state, long backlog, long oldestAgeMs) {}
+      SubscriptionDefinition definition, SubscriptionState state, long backlog, long oldestAgeMs) {
+    /** Returns this subscription with the backlog of an earlier one of its queue. */
+    public Subscribed behind(Subscribed earlier) {
+      return new Subscribed(
+          definition,
+          earlier.state == SubscriptionState.OK ? state : earlier.state,
+          backlog + earlier.backlog,
+          Math.max(oldestAgeMs, earlier.oldestAgeMs));
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package selaras.topic;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,9 @@ import selaras.queue.ProduceOutcome;
  *
  * <p>Thread-safe. All calls but {@link #publish} block. They throw {@link
  * selaras.store.StoreUnavailableException} if the store fails. Calls that publish or create throw
- * {@link selaras.store.UpgradePendingException} during a rolling upgrade.
+ * {@link selaras.store.UpgradePendingException} during a rolling upgrade. A call that is not
+ * possible for a temporary queue or topic throws {@link
+ * selaras.temporary.TemporaryRefusedException}.
  */
 public interface Topics {
   /**
@@ -55,10 +58,16 @@ public interface Topics {
   Optional<SubscriptionDefinition> subscription(String topic, String queue);
 
   /**
-   * Ends a subscription. The queue still gets the messages that were published before, even beyond
-   * its limits. Returns false if it was not subscribed.
+   * Ends a subscription. The queue still gets the messages that were published before, and may
+   * exceed its maximum depth by that of the topic for them. Returns false if it was not subscribed.
    */
   boolean unsubscribe(String topic, String queue);
+
+  /**
+   * Waits until a subscribed queue has its copies of all that was published before this call.
+   * Returns false if the time is over before that, or the queue does not take them.
+   */
+  boolean awaitCopies(String topic, String queue, Duration atMost);
 
   Optional<TopicStats> stats(String topic);
 

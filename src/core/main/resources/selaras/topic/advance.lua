@@ -3,8 +3,8 @@
 -- Uses    topic/positions
 -- ARGV    after the common ones, for each subscription with news: its id, the sequence of the last message that it has
 --         passed, and its state. Unless that is 'ok', no messages are read for it
--- Returns 0 if nothing is left of the topic; else for each position a list of two lists: the id and the last number
---         (or 0) of each subscription there, and the number and the text of each message that follows
+-- Returns 0 if nothing is left of the topic; else for each position a list of two lists: the id, the last number (or 0)
+--         and the overflow of each subscription there, and the number and the text of each message that follows
 local most = tonumber(ARGV[1]) -- the maximum number of messages for one position
 local bytes_max = tonumber(ARGV[2]) -- their maximum size, after which at most one more position is read
 local REPORTS = 2
@@ -55,6 +55,13 @@ for _, it in pairs(oldest) do
 end
 table.sort(groups, function(a, b) return a.number > b.number end) -- none waits for one that is further behind
 
+-- Returns by how many messages the queue may exceed its depth, or -1 for the default depth of topics. A queue that has
+-- left takes what waits for it, so that it holds up no publisher. But it takes no more however often it comes and goes.
+local function overflow(it)
+  local has_left = it.last and redis.call('HEXISTS', CURRENT, it.queue) == 0
+  return has_left and tonumber(redis.call('HGET', COUNTS, 'depth_max') or -1) or 0
+end
+
 local count = math.max(1, math.min(most, math.floor(bytes_max / (redis.call('HGET', COUNTS, 'largest') or 1))))
 local out, bytes = {}, 0
 for _, group in ipairs(groups) do
@@ -75,6 +82,7 @@ for _, group in ipairs(groups) do
     else
       members[#members + 1] = it.id
       members[#members + 1] = it.last or 0
+      members[#members + 1] = overflow(it)
     end
   end
   out[#out + 1] = members[1] and {members, messages} or nil

@@ -2,7 +2,6 @@
 -- Uses    topic/positions
 -- Returns 1 if the topic existed, else 0; then 1 if it still has keys, else 0
 local existed = redis.call('HDEL', COUNTS, 'definition')
-redis.call('HDEL', COUNTS, 'depth_max')
 for _, it in ipairs(all_positions()) do
   end_subscription(it)
 end

@@ -8,7 +8,7 @@
 --   POSITIONS      hash: id -> <sequence> <number> <last number> <state> <queue>. Sequence and number are those of the
 --                  last message that the subscription has passed. The last number is - until the subscription ends
 --   COUNTS         hash with these fields:
---                  definition, depth_max: the settings; missing if the topic is deleted
+--                  definition, depth_max: the settings; the definition is missing if the topic is deleted
 --                  sequence, published: the sequence and the number of the latest message
 --                  base: the sequence when the topic was created, before which no deduplication id counts
 --                  largest: the size of the largest message since LOG was empty

@@ -74,6 +74,7 @@ public class Node implements ServletContextListener {
     parts.messageCounter.start(parts.settings.sweepInterval, parts.queueTimer);
     parts.messageMoves.start(
         parts.settings.sweepInterval, parts.housekeeper::owned, parts.queueTimer);
+    parts.temporaries.start(parts.settings.sweepInterval, parts.queueTimer);
     parts.forwarders.start(parts.settings.sweepInterval);
     parts.queueNotifications.onPublished(parts.forwarders::wake);
     parts.queueNotifications.start(parts.longPolls::messagesReady);

@@ -2,6 +2,7 @@ package selaras.boot;
 
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import selaras.access.AccessSettings;
 import selaras.access.CachedTokens;
+import selaras.access.Capacity;
 import selaras.access.PrincipalShare;
 import selaras.access.Tokens;
 import selaras.access.jwt.JwtTokens;
@@ -59,6 +61,8 @@ import selaras.queue.transaction.TransactionKeeper;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.RememberedAnswers;
+import selaras.temporary.redis.RedisNamedSubscriptions;
+import selaras.temporary.redis.RedisTemporaries;
 import selaras.topic.Forwarders;
 import selaras.topic.redis.RedisTopicLog;
 import selaras.topic.redis.RedisTopics;
@@ -81,6 +85,9 @@ final class Parts {
    * read yet.
    */
   private static final int SHARE_OF_BACKLOG = 8;
+
+  /** More than a call to Redis takes with all its retries. */
+  private static final Duration LONGEST_CALL = Duration.ofSeconds(30);
 
   // the server asks for it before the other parts can be made, and it must not make them
   @Produces @Singleton static final NodeState STATE = new NodeState();
@@ -202,7 +209,7 @@ final class Parts {
   /** Runs the tasks of the queues, each on a thread of its own, so that none delays another. */
   final ScheduledExecutorService queueTimer =
       Executors.newScheduledThreadPool(
-          4, Thread.ofPlatform().daemon().name("queue-tasks-", 1).factory());
+          5, Thread.ofPlatform().daemon().name("queue-tasks-", 1).factory());
 
   final TransactionKeeper transactionKeeper = new TransactionKeeper(transactions);
 
@@ -213,7 +220,8 @@ final class Parts {
   final Housekeeper housekeeper = new Housekeeper(workQueue, partitionOwners, upgradeGate);
 
   final MessageCounter messageCounter =
-      new MessageCounter(store, housekeeper::owned, messageCountLimit);
+      new MessageCounter(
+          store, housekeeper::owned, partitionOwners::isOwnedHere, messageCountLimit);
 
   @Produces @Singleton
   final RedisMessageMoves messageMoves =
@@ -246,6 +254,22 @@ final class Parts {
           new RedisTopicLog(store, topicQueues),
           SnsCopyRule.factory(queueCatalog),
           topic -> partitionOwners.isOwnedHere(HiddenQueue.partitionOf(topic)));
+
+  // temporaries
+
+  @Produces @Singleton
+  final RedisTemporaries temporaries =
+      new RedisTemporaries(
+          store,
+          topics,
+          topicQueues,
+          upgradeGate,
+          Capacity.ofCluster("temporaries", settings.temporariesMax, share),
+          queueLimits.definitionAge().plus(LONGEST_CALL));
+
+  @Produces @Singleton
+  final RedisNamedSubscriptions namedSubscriptions =
+      new RedisNamedSubscriptions(store, temporaries, queueLimits.rememberFor());
 
   // webhooks
 

@@ -193,6 +193,8 @@ final class Settings extends ConfigReader {
           millis("queue.request.remember_ms"),
           millis("queue.definition.max_age_ms"));
 
+  final int temporariesMax = number("queue.temporaries.max", 1, 1_000_000);
+
   final TopicLimits topics =
       new TopicLimits(
           number("topic.topics.max", 1, 100_000), number("topic.subscriptions.max", 1, 1_000));

@@ -30,6 +30,7 @@ public final class InMemoryService {
   private final QueueCalls queues = new QueueCalls();
   private final TopicCalls topics = new TopicCalls(queues);
   private final TransactionCalls transactions = new TransactionCalls(queues, topics);
+  private final TemporaryCalls temporaries = new TemporaryCalls(queues, topics);
   private final CacheBook cache = new CacheBook();
   private final long begun = System.nanoTime();
   private long wakesAt = Long.MAX_VALUE;
@@ -74,6 +75,7 @@ public final class InMemoryService {
       case "queue" -> queues.call(call, answer, now);
       case "topic" -> answer.complete(topics.call(call, now));
       case "transactions" -> answer.complete(transactions.call(call, now));
+      case "temporaries", "subscriptions" -> answer.complete(temporaries.call(call, now));
       case "cache" -> answer.complete(cache.call(call, now));
       default -> throw new Refusal(404, "not found", call.path() + " is not a call");
     }
@@ -108,6 +110,7 @@ public final class InMemoryService {
 
   private void advance(long now) {
     locks.advance(now);
+    temporaries.advance(now);
     queues.advance(now);
   }
 

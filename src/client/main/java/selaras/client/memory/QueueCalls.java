@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import selaras.client.temporary.TemporaryKind;
 
 /** The queue calls of the HTTP API. Not thread-safe. */
 final class QueueCalls {
@@ -21,12 +24,20 @@ final class QueueCalls {
 
   private final Map<String, QueueBook> queues = new HashMap<>();
 
+  /** The queues that no longer exist, for as long as a consumer still waits at them. */
+  private final List<QueueBook> removed = new ArrayList<>();
+
   void advance(long now) {
+    removed.forEach(queue -> queue.advance(now));
+    removed.removeIf(queue -> queue.nextDue() == Long.MAX_VALUE);
     queues.values().forEach(queue -> queue.advance(now));
   }
 
   long nextDue() {
-    return queues.values().stream().mapToLong(QueueBook::nextDue).min().orElse(Long.MAX_VALUE);
+    return Stream.concat(queues.values().stream(), removed.stream())
+        .mapToLong(QueueBook::nextDue)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   List<JsonObject> messages(String queue) {
@@ -45,6 +56,10 @@ final class QueueCalls {
       answer.complete(Reply.success()); // the definition of a queue, which its worker requests
       return;
     }
+    if (hasEnded(name) && call.method().equals("POST") && !call.members().has("poll_id")) {
+      answer.complete(afterEnd(call));
+      return;
+    }
     QueueBook queue = named(name);
     switch (call.path().get(1)) {
       case "produce" -> answer.complete(produce(call, message -> queue.store(message, now)));
@@ -56,12 +71,51 @@ final class QueueCalls {
     }
   }
 
-  /** Returns a queue, which is created if it does not exist. */
+  /**
+   * Returns a queue, which is created if it does not exist. For a temporary one that has ended,
+   * nobody else sees the result.
+   */
   QueueBook named(String name) {
+    if (hasEnded(name)) {
+      removed.add(new QueueBook(QueueTerms.DEFAULTS));
+      return removed.get(removed.size() - 1);
+    }
+    return create(name);
+  }
+
+  QueueBook create(String name) {
     return queues.computeIfAbsent(name, its -> new QueueBook(QueueTerms.DEFAULTS));
   }
 
+  void remove(String name) {
+    QueueBook queue = queues.remove(name);
+    queue.dropMessages();
+    removed.add(queue);
+  }
+
+  /** Returns whether this is the name of a temporary queue that does not exist. */
+  boolean hasEnded(String name) {
+    return TemporaryKind.QUEUE.names(name) && !queues.containsKey(name);
+  }
+
+  /** A temporary queue that has ended refuses messages, and accepts all receipts. */
+  private static Reply afterEnd(CallArguments call) {
+    if (!Set.of("ack", "nack", "extend").contains(call.path().get(1))) {
+      throw new Refusal(404, "not found", "no such queue");
+    }
+    JsonObject body = new JsonObject();
+    if (call.members().has("receipts")) {
+      JsonArray results = new JsonArray();
+      call.members().getAsJsonArray("receipts").forEach(any -> results.add(Reply.success().body()));
+      body.add("results", results);
+    }
+    return Reply.success(body);
+  }
+
   private void define(String name, QueueTerms terms) {
+    if (TemporaryKind.QUEUE.names(name)) {
+      throw new Refusal(409, "not for temporaries", "a temporary queue cannot be defined");
+    }
     queues.computeIfAbsent(name, its -> new QueueBook(terms)).define(terms);
   }
 

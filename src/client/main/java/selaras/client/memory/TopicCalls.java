@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import selaras.client.messaging.TypedProperties;
 import selaras.client.selector.Selector;
+import selaras.client.temporary.TemporaryKind;
 
 /** The topic calls of the HTTP API. Copies are in their queues at once. Not thread-safe. */
 final class TopicCalls {
-  private static final int MOST_SUBSCRIPTIONS = 100;
+  private static final int MOST_SUBSCRIPTIONS = 1_000;
 
   private record Filter(String text, Selector condition) {}
 
@@ -29,9 +30,15 @@ final class TopicCalls {
   Reply call(CallArguments call, long now) {
     if (call.method().equals("POST")) {
       String topic = call.lastSegment("topic");
+      checkNotEnded(topic);
       return QueueCalls.produce(call, message -> publish(topic, message, now));
     }
     String topic = call.segment(1, "topic");
+    if (call.path().size() > 4) {
+      JsonObject body = new JsonObject();
+      body.addProperty("copied", true);
+      return Reply.success(body);
+    }
     if (call.path().size() > 2) {
       return subscription(topic, call);
     }
@@ -39,11 +46,29 @@ final class TopicCalls {
       throw new Refusal(404, "not found", "no such topic");
     }
     if (call.method().equals("DELETE")) {
-      topics.remove(topic);
-      entrances.remove(topic);
+      remove(topic);
       return Reply.success();
     }
     return describe(topics.get(topic));
+  }
+
+  void create(String topic) {
+    topics.put(topic, new TreeMap<>());
+  }
+
+  void remove(String topic) {
+    topics.remove(topic);
+    entrances.remove(topic);
+  }
+
+  void unsubscribeFromAll(String queue) {
+    topics.values().forEach(filters -> filters.remove(queue));
+  }
+
+  private void checkNotEnded(String topic) {
+    if (TemporaryKind.TOPIC.names(topic) && !topics.containsKey(topic)) {
+      throw new Refusal(404, "not found", topic + " has ended");
+    }
   }
 
   JsonObject publish(String topic, CallArguments message, long now) {
@@ -71,7 +96,19 @@ final class TopicCalls {
       topics.getOrDefault(topic, new HashMap<>()).remove(queue);
       return Reply.success();
     }
-    String text = call.members().get("filter").getAsString();
+    subscribe(topic, queue, call.members().get("filter").getAsString());
+    return Reply.success();
+  }
+
+  void subscribe(String topic, String queue, String text) {
+    if (queues.hasEnded(queue)) {
+      throw new Refusal(404, "not found", queue + " has ended");
+    }
+    if (TemporaryKind.TOPIC.names(topic) && !TemporaryKind.QUEUE.names(queue)) {
+      throw new Refusal(
+          409, "not for temporaries", "a temporary topic takes only temporary queues");
+    }
+    checkNotEnded(topic);
     Filter filter =
         text.isBlank()
             ? new Filter(null, Selector.of("TRUE"))
@@ -85,7 +122,6 @@ final class TopicCalls {
     }
     queues.named(queue);
     filters.put(queue, filter);
-    return Reply.success();
   }
 
   private static Reply describe(Map<String, Filter> filters) {

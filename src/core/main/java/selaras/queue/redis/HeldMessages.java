@@ -55,13 +55,21 @@ final class HeldMessages {
                     ? CompletableFuture.completedFuture(null)
                     : partitions
                         .run(partition, call(QueueScripts.HOLD, id, partition, those, latest))
+                        .thenCompose(held -> isHeldOrGone(partition.queue(), held))
                         .thenAccept(
-                            held -> {
-                              if (!held.equals(1L)) {
+                            isAccepted -> {
+                              if (!isAccepted) {
                                 refused.set(partition.queue());
                               }
                             }))
         .thenApply(done -> Optional.ofNullable(refused.get()));
+  }
+
+  /** The messages of a temporary queue that has ended need no hold, since nobody can get them. */
+  private CompletableFuture<Boolean> isHeldOrGone(String queue, Object reply) {
+    return reply.equals(1L)
+        ? CompletableFuture.completedFuture(true)
+        : catalog.temporaries().hasEnded(queue);
   }
 
   /**

@@ -2,10 +2,14 @@ package selaras.queue.redis;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import selaras.async.RepeatedTask;
 import selaras.queue.MessageCountLimit;
 import selaras.queue.Partition;
@@ -13,8 +17,9 @@ import selaras.store.redis.RedisStore;
 
 /**
  * Counts the messages of all queues for {@link MessageCountLimit}, at an interval. Each node counts
- * the messages in the partitions that it owns, and writes the numbers to a hash in Redis, which
- * every node reads.
+ *
+ * @param isOwnedHere whether it counts the partition of a temporary queue the messages in the
+ *     partitions that it owns, and writes the numbers to a hash in Redis, which every node reads.
  */
 public final class MessageCounter {
   /** The hash from the text of a partition to the number of its messages. */
@@ -22,13 +27,18 @@ public final class MessageCounter {
 
   private final RedisStore store;
   private final Supplier<List<Partition>> owned;
+  private final Predicate<Partition> isOwnedHere;
   private final MessageCountLimit messageLimit;
 
   /**
    * @param owned the partitions that this node counts
    */
   public MessageCounter(
-      RedisStore store, Supplier<List<Partition>> owned, MessageCountLimit messageLimit) {
+      RedisStore store,
+      Supplier<List<Partition>> owned,
+      Predicate<Partition> isOwnedHere,
+      MessageCountLimit messageLimit) {
+    this.isOwnedHere = isOwnedHere;
     this.store = store;
     this.owned = owned;
     this.messageLimit = messageLimit;
@@ -43,13 +53,20 @@ public final class MessageCounter {
 
   void count() {
     Map<String, String> mine = new HashMap<>();
-    owned.get().forEach(it -> mine.put(it.toString(), Long.toString(messages(it))));
+    Map<String, String> temporary = new TemporaryCatalog(store).creatorsOfQueues();
+    Stream.concat(
+            owned.get().stream(),
+            temporary.keySet().stream().map(queue -> new Partition(queue, 0)).filter(isOwnedHere))
+        .forEach(it -> mine.put(it.toString(), Long.toString(messages(it))));
     if (!mine.isEmpty()) {
       store.call(redis -> redis.hset(DEPTHS, mine));
     }
     Map<String, String> depths = store.call(redis -> redis.hgetAll(DEPTHS));
     Map<String, String> creators = store.call(redis -> redis.hgetAll(RedisQueueCatalog.CREATORS));
-    var queues = store.call(redis -> redis.hkeys(RedisQueueCatalog.DEFINITIONS));
+    Set<String> queues = new HashSet<>(temporary.keySet());
+    queues.addAll(store.call(redis -> redis.hkeys(RedisQueueCatalog.DEFINITIONS)));
+    creators.putAll(temporary);
+    creators.values().removeIf(String::isEmpty);
     Map<String, Long> messages = new HashMap<>();
     queues.forEach(queue -> messages.put(queue, 0L));
     depths.forEach(

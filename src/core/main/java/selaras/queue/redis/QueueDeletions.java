@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import selaras.async.Futures;
 import selaras.queue.BlockingCallLimit;
@@ -72,6 +73,11 @@ final class QueueDeletions {
       }
     }
     throw new QueueBusyException("another call is deleting the queue");
+  }
+
+  /** Begins a deletion, and leaves it to {@link #finish}. */
+  void begin(String queue) {
+    begin(queue, RequestId.random(), "", RequestId.of(Optional.empty(), limits));
   }
 
   /** Finishes a deletion that another caller has not finished within the timeout. */

@@ -23,6 +23,8 @@ import selaras.store.redis.RedisScripts;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
+import selaras.temporary.TemporaryName;
+import selaras.temporary.TemporaryRefusedException;
 
 /**
  * The catalog of queues in three keys of Redis: the sorted names, the definitions, and the
@@ -33,6 +35,9 @@ import selaras.store.redis.ScriptCall;
  * definition, both must agree on the partitions. For a queue that is being deleted the catalog is
  * always read again, since the deletion may have ended. A queue whose entry Redis has lost is
  * created again by its next message.
+ *
+ * <p>A temporary queue is not in these keys. While it exists, it has the default definition with
+ * one partition.
  */
 public final class RedisQueueCatalog implements QueueCatalog {
   static final String NAMES = "selaras:q:{catalog}:names";
@@ -51,6 +56,7 @@ public final class RedisQueueCatalog implements QueueCatalog {
   private final long freshNanos;
   private final Capacity capacity;
   private final RedisScripts scripts;
+  private final TemporaryCatalog temporaries;
   private final Map<String, Known> known = new ConcurrentHashMap<>();
 
   /**
@@ -62,6 +68,7 @@ public final class RedisQueueCatalog implements QueueCatalog {
     this.capacity = Capacity.ofCluster("queues", limits.queuesMax(), share);
     this.scripts = store.scripts();
     this.store = store;
+    this.temporaries = new TemporaryCatalog(store);
     this.deletions = new QueueDeletions(scripts, partitions, limits);
     this.limits = limits;
     this.freshNanos = limits.definitionAge().toNanos();
@@ -89,9 +96,27 @@ public final class RedisQueueCatalog implements QueueCatalog {
     return last != null && !last.deleting && System.nanoTime() - last.readAt < freshNanos;
   }
 
-  private CompletableFuture<Optional<QueueDefinition>> read(String queue) {
+  QueueDefinition defaults() {
+    return limits.defaults();
+  }
+
+  TemporaryCatalog temporaries() {
+    return temporaries;
+  }
+
+  private CompletableFuture<?> entry(String queue) {
+    if (!TemporaryName.QUEUE.matches(queue)) {
+      return run(QueueScripts.DEFINITION, KEYS, queue);
+    }
+    String entry =
+        CatalogEntry.placement(limits.defaults().placed(1, limits.defaults().ordering()));
+    return temporaries.exists(queue).thenApply(exists -> exists ? entry : "");
+  }
+
+  /** Reads the definition as it is now. */
+  CompletableFuture<Optional<QueueDefinition>> read(String queue) {
     long now = System.nanoTime();
-    return run(QueueScripts.DEFINITION, KEYS, queue)
+    return entry(queue)
         .thenApply(
             text ->
                 remember(queue, (String) text, now)
@@ -172,6 +197,9 @@ public final class RedisQueueCatalog implements QueueCatalog {
       QueueDefinition definition,
       RequestId request,
       boolean mayChange) {
+    if (TemporaryName.QUEUE.matches(queue)) {
+      throw TemporaryRefusedException.unsupported("a temporary queue cannot be defined");
+    }
     var keys = List.of(NAMES, DEFINITIONS, answer("define", queue, request), CREATORS);
     List<?> reply =
         (List<?>)
@@ -206,6 +234,17 @@ public final class RedisQueueCatalog implements QueueCatalog {
   public boolean delete(String queue, Optional<String> requestId) {
     known.remove(queue);
     return deletions.delete(queue, RequestId.of(requestId, limits));
+  }
+
+  /**
+   * Ends a queue whose name is never used again, without waiting for other nodes. The housekeeper
+   * finishes the deletion of a permanent one.
+   */
+  void abandon(String queue) {
+    if (!TemporaryName.QUEUE.matches(queue)) {
+      deletions.begin(queue);
+    }
+    known.remove(queue);
   }
 
   /** Returns the key that remembers the answer to a request about this queue. */

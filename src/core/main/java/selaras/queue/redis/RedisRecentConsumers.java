@@ -10,6 +10,7 @@ import selaras.queue.consumer.RecentConsumers;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ScriptCall;
+import selaras.temporary.TemporaryName;
 
 /**
  * The recent consumers of all queues in one key. A node writes each at most once in ten seconds.
@@ -36,6 +37,9 @@ public final class RedisRecentConsumers implements RecentConsumers {
 
   @Override
   public void note(String queue, Identity consumer) {
+    if (TemporaryName.QUEUE.matches(queue)) {
+      return; // they would push out the consumers of all other queues
+    }
     long now = nanos.getAsLong();
     if (now - notedSince > INTERVAL.toNanos()) {
       notedSince = now;

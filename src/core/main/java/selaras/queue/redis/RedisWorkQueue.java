@@ -32,6 +32,7 @@ import selaras.queue.QueueLimits;
 import selaras.queue.QueueMaintenance;
 import selaras.queue.WorkQueue;
 import selaras.store.redis.Fences;
+import selaras.temporary.TemporaryName;
 
 /**
  * The message queue on Redis. Each call selects its partition, runs a script there and parses the
@@ -41,6 +42,9 @@ import selaras.store.redis.Fences;
  * client or an id generated for the call, so that it takes effect only once.
  */
 public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
+  /** The outcome of a promised message whose temporary queue has ended. */
+  private static final ProduceOutcome DROPPED = new ProduceOutcome.Produced("0-0-0000000000000000");
+
   private final RedisQueueCatalog catalog;
   private final PartitionScripts partitions;
   private final QueueLimits limits;
@@ -156,7 +160,10 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
     return refusal.isPresent()
         ? completedFuture(refusal)
         : withQueue(
-            queue, command, Optional::of, it -> call(queue, command, it, request).refusal());
+            queue,
+            command,
+            refused -> Optional.of(refused).filter(it -> !isDropped(queue, it)),
+            it -> call(queue, command, it, request).refusal());
   }
 
   /**
@@ -182,7 +189,13 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
    */
   CompletableFuture<List<ProduceOutcome>> producePromised(
       String queue, Produce command, RequestId request) {
-    return store(queue, command, request, QueueDefinition::withoutLimits);
+    return store(queue, command, request, QueueDefinition::withoutLimits)
+        .thenApply(all -> all.stream().map(it -> isDropped(queue, it) ? DROPPED : it).toList());
+  }
+
+  /** A transaction does not fail because the receiver of a reply has gone. */
+  private static boolean isDropped(String queue, ProduceOutcome outcome) {
+    return outcome instanceof NoSuchQueue && TemporaryName.QUEUE.matches(queue);
   }
 
   private CompletableFuture<List<ProduceOutcome>> store(
@@ -203,9 +216,9 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
     if (HiddenQueue.isOne(queue)) {
       return call.apply(limits.defaults());
     }
-    if (!command.createsQueue()) {
-      return catalog
-          .lookUp(queue)
+    boolean isTemporary = TemporaryName.QUEUE.matches(queue);
+    if (isTemporary || !command.createsQueue()) {
+      return (isTemporary ? catalog.read(queue) : catalog.lookUp(queue))
           .thenCompose(
               known ->
                   known
@@ -256,7 +269,25 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
 
   @Override
   public CompletableFuture<LeaseOutcome> settle(String queue, LeaseCommand command) {
-    return settling.one(queue, command);
+    return doneIfEnded(queue, settling.one(queue, command).thenApply(List::of))
+        .thenApply(List::getFirst);
+  }
+
+  /**
+   * Accepts all receipts of a temporary queue that has ended. Nobody else can get its messages, and
+   * a consumer of JMS may be closed before it acknowledges.
+   */
+  private CompletableFuture<List<LeaseOutcome>> doneIfEnded(
+      String queue, CompletableFuture<List<LeaseOutcome>> settled) {
+    return settled.thenCompose(
+        all ->
+            all.contains(LeaseOutcome.NOT_LATEST)
+                ? catalog
+                    .temporaries()
+                    .hasEnded(queue)
+                    .thenApply(
+                        ended -> ended ? Collections.nCopies(all.size(), LeaseOutcome.DONE) : all)
+                : settled);
   }
 
   @Override
@@ -272,7 +303,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
   @Override
   public CompletableFuture<List<LeaseOutcome>> ackAll(
       String queue, List<String> receipts, Optional<String> requestId) {
-    return settling.acks(queue, receipts, requestId);
+    return doneIfEnded(queue, settling.acks(queue, receipts, requestId));
   }
 
   @Override

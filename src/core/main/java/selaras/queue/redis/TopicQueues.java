@@ -21,6 +21,7 @@ import selaras.store.StoreUnavailableException;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
 import selaras.store.redis.ScriptCall;
+import selaras.temporary.TemporaryName;
 
 /**
  * What topics need of the queues: the keys and the messages of their hidden queues, and a way to
@@ -67,20 +68,62 @@ public final class TopicQueues {
     return Futures.await(catalog.register(creator, queue));
   }
 
+  /** Returns the maximum depth of a queue or topic that has no such setting. */
+  public int defaultDepthMax() {
+    return catalog.defaults().depthMax();
+  }
+
+  /** Removes all data of a temporary topic. */
+  public void removeTopic(String topic) {
+    remove(HiddenQueue.partitionOf(topic));
+  }
+
+  /**
+   * Removes a queue whose name is never used again: a temporary one at once, and another one within
+   * seconds.
+   *
+   * @param topics the topics from which it may have got copies
+   */
+  public void removeQueue(String queue, List<String> topics) {
+    catalog.abandon(queue);
+    if (TemporaryName.QUEUE.matches(queue)) {
+      Partition only = new Partition(queue, 0);
+      remove(only);
+      if (!topics.isEmpty()) {
+        List<String> marks =
+            topics.stream()
+                .map(topic -> PartitionKeys.answer(only, "copy", source(topic, queue)))
+                .toList();
+        run(QueueScripts.FORGET, marks, List.of(0));
+      }
+    }
+  }
+
+  /** No later queue has this name, so there is no deadline, and no sequence number to keep. */
+  private void remove(Partition partition) {
+    run(QueueScripts.REMOVE, PartitionKeys.of(partition), List.of(Long.MAX_VALUE, 1));
+  }
+
+  /** Returns the name of a subscription in the keys of the queues that get its copies. */
+  public static String source(String topic, String subscriber) {
+    return topic.length() + ":" + topic + ":" + subscriber;
+  }
+
   /**
    * Stores copies in a queue, except those that it has got before.
    *
    * @param source names the subscription; the copies of one source must come in order, without gaps
+   * @param overflow by how many messages a partition may exceed its maximum depth
    * @return how many of the first copies the queue has now; empty if it does not exist
    */
-  public OptionalInt store(
-      String source, String queue, List<TopicCopy> copies, boolean beyondLimits) {
+  public OptionalInt store(String source, String queue, List<TopicCopy> copies, int overflow) {
     Optional<QueueDefinition> known = catalog.definition(queue);
     if (known.isEmpty()) {
       return OptionalInt.empty();
     }
-    QueueDefinition definition = beyondLimits ? known.get().withoutLimits() : known.get();
-    if (!beyondLimits && messageLimit.refusal(queue, Owner.NOBODY).isPresent()) {
+    QueueDefinition definition = known.get();
+    int depthMax = (int) Math.min(Integer.MAX_VALUE, (long) definition.depthMax() + overflow);
+    if (overflow == 0 && messageLimit.refusal(queue, Owner.NOBODY).isPresent()) {
       return OptionalInt.of(0);
     }
     Map<Partition, List<Integer>> places = new LinkedHashMap<>();
@@ -95,15 +138,16 @@ public final class TopicQueues {
     for (Map.Entry<Partition, List<Integer>> each : places.entrySet()) {
       List<Integer> its = each.getValue();
       List<String> keys = PartitionKeys.of(each.getKey(), "copy", source);
-      int got = store(keys, definition, its.stream().map(copies::get).toList());
+      int got = store(keys, definition, depthMax, its.stream().map(copies::get).toList());
       firstMissing = got < its.size() ? Math.min(firstMissing, its.get(got)) : firstMissing;
     }
     return OptionalInt.of(firstMissing);
   }
 
-  private int store(List<String> keys, QueueDefinition definition, List<TopicCopy> copies) {
+  private int store(
+      List<String> keys, QueueDefinition definition, int depthMax, List<TopicCopy> copies) {
     boolean isByKey = definition.ordering() == Ordering.KEY;
-    List<Object> args = new ArrayList<>(List.of(copies.size(), definition.depthMax(), isByKey));
+    List<Object> args = new ArrayList<>(List.of(copies.size(), depthMax, isByKey));
     for (TopicCopy copy : copies) {
       NewMessage message = copy.message();
       args.add(copy.original().sequence());
@@ -117,7 +161,7 @@ public final class TopicQueues {
       if (e.mayHaveHappened()) {
         throw e;
       }
-      args.set(1, Math.min(definition.depthMax(), DEPTH_WHEN_FULL));
+      args.set(1, Math.min(depthMax, DEPTH_WHEN_FULL));
       return ((Long) scripts.runAndWait(COPY_WHEN_FULL, keys, args)).intValue();
     }
   }

@@ -3,6 +3,7 @@ package selaras.topic.redis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -10,6 +11,7 @@ import java.util.Set;
 import selaras.queue.Delivery;
 import selaras.queue.MessageId;
 import selaras.queue.TopicCopy;
+import selaras.queue.redis.TemporaryCatalog;
 import selaras.queue.redis.TopicQueues;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
@@ -25,16 +27,20 @@ public final class RedisTopicLog implements TopicLog {
   private static final List<Object> AT_ONCE = List.of(256, 2_000_000);
 
   private final TopicCatalog catalog;
+  private final TemporaryCatalog temporaries;
   private final TopicQueues queues;
 
   public RedisTopicLog(RedisStore store, TopicQueues queues) {
     this.catalog = new TopicCatalog(store);
+    this.temporaries = new TemporaryCatalog(store);
     this.queues = queues;
   }
 
   @Override
   public Set<String> names() {
-    return catalog.names();
+    Set<String> names = new HashSet<>(catalog.names());
+    names.addAll(temporaries.topics());
+    return names;
   }
 
   @Override
@@ -53,9 +59,8 @@ public final class RedisTopicLog implements TopicLog {
     for (Object position : positions) {
       List<?> subscriptions = (List<?>) ((List<?>) position).get(0);
       List<PublishedMessage> messages = messages(topic, (List<?>) ((List<?>) position).get(1));
-      for (int i = 0; i < subscriptions.size(); i += 2) {
-        pending.add(
-            pending((String) subscriptions.get(i), (Long) subscriptions.get(i + 1), messages));
+      for (int i = 0; i < subscriptions.size(); i += 3) {
+        pending.add(pending(subscriptions.subList(i, i + 3), messages));
       }
     }
     return pending;
@@ -65,10 +70,16 @@ public final class RedisTopicLog implements TopicLog {
     return MessageId.parse(published.message().id()).orElseThrow().sequence();
   }
 
-  private static Pending pending(String id, long last, List<PublishedMessage> messages) {
+  private Pending pending(List<?> subscription, List<PublishedMessage> messages) {
+    String id = (String) subscription.get(0);
+    long last = (Long) subscription.get(1);
+    int overflow = ((Long) subscription.get(2)).intValue();
     return last == 0
-        ? new Pending(id, false, messages)
-        : new Pending(id, true, messages.stream().filter(it -> it.number() <= last).toList());
+        ? new Pending(id, 0, messages)
+        : new Pending(
+            id,
+            overflow < 0 ? queues.defaultDepthMax() : overflow,
+            messages.stream().filter(it -> it.number() <= last).toList());
   }
 
   private static List<PublishedMessage> messages(String topic, List<?> reply) {
@@ -92,12 +103,7 @@ public final class RedisTopicLog implements TopicLog {
 
   @Override
   public OptionalInt store(
-      String topic,
-      String subscriber,
-      String target,
-      List<TopicCopy> copies,
-      boolean beyondLimits) {
-    return queues.store(
-        topic.length() + ":" + topic + ":" + subscriber, target, copies, beyondLimits);
+      String topic, String subscriber, String target, List<TopicCopy> copies, int overflow) {
+    return queues.store(TopicQueues.source(topic, subscriber), target, copies, overflow);
   }
 }

@@ -1,11 +1,14 @@
 package selaras.topic.redis;
 
-import java.util.Comparator;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import selaras.access.Capacity;
 import selaras.access.LimitReached;
@@ -18,10 +21,13 @@ import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueBusyException;
 import selaras.queue.WorkQueue;
+import selaras.queue.redis.TemporaryCatalog;
 import selaras.queue.redis.TopicQueues;
 import selaras.store.UpgradeGate;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
+import selaras.temporary.TemporaryName;
+import selaras.temporary.TemporaryRefusedException;
 import selaras.topic.SubscriptionDefinition;
 import selaras.topic.SubscriptionState;
 import selaras.topic.TopicChange;
@@ -40,12 +46,16 @@ public final class RedisTopics implements Topics {
   private static final LuaScript UNSUBSCRIBE = LuaScript.load("topic/unsubscribe").alsoWhenFull();
   private static final LuaScript DELETE = LuaScript.load("topic/delete").alsoWhenFull();
   private static final LuaScript DESCRIBE = LuaScript.load("topic/describe").alsoWhenFull();
+  private static final LuaScript PASSED = LuaScript.load("topic/passed").alsoWhenFull();
+  private static final long FIRST_PAUSE_NANOS = 500_000;
+  private static final long LONGEST_PAUSE_NANOS = 20_000_000;
   private static final String FEATURE = "topics";
 
   /** How often a change is tried while others come between. */
   private static final int ATTEMPTS = 50;
 
   private final TopicCatalog catalog;
+  private final TemporaryCatalog temporaries;
   private final WorkQueue work;
   private final TopicQueues queues;
   private final UpgradeGate upgrade;
@@ -60,6 +70,7 @@ public final class RedisTopics implements Topics {
       TopicLimits limits,
       PrincipalShare share) {
     this.catalog = new TopicCatalog(store);
+    this.temporaries = new TemporaryCatalog(store);
     this.work = work;
     this.queues = queues;
     this.upgrade = upgrade;
@@ -74,14 +85,34 @@ public final class RedisTopics implements Topics {
     return Futures.begun(
         () -> {
           upgrade.require(FEATURE);
-          return work.produce(HiddenQueue.of(topic), command);
+          return TemporaryName.TOPIC.matches(topic)
+              ? publishIfExists(topic, command)
+              : work.produce(HiddenQueue.of(topic), command);
         });
+  }
+
+  private CompletableFuture<List<ProduceOutcome>> publishIfExists(String topic, Produce command) {
+    return temporaries
+        .exists(topic)
+        .thenCompose(
+            exists ->
+                exists
+                    ? work.produce(HiddenQueue.of(topic), command)
+                    : CompletableFuture.failedFuture(TemporaryRefusedException.ended(topic)));
+  }
+
+  /** Writes a new temporary topic, which is not entered in the catalog of topics. */
+  public void defineTemporary(String topic) {
+    queues.run(DEFINE, topic, List.of("", TopicDefinitions.text(TopicDefinition.DEFAULT), ""));
   }
 
   @Override
   public TopicChange<TopicDefinition> define(
       Owner creator, String topic, Function<Optional<TopicDefinition>, TopicDefinition> change) {
     upgrade.require(FEATURE);
+    if (TemporaryName.TOPIC.matches(topic)) {
+      throw TemporaryRefusedException.unsupported("a temporary topic cannot be defined");
+    }
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       TopicDefinitions before = TopicDefinitions.read(queues, topic, "", "");
       TopicDefinition after = change.apply(before.topic());
@@ -129,10 +160,16 @@ public final class RedisTopics implements Topics {
       boolean createsQueue,
       Function<Optional<SubscriptionDefinition>, SubscriptionDefinition> change) {
     upgrade.require(FEATURE);
+    temporaries.admit(creator, topic, queue);
+    boolean mayCreateQueue = createsQueue && !TemporaryName.QUEUE.matches(queue);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       TopicDefinitions before = TopicDefinitions.read(queues, topic, queue, "");
       SubscriptionDefinition after = change.apply(before.subscription());
-      if (define(creator, topic, known -> known.orElse(TopicDefinition.DEFAULT))
+      if (TemporaryName.TOPIC.matches(topic)) {
+        if (before.topic().isEmpty()) {
+          throw TemporaryRefusedException.ended(topic);
+        }
+      } else if (define(creator, topic, known -> known.orElse(TopicDefinition.DEFAULT))
           instanceof TopicChange.OverLimit<TopicDefinition> over) {
         return new TopicChange.OverLimit<>(over.limit());
       }
@@ -140,7 +177,7 @@ public final class RedisTopics implements Topics {
         return new TopicChange.OverLimit<>(
             subscriptions.full()); // before a queue is created for it
       }
-      if (createsQueue && queues.create(creator, queue) instanceof DefineOutcome.OverLimit over) {
+      if (mayCreateQueue && queues.create(creator, queue) instanceof DefineOutcome.OverLimit over) {
         return new TopicChange.OverLimit<>(over.limit());
       }
       String id = UUID.randomUUID().toString();
@@ -172,18 +209,55 @@ public final class RedisTopics implements Topics {
   }
 
   @Override
+  public boolean awaitCopies(String topic, String queue, Duration atMost) {
+    long end = System.nanoTime() + atMost.toNanos();
+    List<?> passed = (List<?>) queues.run(PASSED, topic, List.of(queue));
+    long published = (Long) passed.get(0);
+    for (long pause = FIRST_PAUSE_NANOS;
+        (Long) passed.get(1) < published;
+        pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS)) {
+      if (!passed.get(2).equals(SubscriptionState.OK.word()) || System.nanoTime() - end > 0) {
+        return false;
+      }
+      LockSupport.parkNanos(pause);
+      passed = (List<?>) queues.run(PASSED, topic, List.of(queue));
+    }
+    return true;
+  }
+
+  @Override
   public Optional<TopicStats> stats(String topic) {
     List<?> reply = (List<?>) queues.run(DESCRIBE, topic, List.of());
-    List<TopicStats.Subscribed> subscribed =
-        reply.stream()
-            .skip(3)
-            .<List<?>>map(row -> (List<?>) row)
-            .filter(row -> row.get(1).equals(0L))
-            .map(RedisTopics::subscribed)
-            .sorted(Comparator.comparing(it -> it.definition().queue()))
-            .toList();
+    Map<String, TopicStats.Subscribed> current = byQueue(reply, false);
+    Map<String, TopicStats.Subscribed> ended = byQueue(reply, true);
+    ended.forEach(
+        (queue, earlier) -> current.computeIfPresent(queue, (any, it) -> it.behind(earlier)));
+    ended.keySet().removeAll(current.keySet());
+    ended.values().removeIf(it -> it.state() == SubscriptionState.OK);
     return TopicDefinitions.topic((String) reply.get(0))
-        .map(it -> new TopicStats(topic, it, (Long) reply.get(1), (Long) reply.get(2), subscribed));
+        .map(
+            it ->
+                new TopicStats(
+                    topic,
+                    it,
+                    (Long) reply.get(1),
+                    (Long) reply.get(2),
+                    List.copyOf(current.values()),
+                    List.copyOf(ended.values())));
+  }
+
+  /**
+   * Returns the subscriptions in a reply of {@code describe.lua} that have ended, or the others.
+   */
+  private static Map<String, TopicStats.Subscribed> byQueue(List<?> reply, boolean hasEnded) {
+    Map<String, TopicStats.Subscribed> found = new TreeMap<>();
+    reply.stream()
+        .skip(3)
+        .<List<?>>map(row -> (List<?>) row)
+        .filter(row -> row.get(1).equals(1L) == hasEnded)
+        .map(RedisTopics::subscribed)
+        .forEach(it -> found.merge(it.definition().queue(), it, TopicStats.Subscribed::behind));
+    return found;
   }
 
   private static TopicStats.Subscribed subscribed(List<?> row) {

@@ -70,11 +70,7 @@ final class InterruptedLog implements TopicLog {
 
   @Override
   public OptionalInt store(
-      String topic,
-      String subscriber,
-      String target,
-      List<TopicCopy> copies,
-      boolean beyondLimits) {
-    return step(() -> log.store(topic, subscriber, target, copies, beyondLimits));
+      String topic, String subscriber, String target, List<TopicCopy> copies, int overflow) {
+    return step(() -> log.store(topic, subscriber, target, copies, overflow));
   }
 }

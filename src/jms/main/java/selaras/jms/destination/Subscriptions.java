@@ -1,6 +1,7 @@
 package selaras.jms.destination;
 
 import jakarta.jms.Destination;
+import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.InvalidSelectorException;
 import jakarta.jms.JMSException;
@@ -41,7 +42,11 @@ public final class Subscriptions implements AutoCloseable {
   /** The leases of the subscriptions that have a consumer in this connection. */
   private final Set<Temporary> leases = ConcurrentHashMap.newKeySet();
 
-  private volatile ClientId clientId;
+  private volatile String clientId;
+
+  /** The lock of the client id; null if there is no id, or it is shared. */
+  private volatile ClientIdLock lock;
+
   private volatile String origin = shortened(UUID.randomUUID());
   private volatile boolean isClosed;
 
@@ -58,17 +63,34 @@ public final class Subscriptions implements AutoCloseable {
 
   /** Acquires a client id. The connection must not have been used. */
   public synchronized void setClientId(String id) throws JMSException {
+    checkSettable(id);
+    lock = ClientIdLock.acquire(client, id, onLoss);
+    setSharedClientId(id);
+  }
+
+  /**
+   * Sets a client id that other connections may have too, as those of a pool or a bean do. It is
+   * not locked, and counts only for the names of subscriptions and for {@code noLocal}.
+   */
+  public synchronized void setSharedClientId(String id) throws JMSException {
+    checkSettable(id);
+    clientId = id;
+    origin = shortened(UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private void checkSettable(String id) throws JMSException {
     checkUsable();
     if (clientId != null) {
       throw new jakarta.jms.IllegalStateException("the connection already has a client id");
     }
-    clientId = ClientId.acquire(client, id, onLoss);
-    origin = shortened(UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)));
+    if (id == null || id.isEmpty()) {
+      throw new InvalidClientIDException("a client id must not be null or empty");
+    }
   }
 
   /** Returns the client id, or null if there is none. */
   public String clientId() {
-    return clientId == null ? null : clientId.id();
+    return clientId;
   }
 
   /**
@@ -215,7 +237,7 @@ public final class Subscriptions implements AutoCloseable {
     if (name == null || name.isEmpty()) {
       throw new InvalidDestinationException("the name of a subscription must not be null or empty");
     }
-    return Names.accepted("", (clientId == null ? "" : escaped(clientId()) + ":") + escaped(name));
+    return Names.accepted("", (clientId == null ? "" : escaped(clientId) + ":") + escaped(name));
   }
 
   private static String escaped(String part) {
@@ -244,8 +266,8 @@ public final class Subscriptions implements AutoCloseable {
     if (isClosed) {
       throw closed();
     }
-    if (clientId != null) {
-      clientId.check();
+    if (lock != null) {
+      lock.check();
     }
   }
 
@@ -266,8 +288,8 @@ public final class Subscriptions implements AutoCloseable {
     all.forEach(leases::remove);
     all.addAll(temporaries.removeAll());
     Temporary.closeAll(all);
-    if (clientId != null) {
-      clientId.close();
+    if (lock != null) {
+      lock.close();
     }
   }
 }

@@ -12,7 +12,7 @@ final class HeldCalls {
   private static final Pattern CALLS =
       Pattern.compile(
           "POST /(unlock|locks?/renew|session/[^/]+/heartbeat|queue/(ack|nack|extend)/.+"
-              + "|transactions/[^/]+/commit)"
+              + "|temporaries/(renew|delete)|transactions/[^/]+/commit)"
               + "|DELETE /(session|transactions)/[^/]+");
 
   /** The actions of Amazon SQS that do the same. */

@@ -41,6 +41,7 @@ public class VerbatimPaths extends HttpServerProbe.Adapter implements ServletCon
           "/queues",
           "/semaphore/",
           "/session/",
+          "/subscriptions",
           "/topic/",
           "/topics",
           "/transactions/",

@@ -259,12 +259,18 @@ public final class Body extends Members {
     }
   }
 
-  /** Rejects all other members but the request id, which programs add to all their calls. */
-  public void refuseAllBut(String member) {
+  /**
+   * Rejects all other members but the request id, which programs add to all their calls.
+   *
+   * @param members the names of the known members, separated by spaces
+   */
+  public void refuseAllBut(String members) {
+    List<String> known = List.of(members.split(" "));
     for (String name : json.keySet()) {
-      if (has(name) && !name.equals(member) && !name.equals("request_id")) {
+      if (has(name) && !known.contains(name) && !name.equals("request_id")) {
         throw invalid(
-            checkName("body", name, call.limits()), "is unknown; this call takes " + member);
+            checkName("body", name, call.limits()),
+            "is unknown; this call takes " + String.join(", ", known));
       }
     }
   }

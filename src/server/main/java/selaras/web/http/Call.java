@@ -10,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import selaras.access.Caller;
 import selaras.access.Owner;
 import selaras.access.Role;
+import selaras.temporary.TemporaryName;
+import selaras.temporary.TemporaryRefusedException;
 
 /**
  * One request to the API, and what is known about it: its caller, once the access checks have
@@ -161,6 +163,17 @@ public final class Call {
           .with("member", member);
     }
     return id;
+  }
+
+  /**
+   * Returns the name of a queue or topic. Throws a 403 if it is a temporary of another principal
+   * and the caller is no operator.
+   */
+  public String unlessForeign(String name) {
+    if (TemporaryName.isForeign(name, owner()) && caller.role() != Role.OPERATOR) {
+      throw TemporaryRefusedException.foreign(name);
+    }
+    return name;
   }
 
   /**

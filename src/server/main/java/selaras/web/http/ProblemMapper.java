@@ -14,6 +14,7 @@ import selaras.queue.QueueBusyException;
 import selaras.store.RequestSupersededException;
 import selaras.store.StoreUnavailableException;
 import selaras.store.UpgradePendingException;
+import selaras.temporary.TemporaryRefusedException;
 
 /**
  * The JAX-RS mapper that turns every exception into a problem document, so that clients never
@@ -46,9 +47,18 @@ public final class ProblemMapper implements ExceptionMapper<Throwable> {
           Problem.unavailable("node stops", e.getMessage(), e.mayHaveHappened());
       case ConsensusException e ->
           Problem.unavailable("no quorum", e.getMessage(), e.mayHaveHappened());
+      case TemporaryRefusedException e -> ofTemporary(e);
       case CancellationException e -> Problem.clientGone();
       case WebApplicationException e -> ofStatus(e.getResponse());
       default -> unexpected(failure);
+    };
+  }
+
+  private static Problem ofTemporary(TemporaryRefusedException refusal) {
+    return switch (refusal.reason()) {
+      case ENDED -> Problem.notFound(refusal.getMessage());
+      case FOREIGN -> Problem.of(403, "not yours", refusal.getMessage());
+      case UNSUPPORTED -> Problem.of(409, "not for temporaries", refusal.getMessage());
     };
   }
 

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import selaras.store.StoreUnavailableException;
+import selaras.temporary.Temporaries;
+import selaras.temporary.TemporaryName;
 import selaras.topic.Forwarders;
 import selaras.topic.SubscriptionState;
 import selaras.topic.TopicStats;
@@ -25,6 +28,7 @@ class TopicMetrics {
 
   @Inject private Topics topics;
   @Inject private Forwarders forwarders;
+  @Inject private Temporaries temporaries;
   @Inject private QueueMetricsLimits limits;
 
   private List<TopicStats> stats;
@@ -44,6 +48,22 @@ class TopicMetrics {
         "Age of the oldest message that waits since the queue is full or failing; else 0.",
         List.of(TOPIC, "queue"),
         this::blocked);
+    metrics
+        .of("", this::temporaries)
+        .gauge(
+            "temporaries",
+            "Temporary queues, temporary topics and consumers of named subscriptions in the cluster.",
+            "",
+            count -> count);
+  }
+
+  /** Returns the number under the empty name, or nothing while Redis does not respond. */
+  private Map<String, Long> temporaries() {
+    try {
+      return Map.of("", temporaries.count());
+    } catch (StoreUnavailableException e) {
+      return Map.of();
+    }
   }
 
   /** Returns a figure by topic. The topics beyond the limit are summed up under the empty name. */
@@ -66,15 +86,20 @@ class TopicMetrics {
     return all.stream()
         .flatMap(
             topic ->
-                topic.subscriptions().stream()
+                Stream.concat(topic.subscriptions().stream(), topic.leaving().stream())
                     .map(
                         it ->
                             Map.entry(
-                                List.of(topic.topic(), it.definition().queue()),
+                                List.of(topic.topic(), label(it.definition().queue())),
                                 it.state() == SubscriptionState.OK ? 0 : it.oldestAgeMs() / 1e3)))
         .sorted(Map.Entry.<List<String>, Double>comparingByValue().reversed())
         .limit(Math.max(1, limits.queues()))
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
+  }
+
+  /** All temporary queues have one label, since each name would be a new time series. */
+  private static String label(String queue) {
+    return TemporaryName.QUEUE.matches(queue) ? "temporary" : queue;
   }
 
   private synchronized List<TopicStats> stats() {
@@ -82,6 +107,7 @@ class TopicMetrics {
       try {
         stats =
             forwarders.owned().stream()
+                .filter(topic -> !TemporaryName.TOPIC.matches(topic))
                 .sorted()
                 .map(topics::stats)
                 .flatMap(Optional::stream)

@@ -122,7 +122,7 @@ public class QueueAdminResource {
   @RequiresRole(Role.READER)
   @Reads(query = "max")
   public CompletionStage<JsonAnswer> peek(@Context Call call) {
-    String queue = call.name();
+    String queue = call.unlessForeign(call.name());
     int max = requests.max(call.query());
     return messages(queue, () -> admin.peek(queue, max).stream().map(QueueAdminAnswers::peeked));
   }
@@ -132,7 +132,7 @@ public class QueueAdminResource {
   @RequiresRole(Role.READER)
   @Reads(query = "max after")
   public CompletionStage<JsonAnswer> dead(@Context Call call) {
-    String queue = call.name();
+    String queue = call.unlessForeign(call.name());
     Query query = call.query();
     int max = requests.entries(query);
     String after =

@@ -71,7 +71,7 @@ public class QueueResource {
   @RequiresRole(Role.CLIENT)
   @Reads(query = "wait_ms visibility_ms max per_key back_after ack poll_id request_id")
   public CompletionStage<JsonAnswer> consume(@Context Call call) {
-    String queue = call.name();
+    String queue = call.unlessForeign(call.name());
     Query query = call.query();
     Consume command = requests.consume(query);
     Duration wait = requests.wait(query);

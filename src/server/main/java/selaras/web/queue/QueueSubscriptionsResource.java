@@ -62,7 +62,7 @@ public class QueueSubscriptionsResource {
   @Reads(query = "credit visibility_ms")
   @SuppressWarnings("ReturnValueIgnored") // only the call matters
   public void subscribe(@Context Call call, @Suspended AsyncResponse answer) throws IOException {
-    String queue = call.name();
+    String queue = call.unlessForeign(call.name());
     Subscriber.Options options =
         requests.options(queue, call.query(), () -> definition(queue).visibility());
     // without Redis, the request is answered with a 503 instead of a stream without messages

@@ -18,6 +18,8 @@ import java.util.Optional;
 import selaras.access.Role;
 import selaras.queue.Partition;
 import selaras.queue.PartitionOwners;
+import selaras.temporary.TemporaryName;
+import selaras.temporary.TemporaryRefusedException;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
@@ -65,6 +67,9 @@ public class WebhooksResource {
   @Reads(body = "url secret max_in_flight timeout_ms request_id")
   public JsonAnswer put(Body body) {
     String queue = body.call().name();
+    if (TemporaryName.QUEUE.matches(queue)) {
+      throw TemporaryRefusedException.unsupported("a temporary queue cannot have a webhook");
+    }
     Optional<String> named = body.optionalName("secret");
     String secret = named.orElseGet(WebhooksResource::newSecret);
     Webhook webhook =

@@ -51,6 +51,7 @@ public class SqsReceiver {
 
   private CompletableFuture<JsonAnswer> receive(
       SqsQueue queue, SqsRequest request, RecentConsumers.Identity consumer) {
+    request.call().unlessForeign(queue.name());
     Consume command = command(queue, request);
     Duration wait =
         Duration.ofSeconds(

@@ -39,7 +39,12 @@ class TopicAnswers {
         .with("depth", stats.depth())
         .with("depth_max", depthMax(stats.definition()))
         .with("published", stats.published())
-        .with("subscriptions", stats.subscriptions().stream().map(this::subscribed).toList());
+        .with("subscriptions", stats.subscriptions().stream().map(this::subscribed).toList())
+        .with(
+            "leaving",
+            stats.leaving().isEmpty()
+                ? null
+                : stats.leaving().stream().map(this::subscribed).toList());
   }
 
   private JsonAnswer subscribed(TopicStats.Subscribed it) {

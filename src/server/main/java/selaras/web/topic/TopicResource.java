@@ -12,9 +12,11 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import selaras.access.Role;
+import selaras.queue.BlockingCallLimit;
 import selaras.queue.selector.MessageSelector;
 import selaras.topic.SubscriptionDefinition;
 import selaras.topic.TopicDefinition;
@@ -35,6 +37,10 @@ import selaras.web.queue.Sending;
 public class TopicResource {
   private static final String SUBSCRIPTION = "/{topic}/subscriptions/{queue}";
 
+  /** Less than the second after which a client calls another node too. */
+  private static final Duration LONGEST_WAIT = Duration.ofMillis(800);
+
+  private final BlockingCallLimit waits = new BlockingCallLimit(64, "waiting for copies");
   @Inject private Topics topics;
   @Inject private Sending sending;
   @Inject private TopicAnswers answers;
@@ -108,6 +114,7 @@ public class TopicResource {
     Call call = body.call();
     String topic = call.segment("topic");
     String queue = call.segment("queue");
+    body.refuseAllBut("filter"); // a misnamed filter would subscribe to everything
     String filter = filter(body);
     var done =
         TopicAnswers.done(
@@ -126,8 +133,7 @@ public class TopicResource {
   }
 
   /** Returns the filter, which is empty if it is missing or blank, as in JMS. */
-  private static String filter(Body body) {
-    body.refuseAllBut("filter"); // a misnamed filter would subscribe to everything
+  public static String filter(Body body) {
     String filter =
         body.optionalText("filter", StandardCharsets.UTF_8.newEncoder()::canEncode).orElse("");
     if (filter.isBlank()) {
@@ -150,6 +156,18 @@ public class TopicResource {
     String queue = call.segment("queue");
     return TopicAnswers.success(topic)
         .with("queue", queue)
-        .with("removed", topics.unsubscribe(topic, queue));
+        .with("removed", topics.unsubscribe(topic, call.unlessForeign(queue)));
+  }
+
+  /** Waits briefly until a subscribed queue has its copies of all that was published before. */
+  @GET
+  @Path(SUBSCRIPTION + "/copied")
+  @RequiresRole(Role.CLIENT)
+  public JsonAnswer copied(@Context Call call) {
+    String topic = call.segment("topic");
+    String queue = call.segment("queue");
+    return TopicAnswers.success(topic)
+        .with("queue", queue)
+        .with("copied", waits.run(() -> topics.awaitCopies(topic, queue, LONGEST_WAIT)));
   }
 }

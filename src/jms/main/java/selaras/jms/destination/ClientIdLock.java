@@ -18,7 +18,7 @@ import selaras.client.lease.LossReason;
  * is acquired again. Only if another connection has taken it meanwhile is the id lost for good.
  * Thread-safe.
  */
-final class ClientId {
+final class ClientIdLock {
   private static final String LOCK_PREFIX = "jms.client-id:";
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
@@ -33,26 +33,19 @@ final class ClientId {
   private boolean isClosed;
   private volatile boolean isTaken;
 
-  private ClientId(Selaras client, String id, Consumer<JMSException> onLoss) {
+  private ClientIdLock(Selaras client, String id, Consumer<JMSException> onLoss) {
     this.client = client;
     this.id = id;
     this.spec = LockSpec.exclusive(Names.accepted(LOCK_PREFIX, id));
     this.onLoss = onLoss;
   }
 
-  static ClientId acquire(Selaras client, String id, Consumer<JMSException> onLoss)
+  static ClientIdLock acquire(Selaras client, String id, Consumer<JMSException> onLoss)
       throws JMSException {
-    if (id == null || id.isEmpty()) {
-      throw new InvalidClientIDException("a client id must not be null or empty");
-    }
-    ClientId own = new ClientId(client, id, onLoss);
+    ClientIdLock own = new ClientIdLock(client, id, onLoss);
     own.hold(
         DestinationCalls.call(() -> client.tryLock(own.spec, Duration.ZERO)).orElseThrow(own::taken));
     return own;
-  }
-
-  String id() {
-    return id;
   }
 
   private InvalidClientIDException taken() {

@@ -1,0 +1,166 @@
+package selaras.temporary.redis;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import selaras.access.Capacity;
+import selaras.access.LimitReached;
+import selaras.access.Owner;
+import selaras.async.RepeatedTask;
+import selaras.queue.redis.TemporaryCatalog;
+import selaras.queue.redis.TopicQueues;
+import selaras.store.UpgradeGate;
+import selaras.store.redis.LuaScript;
+import selaras.store.redis.RedisStore;
+import selaras.temporary.Temporaries;
+import selaras.temporary.TemporaryName;
+import selaras.topic.redis.RedisTopics;
+
+/**
+ * The temporaries on Redis. One script ends a temporary, and its data in other hash slots is then
+ * removed twice: at once, and by a sweep after late calls have ended. Every node sweeps, and the
+ * script gives each name to one of them. Thread-safe.
+ */
+public final class RedisTemporaries implements Temporaries {
+  private static final LuaScript CREATE = LuaScript.load("temporary/create");
+  private static final LuaScript RENEW = LuaScript.load("temporary/renew").alsoWhenFull();
+  private static final LuaScript DELETE = LuaScript.load("temporary/delete").alsoWhenFull();
+  private static final LuaScript SWEEP = LuaScript.load("temporary/sweep").alsoWhenFull();
+  private static final LuaScript FORGET = LuaScript.load("temporary/forget").alsoWhenFull();
+
+  private static final int SWEPT_AT_ONCE = 200;
+  private static final int ROUNDS_PER_SWEEP = 100;
+
+  /** How much later than planned a sweep may come, before that counts as an outage. */
+  private static final Duration LATENESS_MAX = Duration.ofSeconds(4);
+
+  final TemporaryCatalog catalog;
+  final RedisTopics topics;
+  final Capacity capacity;
+  final long lingerMillis;
+  private final RedisStore store;
+  private final TopicQueues queues;
+  private final UpgradeGate upgrade;
+
+  /**
+   * @param linger the time after the end of a temporary in which a late call may still write to it
+   */
+  public RedisTemporaries(
+      RedisStore store,
+      RedisTopics topics,
+      TopicQueues queues,
+      UpgradeGate upgrade,
+      Capacity capacity,
+      Duration linger) {
+    this.store = store;
+    this.catalog = new TemporaryCatalog(store);
+    this.topics = topics;
+    this.queues = queues;
+    this.upgrade = upgrade;
+    this.capacity = capacity;
+    this.lingerMillis = linger.toMillis();
+  }
+
+  void requireUpgrade() {
+    upgrade.require("temporaries and named subscriptions");
+  }
+
+  @Override
+  public Optional<LimitReached> create(Owner creator, String name, Duration lease) {
+    requireUpgrade();
+    boolean isTopic = TemporaryName.TOPIC.matches(name);
+    List<?> args =
+        List.of(
+            name,
+            creator.principal(),
+            lease.toMillis(),
+            isTopic,
+            capacity.max(),
+            capacity.of(creator));
+    Optional<LimitReached> limit = limitIn(catalog.run(CREATE, args), creator);
+    if (isTopic && limit.isEmpty()) {
+      topics.defineTemporary(name);
+    }
+    return limit;
+  }
+
+  /** Returns the limit for a refusal of {@code adding.lua}, or empty for any other reply. */
+  Optional<LimitReached> limitIn(Object reply, Owner creator) {
+    return switch ((String) reply) {
+      case "too many" -> Optional.of(capacity.full());
+      case "share" -> Optional.of(capacity.overShare(creator));
+      default -> Optional.empty();
+    };
+  }
+
+  @Override
+  public List<String> renew(List<String> names, Duration lease) {
+    return texts(catalog.run(RENEW, prepended(lease.toMillis(), names)));
+  }
+
+  @Override
+  public List<String> delete(List<String> names) {
+    List<?> reply = (List<?>) catalog.run(DELETE, prepended(lingerMillis, names));
+    remove(reply.get(0));
+    return texts(reply.get(1));
+  }
+
+  @Override
+  public long count() {
+    return store.call(redis -> redis.zcard(TemporaryCatalog.key("leases")));
+  }
+
+  public void start(Duration interval, ScheduledExecutorService timer) {
+    Duration outage = interval.plus(LATENESS_MAX);
+    RepeatedTask.every(interval, "the removal of temporaries", () -> sweep(outage), timer);
+  }
+
+  /**
+   * Ends the temporaries whose leases are over, and removes what late calls have left of others.
+   *
+   * @param outage the time without a sweep after which owners get time to renew
+   */
+  void sweep(Duration outage) {
+    boolean isMore = true;
+    for (int round = 0; isMore && round < ROUNDS_PER_SWEEP; round++) {
+      List<?> args = List.of(lingerMillis, SWEPT_AT_ONCE, outage.toMillis());
+      List<?> reply = (List<?>) catalog.run(SWEEP, args);
+      List<String> expired = remove(reply.get(0));
+      List<String> finished = remove(reply.get(1));
+      if (!finished.isEmpty()) {
+        catalog.run(FORGET, finished);
+      }
+      isMore = Math.max(expired.size(), finished.size()) >= SWEPT_AT_ONCE;
+    }
+  }
+
+  /** Removes the data of the remains of {@code ending.lua}, and returns their names. */
+  List<String> remove(Object remains) {
+    List<String> names = new ArrayList<>();
+    for (Object each : (List<?>) remains) {
+      List<String> words = texts(each);
+      String name = words.getFirst();
+      if (TemporaryName.TOPIC.matches(name)) {
+        queues.removeTopic(name);
+      } else if (!TemporaryName.CONSUMER.matches(name)) {
+        List<String> subscribed = words.subList(1, words.size());
+        subscribed.forEach(topic -> topics.unsubscribe(topic, name));
+        queues.removeQueue(name, subscribed);
+      }
+      names.add(name);
+    }
+    return names;
+  }
+
+  private static List<Object> prepended(Object first, List<String> names) {
+    List<Object> args = new ArrayList<>(List.of(first));
+    args.addAll(names);
+    return args;
+  }
+
+  private static List<String> texts(Object reply) {
+    return ((List<?>) reply).stream().map(String.class::cast).toList();
+  }
+}

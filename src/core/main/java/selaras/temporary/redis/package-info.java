@@ -1,0 +1,2 @@
+/** Temporaries on Redis. {@code temporary/prelude.lua} describes their keys. */
+package selaras.temporary.redis;

@@ -1,0 +1,83 @@
+package selaras.web.temporary;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import selaras.access.LimitReached;
+import selaras.access.Owner;
+import selaras.access.Role;
+import selaras.temporary.Temporaries;
+import selaras.temporary.TemporaryName;
+import selaras.web.http.Body;
+import selaras.web.http.JsonAnswer;
+import selaras.web.http.Problem;
+import selaras.web.http.Reads;
+import selaras.web.http.RequiresRole;
+
+/** The operations that create, renew and delete temporaries. */
+@Path("/temporaries")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@Consumes(MediaType.APPLICATION_JSON)
+public class TemporariesResource {
+  private static final Duration DEFAULT_LEASE = Duration.ofSeconds(30);
+  private static final Duration LONGEST_LEASE = Duration.ofDays(1);
+  private static final int NAMES_MAX = 500;
+
+  @Inject private Temporaries temporaries;
+
+  /** Creates a queue or a topic. One whose response is lost ends with its lease. */
+  @POST
+  @RequiresRole(Role.CLIENT)
+  @Reads(body = "kind ttl_ms")
+  public JsonAnswer create(Body body) {
+    Owner creator = body.call().owner();
+    boolean isTopic = body.choice("kind", "queue", "topic").equals("topic");
+    String name = (isTopic ? TemporaryName.TOPIC : TemporaryName.QUEUE).draw(creator);
+    Duration lease = lease(body);
+    Optional<LimitReached> limit = temporaries.create(creator, name, lease);
+    if (limit.isPresent()) {
+      throw Problem.tooMany(limit.get());
+    }
+    return JsonAnswer.success().with("name", name).with("ttl_ms", lease.toMillis());
+  }
+
+  @POST
+  @Path("/renew")
+  @RequiresRole(Role.CLIENT)
+  @Reads(body = "names ttl_ms")
+  public JsonAnswer renew(Body body) {
+    return JsonAnswer.success().with("ended", temporaries.renew(names(body), lease(body)));
+  }
+
+  @POST
+  @Path("/delete")
+  @RequiresRole(Role.CLIENT)
+  @Reads(body = "names")
+  public JsonAnswer delete(Body body) {
+    return JsonAnswer.success().with("ended", temporaries.delete(names(body)));
+  }
+
+  static Duration lease(Body body) {
+    return body.time("ttl_ms", LONGEST_LEASE).orElse(DEFAULT_LEASE);
+  }
+
+  private static List<String> names(Body body) {
+    return body.uncheckedNames("names", NAMES_MAX).stream()
+        .map(
+            name -> {
+              if (!TemporaryName.isAny(name.text())) {
+                throw Problem.badMember(name.member(), "is not the name of a temporary");
+              }
+              return body.call().unlessForeign(name.text());
+            })
+        .toList();
+  }
+}
