@@ -1,4 +1,4 @@
--- Adds a consumer to a named subscription, which is created or replaced if need be. The caller then subscribes its queue.
+-- Adds a consumer to a named subscription, which is created or replaced if need be. The caller subscribes its queue.
 -- Uses    temporary/adding, temporary/ending
 -- Returns 'joined', the queue, and the remains (ending.lua) of a replaced subscription; or only a refusal: one of
 --         adding.lua, 'ended' for a late repetition, 'other kind', 'in use' or 'in use otherwise'

@@ -2,7 +2,8 @@
 --   1 leases     sorted set: name, scored by the time in ms when its lease ends. A temporary exists while it is here.
 --                The queue of a named subscription has no lease of its own, and the score inf
 --   2 ended      sorted set: name, scored by the time in ms when its data is removed a second time. That removes what
---                late calls have written, and what a node has left that died. Queues of durable subscriptions end here too
+--                late calls have written, and what a node has left that died. The queue of a durable subscription
+--                ends here too
 --   3 creators   hash: name -> the principal that has created it, or ''
 --   4 counts     hash: principal -> the number of its temporaries
 --   5 topics     set: the names of the temporary topics

@@ -24,7 +24,7 @@ final class QueueCalls {
 
   private final Map<String, QueueBook> queues = new HashMap<>();
 
-  /** The queues that no longer exist, for as long as a consumer still waits at them. */
+  /** The queues that no longer exist, for as long as a wait or a lease lasts in them. */
   private final List<QueueBook> removed = new ArrayList<>();
 
   void advance(long now) {
@@ -88,9 +88,7 @@ final class QueueCalls {
   }
 
   void remove(String name) {
-    QueueBook queue = queues.remove(name);
-    queue.dropMessages();
-    removed.add(queue);
+    removed.add(queues.remove(name));
   }
 
   /** Returns whether this is the name of a temporary queue that does not exist. */

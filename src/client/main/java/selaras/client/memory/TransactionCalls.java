@@ -67,6 +67,9 @@ final class TransactionCalls {
     List<Received> received = new ArrayList<>();
     List<Runnable> holds = new ArrayList<>();
     for (CallArguments entry : entries(call, "receipts")) {
+      if (queues.hasEnded(entry.name("queue"))) {
+        continue;
+      }
       QueueBook queue = queues.named(entry.name("queue"));
       String receipt = entry.name("receipt");
       StoredMessage message = queue.held(receipt);

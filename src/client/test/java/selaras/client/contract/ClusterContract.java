@@ -12,6 +12,7 @@ abstract class ClusterContract
         LeaseCases,
         QueueCases,
         TopicCases,
+        TemporaryCases,
         TransactionCases,
         CacheCases,
         RefusalCases {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import selaras.async.Futures;
 import selaras.queue.NewMessage;
 import selaras.queue.Partition;
 import selaras.queue.Produce;
@@ -69,7 +70,8 @@ final class DirectCommit {
     if (!isSmall()) {
       return completedFuture(Optional.empty());
     }
-    return planMessages()
+    return canTakeReceipts()
+        .thenCompose(can -> can ? planMessages() : completedFuture(false))
         .thenCompose(
             hasQueues -> {
               planReceipts();
@@ -83,6 +85,17 @@ final class DirectCommit {
   private boolean isSmall() {
     return messages.size() + receipts.size() <= ENTRIES_MAX
         && messages.stream().mapToLong(it -> Chunks.chars(it.message())).sum() <= CHARS_MAX;
+  }
+
+  /** Returns false if a receipt is of a temporary queue that has ended; a preparation takes it. */
+  private CompletableFuture<Boolean> canTakeReceipts() {
+    return Futures.all(
+            receipts.stream()
+                .map(TransactedReceipt::queue)
+                .distinct()
+                .map(queues::hasEnded)
+                .toList())
+        .thenApply(ended -> !ended.contains(true));
   }
 
   /** Returns false if a queue does not exist and cannot be created. */

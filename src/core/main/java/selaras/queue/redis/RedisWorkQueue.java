@@ -193,6 +193,11 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
         .thenApply(all -> all.stream().map(it -> isDropped(queue, it) ? DROPPED : it).toList());
   }
 
+  /** Returns whether this is a temporary queue that has ended. */
+  CompletableFuture<Boolean> hasEnded(String queue) {
+    return catalog.temporaries().hasEnded(queue);
+  }
+
   /** A transaction does not fail because the receiver of a reply has gone. */
   private static boolean isDropped(String queue, ProduceOutcome outcome) {
     return outcome instanceof NoSuchQueue && TemporaryName.QUEUE.matches(queue);
@@ -282,9 +287,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
     return settled.thenCompose(
         all ->
             all.contains(LeaseOutcome.NOT_LATEST)
-                ? catalog
-                    .temporaries()
-                    .hasEnded(queue)
+                ? hasEnded(queue)
                     .thenApply(
                         ended -> ended ? Collections.nCopies(all.size(), LeaseOutcome.DONE) : all)
                 : settled);

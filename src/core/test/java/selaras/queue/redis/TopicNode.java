@@ -28,7 +28,6 @@ import selaras.topic.SubscriptionDefinition;
 import selaras.topic.TopicChange;
 import selaras.topic.TopicLimits;
 import selaras.topic.TopicLog;
-import selaras.topic.Topics;
 import selaras.topic.redis.RedisTopicLog;
 import selaras.topic.redis.RedisTopics;
 
@@ -38,9 +37,10 @@ public final class TopicNode implements AutoCloseable {
 
   public final RedisStore store;
   public final RedisQueueCatalog catalog;
-  public final Topics topics;
+  public final RedisTopics topics;
+  public final TopicQueues queues;
   public final TopicLog log;
-  private final RedisWorkQueue work;
+  public final RedisWorkQueue work;
   private final ElasticExecutor answers = new ElasticExecutor("redis-answers");
   private final AtomicLong clock = new AtomicLong();
 
@@ -57,7 +57,7 @@ public final class TopicNode implements AutoCloseable {
             new Fences(Duration.ofHours(1), store),
             new ResponseBacklog(Long.MAX_VALUE),
             unlimited);
-    var queues = new TopicQueues(store.scripts(), catalog, unlimited);
+    queues = new TopicQueues(store.scripts(), catalog, unlimited);
     topics =
         new RedisTopics(
             store, work, queues, () -> true, new TopicLimits(2, 5), new PrincipalShare(50));

@@ -100,6 +100,55 @@ final class RedisTopicsIT {
   }
 
   @Test
+  void changesOfAFilter_letNoQueueExceedItsDepth() {
+    node.defineQueue("billing", 1, 2);
+    for (int i = 1; i <= 3; i++) {
+      node.subscribe("billing", "missing IS NULL OR missing = " + i);
+      publish(2 * i - 1, 2 * i);
+      node.forward();
+    }
+    node.subscribe("billing", "");
+    node.forward();
+
+    assertThat(node.topics.stats(TOPIC).orElseThrow().subscriptions())
+        .extracting(it -> it.state(), it -> it.backlog())
+        .containsExactly(tuple(SubscriptionState.FULL, 4L));
+    for (int i = 1; i <= 3; i++) {
+      assertThat(node.bodies("billing")).containsExactly("" + (2 * i - 1), "" + 2 * i);
+      node.forward();
+    }
+  }
+
+  @Test
+  void queueThatLeavesAgainAndAgain_exceedsItsDepthOnlyByThatOfTheTopic() {
+    node.defineQueue("billing", 1, 2);
+    node.topics.define(Owner.NOBODY, TOPIC, any -> new TopicDefinition(4, Map.of()));
+    for (int i = 0; i < 3; i++) {
+      node.subscribe("billing", "");
+      publish(3 * i + 1, 3 * i + 3);
+      node.topics.unsubscribe(TOPIC, "billing");
+      node.forward();
+    }
+
+    assertThat(node.topics.stats(TOPIC).orElseThrow().leaving())
+        .extracting(it -> it.definition().queue(), it -> it.backlog())
+        .containsExactly(tuple("billing", 3L));
+    assertThat(node.bodies("billing")).containsExactly("1", "2", "3", "4", "5", "6");
+    node.forward();
+    assertThat(node.bodies("billing")).containsExactly("7", "8", "9");
+    assertThat(node.topics.stats(TOPIC).orElseThrow().leaving()).isEmpty();
+  }
+
+  @Test
+  void awaitCopies_isTrueOnlyOnceTheQueueHasThem() {
+    node.subscribe("billing", "");
+    publish(1, 1);
+    assertThat(node.topics.awaitCopies(TOPIC, "billing", Duration.ofMillis(10))).isFalse();
+    node.forward();
+    assertThat(node.topics.awaitCopies(TOPIC, "billing", Duration.ZERO)).isTrue();
+  }
+
+  @Test
   void publish_hasTheRequestIdsDeduplicationFencesAndDelaysOfAQueue() {
     node.subscribe("billing", "");
     var repeated =

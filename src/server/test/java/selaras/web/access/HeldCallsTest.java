@@ -19,6 +19,8 @@ final class HeldCallsTest {
             "POST /lock/renew",
             "POST /locks/renew",
             "POST /unlock",
+            "POST /temporaries/renew",
+            "POST /temporaries/delete",
             "POST /session/{session_id}/heartbeat",
             "DELETE /session/{session_id}",
             "POST /queue/ack/{queue}",

@@ -36,6 +36,40 @@ abstract class OwnerCalls extends GuardedCalls {
   }
 
   @Test
+  void temporaryQueue_takesRepliesOfAll_andIsReadOnlyByItsCreator() {
+    String queue = alice.post(1, "/temporaries", "{}").ok().string("name");
+    String names = "{\"names\":[\"" + queue + "\"]}";
+    bob.post(1, "/queue/produce/" + queue, "{\"message\":\"reply\"}").ok();
+    for (String verb : List.of("consume", "subscribe", "peek", "dead")) {
+      notYours(bob.get(1, "/queue/" + verb + "/" + queue));
+    }
+    notYours(bob.post(1, "/temporaries/renew", names));
+    notYours(bob.post(1, "/temporaries/delete", names));
+    for (String method : List.of("PUT", "DELETE")) {
+      notYours(
+          bob.send(
+              method, 1, "/topic/" + id + "/subscriptions/" + queue, "application/json", "{}"));
+    }
+    ann.post(1, "/temporaries", "{}").problem(403);
+
+    assertThat(alice.get(1, "/queue/consume/" + queue).ok().string("message")).isEqualTo("reply");
+    olga.post(1, "/temporaries/delete", names).ok();
+    bob.post(1, "/queue/produce/" + queue, "{\"message\":\"late\"}").problem(404);
+  }
+
+  @Test
+  void sharedSubscription_isConsumedBySeveralPrincipals() {
+    String terms = "{\"topic\":\"" + id + "\",\"shared\":true}";
+    Answer hers = alice.post(1, "/subscriptions/" + id, terms).ok();
+    Answer his = bob.post(1, "/subscriptions/" + id, terms).ok();
+    bob.get(1, "/queue/consume/" + hers.string("queue")).ok();
+    notYours(
+        bob.post(1, "/temporaries/delete", "{\"names\":[\"" + hers.string("consumer") + "\"]}"));
+    alice.post(1, "/temporaries/delete", "{\"names\":[\"" + hers.string("consumer") + "\"]}").ok();
+    bob.post(1, "/temporaries/delete", "{\"names\":[\"" + his.string("consumer") + "\"]}").ok();
+  }
+
+  @Test
   void operator_mayForce() {
     String lockId = alice.post(1, "/lock", lock("")).ok().string("lock_id");
     olga.post(1, "/lock/renew", "{\"lock_id\":\"" + lockId + "\"}").ok();

@@ -1,0 +1,144 @@
+package selaras.client.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import selaras.client.Options;
+import selaras.client.Selaras;
+import selaras.client.exceptions.RefusedException;
+import selaras.client.http.ApiCall;
+import selaras.client.http.CallTimeouts;
+import selaras.client.temporary.NamedSubscription;
+import selaras.client.temporary.SubscriptionConsumer;
+import selaras.client.temporary.SubscriptionTerms;
+import selaras.client.temporary.Temporary;
+import selaras.testing.Eventually;
+
+/** Tests of temporary queues and topics, and of named subscriptions. */
+interface TemporaryCases extends ContractCluster {
+  private static void refused(int status, ThrowingCallable call) {
+    assertThatThrownBy(call)
+        .isInstanceOfSatisfying(
+            RefusedException.class, e -> assertThat(e.status()).as(e.detail()).isEqualTo(status));
+  }
+
+  private long depthAfterCopies(String topic, String queue) {
+    Eventually.holds("it is copied", WAIT, () -> one().topic(topic).awaitCopies(queue));
+    return one().queue(queue).statistics().depth();
+  }
+
+  @Test
+  default void temporaryQueue_takesReplies_untilItOrItsClientIsClosed() {
+    List<String> got = new CopyOnWriteArrayList<>();
+    Temporary replies = one().temporaryQueue();
+    Temporary forgotten = one().temporaryQueue();
+    two().send(replies.name(), "reply");
+    one().listen(replies.name(), 1, String.class, got::add);
+    Eventually.holds("it arrives", WAIT, () -> got.equals(List.of("reply")));
+
+    replies.close();
+    refused(404, () -> two().send(replies.name(), "late"));
+    refused(404, () -> two().topic(name("news")).subscribe(replies.name()));
+    two().send(forgotten.name(), "in time");
+    one().close();
+    Eventually.holds(
+        "it ends", WAIT, () -> two().queue(forgotten.name()).statistics().depth() == 0);
+    assertThat(replies.isLost()).isFalse();
+  }
+
+  @Test
+  default void temporaries_areRenewed_andTheirLossIsReported() throws InterruptedException {
+    Selaras client = connect(Options.defaults().withLease(lease()));
+    Temporary kept = client.temporaryQueue();
+    Temporary removed = client.temporaryQueue();
+    CountDownLatch loss = new CountDownLatch(1);
+    removed.onLost(loss::countDown);
+    call("/temporaries/delete", "{\"names\":[\"" + removed.name() + "\"]}");
+    String abandoned =
+        call("/temporaries", "{\"kind\":\"queue\",\"ttl_ms\":" + lease().toMillis() + "}");
+    two().send(abandoned, "for nobody");
+
+    assertThat(loss.await(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    Eventually.holds("it ends", WAIT, () -> two().queue(abandoned).statistics().depth() == 0);
+    two().send(kept.name(), "after its first lease");
+    assertThat(kept.isLost()).isFalse();
+  }
+
+  /** Makes a call that the client has no method for, and returns the name in its response. */
+  private String call(String path, String json) {
+    var body =
+        two()
+            .messaging()
+            .transport()
+            .send(new ApiCall("POST", path, json), CallTimeouts.of(WAIT))
+            .join();
+    assertThat(body.isSuccess()).isTrue();
+    return body.body().has("name") ? body.string("name") : "";
+  }
+
+  @Test
+  default void temporaryTopic_takesOnlyTemporaryQueues_andSubscriptionsEndWithThese() {
+    Temporary topic = one().temporaryTopic();
+    Temporary queue = one().temporaryQueue();
+    refused(409, () -> one().topic(topic.name()).subscribe(name("permanent")));
+    one().topic(topic.name()).subscribe(queue.name());
+    two().publish(topic.name(), "hello");
+    assertThat(depthAfterCopies(topic.name(), queue.name())).isOne();
+
+    queue.close();
+    assertThat(one().topic(topic.name()).subscriptions()).isEmpty();
+    topic.close();
+    refused(404, () -> two().publish(topic.name(), "late"));
+  }
+
+  @Test
+  default void durableSubscription_staysWithoutItsOnlyConsumer_untilItIsReplacedOrDeleted() {
+    String topic = name("orders");
+    var terms = new SubscriptionTerms(topic, "", true, false);
+    var changed = new SubscriptionTerms(topic, "a IS NULL", true, false);
+    NamedSubscription mine = one().subscription(name("billing"));
+    NamedSubscription theirs = two().subscription(name("billing"));
+    SubscriptionConsumer first = mine.join(terms);
+    refused(409, () -> theirs.join(terms));
+    refused(409, theirs::delete);
+    first.close();
+    refused(409, () -> theirs.join(new SubscriptionTerms(topic, "", true, true)));
+    one().publish(topic, "while away");
+
+    try (SubscriptionConsumer second = theirs.join(terms)) {
+      assertThat(depthAfterCopies(topic, second.queue())).isOne();
+    }
+    try (SubscriptionConsumer third = theirs.join(changed)) {
+      assertThat(depthAfterCopies(topic, third.queue())).isZero();
+    }
+    assertThat(mine.delete()).isTrue();
+    assertThat(mine.delete()).isFalse();
+    assertThat(one().topic(topic).subscriptions()).isEmpty();
+    one().topic(topic).delete();
+  }
+
+  @Test
+  default void sharedSubscription_endsWithItsLastConsumer() {
+    String topic = name("prices");
+    var terms = new SubscriptionTerms(topic, "", false, true);
+    NamedSubscription subscription = one().subscription(name("boards"));
+    SubscriptionConsumer first = subscription.join(terms);
+    SubscriptionConsumer second = two().subscription(name("boards")).join(terms);
+    assertThat(second.queue()).isEqualTo(first.queue());
+    refused(409, () -> subscription.join(new SubscriptionTerms(topic, "a = 1", false, true)));
+    assertThat(subscription.delete()).isFalse();
+
+    first.close();
+    one().publish(topic, 1);
+    assertThat(depthAfterCopies(topic, second.queue())).isOne();
+    second.close();
+    assertThat(one().topic(topic).subscriptions()).isEmpty();
+    one().topic(topic).delete();
+  }
+}
