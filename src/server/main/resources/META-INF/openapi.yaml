@@ -1396,6 +1396,7 @@ paths:
         receipt is not the latest (409) or a queue is full (429), nothing takes effect, and the response names the queue.
         Without a response, or after a 503, repeat the call with the same transaction_id at any node. The outcome is
         remembered for five minutes; a transaction that was refused gets a 409 at each repetition.
+      parameters: [{name: transaction_id, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: transfer-6}]
       requestBody:
         required: true
         content:
@@ -1409,7 +1410,7 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Committed"}
-              example: {success: true, transaction_id: transfer-7, messages: 2}
+              example: {success: true, transaction_id: transfer-6, messages: 2}
         "409": {$ref: "#/components/responses/TransactionEnded"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "429": {$ref: "#/components/responses/TooMany"}

@@ -6,9 +6,10 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.io.StringReader;
-import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** An OpenAPI document in JSON, with its references resolved. */
@@ -27,13 +28,16 @@ final class OpenApi {
 
   /** Returns the parameters of the path and of the operation. */
   List<JsonObject> parameters(JsonObject item, JsonObject operation) {
-    List<JsonObject> all = new ArrayList<>();
+    Map<String, JsonObject> all = new LinkedHashMap<>();
     for (JsonObject holder : List.of(item, operation)) {
-      if (holder.containsKey("parameters")) {
-        holder.getJsonArray("parameters").forEach(parameter -> all.add(resolve(parameter)));
+      for (JsonValue each :
+          holder.getOrDefault("parameters", JsonValue.EMPTY_JSON_ARRAY).asJsonArray()) {
+        JsonObject parameter = resolve(each);
+        // one of the operation takes the place of the same one of the path
+        all.put(parameter.getString("in") + " " + parameter.getString("name"), parameter);
       }
     }
-    return all;
+    return List.copyOf(all.values());
   }
 
   /** Returns the example bodies, or a single JSON null for an operation without a body. */

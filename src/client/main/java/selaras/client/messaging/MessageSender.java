@@ -69,10 +69,14 @@ public final class MessageSender {
 
   /** Returns a message as an entry of a batch. Its content is copied without being parsed. */
   static String entry(Outgoing message) {
-    JsonObject options = message.options().message(JsonNull.INSTANCE);
+    return entry(message.json(), message.options().message(JsonNull.INSTANCE));
+  }
+
+  /** Returns the members of a message as text, with this content in the place of theirs. */
+  static String entry(String json, JsonObject options) {
     options.remove("message");
     String rest = options.isEmpty() ? "}" : "," + options.toString().substring(1);
-    return "{\"message\":" + message.json() + rest;
+    return "{\"message\":" + json + rest;
   }
 
   /** Sends even one message as a batch, since the response then does not repeat its content. */

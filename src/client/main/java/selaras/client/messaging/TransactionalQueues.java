@@ -1,13 +1,20 @@
 package selaras.client.messaging;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import com.google.gson.Strictness;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+import java.io.IOException;
+import java.io.StringReader;
 import java.time.Duration;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
@@ -71,12 +78,27 @@ public final class TransactionalQueues {
     }
 
     /**
-     * Checks the content.
+     * Checks the content, and rewrites it unless it can be copied into a request as it is.
      *
      * @throws IllegalArgumentException if it is not valid JSON
      */
     public Outgoing {
-      parse(json);
+      json = isStrict(json) ? json : parse(json).toString();
+    }
+
+    private static boolean isStrict(String json) {
+      for (int i = 0; i < json.length(); i++) {
+        if (json.charAt(i) < ' ' || json.charAt(i) == '\ufeff') {
+          return false; // the reader does not notice these when it skips
+        }
+      }
+      try (JsonReader reader = new JsonReader(new StringReader(json))) {
+        reader.setStrictness(Strictness.STRICT);
+        reader.skipValue();
+        return reader.peek() == JsonToken.END_DOCUMENT;
+      } catch (IOException e) {
+        return false;
+      }
     }
 
     private static JsonElement parse(String json) {
@@ -142,14 +164,12 @@ public final class TransactionalQueues {
       List<Outgoing> messages,
       List<MessageLease> received,
       CallTimeouts ofSmallCall) {
-    JsonObject body = new JsonObject();
+    StringJoiner body = new StringJoiner(",", "{", "}");
     if (!messages.isEmpty()) {
-      body.add("messages", entries(messages));
+      body.add(list("messages", messages.stream().map(TransactionalQueues::entry)));
     }
     if (!received.isEmpty()) {
-      JsonArray receipts = new JsonArray();
-      received.forEach(message -> receipts.add(message.transacted()));
-      body.add("receipts", receipts);
+      body.add(list("receipts", received.stream().map(it -> it.transacted().toString())));
     }
     String text = body.toString();
     Duration extra = PER_MEBIBYTE.multipliedBy(text.length() >> 20);
@@ -159,14 +179,14 @@ public final class TransactionalQueues {
             ofSmallCall.total().plus(extra.multipliedBy(3)), ofSmallCall.beforeNext().plus(extra)));
   }
 
-  private static JsonArray entries(List<Outgoing> messages) {
-    JsonArray entries = new JsonArray();
-    for (Outgoing message : messages) {
-      JsonObject entry = message.body();
-      entry.addProperty(message.isTopic() ? "topic" : "queue", message.queue());
-      entries.add(entry);
-    }
-    return entries;
+  private static String list(String member, Stream<String> entries) {
+    return entries.collect(Collectors.joining(",", "\"" + member + "\":[", "]"));
+  }
+
+  private static String entry(Outgoing message) {
+    JsonObject members = message.options().message(JsonNull.INSTANCE);
+    members.addProperty(message.isTopic() ? "topic" : "queue", message.queue());
+    return MessageSender.entry(message.json(), members);
   }
 
   /**

@@ -1,0 +1,201 @@
+package selaras.jms.transaction;
+
+import static javax.transaction.xa.XAResource.TMFAIL;
+import static javax.transaction.xa.XAResource.TMJOIN;
+import static javax.transaction.xa.XAResource.TMNOFLAGS;
+import static javax.transaction.xa.XAResource.TMRESUME;
+import static javax.transaction.xa.XAResource.TMSTARTRSCAN;
+import static javax.transaction.xa.XAResource.TMSUCCESS;
+import static javax.transaction.xa.XAResource.TMSUSPEND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static selaras.jms.transaction.SessionsInMemory.consumer;
+import static selaras.jms.transaction.SessionsInMemory.next;
+import static selaras.jms.transaction.SessionsInMemory.send;
+
+import jakarta.jms.JMSException;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.TransactionInProgressException;
+import jakarta.jms.TransactionRolledBackException;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XASession;
+import java.util.concurrent.FutureTask;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import selaras.client.xa.XidText;
+
+/** Tests what is special to sessions. The adapter's tests cover the protocol of the resource. */
+class XaSessionTest {
+  private static final Xid ONE = XidText.parse("xa-1.AQ.AQ").orElseThrow();
+  private static final Xid TWO = XidText.parse("xa-1.Ag.AQ").orElseThrow();
+
+  private final SessionsInMemory cluster = new SessionsInMemory();
+  private XAConnection connection;
+  private XASession session;
+  private XAResource resource;
+
+  @BeforeEach
+  void connect() throws JMSException {
+    connection = cluster.factory.createXAConnection();
+    connection.start();
+    session = connection.createXASession();
+    resource = session.getXAResource();
+    cluster.fill("a", "b");
+  }
+
+  @AfterEach
+  void close() throws JMSException {
+    connection.close();
+    cluster.close();
+  }
+
+  private static void assertFails(int code, ThrowingCallable call) {
+    assertThatThrownBy(call)
+        .isInstanceOfSatisfying(XAException.class, e -> assertThat(e.errorCode).isEqualTo(code));
+  }
+
+  private MessageConsumer work() throws Exception {
+    resource.start(ONE, TMNOFLAGS);
+    MessageConsumer consumer = consumer(session);
+    assertThat(next(consumer) + next(consumer)).isEqualTo("a1b1");
+    send(session, "x");
+    send(session, "y");
+    resource.end(ONE, TMSUCCESS);
+    return consumer;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void commit_afterTheConnectionIsClosed_doesAllTheWork(boolean isOnePhase) throws Exception {
+    work();
+    connection.close();
+    if (!isOnePhase) {
+      assertThat(resource.prepare(ONE)).isEqualTo(XAResource.XA_OK);
+    }
+    assertThat(cluster.sent()).isEmpty();
+    assertThat(cluster.in().inFlight()).isEqualTo(2);
+
+    resource.commit(ONE, isOnePhase);
+    assertThat(cluster.sent()).containsExactly("x", "y");
+    assertThat(cluster.in().acknowledged()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void rollback_redeliversInOrder(boolean isPrepared) throws Exception {
+    MessageConsumer consumer = work();
+    if (isPrepared) {
+      resource.prepare(ONE);
+    }
+    resource.rollback(ONE);
+    assertThat(next(consumer) + next(consumer)).isEqualTo("a2b2");
+    assertThat(cluster.sent()).isEmpty();
+  }
+
+  @Test
+  void join_twoSessionsShareABranch() throws Exception {
+    work();
+    XASession other = connection.createXASession();
+    assertThat(other.getXAResource().isSameRM(resource)).isTrue();
+    other.getXAResource().start(ONE, TMJOIN);
+    send(other, "z");
+    assertFails(XAException.XAER_PROTO, () -> resource.prepare(ONE));
+    other.getXAResource().end(ONE, TMSUCCESS);
+    resource.commit(ONE, true);
+    assertThat(cluster.sent()).containsExactly("x", "y", "z");
+  }
+
+  @Test
+  void suspend_workBelongsToTheBranchOfItsTime() throws Exception {
+    MessageConsumer consumer = consumer(session);
+    resource.start(ONE, TMNOFLAGS);
+    next(consumer);
+    resource.end(ONE, TMSUSPEND);
+    send(session, "outside");
+    resource.start(TWO, TMNOFLAGS);
+    next(consumer);
+    send(session, "inner");
+    resource.end(TWO, TMSUCCESS);
+    resource.rollback(TWO);
+    resource.start(ONE, TMRESUME);
+    send(session, "outer");
+    resource.end(ONE, TMSUCCESS);
+    resource.commit(ONE, true);
+
+    assertThat(cluster.sent()).containsExactly("outside", "outer");
+    assertThat(next(consumer)).isEqualTo("b2");
+  }
+
+  @Test
+  void recover_anotherResourceManagerCommitsAtOnce() throws Exception {
+    work();
+    resource.prepare(ONE);
+    var messaging = cluster.client.messaging();
+    XAResource restarted =
+        new SessionTransactions(messaging.transactions(), messaging.delayedTasks())
+            .xa(() -> {})
+            .resource();
+    assertThat(restarted.isSameRM(resource)).isFalse();
+    assertThat(restarted.recover(TMSTARTRSCAN)).containsExactly(ONE);
+    restarted.commit(ONE, false);
+
+    assertThat(restarted.recover(TMSTARTRSCAN)).isEmpty();
+    assertThat(cluster.sent()).containsExactly("x", "y");
+    assertThat(cluster.in().acknowledged()).isEqualTo(2);
+  }
+
+  @Test
+  void timeout_givesTheMessagesBack_andIsTheReasonOfTheRollback() throws Exception {
+    MessageConsumer consumer = consumer(session);
+    assertThat(resource.setTransactionTimeout(1)).isTrue();
+    resource.start(ONE, TMNOFLAGS);
+    try {
+      next(consumer);
+    } catch (TransactionRolledBackException e) {
+      // on a slow machine the time is over already
+    }
+    consumer.close();
+    MessageConsumer other = consumer(connection.createXASession());
+    assertThat(next(other).charAt(0) + next(other).charAt(0)).isEqualTo('a' + 'b');
+
+    assertThatThrownBy(() -> send(session, "late"))
+        .isInstanceOf(TransactionRolledBackException.class);
+    resource.end(ONE, TMSUCCESS);
+    assertFails(XAException.XA_RBTIMEOUT, () -> resource.prepare(ONE));
+  }
+
+  @Test
+  void rollbackByAnotherThread_laterWorkIsRefusedUntilTheNextTransaction() throws Exception {
+    resource.start(ONE, TMNOFLAGS);
+    var reaper =
+        new FutureTask<Void>(
+            () -> {
+              resource.end(ONE, TMFAIL);
+              resource.rollback(ONE);
+              return null;
+            });
+    new Thread(reaper).start();
+    reaper.get();
+    assertThatThrownBy(() -> send(session, "late"))
+        .isInstanceOf(TransactionRolledBackException.class);
+
+    resource.start(TWO, TMNOFLAGS);
+    resource.end(TWO, TMSUCCESS);
+    assertThat(resource.prepare(TWO)).isEqualTo(XAResource.XA_RDONLY);
+    send(session, "outside");
+    assertThat(cluster.sent()).containsExactly("outside");
+  }
+
+  @Test
+  void commitAndRollbackOfTheSession_areRefused() {
+    assertThatThrownBy(session::commit).isInstanceOf(TransactionInProgressException.class);
+    assertThatThrownBy(session::rollback).isInstanceOf(TransactionInProgressException.class);
+  }
+}
