@@ -120,6 +120,11 @@
         <version>10.10</version>
       </dependency>
       <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>1.18.0</version>
+      </dependency>
+      <dependency>
         <groupId>net.javacrumbs.shedlock</groupId>
         <artifactId>shedlock-core</artifactId>
         <version>7.10.1</version>

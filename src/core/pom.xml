@@ -129,6 +129,13 @@
           <version>${project.version}</version>
           <scope>test</scope>
         </dependency>
+        <!-- the simulation of the cache runs the copies of the real client -->
+        <dependency>
+          <groupId>selaras</groupId>
+          <artifactId>selaras-client-classes</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
         <!-- for the benchmarks, which are among the tests but run in no build -->
         <dependency>
           <groupId>org.openjdk.jmh</groupId>

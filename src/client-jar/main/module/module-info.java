@@ -7,8 +7,10 @@ open module selaras.client {
   exports selaras.client.cdi;
   exports selaras.client.exceptions;
   exports selaras.client.lease;
+  exports selaras.client.micrometer;
   exports selaras.client.queue;
   exports selaras.client.shedlock;
+  exports selaras.client.value;
   exports selaras.client.cache to selaras.spring.boot.starter;
   exports selaras.client.reentrant to selaras.spring.boot.starter;
   exports selaras.client.http to selaras.jms;
@@ -27,6 +29,7 @@ open module selaras.client {
   requires static jakarta.transaction;
   requires static java.naming;
   requires static java.sql;
+  requires static micrometer.core;
   requires static microprofile.config.api;
   requires static microprofile.health.api;
   requires static net.javacrumbs.shedlock.core;

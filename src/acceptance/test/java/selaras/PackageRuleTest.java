@@ -250,7 +250,8 @@ final class PackageRuleTest {
         .that()
         .resideInAPackage("selaras.client..")
         .and()
-        .resideOutsideOfPackages("selaras.client.shedlock", "selaras.client.cdi")
+        .resideOutsideOfPackages(
+            "selaras.client.shedlock", "selaras.client.cdi", "selaras.client.micrometer")
         .and() // loaded only if the program has this API
         .doNotHaveFullyQualifiedName("selaras.client.messaging.CurrentTrace$OpenTelemetry")
         .should()
@@ -281,6 +282,8 @@ final class PackageRuleTest {
     isKnownOnlyIn("selaras.client.cdi", "selaras.client.cdi");
     isKnownOnlyIn("selaras.[client.shedlock|spring]", "net.javacrumbs..");
     isKnownOnlyIn("selaras.[client.shedlock|spring]", "selaras.client.shedlock");
+    isKnownOnlyIn("selaras.[client.micrometer|spring]", "io.micrometer..");
+    isKnownOnlyIn("selaras.[client.micrometer|spring]", "selaras.client.micrometer");
     isKnownOnlyIn("selaras.spring", "selaras.spring");
     isKnownOnlyIn("selaras.spring", "org.springframework..");
   }

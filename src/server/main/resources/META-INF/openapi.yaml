@@ -1534,6 +1534,7 @@ paths:
               properties:
                 keys: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Name"}}
                 consistency: {$ref: "#/components/schemas/CacheConsistency"}
+                watch_id: {type: string, description: "makes the read strict; if this node has the watch, the entries have keep_ms"}
             examples:
               two: {value: {keys: ["user:1001", "user:1002"]}}
       responses:
@@ -1637,6 +1638,93 @@ paths:
               example: {success: true, capacity: 100, size: 2, hits: 5, misses: 3, hit_rate: 0.625, evictions: 0, invalidations_sent: 0,
                 invalidations_received: 3, not_kept: 0, repairs: 0, repair_drops: 0, states: {E: 0, I: 1, M: 1, S: 1},
                 transitions: {I: {M: 1, S: 2}, S: {I: 1}}, strict_waiting: 0, connected: true, proof_age_ms: 159}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /cache-watch:
+    post:
+      tags: [cache]
+      operationId: openWatch
+      summary: Open a watch, to keep copies of entries in a program
+      description: >-
+        For the role reader. The watch exists only at this node. Read entries with its watch_id by POST /cache/get,
+        and poll it without a pause. A watch without polls ends after five times cache.silence.max_ms.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [capacity]
+              properties:
+                capacity: {type: integer, minimum: 1, description: the most copies that the program keeps}
+            examples:
+              small: {value: {capacity: 10000}}
+      responses:
+        "200":
+          description: The watch
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Watch"}
+              example: {success: true, watch_id: 5f0c2a9e7b3d4c1e8a6f0b2d4e6c8a1f, silence_ms: 2000}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /cache-watch/{watch_id}:
+    parameters:
+      - {name: watch_id, in: path, required: true, schema: {type: string}, example: 5f0c2a9e7b3d4c1e8a6f0b2d4e6c8a1f}
+    post:
+      tags: [cache]
+      operationId: pollWatch
+      summary: Acknowledge changes, and wait for further ones or a new lease
+      description: >-
+        For the role reader. First drop the copies that the response names, and do not keep what reads of these keys
+        that are in flight return. Then serve the other copies until the lease ends. After a 404, drop all copies and
+        open a new watch.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                after: {type: integer, format: int64, minimum: 0, default: 0, description: the position in the last response that the program has followed}
+                wait_ms: {type: integer, minimum: 0, maximum: 5000, default: 0}
+            examples:
+              first: {value: {after: 0, wait_ms: 600}}
+      responses:
+        "200":
+          description: The changes that are not acknowledged, and the lease
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, watch_id, position, keys, lease_ms]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  watch_id: {type: string}
+                  position: {type: integer, format: int64, description: to be sent as after}
+                  keys: {type: array, items: {type: string}, description: the keys whose copies have to be dropped}
+                  all: {type: boolean, description: all copies have to be dropped}
+                  lease_ms: {type: integer, format: int64, description: counted from the moment when this request was sent}
+              example: {success: true, watch_id: 5f0c2a9e7b3d4c1e8a6f0b2d4e6c8a1f, position: 1, keys: ["user:1001"], lease_ms: 1980}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      tags: [cache]
+      operationId: closeWatch
+      summary: End a watch, so that strict writes do not wait for the program
+      description: For the role reader. Drop all copies first.
+      responses:
+        "200":
+          description: Ended
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Watch"}
+              example: {success: true, watch_id: 5f0c2a9e7b3d4c1e8a6f0b2d4e6c8a1f}
+        "404": {$ref: "#/components/responses/NotFound"}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
@@ -2644,6 +2732,7 @@ components:
               source: {type: string, enum: [cache, redis]}
               state: {$ref: "#/components/schemas/Mesi"}
               version: {type: integer, format: int64}
+              keep_ms: {type: integer, format: int64, description: "with watch_id: for how long after sending the request the program may keep a copy"}
         absent: {type: array, items: {type: string}}
         absent_versions: {type: object, additionalProperties: {type: integer, format: int64}, description: "by key, what the 404 of each absent one would have as its version"}
         left_out: {type: array, items: {type: string}, description: "keys that were not read, because the values before them are 1048576 characters long (cache.batch.max_chars); ask for them again"}
@@ -2689,6 +2778,13 @@ components:
         success: {$ref: "#/components/schemas/Success"}
         key: {type: string}
         version: {type: integer, format: int64, description: version of the deletion}
+    Watch:
+      type: object
+      required: [success, watch_id]
+      properties:
+        success: {$ref: "#/components/schemas/Success"}
+        watch_id: {type: string}
+        silence_ms: {type: integer, format: int64, description: "of a new watch: the greatest age of a hit (cache.silence.max_ms)"}
     CacheStats:
       type: object
       required: [capacity, size, hits, misses, hit_rate, states, connected]

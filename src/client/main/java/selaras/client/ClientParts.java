@@ -1,6 +1,7 @@
 package selaras.client;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.lang.reflect.Type;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import selaras.client.http.ApiCall;
 import selaras.client.http.DelayedTasks;
+import selaras.client.lease.LockFence;
 
 /**
  * The objects that all parts of a client share.
@@ -42,6 +44,14 @@ record ClientParts(
       throw new IllegalArgumentException(
           type + " cannot be converted to JSON; see Options.withJson: " + e.getMessage(), e);
     }
+  }
+
+  /** Returns a fence as the member of a body. */
+  static JsonObject fenceJson(LockFence fence) {
+    JsonObject json = new JsonObject();
+    json.addProperty("resource_id", fence.resource());
+    json.addProperty("fencing_token", fence.token());
+    return json;
   }
 
   /** Returns the value of a JSON text as an instance of the given type. */

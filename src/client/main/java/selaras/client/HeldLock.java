@@ -1,9 +1,11 @@
 package selaras.client;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import selaras.client.exceptions.LockLostException;
 import selaras.client.http.ApplicationLoader;
+import selaras.client.lease.LockFence;
 import selaras.client.lease.LossReason;
 
 /**
@@ -30,6 +32,21 @@ public final class HeldLock implements AutoCloseable {
   public long token() {
     grant.used();
     return grant.token();
+  }
+
+  /**
+   * Returns the fence of this lock, for {@link CacheValues#fencedBy} and {@link
+   * SendOptions#withFence}.
+   *
+   * @throws IllegalStateException unless the lock has exactly one exclusive resource. For another
+   *     lock, create a {@link LockFence} from a resource and the {@link #token}
+   */
+  public LockFence fence() {
+    List<String> resources = grant.spec().exclusives().toList();
+    if (resources.size() != 1) {
+      throw new IllegalStateException(grant.spec() + " has not exactly one exclusive resource");
+    }
+    return new LockFence(resources.get(0), token());
   }
 
   /**

@@ -28,7 +28,7 @@ public final class NamedCache {
     this.parts = parts;
     this.part =
         new CachePart(
-            new NamedEntries(name, calls.transport(), calls.timeout(), ServiceCalls::successful),
+            new NamedEntries(name, cache.calls(), calls.timeout(), ServiceCalls::successful),
             new CachePart.Client(
                 cache.json(),
                 cache.evictions(),

@@ -27,7 +27,14 @@ public final class Options {
   private final Duration lease;
   private final Duration timeout;
   private final Program program;
-  private final JsonFormat json;
+  private final Values values;
+
+  /**
+   * How cached values and messages are converted and kept.
+   *
+   * @param localCache the highest number of copies in the heap
+   */
+  private record Values(JsonFormat json, int localCache) {}
 
   /**
    * The authentication between the client and the nodes.
@@ -56,13 +63,13 @@ public final class Options {
       Duration lease,
       Duration timeout,
       Program program,
-      JsonFormat json) {
+      Values values) {
     this.name = name;
     this.access = access;
     this.lease = lease;
     this.timeout = timeout;
     this.program = program;
-    this.json = json;
+    this.values = values;
   }
 
   /** Returns the default options. */
@@ -74,7 +81,7 @@ public final class Options {
         Duration.ofSeconds(20),
         Duration.ofSeconds(10),
         Program.SILENT,
-        JsonFormat.plain());
+        new Values(JsonFormat.plain(), 0));
   }
 
   private static String processName() {
@@ -92,7 +99,7 @@ public final class Options {
     if (name.isBlank() || name.length() > LONGEST_NAME) {
       throw new IllegalArgumentException("name: 1 to " + LONGEST_NAME + " characters");
     }
-    return new Options(name, access, lease, timeout, program, json);
+    return new Options(name, access, lease, timeout, program, values);
   }
 
   /**
@@ -131,7 +138,7 @@ public final class Options {
   }
 
   private Options with(Access its) {
-    return new Options(name, its, lease, timeout, program, json);
+    return new Options(name, its, lease, timeout, program, values);
   }
 
   /**
@@ -144,7 +151,7 @@ public final class Options {
     if (lease.compareTo(SHORTEST_LEASE) < 0) {
       throw new IllegalArgumentException("lease: " + lease + "; at least " + SHORTEST_LEASE);
     }
-    return new Options(name, access, lease, timeout, program, json);
+    return new Options(name, access, lease, timeout, program, values);
   }
 
   /**
@@ -155,7 +162,7 @@ public final class Options {
     if (timeout.isZero() || timeout.isNegative()) {
       throw new IllegalArgumentException("timeout: " + timeout + "; has to be positive");
     }
-    return new Options(name, access, lease, timeout, program, json);
+    return new Options(name, access, lease, timeout, program, values);
   }
 
   /**
@@ -188,7 +195,7 @@ public final class Options {
   }
 
   private Options with(Program its) {
-    return new Options(name, access, lease, timeout, its, json);
+    return new Options(name, access, lease, timeout, its, values);
   }
 
   /**
@@ -196,7 +203,29 @@ public final class Options {
    * with fields, collections and maps.
    */
   public Options withJson(JsonFormat json) {
-    return new Options(name, access, lease, timeout, program, json);
+    return with(new Values(json, values.localCache()));
+  }
+
+  /**
+   * Lets the client keep copies of cached values in its own heap, so that a hit needs no call. By
+   * default it keeps none.
+   *
+   * <p>A hit is at most 2 s older than Redis, whatever fails, and never older than what this client
+   * has read or written before. When an eviction or a strict write has returned, no client serves
+   * the old value. Callers get the same object only if it is immutable, like a string or a record
+   * of strings and numbers. Other values are converted from JSON for each caller.
+   *
+   * @param copies the highest number of copies, whatever their size; 0: none
+   */
+  public Options withLocalCache(int copies) {
+    if (copies < 0) {
+      throw new IllegalArgumentException("local cache: " + copies + "; must not be negative");
+    }
+    return with(new Values(values.json(), copies));
+  }
+
+  private Options with(Values its) {
+    return new Options(name, access, lease, timeout, program, its);
   }
 
   String name() {
@@ -232,6 +261,10 @@ public final class Options {
   }
 
   JsonFormat json() {
-    return json;
+    return values.json();
+  }
+
+  int localCache() {
+    return values.localCache();
   }
 }

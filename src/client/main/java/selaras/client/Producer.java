@@ -4,12 +4,16 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import selaras.client.exceptions.PartlySentException;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
+import selaras.client.lease.LockFence;
 
 /**
  * Sends messages. Each call has a request id, so a message is stored once even if several nodes
@@ -31,7 +35,7 @@ final class Producer {
   }
 
   String send(String path, Object message, SendOptions options) {
-    return produce(path, json(message, options)).string("message_id");
+    return produce(path, json(message, options), options.fence()).string("message_id");
   }
 
   <T> List<String> sendAll(
@@ -41,17 +45,26 @@ final class Producer {
       return List.of();
     }
     JsonArray batch = new JsonArray();
-    messages.forEach(message -> batch.add(json(message, options.apply(message))));
+    Set<Optional<LockFence>> fences = new HashSet<>();
+    for (T message : messages) {
+      SendOptions its = options.apply(message);
+      batch.add(json(message, its));
+      fences.add(its.fence());
+    }
+    if (fences.size() > 1) {
+      throw new IllegalArgumentException("fence: all messages of a batch need the same one");
+    }
     JsonObject body = new JsonObject();
     body.add("messages", batch);
-    return ids(produce(path, body));
+    return ids(produce(path, body, fences.iterator().next()));
   }
 
   private JsonObject json(Object message, SendOptions options) {
     return options.toMessageOptions().message(parts.json(message));
   }
 
-  private Answer produce(String path, JsonObject body) {
+  private Answer produce(String path, JsonObject body, Optional<LockFence> fence) {
+    fence.ifPresent(its -> body.add("fence", ClientParts.fenceJson(its)));
     return parts.calls().call(ApiCall.post(path, body).withRequestId());
   }
 

@@ -6,15 +6,20 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import selaras.client.SharedLoads.Load;
-import selaras.client.SharedLoads.Miss;
+import java.util.function.BiFunction;
+import selaras.client.cache.CacheCalls;
 import selaras.client.cache.CacheTransaction;
 import selaras.client.cache.CachedJson;
 import selaras.client.cache.Evictions;
+import selaras.client.cache.SharedLoads;
+import selaras.client.cache.SharedLoads.Load;
+import selaras.client.cache.SharedLoads.Miss;
+import selaras.client.cache.StoredValue;
 import selaras.client.exceptions.UnavailableException;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
@@ -46,7 +51,12 @@ final class ReadThrough {
   private static final Map<String, String> RESERVED =
       Map.of("stats", "%73tats", "entries", "%65ntries");
 
+  private static final Duration SHORTEST_TTL = Duration.ofMillis(1);
+  private static final StoredValue UNAVAILABLE = new StoredValue(null, SharedLoads.UNKNOWN, 0);
+
   private final ClientParts parts;
+  private final CacheCalls calls;
+  private final BiFunction<String, Type, Object> reader;
   private final SharedLoads loads = new SharedLoads();
   private final LogLimit logLimit = new LogLimit();
   private final CachedJson cachedJson;
@@ -54,10 +64,21 @@ final class ReadThrough {
 
   ReadThrough(ClientParts parts) {
     this.parts = parts;
-    this.cachedJson = new CachedJson(parts::json, parts::value);
+    this.calls =
+        new CacheCalls(
+            parts.calls().transport(),
+            parts.options().localCache(),
+            parts.delayedTasks(),
+            parts.clock());
+    this.reader = parts::value;
+    this.cachedJson = new CachedJson(parts::json, reader);
     this.evictions =
         new Evictions(
             key -> remove(key).thenAccept(ReadThrough::checkRemoved), parts.delayedTasks());
+  }
+
+  CacheCalls calls() {
+    return calls;
   }
 
   CachedJson json() {
@@ -71,35 +92,68 @@ final class ReadThrough {
   @SuppressWarnings("unchecked") // the caller names the type
   <T, E extends Exception> T get(String key, Duration ttl, Type type, Loader<T, E> loader)
       throws E {
-    if (ttl.toMillis() < 1) {
-      throw new IllegalArgumentException("ttl: " + ttl + "; at least a millisecond");
-    }
+    checkTtl(ttl);
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(loader, "loader");
-    if (evictions.isPending(key, evictions.transaction())) {
+    if (isEvictionPending(key)) {
       return this.<T>converted(key, type, loader.load()).value();
     }
-    long begun = System.nanoTime();
-    Answer answer;
-    try {
-      answer =
-          ServiceCalls.await(parts.calls().send(ApiCall.get("/cache/" + encoded(key)), TIMEOUTS));
-    } catch (UnavailableException e) {
-      return loadOnce(new Miss(key, SharedLoads.UNKNOWN, begun), ttl, type, loader);
-    }
-    if (answer.body().has("value")) {
+    StoredValue found = calls.copyOf(key);
+    if (found != null) {
       try {
-        return (T) parts.value("" + answer.body().get("value"), type);
+        return (T) found.as(type, reader);
+      } catch (RuntimeException e) {
+        // the call below logs it if the value in Redis is no better
+      }
+    }
+    return getFromNode(key, ttl, type, loader);
+  }
+
+  @SuppressWarnings("unchecked")
+  private <T, E extends Exception> T getFromNode(
+      String key, Duration ttl, Type type, Loader<T, E> loader) throws E {
+    long begun = System.nanoTime();
+    StoredValue found = read(key);
+    if (found.isPresent()) {
+      try {
+        return (T) found.as(type, reader);
       } catch (RuntimeException e) {
         // perhaps written by another version of the application; the loaded value replaces it
         LOG.log(Level.INFO, () -> "the cached value of " + key + " is no " + type.getTypeName(), e);
       }
     }
+    return loadOnce(new Miss(key, found.version(), begun), ttl, type, loader);
+  }
+
+  private StoredValue read(String key) {
+    String path = path(key);
+    Answer answer;
+    try {
+      answer =
+          ServiceCalls.await(
+              calls.keepsCopies()
+                  ? calls.read(List.of(key), true, TIMEOUTS)
+                  : calls.send(key, ApiCall.get(path), TIMEOUTS));
+    } catch (UnavailableException e) {
+      return UNAVAILABLE;
+    }
     if (!answer.isSuccess() && !answer.isNotFound() && answer.status() != 429) {
       ServiceCalls.successful(answer);
     }
-    long version = answer.body().has("version") ? answer.number("version") : SharedLoads.UNKNOWN;
-    return loadOnce(new Miss(key, version, begun), ttl, type, loader);
+    return calls.keepsCopies()
+        ? StoredValue.allOf(answer).getOrDefault(key, UNAVAILABLE)
+        : StoredValue.of(answer.body());
+  }
+
+  static void checkTtl(Duration ttl) {
+    if (ttl.compareTo(SHORTEST_TTL) < 0) {
+      throw new IllegalArgumentException("ttl: " + ttl + "; at least a millisecond");
+    }
+  }
+
+  /** Returns whether the cached value may be outdated for this thread. */
+  boolean isEvictionPending(String key) {
+    return evictions.isPending(key, evictions.transaction());
   }
 
   /** Loads a value, or waits for the thread of this process that is loading it. */
@@ -185,9 +239,8 @@ final class ReadThrough {
     entry.addProperty("ttl_ms", ttl.toMillis());
     entry.addProperty("ttl_jitter_ms", ttl.toMillis() / JITTER);
     entry.addProperty("if_version", miss.version());
-    return parts
-        .calls()
-        .send(ApiCall.post("/cache", entry), TIMEOUTS)
+    return calls
+        .send(miss.key(), ApiCall.post("/cache", entry), TIMEOUTS)
         .thenAccept(answer -> logIfRefused(miss.key(), answer));
   }
 
@@ -208,17 +261,21 @@ final class ReadThrough {
   }
 
   private CompletableFuture<Answer> remove(String key) {
-    ApiCall call = ApiCall.delete("/cache/" + encoded(key) + "?consistency=strict").withRequestId();
-    return parts.calls().send(call, CallTimeouts.of(parts.options().timeout()));
+    ApiCall call = ApiCall.delete(removalPath(key)).withRequestId();
+    return calls.send(key, call, CallTimeouts.of(parts.options().timeout()));
   }
 
-  private static void checkRemoved(Answer answer) {
+  static String removalPath(String key) {
+    return path(key) + "?consistency=strict";
+  }
+
+  static void checkRemoved(Answer answer) {
     if (!answer.isNotFound()) {
       ServiceCalls.successful(answer);
     }
   }
 
-  private static String encoded(String key) {
-    return RESERVED.getOrDefault(key, ClientParts.segment("key", key));
+  static String path(String key) {
+    return "/cache/" + RESERVED.getOrDefault(key, ClientParts.segment("key", key));
   }
 }

@@ -30,6 +30,7 @@ import selaras.client.queue.ReceivedMessage;
 import selaras.client.temporary.NamedSubscription;
 import selaras.client.temporary.Temporary;
 import selaras.client.temporary.TemporaryLeases;
+import selaras.client.value.LocalCacheStatistics;
 
 /**
  * A client of a Selaras cluster, with locks, queues and a cache. Create one per process, share it
@@ -327,9 +328,9 @@ public final class Selaras implements AutoCloseable {
 
   /**
    * Removes a value from the cache. Call this method after the source of the value has changed.
-   * When it returns, no node serves the old value any more. In a transaction that this client
-   * {@linkplain #followTransactions follows}, the value is removed again when the transaction ends,
-   * since others can read and cache the old row until then.
+   * When it returns, no node and no program serves the old value any more. In a transaction that
+   * this client {@linkplain #followTransactions follows}, the value is removed again when the
+   * transaction ends, since others can read and cache the old row until then.
    */
   public void evict(String key) {
     locker.checkOpen();
@@ -342,6 +343,16 @@ public final class Selaras implements AutoCloseable {
    */
   public void followTransactions(TransactionSource transactions) {
     readThrough.evictions().follow(transactions);
+  }
+
+  /** Returns the values of the cache, to read several or to write them, also under a lock. */
+  public CacheValues values() {
+    return new CacheValues(parts, readThrough, Optional.empty());
+  }
+
+  /** Returns the statistics of the {@linkplain Options#withLocalCache copies}, if any are kept. */
+  public Optional<LocalCacheStatistics> localCacheStatistics() {
+    return readThrough.calls().statistics();
   }
 
   /** Returns a part of the cache that can be emptied at once, for frameworks with caches. */
@@ -554,6 +565,7 @@ public final class Selaras implements AutoCloseable {
   @Override
   public void close() {
     long begun = System.nanoTime();
+    var watchEnded = readThrough.calls().close();
     leaderships.forEach(Leadership::stop);
     workers.stop(LONGEST_CLOSE.dividedBy(2));
     workers.interrupt();
@@ -561,6 +573,7 @@ public final class Selaras implements AutoCloseable {
     locker.close(LONGEST_CLOSE.minusNanos(System.nanoTime() - begun));
     workers.awaitEnd(LONGEST_CLOSE.minusNanos(System.nanoTime() - begun));
     ServiceCalls.awaitEnd(deleted, LONGEST_CLOSE.minusNanos(System.nanoTime() - begun));
+    ServiceCalls.awaitEnd(watchEnded, LONGEST_CLOSE.minusNanos(System.nanoTime() - begun));
     transport.close();
     parts.delayedTasks().close();
     parts.delayedTasks().threads().awaitEnd(LONGEST_CLOSE.minusNanos(System.nanoTime() - begun));

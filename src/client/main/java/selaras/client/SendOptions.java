@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import selaras.client.lease.LockFence;
 import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.TypedProperties;
 
@@ -19,6 +20,7 @@ import selaras.client.messaging.TypedProperties;
  * @param properties the typed properties, which filters of topics read and the consumer gets
  * @param priority from 0 to 9; a message overtakes all waiting ones with a lower priority
  * @param timeToLive the time after which the message is no longer delivered; zero for no limit
+ * @param fence the lock whose holder sends the message
  */
 public record SendOptions(
     Optional<String> key,
@@ -27,7 +29,8 @@ public record SendOptions(
     Map<String, String> trace,
     Map<String, Object> properties,
     int priority,
-    Duration timeToLive) {
+    Duration timeToLive,
+    Optional<LockFence> fence) {
   private static final SendOptions DEFAULTS =
       new SendOptions(Optional.empty(), Duration.ZERO, Optional.empty());
 
@@ -45,7 +48,15 @@ public record SendOptions(
       Optional<String> dedupId,
       Map<String, String> trace,
       Map<String, Object> properties) {
-    this(key, delay, dedupId, trace, properties, MessageOptions.DEFAULT_PRIORITY, Duration.ZERO);
+    this(
+        key,
+        delay,
+        dedupId,
+        trace,
+        properties,
+        MessageOptions.DEFAULT_PRIORITY,
+        Duration.ZERO,
+        Optional.empty());
   }
 
   /** Creates options without properties. */
@@ -67,12 +78,12 @@ public record SendOptions(
   /** Returns a copy with a key. */
   public SendOptions withKey(String key) {
     return new SendOptions(
-        Optional.of(key), delay, dedupId, trace, properties, priority, timeToLive);
+        Optional.of(key), delay, dedupId, trace, properties, priority, timeToLive, fence);
   }
 
   /** Returns a copy with a delay. */
   public SendOptions withDelay(Duration delay) {
-    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
+    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive, fence);
   }
 
   /**
@@ -81,7 +92,7 @@ public record SendOptions(
    */
   public SendOptions withDedupId(String dedupId) {
     return new SendOptions(
-        key, delay, Optional.of(dedupId), trace, properties, priority, timeToLive);
+        key, delay, Optional.of(dedupId), trace, properties, priority, timeToLive, fence);
   }
 
   /**
@@ -89,7 +100,7 @@ public record SendOptions(
    * the message gets the context of the sending thread.
    */
   public SendOptions withTrace(Map<String, String> trace) {
-    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
+    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive, fence);
   }
 
   /**
@@ -105,7 +116,14 @@ public record SendOptions(
   /** Returns a copy with more properties; see {@link #withProperty}. */
   public SendOptions withProperties(Map<String, ?> more) {
     return new SendOptions(
-        key, delay, dedupId, trace, TypedProperties.merged(properties, more), priority, timeToLive);
+        key,
+        delay,
+        dedupId,
+        trace,
+        TypedProperties.merged(properties, more),
+        priority,
+        timeToLive,
+        fence);
   }
 
   /**
@@ -114,7 +132,7 @@ public record SendOptions(
    * @throws IllegalArgumentException if it is not from 0 to 9
    */
   public SendOptions withPriority(int priority) {
-    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
+    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive, fence);
   }
 
   /**
@@ -124,7 +142,16 @@ public record SendOptions(
    * @throws IllegalArgumentException if it is negative
    */
   public SendOptions withTimeToLive(Duration timeToLive) {
-    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
+    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive, fence);
+  }
+
+  /**
+   * Returns a copy with the {@linkplain HeldLock#fence fence of a lock}. The message is refused if
+   * a later holder of the lock has made a call with its own. All messages of a batch need the same.
+   */
+  public SendOptions withFence(LockFence fence) {
+    return new SendOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, Optional.of(fence));
   }
 
   MessageOptions toMessageOptions() {

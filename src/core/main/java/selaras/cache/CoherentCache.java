@@ -81,7 +81,7 @@ public final class CoherentCache {
    * linearizable. They count neither as hits nor as misses.
    */
   public CompletableFuture<ReadOutcome> getStrictly(String key) {
-    return fills.readAlone(List.of(key)).get(0);
+    return fills.readAlone(List.of(key), false).get(0);
   }
 
   /**
@@ -96,7 +96,24 @@ public final class CoherentCache {
 
   /** Reads like {@link #getAll}, but each key as {@link #getStrictly} does. */
   public CompletableFuture<Map<String, ReadOutcome>> getAllStrictly(List<String> keys, long chars) {
-    return new BatchRead(chars, some -> together(some, fills.readAlone(some))).of(distinct(keys));
+    return new BatchRead(chars, some -> together(some, fills.readAlone(some, false)))
+        .of(distinct(keys));
+  }
+
+  /**
+   * Reads like {@link #getAllStrictly} for a program that keeps copies. If this node has the watch,
+   * it adds the keys to it, and the outcomes say for how long they may be kept.
+   */
+  public CompletableFuture<Map<String, ReadOutcome>> getAllWatched(
+      String watchId, List<String> keys, long chars) {
+    return new BatchRead(
+            chars, some -> together(some, fills.readAlone(some, watches().add(watchId, some))))
+        .of(distinct(keys));
+  }
+
+  /** Returns the programs that keep copies under the proof of this node. */
+  public Watches watches() {
+    return copies.watches();
   }
 
   private static List<String> distinct(List<String> keys) {
@@ -153,28 +170,30 @@ public final class CoherentCache {
   }
 
   /**
-   * Writes a value. The future completes when no other node serves an older value. This takes
-   * longer than {@link #put} by at most the maximum silence plus one hundredth of it.
+   * Writes a value. The future completes when no other node and no program serves an older value.
+   * This takes longer than {@link #put} by at most the maximum silence plus one hundredth of it.
    */
   public CompletableFuture<WriteOutcome> putStrictly(Put put) {
     return writes.put(put).thenCompose(answer -> whenOthersAreCurrent(put.key(), answer));
   }
 
   /**
-   * Deletes a value. The future completes when no other node serves a value from before the
-   * deletion, even if the key was absent already.
+   * Deletes a value. The future completes when no other node and no program serves a value from
+   * before the deletion, even if the key was absent already.
    */
   public CompletableFuture<WriteOutcome> deleteStrictly(Delete delete) {
     return writes.delete(delete).thenCompose(answer -> whenOthersAreCurrent(delete.key(), answer));
   }
 
   private CompletableFuture<WriteOutcome> whenOthersAreCurrent(String key, Origin.Answer answer) {
-    return answer.sequence() == 0
-        ? CompletableFuture.completedFuture(answer.outcome())
-        : copies
-            .strictWrites()
-            .whenOthersAreCurrent(settings.partitions().of(key), answer.sequence())
-            .thenApply(done -> answer.outcome());
+    if (answer.sequence() == 0) {
+      return CompletableFuture.completedFuture(answer.outcome());
+    }
+    return copies
+        .strictWrites()
+        .whenOthersAreCurrent(
+            settings.partitions().of(key), answer.sequence(), watches().whenKeyIsDropped(key))
+        .thenApply(done -> answer.outcome());
   }
 
   /** Returns the number of strict writes that wait for other nodes. */

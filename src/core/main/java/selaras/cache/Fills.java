@@ -23,9 +23,11 @@ final class Fills {
     final Ticket ticket;
     final CompletableFuture<ReadOutcome> own = new CompletableFuture<>();
     final CompletableFuture<ReadOutcome> shared = new CompletableFuture<>();
+    final boolean isWatched;
     volatile boolean isShared;
 
-    Fill(Ticket ticket) {
+    Fill(Ticket ticket, boolean isWatched) {
+      this.isWatched = isWatched;
       this.ticket = ticket;
     }
 
@@ -67,15 +69,19 @@ final class Fills {
                 present.isShared = true;
                 return present;
               }
-              mine.add(new Fill(copies.begin(k)));
+              mine.add(new Fill(copies.begin(k), false));
               return mine.get(begun);
             });
     return mine.size() > begun ? fill.own : fill.shared;
   }
 
-  /** Returns the outcomes in the order of the keys. Makes new calls and never shares one. */
-  List<CompletableFuture<ReadOutcome>> readAlone(List<String> keys) {
-    List<Fill> all = keys.stream().map(key -> new Fill(copies.begin(key))).toList();
+  /**
+   * Returns the outcomes in the order of the keys. Makes new calls and never shares one.
+   *
+   * @param isWatched whether the reading program may keep copies
+   */
+  List<CompletableFuture<ReadOutcome>> readAlone(List<String> keys, boolean isWatched) {
+    List<Fill> all = keys.stream().map(key -> new Fill(copies.begin(key), isWatched)).toList();
     load(all);
     return all.stream().map(fill -> fill.own).toList();
   }
@@ -90,18 +96,20 @@ final class Fills {
           fill ->
               loads
                   .next()
-                  .thenApply(loaded -> outcome(fill.ticket, loaded))
+                  .thenApply(loaded -> outcome(fill, loaded))
                   .whenComplete((outcome, failure) -> end(fill, outcome, failure)));
     } catch (RuntimeException | Error e) {
       fills.forEach(fill -> end(fill, null, e));
     }
   }
 
-  private ReadOutcome outcome(Ticket ticket, Origin.Loaded loaded) {
-    Mesi state = copies.loaded(ticket, loaded);
+  private ReadOutcome outcome(Fill fill, Origin.Loaded loaded) {
+    Mesi state = copies.loaded(fill.ticket, loaded);
+    long keepMillis =
+        fill.isWatched ? Proof.millisOnOtherClock(copies.lifeNanos(loaded.remainingMillis())) : 0;
     return loaded.isAbsent()
         ? new Absent(loaded.version())
-        : new Found(loaded.value(), loaded.version(), state, Source.REDIS);
+        : new Found(loaded.value(), loaded.version(), state, Source.REDIS, keepMillis);
   }
 
   private void end(Fill fill, ReadOutcome outcome, Throwable failure) {

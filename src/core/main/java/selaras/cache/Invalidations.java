@@ -1,5 +1,7 @@
 package selaras.cache;
 
+import java.util.concurrent.CompletableFuture;
+
 /**
  * The receiver of the messages that nodes send each other. One thread at a time may call its
  * methods, except {@link #heard}, which any thread may call. Messages may arrive late, twice, in
@@ -36,12 +38,13 @@ public interface Invalidations {
 
   /**
    * Handles the question of a strict writer that waits until this node serves no value older than
-   * the change. When the method returns, the node serves none.
+   * the change. When the future completes, neither the node nor its programs serve one. Its
+   * callbacks must not block.
    *
    * @return the number of the latest change of the partition for which this is true; it is at least
    *     the given one
    */
-  long asked(int partition, long sequence);
+  CompletableFuture<Long> asked(int partition, long sequence);
 
   /**
    * Handles the acknowledgement of another node that it serves no value older than the change. A

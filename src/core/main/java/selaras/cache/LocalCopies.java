@@ -42,6 +42,7 @@ class LocalCopies implements Invalidations {
 
   private final Proof proof;
   private final StrictWrites strictWrites;
+  private final Watches watches;
   private final AtomicLong lastTicket = new AtomicLong();
 
   /**
@@ -61,6 +62,7 @@ class LocalCopies implements Invalidations {
     this.heard = new AtomicLongArray(settings.partitions().count());
     this.proof = new Proof(settings, nanos);
     this.strictWrites = new StrictWrites(origin, settings.maxSilence(), this::limit);
+    this.watches = new Watches(settings, proof, nanos, this::limit);
   }
 
   /** Returns the copy if it may be served, else null. */
@@ -185,6 +187,7 @@ class LocalCopies implements Invalidations {
     catchUp(missed);
     // no copy is left that was outdated at that time
     proof.renew(atNanos);
+    watches.proofRenewed();
   }
 
   @Override
@@ -195,6 +198,7 @@ class LocalCopies implements Invalidations {
     stripes.forEach(Ticket::invalidate);
     copies.clear().forEach(this::removeFromDirectory);
     invalid.clear();
+    watches.allChanged();
     for (int partition = 0; partition < heard.length(); partition++) {
       heard.set(partition, 0);
     }
@@ -214,6 +218,7 @@ class LocalCopies implements Invalidations {
     synchronized (stripes.lockOf(change.key())) {
       dropOlder(change.key(), change.sequence());
     }
+    watches.changed(change.key());
     lastChange = change.key() + '|' + change.sender();
   }
 
@@ -230,6 +235,7 @@ class LocalCopies implements Invalidations {
         stripes.of(key).forEach(Ticket::invalidate);
         dropOlder(key, Long.MAX_VALUE);
       }
+      watches.changed(key);
     }
   }
 
@@ -245,9 +251,10 @@ class LocalCopies implements Invalidations {
   }
 
   @Override
-  public long asked(int partition, long sequence) {
+  public CompletableFuture<Long> asked(int partition, long sequence) {
     catchUp(partition, sequence);
-    return heard.get(partition);
+    long latest = heard.get(partition);
+    return watches.whenPartitionIsCurrent(partition).thenApply(done -> latest);
   }
 
   @Override
@@ -266,6 +273,10 @@ class LocalCopies implements Invalidations {
 
   StrictWrites strictWrites() {
     return strictWrites;
+  }
+
+  Watches watches() {
+    return watches;
   }
 
   /** Completes the future after this time, unless it is completed before. */
@@ -328,6 +339,7 @@ class LocalCopies implements Invalidations {
             stripes.forEach(partition, ticket -> ticket.recordChange(sequence)));
     var dropped = copies.removeIf((key, copy) -> copy.sequence() < requiredSequence(missed, key));
     dropped.forEach(this::removeFromDirectory);
+    missed.keySet().forEach(watches::partitionChanged);
     counters.repairs.add(missed.size());
     counters.repairDrops.add(dropped.size());
   }
@@ -377,12 +389,18 @@ class LocalCopies implements Invalidations {
   }
 
   private long expiry(Ticket ticket, long remainingMillis) {
-    // The time counts from before the call was sent, and is one millisecond shorter, because the
-    // origin's clock may have been anywhere within a millisecond. So the copy never expires later
-    // than the value at the origin.
+    return ticket.startedAtNanos + lifeNanos(remainingMillis);
+  }
+
+  /**
+   * Returns for how long a copy may be served. The time counts from before the call was sent, and
+   * is one millisecond shorter, because the origin's clock may have been anywhere within a
+   * millisecond. So the copy never expires later than the value at the origin.
+   */
+  long lifeNanos(long remainingMillis) {
     long age = settings.maxAge().toMillis();
     long millis = remainingMillis < 0 ? age : Math.min(age, remainingMillis);
-    return ticket.startedAtNanos + (millis - 1) * 1_000_000;
+    return (millis - 1) * 1_000_000;
   }
 
   /**

@@ -8,6 +8,9 @@ import java.util.function.LongSupplier;
  * it continues. One thread may write, any thread may read.
  */
 final class Proof {
+  /** The difference in speed that two clocks may have: one part in this many. */
+  static final int DRIFT = 100;
+
   private final long maxSilenceNanos;
   private final LongSupplier nanos;
   private volatile boolean connected;
@@ -37,6 +40,16 @@ final class Proof {
   /** Returns whether copies may be served at that time. */
   boolean holdsAt(long nowNanos) {
     return connected && nowNanos - completeAtNanos <= maxSilenceNanos;
+  }
+
+  /** Returns the time at which the proof ends, or the given one if there is none. */
+  long endOr(long otherNanos) {
+    return connected ? completeAtNanos + maxSilenceNanos : otherNanos;
+  }
+
+  /** Returns the milliseconds that a slower clock can count without exceeding this time. */
+  static long millisOnOtherClock(long nanos) {
+    return Math.max(0, nanos - nanos / DRIFT) / 1_000_000;
   }
 
   /** Returns the age of the proof in nanoseconds, or -1 if there is none. */

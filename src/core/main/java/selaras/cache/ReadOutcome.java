@@ -19,8 +19,15 @@ public sealed interface ReadOutcome {
    * The key has a value.
    *
    * @param state the state of this node's copy after the read; I if it stores none
+   * @param keepMillis for how long the reading program may keep a copy, counted from the moment
+   *     when it sent the read; 0: not at all
    */
-  record Found(String value, long version, Mesi state, Source source) implements ReadOutcome {}
+  record Found(String value, long version, Mesi state, Source source, long keepMillis)
+      implements ReadOutcome {
+    public Found(String value, long version, Mesi state, Source source) {
+      this(value, version, state, source, 0);
+    }
+  }
 
   /**
    * The key is absent.

@@ -19,9 +19,6 @@ import selaras.store.StoreUnavailableException;
  * <p>Thread-safe; no thread is blocked. There are as many entries as strict writes in flight.
  */
 final class StrictWrites {
-  /** The difference in speed that the clocks of two nodes may have: one part in this many. */
-  private static final int DRIFT = 100;
-
   /** One change, with the nodes that have acknowledged it. */
   private static final class Wait {
     final int partition;
@@ -55,21 +52,25 @@ final class StrictWrites {
   StrictWrites(
       Origin origin, Duration maxSilence, ObjLongConsumer<CompletableFuture<Void>> timeout) {
     this.origin = origin;
-    this.longestNanos = maxSilence.toNanos() + maxSilence.toNanos() / DRIFT;
+    this.longestNanos = maxSilence.toNanos() + maxSilence.toNanos() / Proof.DRIFT;
     this.timeout = timeout;
   }
 
   /**
    * Asks the other nodes about a change whose response has arrived. The future completes when no
    * other node serves an older value.
+   *
+   * @param ownPrograms completed when the programs of this node serve none, which is waited for too
    */
-  CompletableFuture<Void> whenOthersAreCurrent(int partition, long sequence) {
+  CompletableFuture<Void> whenOthersAreCurrent(
+      int partition, long sequence, CompletableFuture<Void> ownPrograms) {
     Wait wait = new Wait(partition, sequence);
     waits.add(wait); // before the other nodes are asked, so that no acknowledgement is missed
     Futures.begun(() -> origin.ask(partition, sequence))
         .whenComplete((nodes, failure) -> asked(wait, nodes, Futures.causeOf(failure)));
     timeout.accept(wait.done, longestNanos);
-    return wait.done.whenComplete((all, failure) -> waits.remove(wait));
+    return CompletableFuture.allOf(wait.done, ownPrograms)
+        .whenComplete((all, failure) -> waits.remove(wait));
   }
 
   private static void asked(Wait wait, Collection<String> nodes, Throwable failure) {

@@ -1,7 +1,8 @@
 /**
  * A write-through cache on every node, in front of one shared origin. Invalidation messages keep
- * the copies of the nodes coherent. The package is pure Java; its interfaces to the outside are
- * {@link selaras.cache.Origin} and {@link selaras.cache.Invalidations}.
+ * the copies of the nodes coherent, and a node passes its guarantees on to programs that keep
+ * copies too. The package is pure Java; its interfaces to the outside are {@link
+ * selaras.cache.Origin} and {@link selaras.cache.Invalidations}.
  *
  * <h2>Terms</h2>
  *
@@ -166,7 +167,75 @@
  *       Then the registrations end too early.
  * </ul>
  *
- * <h2>Races, and why they are harmless</h2>
+ * <h2>Copies in programs</h2>
+ *
+ * <p>A program can keep copies in its own heap. It never talks to the origin. Its node tells it
+ * what to drop, and lends it what is left of its proof. {@link selaras.cache.Watches} is the node's
+ * side of this, and {@code selaras.client.cache.HeapCopies} the side of the Java client.
+ *
+ * <ul>
+ *   <li><b>Watch:</b> a node's record of one program, with the keys that the program may hold. It
+ *       exists only in the memory of that node, and its id is never used again.
+ *   <li><b>Notice:</b> the order to drop the copy of one key, or all copies. The notices of a watch
+ *       are numbered, and the node repeats them in every response until they are acknowledged.
+ *   <li><b>Poll:</b> the call that a program always has open. It acknowledges the notices that the
+ *       program has followed, and is answered as soon as there is a notice or a new proof.
+ *   <li><b>Lease:</b> the time for which the program may serve its copies.
+ * </ul>
+ *
+ * <p><i>A read.</i> After a miss, the program makes a strict read that names its watch. The node
+ * adds the key to the watch before it calls the origin. So each change is either included in the
+ * response, or heard of while the key is in the watch. The response says for how long the copy may
+ * be kept, as for a copy of the node. A node that does not have the watch, or has no subscription,
+ * leaves that out, and the program keeps nothing. Absences are never kept.
+ *
+ * <p><i>A change.</i> When the node hears of a change, it takes the key out of each watch that has
+ * it, and gives that watch a notice. A repair does so for all keys of the partition, and the loss
+ * of the subscription for all keys. The program drops the copy, and does not keep the response to a
+ * read of the key that is in flight. A notice that is older than the copy only costs a miss.
+ *
+ * <p><i>The bound of staleness.</i> The response to a poll has all open notices, and the time from
+ * the arrival of the poll to the end of the node's proof, less one hundredth for a slower clock.
+ * The program follows the notices, and then counts that time from the moment when it sent the poll.
+ * So its lease never outlives the proof, however late the response is. The node gives its notices
+ * before it renews its proof, so the program has no copy that was outdated at the time of that
+ * proof. A hit reads the clock and checks the lease before it looks up the copy. So a program that
+ * is stopped or cut off, or whose node is, serves nothing older than the maximum silence. If no
+ * node knows its watch any more, it drops all copies and opens another.
+ *
+ * <p>A hit reads only the monotonic clock, which may stop while the machine is suspended. The Java
+ * client compares it with the wall clock ten times a second, and drops all copies after a
+ * suspension. It can serve old copies until the first such comparison.
+ *
+ * <p><i>Strict writes.</i> Each notice remembers the end of the last lease that was given without
+ * it. A node acknowledges a question only when, for each open notice of that partition, the program
+ * has acknowledged the notice, has closed its watch, or that lease has ended. The writer's own node
+ * gives notice of the key itself, and waits in the same way. So no write waits for a program that
+ * has no notice, and a program that is dead delays writes only until its lease ends. A question
+ * names no key, so during that time it also delays the writes of other keys in a partition where
+ * one of its keys has changed.
+ *
+ * <p>If a node does not acknowledge, the writer waits until the node's proof from before the write
+ * has ended, and with it every lease from that proof. For this the node stays registered as long as
+ * a lease runs. A node that stops gives notice of all keys, and ends its registration only when
+ * they are acknowledged or the leases have ended. A node that has started again knows nothing of
+ * the leases that it gave before, so it acknowledges nothing until its process is as old as the
+ * maximum silence. The messages between the nodes are the same with and without programs, so a
+ * writer of release 0.3 waits for programs too.
+ *
+ * <p><i>No older version after a newer one.</i> The reads of a program that keeps copies are
+ * strict, whichever node gets them, so none is older than what the program saw before it began.
+ * Each response drops a copy with another version, and keeps the reads in flight from storing one.
+ * The end of every other call of the program for the key, such as its own write, drops the copy
+ * before the caller continues.
+ *
+ * <p><i>Limits.</i> A program does not report the copies that it evicts. A watch has at most twice
+ * as many keys as its program has copies, and all watches of a node have a common limit. To make
+ * room, the node gives notice of the key that was read longest ago. More than 1,000 open notices
+ * become one for all keys. A watch is forgotten when it has had no poll and no lease for five times
+ * the maximum silence.
+ *
+ * <h2>Races between nodes, and why they are harmless</h2>
  *
  * <ol>
  *   <li><i>A read races with a write of another node.</i> The node creates the ticket before it
@@ -244,6 +313,7 @@
  * <p>{@code SimulationTest} produces all these races in random order. It checks the bound of
  * staleness and the guarantee of strict writes. It also checks that no reader sees a version older
  * than one that it saw before or that its node wrote, and that all nodes agree when nothing is in
- * flight any more.
+ * flight any more. {@code ProgramSimulationTest} adds programs with the copies of the real client,
+ * and nodes that start again.
  */
 package selaras.cache;

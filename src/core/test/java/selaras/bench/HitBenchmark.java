@@ -28,6 +28,7 @@ import selaras.cache.Mesi;
 import selaras.cache.Origin;
 import selaras.cache.Partitions;
 import selaras.cache.Put;
+import selaras.cache.WatchLimits;
 import selaras.cache.WriteOutcome;
 import selaras.cluster.NodeId;
 import selaras.store.Fence;
@@ -62,7 +63,9 @@ public class HitBenchmark {
     lru = new LruCache<>(CAPACITY);
     caffeine = Caffeine.newBuilder().maximumSize(CAPACITY).build();
     Duration hour = Duration.ofHours(1);
-    var settings = new CacheSettings(CAPACITY, new Partitions(128), hour, Duration.ZERO, hour);
+    var settings =
+        new CacheSettings(
+            CAPACITY, new Partitions(128), hour, Duration.ZERO, hour, new WatchLimits(3, 2, 4));
     coherent =
         new CoherentCache(
             new NodeId("node-1"), settings, new Nowhere(), System::nanoTime, Runnable::run);

@@ -184,7 +184,8 @@ class CacheCoherenceTest extends LoneNode {
     cache.invalidations().confirmed(nanos, model.sequences());
     sourceOf("a");
     long sequence = change("a", "2");
-    assertThat(cache.invalidations().asked(PARTITIONS.of("a"), sequence)).isEqualTo(sequence);
+    assertThat(cache.invalidations().asked(PARTITIONS.of("a"), sequence))
+        .isCompletedWithValue(sequence);
     assertThat(get("a")).extracting("value").isEqualTo("2");
   }
 

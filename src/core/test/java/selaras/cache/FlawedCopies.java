@@ -41,7 +41,13 @@ final class FlawedCopies extends LocalCopies {
   }
 
   @Override
-  public long asked(int partition, long sequence) {
-    return flaw == Flaw.EARLY_ASSENT ? sequence : super.asked(partition, sequence);
+  public CompletableFuture<Long> asked(int partition, long sequence) {
+    if (flaw == Flaw.EARLY_ASSENT) {
+      return CompletableFuture.completedFuture(sequence);
+    }
+    CompletableFuture<Long> current = super.asked(partition, sequence);
+    return flaw == Flaw.ASSENT_WITHOUT_PROGRAMS
+        ? CompletableFuture.completedFuture(sequence)
+        : current;
   }
 }

@@ -34,7 +34,8 @@ abstract class LoneNode {
   final CoherentCache cache = cache(Duration.ZERO);
 
   CoherentCache cache(Duration absentAge) {
-    var settings = new CacheSettings(CAPACITY, PARTITIONS, AGE, absentAge, SILENCE);
+    var settings =
+        new CacheSettings(CAPACITY, PARTITIONS, AGE, absentAge, SILENCE, new WatchLimits(3, 2, 4));
     return new CoherentCache(new NodeId("node-1"), settings, new Calls(), () -> nanos, shared::add);
   }
 

@@ -35,6 +35,7 @@ final class SimulatedNode {
 
   static final Duration SILENCE = Duration.ofMillis(30);
   private static final int CAPACITY = 2;
+  private static final WatchLimits WATCHES = new WatchLimits(10, 10, 5);
 
   final String name;
   final CoherentCache cache;
@@ -67,7 +68,7 @@ final class SimulatedNode {
     this.origin = origin;
     this.world = world;
     Duration hour = Duration.ofHours(1);
-    var settings = new CacheSettings(CAPACITY, partitions, hour, hour, SILENCE);
+    var settings = new CacheSettings(CAPACITY, partitions, hour, hour, SILENCE, WATCHES);
     Origin asked = new Calls();
     this.copies = new FlawedCopies(flaw, new NodeId(name), settings, asked, world);
     this.cache = new CoherentCache(copies, settings, asked, world::nanos, Runnable::run);

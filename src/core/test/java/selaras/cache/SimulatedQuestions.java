@@ -62,7 +62,13 @@ final class SimulatedQuestions {
   }
 
   private void assent(SimulatedNode asked, SimulatedNode writer, int partition, long sequence) {
-    long heard = asked.copies.asked(partition, sequence);
+    asked
+        .copies
+        .asked(partition, sequence)
+        .thenAccept(heard -> acknowledge(asked, writer, partition, heard));
+  }
+
+  private void acknowledge(SimulatedNode asked, SimulatedNode writer, int partition, long heard) {
     underWay.add(
         () -> {
           if (writer.connected) {

@@ -2,6 +2,7 @@ package selaras.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -16,10 +17,11 @@ import selaras.store.Fence;
  * A simulation of several nodes and one origin, which runs one step at a time. The seed decides
  * everything that happens: calls are carried out and answered in any order, or their responses are
  * lost; messages are late, lost, repeated or out of order; nodes stop and continue; connections are
- * lost; time passes; entries expire.
+ * lost; time passes; entries expire. With programs, nodes also die and start again at once.
  */
 final class Simulation implements SimulatedNode.World {
   private static final int NODES = 3;
+  private static final int PROGRAMS = 3;
   private static final List<String> KEYS = List.of("a", "b", "c|d");
   private static final Partitions PARTITIONS = new Partitions(2);
 
@@ -40,6 +42,10 @@ final class Simulation implements SimulatedNode.World {
   private final Timeline timeline =
       new Timeline(KEYS, SimulatedNode.SILENCE, key -> origin.version(key));
   private final SimulatedReaders readers = new SimulatedReaders(timeline);
+  private final List<SimulatedProgram> programs = new ArrayList<>();
+  private final boolean reliable;
+  private final Flaw flaw;
+  private long programHits;
   private long nanos = 1;
   private int values;
   private long token = 1;
@@ -49,17 +55,33 @@ final class Simulation implements SimulatedNode.World {
    */
   Simulation(long seed, boolean reliable, Flaw flaw) {
     this.random = new SplittableRandom(seed);
+    this.reliable = reliable;
+    this.flaw = flaw;
     for (int i = 1; i <= NODES; i++) {
-      Wire wire = new Wire(random, reliable);
-      nodes.add(new SimulatedNode("node-" + i, PARTITIONS, origin, wire, flaw, this));
+      nodes.add(newNode("node-" + i));
     }
     this.questions = new SimulatedQuestions(random, nodes, underWay, this::nanos);
+  }
+
+  private SimulatedNode newNode(String name) {
+    return new SimulatedNode(name, PARTITIONS, origin, new Wire(random, reliable), flaw, this);
+  }
+
+  /** Runs with programs that keep copies, and returns the number of their hits. */
+  long runWithPrograms(int steps) {
+    for (int i = 1; i <= PROGRAMS; i++) {
+      programs.add(
+          new SimulatedProgram("program-" + i, random, nodes, timeline, flaw, this::nanos));
+    }
+    run(steps);
+    return programHits;
   }
 
   void run(int steps) {
     nodes.forEach(this::connect);
     for (int step = 0; step < steps; step++) {
       step();
+      stepPrograms();
       runLimits();
       timeline.recordStates(nanos);
       checkHits("step " + step);
@@ -117,6 +139,40 @@ final class Simulation implements SimulatedNode.World {
     } else if (!node.stalled) {
       step(node, key, dice);
     }
+  }
+
+  private void stepPrograms() {
+    if (programs.isEmpty()) {
+      return;
+    }
+    if (random.nextInt(500) == 0) {
+      restart(random.nextInt(NODES));
+    }
+    // the programs would otherwise make calls faster than the origin carries them out
+    executeOne();
+    SimulatedNode node = nodes.get(random.nextInt(NODES));
+    if (!node.stalled) {
+      answerOne(node);
+      node.wire.deliverOne();
+    }
+    timeline.recordStates(nanos);
+    programs.get(random.nextInt(PROGRAMS)).step(KEYS.get(random.nextInt(KEYS.size())));
+  }
+
+  /** Replaces a node by a new process with the same name, which knows nothing. */
+  private void restart(int index) {
+    SimulatedNode dead = nodes.get(index);
+    dead.connected = false;
+    while (calls.stream().anyMatch(call -> call.node == dead)) {
+      lose(dead);
+    }
+    orphans.removeIf(call -> call.node == dead);
+    SimulatedNode fresh = newNode(dead.name);
+    if (flaw != Flaw.EARLIER_LEASES_FORGOTTEN) {
+      fresh.cache.watches().awaitEarlierLeases(Duration.ZERO);
+    }
+    nodes.set(index, fresh);
+    connect(fresh);
   }
 
   private void step(SimulatedNode node, String key, int dice) {
@@ -316,8 +372,11 @@ final class Simulation implements SimulatedNode.World {
     }
   }
 
-  /** Checks the copy that a read of any key would return now at any node that is not stopped. */
+  /** Checks the copy that a read of any key would return now in any node or program that runs. */
   private void checkHits(String when) {
+    for (SimulatedProgram program : programs) {
+      programHits += KEYS.stream().filter(key -> program.checkHit(key, when)).count();
+    }
     for (SimulatedNode node : nodes) {
       for (String key : KEYS) {
         Copy copy = node.stalled ? null : node.copies.get(key);

@@ -5,6 +5,7 @@ import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.annotation.WebListener;
 import java.lang.System.Logger.Level;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -68,6 +69,10 @@ public class Node implements ServletContextListener {
     parts.seriesStarter.start();
     parts.lockMirror.start(parts.settings.mirrorInterval);
     parts.store.startChecks();
+    parts
+        .cache
+        .watches()
+        .awaitEarlierLeases(Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()));
     parts.invalidationListener.start();
     parts.housekeeper.start(parts.settings.sweepInterval);
     parts.transactionKeeper.start(parts.queueTimer);
@@ -93,6 +98,8 @@ public class Node implements ServletContextListener {
    */
   private void leave() {
     LOG.log(Level.INFO, "{0} stops", parts.topology.self());
+    // first, since the programs acknowledge this with a call
+    parts.cache.watches().stop();
     Parts.STATE.stopping();
     try {
       Thread.sleep(parts.settings.stopNotice);
@@ -132,6 +139,8 @@ public class Node implements ServletContextListener {
     // this drops all cached copies; the origin still removes them from the directory, so it is
     // closed later
     parts.invalidationListener.close();
+    // strict writers must know this node as long as a program has a lease from it
+    parts.cache.watches().stop().join();
     parts.cacheOrigin.close();
     parts.lockMirror.close();
     parts.seriesStarter.close();

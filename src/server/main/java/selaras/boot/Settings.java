@@ -21,6 +21,7 @@ import selaras.access.Tokens;
 import selaras.access.jwt.JwtSettings;
 import selaras.cache.CacheSettings;
 import selaras.cache.Partitions;
+import selaras.cache.WatchLimits;
 import selaras.cache.redis.ChannelSettings;
 import selaras.cluster.Topology;
 import selaras.consensus.GroupCommit;
@@ -159,7 +160,11 @@ final class Settings extends ConfigReader {
           new Partitions(number("cache.partitions", 1, 4_096)),
           millis("cache.copy.max_age_ms"),
           millis("cache.absent.max_age_ms", 0),
-          millis("cache.silence.max_ms"));
+          millis("cache.silence.max_ms"),
+          new WatchLimits(
+              number("cache.watches.max"),
+              (int) share.of(number("cache.watches.max")),
+              number("cache.watches.keys.max")));
 
   final ChannelSettings cacheChannels =
       new ChannelSettings(

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import selaras.access.Role;
 import selaras.web.access.SqsCalls;
 import selaras.web.cache.CacheResource;
+import selaras.web.cache.WatchResource;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.FastPath;
@@ -78,6 +79,7 @@ public class FastPathDispatcher {
       QueueResource queues,
       TopicResource topics,
       CacheResource cache,
+      WatchResource watches,
       AwsEndpoint aws)
       throws NoSuchMethodException {
     this.log = log;
@@ -86,6 +88,7 @@ public class FastPathDispatcher {
     add(QueueResource.class, queues);
     add(TopicResource.class, topics);
     add(CacheResource.class, cache);
+    add(WatchResource.class, watches);
     Method anyAction = AwsEndpoint.class.getMethod("answer", Call.class);
     this.aws = new Route(new Operation("POST", "/", Role.READER), aws, anyAction);
   }

@@ -103,6 +103,9 @@ final class OpenApiIT {
     if (method.equals("delete") && path.startsWith("/queue/dead/")) {
       address = withDeadLetter(address, ids.receipt());
     }
+    if (path.startsWith("/cache-watch/")) {
+      address = "/cache-watch/" + post("/cache-watch", "{'capacity':1}").string("watch_id");
+    }
     if (document.isStream(operation)) {
       follow(address);
     } else {

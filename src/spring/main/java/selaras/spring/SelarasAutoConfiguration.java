@@ -1,5 +1,6 @@
 package selaras.spring;
 
+import io.micrometer.core.instrument.binder.MeterBinder;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -19,6 +20,7 @@ import org.springframework.integration.support.locks.LockRegistry;
 import selaras.client.JsonFormat;
 import selaras.client.Options;
 import selaras.client.Selaras;
+import selaras.client.micrometer.LocalCacheMetrics;
 import selaras.client.shedlock.SelarasLockProvider;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -96,6 +98,17 @@ public class SelarasAutoConfiguration {
     @Bean
     static CacheHints selarasCacheHints() {
       return new CacheHints();
+    }
+  }
+
+  /** For applications with Micrometer. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterBinder.class)
+  static class Metrics {
+    @Bean
+    @ConditionalOnMissingBean(name = "selarasLocalCacheMetrics")
+    MeterBinder selarasLocalCacheMetrics(ObjectProvider<Selaras> client) {
+      return registry -> client.ifUnique(its -> new LocalCacheMetrics(its).bindTo(registry));
     }
   }
 

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import selaras.client.Options;
 
@@ -35,8 +36,18 @@ public record SelarasProperties(
    * The properties of Spring's caches.
    *
    * @param timeToLive how long the cluster keeps a value; it has no caches for Spring without this
+   * @param localCopies how many copies of cached values the application keeps in its own heap
    */
-  public record Cache(Duration timeToLive) {}
+  public record Cache(Duration timeToLive, @DefaultValue("0") int localCopies) {
+    /** Creates the properties; Spring binds them with this constructor. */
+    @ConstructorBinding
+    public Cache {}
+
+    /** Creates the properties of an application that keeps no copies. */
+    public Cache(Duration timeToLive) {
+      this(timeToLive, 0);
+    }
+  }
 
   /**
    * The properties of the methods with {@link QueueWorker}.
@@ -49,7 +60,7 @@ public record SelarasProperties(
 
   /** Returns the options of a client with these properties. */
   Options options() {
-    Options options = Options.defaults();
+    Options options = Options.defaults().withLocalCache(cache == null ? 0 : cache.localCopies());
     options = token == null ? options : options.withToken(token);
     options = authority == null ? options : options.withAuthority(authority);
     options = name == null ? options : options.withName(name);

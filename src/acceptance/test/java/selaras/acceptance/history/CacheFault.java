@@ -9,5 +9,9 @@ enum CacheFault {
   /** A node is suspended so briefly that it may continue to serve its cached copies. */
   NODE_PAUSED_BRIEFLY,
   /** Redis is killed and started again. */
-  REDIS_RESTARTED
+  REDIS_RESTARTED,
+  /** A program that keeps copies is suspended for longer than the maximum staleness. */
+  PROGRAM_PAUSED,
+  /** A node is killed, so that the programs have to change to another, and is started again. */
+  NODE_KILLED
 }

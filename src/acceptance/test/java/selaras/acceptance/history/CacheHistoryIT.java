@@ -3,6 +3,7 @@ package selaras.acceptance.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -23,19 +24,21 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisClient;
 import selaras.testing.Answer;
 import selaras.testing.Api;
+import selaras.testing.Eventually;
 import selaras.testing.Pause;
 import selaras.testing.TestCluster;
 
 /**
  * Tests the cache of a real cluster with writers and readers on all nodes, both strict and plain
- * ones, while subscriptions are killed, nodes are suspended and Redis is restarted. {@code
- * -Dselaras.cache.rounds=10} sets how often each fault is injected, and {@code -Dseed=...} the
- * random choices.
+ * ones, and with programs that keep copies. Meanwhile subscriptions are killed, nodes and programs
+ * are suspended, and Redis and a node are restarted. {@code -Dselaras.cache.rounds=10} sets how
+ * often each fault is injected, and {@code -Dseed=...} the random choices.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
@@ -56,10 +59,30 @@ class CacheHistoryIT {
   private final ConcurrentLinkedQueue<String> backwards = new ConcurrentLinkedQueue<>();
   private final AtomicLong values = new AtomicLong();
   private final Map<CacheFault, Integer> faults = new EnumMap<>(CacheFault.class);
+  private final List<CacheProgram> programs = new ArrayList<>();
+  private final List<CacheProgram.Read> programReads = new ArrayList<>();
   private volatile boolean over;
 
   @BeforeAll
-  void record() throws Exception {
+  void record(@TempDir Path directory) throws Exception {
+    try {
+      for (String name : List.of("ann", "bob")) {
+        programs.add(new CacheProgram(directory, name, cluster.addresses(), keys));
+      }
+      Eventually.holds(
+          "the programs read",
+          Duration.ofMinutes(2),
+          () -> programs.stream().noneMatch(program -> program.reads().isEmpty()));
+      recordCalls();
+    } finally {
+      programs.forEach(CacheProgram::close);
+    }
+    programs.forEach(program -> programReads.addAll(program.reads()));
+    programReads.forEach(
+        read -> observer.read(read.key(), read.version(), read.invoked() - origin, read.client()));
+  }
+
+  private void recordCalls() throws Exception {
     List<Future<?>> clients = new ArrayList<>();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (int node : TestCluster.NODES) {
@@ -128,6 +151,17 @@ class CacheHistoryIT {
         cluster.killRedis();
         Pause.millis(500);
         cluster.startRedis();
+      }
+      case PROGRAM_PAUSED -> {
+        CacheProgram program = programs.get(node % programs.size());
+        program.signal("STOP");
+        Pause.millis(MAX_STALENESS.toMillis() + 1_000);
+        program.signal("CONT");
+      }
+      case NODE_KILLED -> {
+        cluster.kill(node);
+        Pause.millis(MAX_STALENESS.toMillis() + 500);
+        cluster.start(node);
       }
     }
   }
@@ -255,6 +289,20 @@ class CacheHistoryIT {
   @Test
   void plainReads_byOneReaderOfOneNode_neverGoBackwards() {
     assertThat(backwards).as("seed " + seed).isEmpty();
+  }
+
+  @Test
+  void readsOfAProgram_atAnyNode_neverGoBackwards() {
+    Map<String, Long> seen = new HashMap<>();
+    assertThat(programReads)
+        .filteredOn(
+            read ->
+                seen.merge(read.client() + read.key(), read.version(), Math::max) > read.version())
+        .as("seed " + seed)
+        .isEmpty();
+    long hits = programReads.stream().filter(CacheProgram.Read::isHit).count();
+    System.out.printf("programs: %d reads, %d hits%n", programReads.size(), hits);
+    assertThat(hits).isGreaterThan(100);
   }
 
   @Test

@@ -99,10 +99,10 @@ public final class CachePart {
       return found.content().filter(content -> format.isForKey(content.keyId()));
     }
 
-    private Optional<Object> value(Content content) {
+    private Optional<Object> value(Found found, Content content) {
       return format
           .typeNamed(content.type())
-          .flatMap(type -> client.json().read(key, content.json(), type));
+          .flatMap(type -> client.json().read(key, found.entry(), content.json(), type));
     }
 
     /**
@@ -152,7 +152,13 @@ public final class CachePart {
         Optional<Object> present =
             ownContent(found)
                 .flatMap(
-                    its -> value(its).or(() -> client.json().read(key, its.json(), Object.class)));
+                    its ->
+                        value(found, its)
+                            .or(
+                                () ->
+                                    client
+                                        .json()
+                                        .read(key, found.entry(), its.json(), Object.class)));
         if (present.isPresent()) {
           return present;
         }
@@ -175,7 +181,7 @@ public final class CachePart {
     private Look(Access access, Found found) {
       this.access = access;
       this.found = found;
-      this.value = access.ownContent(found).flatMap(access::value);
+      this.value = access.ownContent(found).flatMap(content -> access.value(found, content));
     }
 
     /** Returns the cached value, or empty if there is none. */

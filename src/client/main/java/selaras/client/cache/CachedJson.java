@@ -39,9 +39,9 @@ public final class CachedJson {
   }
 
   /** Returns a cached value, or empty if it has another type, as after an update of a program. */
-  Optional<Object> read(String key, JsonElement json, Type type) {
+  Optional<Object> read(String key, StoredValue entry, JsonElement part, Type type) {
     try {
-      return Optional.ofNullable(reader.apply("" + json, type));
+      return Optional.ofNullable(entry.partAs(part, type, reader));
     } catch (RuntimeException e) {
       LOG.log(Level.INFO, () -> "the cached value of " + key + " is no " + type.getTypeName(), e);
       return Optional.empty();

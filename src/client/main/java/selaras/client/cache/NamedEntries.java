@@ -1,12 +1,13 @@
 package selaras.client.cache;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +17,6 @@ import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.LogLimit;
 import selaras.client.http.Names;
-import selaras.client.http.Transport;
 
 /**
  * The calls that read and write the entries of one named cache. No method blocks. Thread-safe.
@@ -35,8 +35,9 @@ public final class NamedEntries {
   /** The divisor of the time to live that gives its random extension. */
   private static final int JITTER = 10;
 
-  private final String name;
-  private final Transport transport;
+  private final String generationKey;
+  private final String prefix;
+  private final CacheCalls calls;
   private final CallTimeouts patient;
   private final UnaryOperator<Answer> successful;
   private final LogLimit logLimit = new LogLimit();
@@ -48,9 +49,10 @@ public final class NamedEntries {
    * @param successful throws the exception for a refusal
    */
   public NamedEntries(
-      String name, Transport transport, Duration timeout, UnaryOperator<Answer> successful) {
-    this.name = name;
-    this.transport = transport;
+      String name, CacheCalls calls, Duration timeout, UnaryOperator<Answer> successful) {
+    this.generationKey = "::" + name;
+    this.prefix = name + "::";
+    this.calls = calls;
     this.patient = CallTimeouts.of(timeout);
     this.successful = successful;
   }
@@ -62,21 +64,22 @@ public final class NamedEntries {
    * What a read has found.
    *
    * @param generation empty if the cache is unavailable
-   * @param version the version of the entry or of its absence, which each eviction changes
+   * @param entry the entry or its absence, whose version each eviction changes
    */
-  record Found(String key, Optional<String> generation, long version, Optional<Content> content) {
+  record Found(
+      String key, Optional<String> generation, StoredValue entry, Optional<Content> content) {
     static Found nothing(String key) {
-      return new Found(key, Optional.empty(), 0, Optional.empty());
+      return new Found(key, Optional.empty(), new StoredValue(null, 0, 0), Optional.empty());
     }
   }
 
   String generationKey() {
-    return "::" + name;
+    return generationKey;
   }
 
   /** Returns the key of an entry. What the service would not accept is replaced by a hash. */
   String entryKey(String key) {
-    return Names.accepted(name + "::", key);
+    return Names.accepted(prefix, key);
   }
 
   /**
@@ -85,42 +88,43 @@ public final class NamedEntries {
    * @param isStrict whether to read from Redis, and to wait for the whole timeout of the client
    */
   CompletableFuture<Found> read(String key, boolean isStrict) {
+    if (!isStrict) {
+      StoredValue generation = calls.peek(generationKey);
+      // without the generation this is a miss, whether or not the entry has a copy
+      StoredValue entry = calls.copyOf(generation == null ? generationKey : key);
+      if (generation != null && entry != null) {
+        return CompletableFuture.completedFuture(found(key, generation, entry));
+      }
+    }
     return read(key, isStrict, isStrict ? patient : QUICK, 1);
   }
 
   private CompletableFuture<Found> read(
       String key, boolean isStrict, CallTimeouts timeouts, int attempt) {
-    JsonArray keys = new JsonArray();
-    keys.add(generationKey());
-    keys.add(key);
-    JsonObject body = new JsonObject();
-    body.add("keys", keys);
-    if (isStrict) {
-      body.addProperty("consistency", "strict");
-    }
-    return transport
-        .send(ApiCall.post("/cache/get", body), timeouts)
+    return calls
+        .read(List.of(generationKey(), key), isStrict, timeouts)
         .exceptionally(noAnswer -> null)
         .thenCompose(
             answer ->
                 answer == null || answer.status() == TOO_MANY
                     ? CompletableFuture.completedFuture(Found.nothing(key))
-                    : found(key, successful.apply(answer).body(), timeouts, attempt));
+                    : found(key, StoredValue.allOf(successful.apply(answer)), timeouts, attempt));
+  }
+
+  private static Found found(String key, StoredValue generation, StoredValue entry) {
+    String present = generation.json().getAsString();
+    return new Found(key, Optional.of(present), entry, content(entry.json(), present));
   }
 
   private CompletableFuture<Found> found(
-      String key, JsonObject all, CallTimeouts timeouts, int attempt) {
-    long version = version(all, key);
-    Optional<String> generation =
-        entry(all, generationKey()).map(entry -> entry.get("value").getAsString());
+      String key, Map<String, StoredValue> all, CallTimeouts timeouts, int attempt) {
+    StoredValue generation = all.get(generationKey());
+    StoredValue entry = all.get(key);
     if (generation.isPresent()) {
-      Optional<Content> content =
-          entry(all, key).flatMap(entry -> content(entry.get("value"), generation.get()));
-      return CompletableFuture.completedFuture(new Found(key, generation, version, content));
+      return CompletableFuture.completedFuture(found(key, generation, entry));
     }
     String next = randomId();
-    JsonObject first =
-        body(generationKey(), new JsonPrimitive(next), version(all, generationKey()));
+    JsonObject first = body(generationKey(), new JsonPrimitive(next), generation.version());
     return writeOrLog(first, timeouts)
         .thenCompose(
             outcome -> {
@@ -129,7 +133,7 @@ public final class NamedEntries {
               }
               Optional<String> begun = Optional.of(next).filter(id -> outcome == Written.STORED);
               return CompletableFuture.completedFuture(
-                  new Found(key, begun, version, Optional.empty()));
+                  new Found(key, begun, entry, Optional.empty()));
             });
   }
 
@@ -143,20 +147,6 @@ public final class NamedEntries {
 
   private static String text(JsonObject stored, String member) {
     return stored.get(member) instanceof JsonPrimitive text ? text.getAsString() : "";
-  }
-
-  private static Optional<JsonObject> entry(JsonObject all, String key) {
-    return all.getAsJsonArray("entries").asList().stream()
-        .map(JsonElement::getAsJsonObject)
-        .filter(entry -> entry.get("key").getAsString().equals(key))
-        .findFirst();
-  }
-
-  private static long version(JsonObject all, String key) {
-    return entry(all, key)
-        .map(found -> found.get("version"))
-        .orElseGet(() -> all.getAsJsonObject("absent_versions").get(key))
-        .getAsLong();
   }
 
   /** The outcome of a write. */
@@ -176,7 +166,7 @@ public final class NamedEntries {
     JsonObject body = body(read, content, ttl);
     body.addProperty("consistency", "strict");
     // with an id, since a retry must not conflict with the first attempt
-    return transport.send(ApiCall.post("/cache", body).withRequestId(), patient);
+    return calls.send(read.key(), ApiCall.post("/cache", body).withRequestId(), patient);
   }
 
   /** Returns whether a write has stored its entry, and throws if it was refused. */
@@ -192,7 +182,7 @@ public final class NamedEntries {
       stored.addProperty("key", content.keyId());
       stored.addProperty("type", content.type());
     }
-    JsonObject body = body(read.key(), stored, read.version());
+    JsonObject body = body(read.key(), stored, read.entry().version());
     body.addProperty("ttl_ms", ttl.toMillis());
     body.addProperty("ttl_jitter_ms", ttl.toMillis() / JITTER);
     return body;
@@ -207,8 +197,8 @@ public final class NamedEntries {
   }
 
   private CompletableFuture<Written> writeOrLog(JsonObject body, CallTimeouts timeouts) {
-    return transport
-        .send(ApiCall.post("/cache", body), timeouts)
+    return calls
+        .send(text(body, "key"), ApiCall.post("/cache", body), timeouts)
         .handle(
             (answer, failure) -> {
               if (answer != null && (answer.isSuccess() || answer.isProblem("version-conflict"))) {

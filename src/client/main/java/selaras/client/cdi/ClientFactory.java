@@ -11,13 +11,15 @@ import selaras.client.Selaras;
 
 /**
  * Creates the client of an application from the properties {@code selaras.nodes}, {@code
- * selaras.token}, {@code selaras.authority} and {@code selaras.name} of MicroProfile Config.
+ * selaras.token}, {@code selaras.authority}, {@code selaras.name} and {@code
+ * selaras.cache.local-copies} of MicroProfile Config.
  */
 final class ClientFactory {
   static final String MISSING =
       "set selaras.nodes (or the environment variable SELARAS_NODES) to the addresses of the nodes";
 
   private static final String NODES = "selaras.nodes";
+  private static final String LOCAL_COPIES = "selaras.cache.local-copies";
 
   private ClientFactory() {}
 
@@ -51,6 +53,8 @@ final class ClientFactory {
     if (authority.isPresent()) {
       options = options.withAuthority(Path.of(authority.get()));
     }
+    int copies = ConfigProvider.getConfig().getOptionalValue(LOCAL_COPIES, Integer.class).orElse(0);
+    options = options.withLocalCache(copies);
     return Selaras.connect(nodes, options);
   }
 }

@@ -33,6 +33,7 @@ final class OwnResponses {
           entry("subscriptions", List.of("subscription", "subscriptions")),
           entry("topics", List.of("topics")),
           entry("cache", List.of("key", "entries", "results", "hit_rate")),
+          entry("cache-watch", List.of("watch_id")),
           entry("transactions", List.of("transaction_id", "transactions")),
           entry("role", List.of("role")),
           entry("status", List.of("node_id")),

@@ -5,6 +5,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The in-memory cache. If a key is absent, the response has the version of its absence. Each write
@@ -13,21 +15,36 @@ import java.util.Map;
 final class CacheBook {
   private static final long THIRTY_DAYS = 2_592_000_000L;
 
+  /** Not 0, which as a condition only asks that the key is absent. */
+  private static final long NEVER_CHANGED = 1_000_000_000_000L;
+
   private final Map<String, Entry> entries = new HashMap<>();
   private final Map<String, Long> versions = new HashMap<>();
+  private final CacheWatches watches;
   private long lastVersion;
 
   private record Entry(JsonElement value, long until) {}
 
-  Reply call(CallArguments call, long now) {
+  CacheBook(CacheWatches watches) {
+    this.watches = watches;
+  }
+
+  void call(CallArguments call, CompletableFuture<Reply> answer, long now) {
     if (call.isFor("POST", "cache", "get")) {
-      return readSeveral(call.members().getAsJsonArray("keys"), now);
+      answer.complete(readSeveral(call, now));
+    } else if (call.method().equals("GET")) {
+      answer.complete(read(call.lastSegment("key"), now));
+    } else {
+      boolean removes = call.method().equals("DELETE");
+      String key = removes ? call.lastSegment("key") : call.name("key");
+      Reply reply = removes ? remove(key, now) : write(call, now);
+      watches.changed(key);
+      if (call.optionalName("consistency").equals(Optional.of("strict"))) {
+        watches.replyWhenDropped(key, reply, answer, now);
+      } else {
+        answer.complete(reply);
+      }
     }
-    return switch (call.method()) {
-      case "GET" -> read(call.lastSegment("key"), now);
-      case "DELETE" -> remove(call.lastSegment("key"), now);
-      default -> write(call, now);
-    };
   }
 
   private boolean isPresent(String key, long now) {
@@ -35,7 +52,7 @@ final class CacheBook {
   }
 
   private Reply read(String key, long now) {
-    long version = versions.getOrDefault(key, 0L);
+    long version = versions.getOrDefault(key, NEVER_CHANGED);
     if (!isPresent(key, now)) {
       Reply absent = notFound();
       absent.body().addProperty("version", version);
@@ -48,14 +65,18 @@ final class CacheBook {
     return Reply.success(found);
   }
 
-  private Reply readSeveral(JsonArray keys, long now) {
+  private Reply readSeveral(CallArguments call, long now) {
     JsonArray found = new JsonArray();
     JsonObject absentVersions = new JsonObject();
-    for (JsonElement key : keys) {
-      Reply entry = read(key.getAsString(), now);
+    for (JsonElement name : call.members().getAsJsonArray("keys")) {
+      String key = CallArguments.checked("keys", name.getAsString());
+      Reply entry = read(key, now);
       if (entry.status() == 404) {
-        absentVersions.add(key.getAsString(), entry.body().get("version"));
+        absentVersions.add(key, entry.body().get("version"));
       } else {
+        if (call.optionalName("watch_id").filter(id -> watches.add(id, key)).isPresent()) {
+          entry.body().addProperty("keep_ms", entries.get(key).until() - now);
+        }
         found.add(entry.body());
       }
     }
@@ -71,14 +92,17 @@ final class CacheBook {
 
   private Reply write(CallArguments call, long now) {
     String key = call.name("key");
-    long version = versions.getOrDefault(key, 0L);
-    if (call.number("if_version", version, 0, Long.MAX_VALUE) != version) {
+    long version = versions.getOrDefault(key, NEVER_CHANGED);
+    long required = call.number("if_version", version, 0, Long.MAX_VALUE);
+    if (required != version && (required != 0 || isPresent(key, now))) {
       throw new Refusal(409, "version conflict", "the entry has another version");
     }
     long until = now + call.number("ttl_ms", THIRTY_DAYS, 1, THIRTY_DAYS);
     entries.put(key, new Entry(call.members().get("value"), until));
     versions.put(key, ++lastVersion);
-    return Reply.success();
+    JsonObject written = new JsonObject();
+    written.addProperty("version", lastVersion);
+    return Reply.success(written);
   }
 
   private Reply remove(String key, long now) {

@@ -31,7 +31,9 @@ public final class InMemoryService {
   private final TopicCalls topics = new TopicCalls(queues);
   private final TransactionCalls transactions = new TransactionCalls(queues, topics);
   private final TemporaryCalls temporaries = new TemporaryCalls(queues, topics);
-  private final CacheBook cache = new CacheBook();
+  private final CacheWatches watches = new CacheWatches();
+  private final CacheBook cache = new CacheBook(watches);
+  private final SeenFences fences = new SeenFences();
   private final long begun = System.nanoTime();
   private long wakesAt = Long.MAX_VALUE;
 
@@ -70,13 +72,15 @@ public final class InMemoryService {
   }
 
   private void carryOut(CallArguments call, CompletableFuture<Reply> answer, long now) {
+    fences.check(call);
     switch (call.path().get(0)) {
       case "lock", "locks", "semaphore", "unlock" -> lockCalls.call(call, answer, now);
       case "queue" -> queues.call(call, answer, now);
       case "topic" -> answer.complete(topics.call(call, now));
       case "transactions" -> answer.complete(transactions.call(call, now));
       case "temporaries", "subscriptions" -> answer.complete(temporaries.call(call, now));
-      case "cache" -> answer.complete(cache.call(call, now));
+      case "cache" -> cache.call(call, answer, now);
+      case "cache-watch" -> watches.call(call, answer, now);
       default -> throw new Refusal(404, "not found", call.path() + " is not a call");
     }
   }
@@ -98,6 +102,7 @@ public final class InMemoryService {
       change.accept(now);
       advance(now);
       long due = Math.min(locks.nextDue(), queues.nextDue());
+      due = Math.min(due, watches.nextDue());
       if (due < wakesAt) {
         wakesAt = due;
         CompletableFuture.delayedExecutor(due + 1 - now, TimeUnit.MILLISECONDS, threads)
@@ -111,6 +116,7 @@ public final class InMemoryService {
   private void advance(long now) {
     locks.advance(now);
     temporaries.advance(now);
+    watches.advance(now);
     queues.advance(now);
   }
 

@@ -15,6 +15,8 @@ abstract class ClusterContract
         TemporaryCases,
         TransactionCases,
         CacheCases,
+        ValueCases,
+        LocalCacheCases,
         RefusalCases {
   private final List<Selaras> clients = new ArrayList<>();
   private final String prefix = "contract-" + System.nanoTime() + "/";

@@ -152,10 +152,11 @@ public final class InvalidationListener implements SubscriptionListener, AutoClo
     if (channel.equals(answerChannel)) {
       invalidations.acknowledged(node, (int) partition, sequence);
     } else {
-      String text =
-          strictMessage((int) partition, invalidations.asked((int) partition, sequence), self);
+      var current = invalidations.asked((int) partition, sequence);
       if (!node.equals(self)) {
-        acknowledgements.execute(() -> acknowledge(node, text));
+        current.thenAcceptAsync(
+            latest -> acknowledge(node, strictMessage((int) partition, latest, self)),
+            acknowledgements);
       }
     }
   }

@@ -14,6 +14,7 @@ import selaras.cache.Put;
 import selaras.cache.ReadOutcome;
 import selaras.cache.ReadOutcome.Found;
 import selaras.cache.ReadOutcome.Source;
+import selaras.cache.WatchLimits;
 import selaras.cache.WriteOutcome;
 import selaras.cache.WriteOutcome.Written;
 import selaras.cluster.NodeId;
@@ -43,7 +44,13 @@ final class CacheNode implements AutoCloseable {
     var self = new NodeId(name);
     var silence = SILENCE;
     var settings =
-        new CacheSettings(CAPACITY, PARTITIONS, Duration.ofMinutes(5), Duration.ZERO, silence);
+        new CacheSettings(
+            CAPACITY,
+            PARTITIONS,
+            Duration.ofMinutes(5),
+            Duration.ZERO,
+            silence,
+            new WatchLimits(3, 2, 4));
     var channels =
         new ChannelSettings(
             PARTITIONS,

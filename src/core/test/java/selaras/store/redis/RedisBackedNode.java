@@ -15,6 +15,7 @@ import selaras.cache.CoherentCache;
 import selaras.cache.Partitions;
 import selaras.cache.Put;
 import selaras.cache.ReadOutcome;
+import selaras.cache.WatchLimits;
 import selaras.cache.WriteOutcome;
 import selaras.cache.redis.ChannelSettings;
 import selaras.cache.redis.InvalidationListener;
@@ -100,7 +101,13 @@ final class RedisBackedNode implements AutoCloseable {
     cache =
         new CoherentCache(
             self,
-            new CacheSettings(100, PARTITIONS, Duration.ofMinutes(5), Duration.ZERO, SILENCE),
+            new CacheSettings(
+                100,
+                PARTITIONS,
+                Duration.ofMinutes(5),
+                Duration.ZERO,
+                SILENCE,
+                new WatchLimits(3, 2, 4)),
             origin,
             System::nanoTime,
             answers);

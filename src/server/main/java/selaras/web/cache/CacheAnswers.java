@@ -92,6 +92,7 @@ final class CacheAnswers {
         .withJson("value", found.value())
         .with("source", found.source().name().toLowerCase(Locale.ROOT))
         .with("state", found.state())
-        .with("version", found.version());
+        .with("version", found.version())
+        .withPositive("keep_ms", found.keepMillis());
   }
 }

@@ -11,6 +11,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -81,18 +82,27 @@ public class CacheResource {
   @POST
   @Path("/get")
   @Consumes(MediaType.APPLICATION_JSON)
+  @FastPath
   @RequiresRole(Role.READER)
-  @Reads(body = "keys consistency")
+  @Reads(body = "keys consistency watch_id")
   public CompletionStage<JsonAnswer> getAll(Body body) {
     CacheRequests.Keys keys = CacheRequests.keys(body, limits);
-    List<String> possible = keys.possible();
-    boolean strict = isStrict(body);
-    int chars = limits.batchChars();
-    largeResponses.requireRoomForValues();
-    var outcomes = strict ? cache.getAllStrictly(possible, chars) : cache.getAll(possible, chars);
+    var outcomes = readAll(keys.possible(), body);
     return largeResponses
         .ofValues(outcomes, those -> those.values().stream().mapToLong(ReadOutcome::chars).sum())
         .thenApply(those -> CacheAnswers.batch(keys, those));
+  }
+
+  private CompletableFuture<Map<String, ReadOutcome>> readAll(List<String> keys, Body body) {
+    boolean strict = isStrict(body);
+    Optional<String> watch =
+        body.optionalName(WatchResource.ID).map(id -> body.call().own(WatchResource.ID, id));
+    int chars = limits.batchChars();
+    largeResponses.requireRoomForValues();
+    if (watch.isPresent()) {
+      return cache.getAllWatched(watch.get(), keys, chars);
+    }
+    return strict ? cache.getAllStrictly(keys, chars) : cache.getAll(keys, chars);
   }
 
   @GET

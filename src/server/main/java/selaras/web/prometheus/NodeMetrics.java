@@ -170,6 +170,12 @@ class NodeMetrics {
         "silence_seconds",
         "Time since the last proof that no message is missing; no copy is staler. -1: no proof.",
         its -> its.connected() ? its.proofAgeMs() / MILLIS : -1);
+    copies.gauge(
+        "watches", "Programs that keep copies through this node.", its -> cache.watches().count());
+    copies.gauge(
+        "watched_keys",
+        "Keys that these programs may hold, in all watches together.",
+        its -> cache.watches().keyCount());
   }
 
   private void describeRedis(MetricSet<?> metrics) {

@@ -1,4 +1,4 @@
-package selaras.client;
+package selaras.client.cache;
 
 import java.time.Duration;
 import java.util.Map;
@@ -14,9 +14,9 @@ import selaras.client.exceptions.CallInterruptedException;
  * The values that threads of this process are loading, so that other threads that miss them need
  * not load them too. Safe for use by many threads.
  */
-final class SharedLoads {
+public final class SharedLoads {
   /** Stands for the version if the cache did not respond. */
-  static final long UNKNOWN = -1;
+  public static final long UNKNOWN = -1;
 
   private final Map<String, Load> loads = new ConcurrentHashMap<>();
 
@@ -26,14 +26,14 @@ final class SharedLoads {
    * @param version the version of the absence, which an eviction changes
    * @param begun when the call began, by {@link System#nanoTime}
    */
-  record Miss(String key, long version, long begun) {}
+  public record Miss(String key, long version, long begun) {}
 
   /**
    * A load in progress.
    *
    * @param json completed with the loaded value, or with empty if others have to load it
    */
-  record Load(long version, long begun, CompletableFuture<Optional<String>> json) {
+  public record Load(long version, long begun, CompletableFuture<Optional<String>> json) {
     /**
      * Returns whether a call can use the loaded value. It can if the key was not evicted since the
      * load began, or if the load began after the call.
@@ -45,12 +45,12 @@ final class SharedLoads {
   }
 
   /** Returns the load in progress, or the given one if the caller has to load the value. */
-  Load begin(Miss miss, Load mine) {
+  public Load begin(Miss miss, Load mine) {
     return loads.compute(
         miss.key(), (key, other) -> other != null && other.isFor(miss) ? other : mine);
   }
 
-  void end(Miss miss, Load mine) {
+  public void end(Miss miss, Load mine) {
     loads.remove(miss.key(), mine);
   }
 
@@ -58,7 +58,7 @@ final class SharedLoads {
    * Blocks until the load of another thread has ended. Returns empty if it has failed or takes too
    * long, which also ends a deadlock between the loaders of an application.
    */
-  static Optional<String> await(Load other, Duration atMost) {
+  public static Optional<String> await(Load other, Duration atMost) {
     try {
       return other.json().get(atMost.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {

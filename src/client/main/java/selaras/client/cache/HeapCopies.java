@@ -1,0 +1,242 @@
+package selaras.client.cache;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * The copies in the heap of a program, its reads in flight and its lease: the program's side of the
+ * protocol that the package {@code selaras.cache} of the server describes. It makes no call, so a
+ * simulation can run it one step at a time. Thread-safe.
+ *
+ * <p>A hit takes no lock, reads the clock once, and writes nothing that other threads read unless
+ * it is the copy's first. Copies are evicted by the clock algorithm (Corbató, "A paging experiment
+ * with the Multics system", 1968): one that had a hit since the last round stays for another.
+ *
+ * <p>Caffeine would evict better, but its jar has 1.1 MB, more than the whole client, and the
+ * adapter and the command line would each carry it too. It loads most of its classes by computed
+ * names, so shading cannot leave them out.
+ */
+public final class HeapCopies {
+  private static final class Copy {
+    final StoredValue value;
+    final long expiresAt;
+
+    /** A lost update only lets the copy be evicted a round sooner or later. */
+    boolean wasHit;
+
+    Copy(StoredValue value, long expiresAt) {
+      this.value = value;
+      this.expiresAt = expiresAt;
+    }
+  }
+
+  /** A read in flight, which collects what the program learns about its keys meanwhile. */
+  public static final class Read {
+    private final List<String> keys;
+    private final String watchId;
+    private final long sentAt;
+
+    /** The versions that other reads have found, or {@link #CHANGED}. */
+    private final Map<String, Long> learned = new HashMap<>();
+
+    private Read(List<String> keys, String watchId, long sentAt) {
+      this.keys = keys;
+      this.watchId = watchId;
+      this.sentAt = sentAt;
+    }
+
+    /** Returns the watch that the read has to name. */
+    public Optional<String> watchId() {
+      return Optional.ofNullable(watchId);
+    }
+  }
+
+  /** Stands for a version that no response has. */
+  private static final long CHANGED = -2;
+
+  private final int capacity;
+  private final LongSupplier nanos;
+  private final Map<String, Copy> copies = new ConcurrentHashMap<>();
+  private final Map<String, List<Read>> reads = new HashMap<>();
+  private Iterator<Map.Entry<String, Copy>> hand = Collections.emptyIterator();
+  private String watchId;
+  private long evictions;
+  private long invalidations;
+  private volatile long leaseEnd;
+
+  /**
+   * Creates it without a watch.
+   *
+   * @param nanos a monotonic clock
+   */
+  public HeapCopies(int capacity, LongSupplier nanos) {
+    this.capacity = capacity;
+    this.nanos = nanos;
+    this.leaseEnd = nanos.getAsLong();
+  }
+
+  /** Returns the copy of a key if it may be served, else null. */
+  public StoredValue get(String key) {
+    long now = nanos.getAsLong();
+    // check the lease before the copy: outdated copies are dropped before the lease is extended
+    if (now - leaseEnd >= 0) {
+      return null;
+    }
+    Copy copy = copies.get(key);
+    if (copy == null || now - copy.expiresAt >= 0) {
+      return null;
+    }
+    if (!copy.wasHit) {
+      copy.wasHit = true;
+    }
+    return copy.value;
+  }
+
+  /** Begins a strict read of distinct keys; must be called before it is sent. */
+  public synchronized Read begin(List<String> keys) {
+    Read read = new Read(keys, watchId, nanos.getAsLong());
+    keys.forEach(key -> reads.computeIfAbsent(key, first -> new ArrayList<>(1)).add(read));
+    return read;
+  }
+
+  /**
+   * Ends a read; must be called before its caller gets the response.
+   *
+   * @param found the response; empty if there is none
+   */
+  public synchronized void end(Read read, Map<String, StoredValue> found) {
+    for (String key : read.keys) {
+      List<Read> ofKey = reads.get(key);
+      ofKey.remove(read);
+      if (ofKey.isEmpty()) {
+        reads.remove(key);
+      }
+      StoredValue value = found.get(key);
+      if (value != null) {
+        learn(key, value.version());
+        if (mayKeep(read, key, value)) {
+          keep(
+              key,
+              new Copy(value, read.sentAt + TimeUnit.MILLISECONDS.toNanos(value.keepMillis())));
+        }
+      }
+    }
+  }
+
+  private boolean mayKeep(Read read, String key, StoredValue value) {
+    return value.keepMillis() > 0
+        && watchId != null
+        && watchId.equals(read.watchId)
+        && read.learned.getOrDefault(key, value.version()) == value.version();
+  }
+
+  /** Drops a copy with another version, and keeps reads in flight from storing one. */
+  private void learn(String key, long version) {
+    for (Read read : reads.getOrDefault(key, List.of())) {
+      read.learned.merge(key, version, (one, other) -> one.equals(other) ? one : CHANGED);
+    }
+    Copy copy = copies.get(key);
+    if (copy != null && copy.value.version() != version) {
+      copies.remove(key);
+      invalidations++;
+    }
+  }
+
+  private void keep(String key, Copy copy) {
+    if (copies.size() >= capacity && !copies.containsKey(key)) {
+      evictOne();
+    }
+    copies.put(key, copy);
+  }
+
+  private void evictOne() {
+    long now = nanos.getAsLong();
+    for (int spared = 0; ; spared++) {
+      if (!hand.hasNext()) {
+        hand = copies.entrySet().iterator();
+      }
+      Map.Entry<String, Copy> next = hand.next();
+      Copy copy = next.getValue();
+      if (copy.wasHit && now - copy.expiresAt < 0 && spared < capacity) {
+        copy.wasHit = false;
+      } else if (copies.remove(next.getKey(), copy)) {
+        evictions++;
+        return;
+      }
+    }
+  }
+
+  /** Drops the copy of a key that has or may have changed, also from the reads in flight. */
+  public synchronized void drop(String key) {
+    learn(key, CHANGED);
+  }
+
+  private void dropAll() {
+    reads.keySet().forEach(this::drop);
+    invalidations += copies.size();
+    copies.clear();
+  }
+
+  /**
+   * Drops all copies and ends the lease.
+   *
+   * @param id the watch of further reads; null: none, so that nothing is kept
+   */
+  public synchronized void useWatch(String id) {
+    leaseEnd = nanos.getAsLong();
+    watchId = id;
+    dropAll();
+  }
+
+  /**
+   * Follows the response to a poll.
+   *
+   * @param all whether to drop all copies, and not only those of the keys
+   * @param newLeaseEnd the time when the poll was sent plus the lease in the response
+   * @return false if this watch is not in use any more; then nothing is changed
+   */
+  public synchronized boolean follow(
+      String id, Collection<String> keys, boolean all, long newLeaseEnd) {
+    if (!id.equals(watchId)) {
+      return false;
+    }
+    if (all) {
+      dropAll();
+    }
+    keys.forEach(this::drop);
+    if (newLeaseEnd - leaseEnd > 0) {
+      leaseEnd = newLeaseEnd;
+    }
+    return true;
+  }
+
+  /** Returns the nanoseconds for which copies are still served; not positive if they are not. */
+  long leaseLeft() {
+    return leaseEnd - nanos.getAsLong();
+  }
+
+  int capacity() {
+    return capacity;
+  }
+
+  public int size() {
+    return copies.size();
+  }
+
+  synchronized long evictions() {
+    return evictions;
+  }
+
+  synchronized long invalidations() {
+    return invalidations;
+  }
+}

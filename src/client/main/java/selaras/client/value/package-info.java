@@ -1,0 +1,2 @@
+/** What the client reports about cached values. */
+package selaras.client.value;

@@ -1,0 +1,108 @@
+package selaras.web.cache;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import selaras.access.Role;
+import selaras.async.ElasticExecutor;
+import selaras.cache.CoherentCache;
+import selaras.cache.WatchNews;
+import selaras.web.http.Body;
+import selaras.web.http.Call;
+import selaras.web.http.FastPath;
+import selaras.web.http.JsonAnswer;
+import selaras.web.http.Problem;
+import selaras.web.http.Reads;
+import selaras.web.http.RequiresRole;
+
+/**
+ * The calls of programs that keep copies of cached values. The package {@link selaras.cache}
+ * describes the protocol. The paths are not below {@code /cache}, where they would hide keys.
+ */
+@ApplicationScoped
+@Path("/cache-watch")
+@Produces(MediaType.APPLICATION_JSON)
+public class WatchResource {
+  static final String ID = "watch_id";
+
+  private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+
+  @Inject private CoherentCache cache;
+  @Inject private ElasticExecutor callbacks;
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RequiresRole(Role.READER)
+  @Reads(body = "capacity")
+  public JsonAnswer open(Body body) {
+    int capacity = body.number("capacity", 1, Integer.MAX_VALUE);
+    Call call = body.call();
+    String id = call.owner().mark(UUID.randomUUID().toString().replace("-", ""));
+    return switch (cache.watches().open(id, call.principal(), capacity)) {
+      case OPENED ->
+          JsonAnswer.success()
+              .with(ID, id)
+              .with("silence_ms", cache.watches().maxSilence().toMillis());
+      case TOO_MANY ->
+          throw Problem.tooMany("watches", "cache.watches.max, or this principal's share of it");
+      case UNAVAILABLE -> throw noProof();
+    };
+  }
+
+  @POST
+  @Path("/{watch_id}")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @FastPath
+  @RequiresRole(Role.READER)
+  @Reads(body = "after wait_ms")
+  public CompletionStage<JsonAnswer> poll(Body body) {
+    Call call = body.call();
+    String id = call.own(ID, call.name());
+    long after = body.optionalNumber("after", 0, Long.MAX_VALUE).orElse(0);
+    CompletableFuture<WatchNews> news =
+        cache
+            .watches()
+            .poll(id, after, body.timeOrZero("wait_ms", MAX_WAIT), callbacks)
+            .orElseThrow(() -> cache.watches().givesLeases() ? noSuchWatch() : noProof());
+    return call.waitFor(news)
+        .thenApply(
+            its ->
+                JsonAnswer.success()
+                    .with(ID, id)
+                    .with("position", its.position())
+                    .with("keys", its.keys())
+                    .withFlag("all", its.all())
+                    .with("lease_ms", its.leaseMillis()));
+  }
+
+  @DELETE
+  @Path("/{watch_id}")
+  @RequiresRole(Role.READER)
+  public JsonAnswer close(@Context Call call) {
+    String id = call.own(ID, call.name());
+    if (!cache.watches().close(id)) {
+      throw noSuchWatch();
+    }
+    return JsonAnswer.success().with(ID, id);
+  }
+
+  /** It sends the program to another node. */
+  private static Problem noProof() {
+    return Problem.unavailable(
+        "no proof", "this node stops, or cannot prove that copies are fresh", false);
+  }
+
+  private static Problem noSuchWatch() {
+    return Problem.notFound("no such watch at this node");
+  }
+}

@@ -1,0 +1,73 @@
+package selaras.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.cache.annotation.Cacheable;
+import selaras.client.InMemoryCluster;
+import selaras.client.Selaras;
+import selaras.testing.Eventually;
+
+/** Tests of an application that keeps copies of cached values in its own heap. */
+final class LocalCopiesTest {
+  private final InMemoryCluster cluster = new InMemoryCluster();
+  private final MeterRegistry meters = new SimpleMeterRegistry();
+
+  record Price(int cents) {}
+
+  static class Prices {
+    private final AtomicInteger loads = new AtomicInteger();
+
+    @Cacheable("prices")
+    public Price of(String article) {
+      return new Price(loads.incrementAndGet());
+    }
+  }
+
+  private double gets(String result) {
+    return meters.get("selaras.cache.local.gets").tag("result", result).functionCounter().count();
+  }
+
+  @Test
+  void cacheableMethod_getsCopiesUntilAnEviction_andMicrometerCountsThem() {
+    CachingApplication.on(cluster)
+        .withPropertyValues("selaras.cache.local-copies=100")
+        .withBean(Prices.class)
+        .run(
+            context -> {
+              context.getBean(MeterBinder.class).bindTo(meters);
+              Prices prices = context.getBean(Prices.class);
+
+              Eventually.holds("a shared copy", () -> prices.of("tea") == prices.of("tea"));
+
+              assertThat(gets("hit")).isPositive();
+              assertThat(gets("miss")).isPositive();
+              assertThat(meters.get("selaras.cache.local.age").gauge().value()).isBetween(0.0, 2.0);
+              Price before = prices.of("tea");
+              try (Selaras other = cluster.connect()) {
+                other.cache("prices").evict("tea");
+              }
+              assertThat(prices.of("tea").cents()).isGreaterThan(before.cents());
+            });
+  }
+
+  @Test
+  void applicationWithoutCopies_hasNoMeters() {
+    CachingApplication.on(cluster)
+        .run(context -> context.getBean(MeterBinder.class).bindTo(meters));
+
+    assertThat(meters.getMeters()).isEmpty();
+  }
+
+  @Test
+  void applicationWithoutMicrometer_starts() {
+    CachingApplication.on(cluster)
+        .withClassLoader(new FilteredClassLoader(MeterBinder.class))
+        .run(context -> assertThat(context).doesNotHaveBean("selarasLocalCacheMetrics"));
+  }
+}
