@@ -64,6 +64,7 @@
               <artifact>selaras:selaras-client-classes</artifact>
               <excludes>
                 <exclude>selaras/client/cdi/**</exclude>
+                <exclude>selaras/client/micrometer/**</exclude>
                 <exclude>selaras/client/shedlock/**</exclude>
               </excludes>
             </filter>

@@ -24,7 +24,8 @@ final class ClientModuleIT {
     assertThat(module.exports())
         .filteredOn(export -> !export.isQualified())
         .extracting(export -> export.source().replace("selaras.client", ""))
-        .containsExactlyInAnyOrder("", ".cdi", ".exceptions", ".lease", ".queue", ".shedlock");
+        .containsExactlyInAnyOrder(
+            "", ".cdi", ".exceptions", ".lease", ".micrometer", ".queue", ".shedlock", ".value");
   }
 
   @Test

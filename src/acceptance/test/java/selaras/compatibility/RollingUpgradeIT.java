@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import selaras.client.Options;
 import selaras.client.Selaras;
 import selaras.testing.Answer;
 import selaras.testing.Api;
@@ -69,6 +70,7 @@ class RollingUpgradeIT {
       assertThat(renewed.number("fencing_token")).isEqualTo(1);
       if (node == 0) {
         numberedIdsWorkAsPlainOnes();
+        strictWritesOfTheReleaseReachPrograms();
       }
     }
     numberedIdsBecomeSeries();
@@ -88,6 +90,28 @@ class RollingUpgradeIT {
       }
     }
     assertThat(api(0).get(1, "/queue/stats/numbered").ok().number("depth")).isEqualTo(2);
+  }
+
+  /** Only the first node is new. A program at the second one keeps no copies, but can read. */
+  private void strictWritesOfTheReleaseReachPrograms() {
+    Options copies = Options.defaults().withLocalCache(10);
+    try (Selaras atNew = Selaras.connect("http://127.0.0.1:" + port, copies);
+        Selaras atOld = Selaras.connect("http://127.0.0.1:" + (port + 2), copies)) {
+      for (int value = 1; value <= 5; value++) {
+        atOld.values().put("copied", value, TIMEOUT);
+        Optional<Integer> expected = Optional.of(value);
+        long hits = atNew.localCacheStatistics().orElseThrow().hits();
+        Eventually.holds(
+            "a hit",
+            TIMEOUT,
+            () -> {
+              assertThat(atNew.values().get("copied", Integer.class).value()).isEqualTo(expected);
+              return atNew.localCacheStatistics().orElseThrow().hits() > hits;
+            });
+        assertThat(atOld.values().get("copied", Integer.class).value()).isEqualTo(expected);
+      }
+      assertThat(atOld.localCacheStatistics().orElseThrow().size()).isZero();
+    }
   }
 
   private void numberedIdsBecomeSeries() {

@@ -44,6 +44,7 @@ final class SampleServer implements AutoCloseable {
                     "--deploy",
                     application.toString())));
     server.environment().put("SELARAS_NODES", cluster.addresses());
+    server.environment().put("SELARAS_CACHE_LOCAL_COPIES", "100");
     process = server.redirectErrorStream(true).redirectOutput(HOME.resolve("log").toFile()).start();
     Eventually.holds("the application serves", START, this::isReady);
   }

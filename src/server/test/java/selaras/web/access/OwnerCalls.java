@@ -70,6 +70,16 @@ abstract class OwnerCalls extends GuardedCalls {
   }
 
   @Test
+  void watchOfAnother_cannotBeUsedPolledOrEnded() {
+    String watch = ann.post(1, "/cache-watch", "{\"capacity\":1}").ok().string("watch_id");
+    String path = "/cache-watch/" + watch;
+    notYours(bob.post(1, "/cache/get", "{\"keys\":[\"a\"],\"watch_id\":\"" + watch + "\"}"));
+    notYours(bob.post(1, path, "{}"));
+    notYours(bob.send("DELETE", 1, path, "text/plain", ""));
+    ann.send("DELETE", 1, path, "text/plain", "").ok();
+  }
+
+  @Test
   void operator_mayForce() {
     String lockId = alice.post(1, "/lock", lock("")).ok().string("lock_id");
     olga.post(1, "/lock/renew", "{\"lock_id\":\"" + lockId + "\"}").ok();

@@ -28,7 +28,9 @@ final class RequiresRoleTest {
         .allMatch(
             operation ->
                 List.of("GET", "HEAD").contains(operation.method())
-                    || operation.path().equals("/cache/get"));
+                    || operation.path().equals("/cache/get")
+                    // a watch belongs to the reads of its owner
+                    || operation.path().startsWith("/cache-watch"));
     assertThat(methods).noneMatch(method -> needed(method) == Role.NONE);
   }
 

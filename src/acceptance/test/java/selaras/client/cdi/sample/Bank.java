@@ -124,6 +124,9 @@ public class Bank {
   }
 
   private Integer price(String item, Integer row) {
+    if (selaras.localCacheStatistics().isEmpty()) {
+      throw new IllegalStateException("selaras.cache.local-copies is ignored");
+    }
     return selaras.cached(item, Duration.ofMinutes(10), Integer.class, () -> row);
   }
 
