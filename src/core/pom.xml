@@ -15,7 +15,6 @@
   <properties>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <artemis.version>2.57.0</artemis.version>
     <jmh.version>1.37</jmh.version>
   </properties>
 
@@ -42,29 +41,6 @@
     <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
-    </dependency>
-    <!-- Selectors need three classes of artemis-commons, but not its Netty. -->
-    <dependency>
-      <groupId>org.apache.artemis</groupId>
-      <artifactId>artemis-selector</artifactId>
-      <version>${artemis.version}</version>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.artemis</groupId>
-      <artifactId>artemis-commons</artifactId>
-      <version>${artemis.version}</version>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.nimbusds</groupId>

@@ -153,11 +153,6 @@ final class PackageRuleTest {
   }
 
   @Test
-  void artemis_isKnownInOnePackage() {
-    isKnownOnlyIn("selaras.queue.selector", "org.apache.activemq..");
-  }
-
-  @Test
   void nimbus_isKnownInOnePackage() {
     isKnownOnlyIn("selaras.access.jwt", "com.nimbusds..");
   }

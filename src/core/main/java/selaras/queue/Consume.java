@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import selaras.access.Owner;
 import selaras.queue.consumer.Settlements;
+import selaras.queue.selector.Selector;
 
 /**
  * A command that consumes the oldest messages of a queue.
@@ -22,6 +23,8 @@ import selaras.queue.consumer.Settlements;
  * @param pollId a random id from the consumer, by which it can {@linkplain Withdrawal withdraw} the
  *     call
  * @param order how the call departs from the usual order of deliveries
+ * @param selector chooses the messages; the others stay in their places. It goes only with the
+ *     usual order, and needs the {@link selaras.store.UpgradeGate}
  */
 public record Consume(
     int max,
@@ -32,7 +35,8 @@ public record Consume(
     String watcher,
     Owner owner,
     Optional<String> pollId,
-    Order order) {
+    Order order,
+    Optional<Selector> selector) {
   /**
    * How a consumer departs from the usual order of deliveries.
    *
@@ -63,7 +67,17 @@ public record Consume(
       boolean waits,
       String watcher,
       Owner owner) {
-    this(max, visibility, autoAck, requestId, waits, watcher, owner, Optional.empty(), Order.USUAL);
+    this(
+        max,
+        visibility,
+        autoAck,
+        requestId,
+        waits,
+        watcher,
+        owner,
+        Optional.empty(),
+        Order.USUAL,
+        Optional.empty());
   }
 
   /** Creates a command for a single call, without an owner and without a watcher. */
@@ -74,20 +88,27 @@ public record Consume(
 
   public Consume by(Owner consumer) {
     return new Consume(
-        max, visibility, autoAck, requestId, waits, watcher, consumer, pollId, order);
+        max, visibility, autoAck, requestId, waits, watcher, consumer, pollId, order, selector);
   }
 
   public Consume withPollId(Optional<String> id) {
-    return new Consume(max, visibility, autoAck, requestId, waits, watcher, owner, id, order);
+    return new Consume(
+        max, visibility, autoAck, requestId, waits, watcher, owner, id, order, selector);
+  }
+
+  public Consume selecting(Optional<Selector> wanted) {
+    return new Consume(
+        max, visibility, autoAck, requestId, waits, watcher, owner, pollId, order, wanted);
   }
 
   public Consume waiting() {
-    return new Consume(max, visibility, autoAck, requestId, true, watcher, owner, pollId, order);
+    return new Consume(
+        max, visibility, autoAck, requestId, true, watcher, owner, pollId, order, selector);
   }
 
   public Consume atMost(int messages) {
     return new Consume(
-        messages, visibility, autoAck, requestId, waits, watcher, owner, pollId, order);
+        messages, visibility, autoAck, requestId, waits, watcher, owner, pollId, order, selector);
   }
 
   /**
@@ -95,6 +116,7 @@ public record Consume(
    */
   public Consume inOrder(int perKey, int backAfter) {
     Order wanted = new Order(Math.min(perKey, max), backAfter);
-    return new Consume(max, visibility, autoAck, requestId, waits, watcher, owner, pollId, wanted);
+    return new Consume(
+        max, visibility, autoAck, requestId, waits, watcher, owner, pollId, wanted, selector);
   }
 }

@@ -12,13 +12,25 @@ import selaras.queue.property.MessageProperty;
  * @param key the ordering key that the message was produced with
  * @param trace the trace context that the message was produced with
  * @param properties the properties by name
+ * @param terms its priority, and when it expires
  */
 public record Message(
     String id,
     String body,
     Optional<String> key,
     Optional<TraceContext> trace,
-    Map<String, MessageProperty> properties) {
+    Map<String, MessageProperty> properties,
+    MessageTerms terms) {
+  /** Creates a message with the default terms. */
+  public Message(
+      String id,
+      String body,
+      Optional<String> key,
+      Optional<TraceContext> trace,
+      Map<String, MessageProperty> properties) {
+    this(id, body, key, trace, properties, MessageTerms.DEFAULT);
+  }
+
   /** Creates a message without properties. */
   public Message(String id, String body, Optional<String> key, Optional<TraceContext> trace) {
     this(id, body, key, trace, Map.of());

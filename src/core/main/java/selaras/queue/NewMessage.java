@@ -19,6 +19,7 @@ import selaras.queue.property.MessageProperty;
  * @param dedupAcrossKeys whether the deduplication id counts for all keys of the partition
  * @param trace the trace context, which the consumer gets
  * @param properties the properties by name, which the consumer gets and filters read
+ * @param terms its priority, and how long it lives
  */
 public record NewMessage(
     String body,
@@ -28,7 +29,8 @@ public record NewMessage(
     Optional<MessageOrigin> origin,
     boolean dedupAcrossKeys,
     Optional<TraceContext> trace,
-    Map<String, MessageProperty> properties) {
+    Map<String, MessageProperty> properties,
+    MessageTerms terms) {
   /**
    * A placeholder for a message that the caller has refused already. It is not stored, but keeps
    * the indexes of the other messages: a repeated request finds the remembered outcomes by index.
@@ -41,7 +43,7 @@ public record NewMessage(
     this(body, key, delay, dedupId, Optional.empty(), false, Optional.empty());
   }
 
-  /** Creates a message without properties. */
+  /** Creates a message without properties, and with the default terms. */
   public NewMessage(
       String body,
       Optional<String> key,
@@ -50,12 +52,18 @@ public record NewMessage(
       Optional<MessageOrigin> origin,
       boolean dedupAcrossKeys,
       Optional<TraceContext> trace) {
-    this(body, key, delay, dedupId, origin, dedupAcrossKeys, trace, Map.of());
+    this(body, key, delay, dedupId, origin, dedupAcrossKeys, trace, Map.of(), MessageTerms.DEFAULT);
   }
 
   /** Returns this message with other properties. */
   public NewMessage withProperties(Map<String, MessageProperty> others) {
-    return new NewMessage(body, key, delay, dedupId, origin, dedupAcrossKeys, trace, others);
+    return new NewMessage(body, key, delay, dedupId, origin, dedupAcrossKeys, trace, others, terms);
+  }
+
+  /** Returns this message with other terms. */
+  public NewMessage withTerms(MessageTerms others) {
+    return new NewMessage(
+        body, key, delay, dedupId, origin, dedupAcrossKeys, trace, properties, others);
   }
 
   /** Returns the size that limits apply to: that of the JSON text and the properties in UTF-8. */
@@ -73,7 +81,8 @@ public record NewMessage(
         Optional.of(new MessageOrigin(from, message.id())),
         false,
         message.trace(),
-        message.properties());
+        message.properties(),
+        message.terms());
   }
 
   /**

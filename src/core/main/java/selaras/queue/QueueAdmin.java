@@ -2,6 +2,7 @@ package selaras.queue;
 
 import java.util.List;
 import java.util.Optional;
+import selaras.queue.selector.Selector;
 
 /**
  * The operations for administrators of a queue: read its state, purge it, and redrive dead letters.
@@ -18,10 +19,15 @@ public interface QueueAdmin {
   QueueStats stats(Partition partition);
 
   /**
-   * Returns the oldest messages that are ready for delivery, at most {@code max}, partition after
-   * partition.
+   * Returns messages that are ready, at most {@code max}, partition after partition and in the
+   * order of their delivery.
    */
-  List<PeekedMessage> peek(String queue, int max);
+  PeekedPage peek(String queue, int max, Optional<Selector> selector, PeekedPage.Cursor from);
+
+  /** Returns the first messages that are ready. */
+  default List<PeekedMessage> peek(String queue, int max) {
+    return peek(queue, max, Optional.empty(), PeekedPage.Cursor.START).messages();
+  }
 
   /**
    * Returns dead letters, at most {@code max}, partition after partition and in the order in which

@@ -7,8 +7,7 @@ import selaras.input.Bound;
  * The limits that apply to all queues.
  *
  * @param defaults the definition of a queue that was created by its first message
- * @param visibilityMax the longest visibility timeout, and the longest delay of a message or of a
- *     negative acknowledgement
+ * @param visibilityMax the longest visibility timeout
  * @param partitionsMax the maximum number of partitions of one queue
  * @param batchMax the maximum number of messages in one call or one listing
  * @param batchBytes the size in bytes at which a batch ends; the message that reaches it is the
@@ -40,10 +39,17 @@ public record QueueLimits(
    */
   private static final int MOST_IN_A_BATCH = 1_000;
 
+  private static final Duration YEAR = Duration.ofDays(366);
+
   public QueueLimits {
     Bound.notUnder(
         "queue.visibility.max_ms", visibilityMax, "queue.visibility_ms", defaults.visibility());
     Bound.within("queue.partitions.max", 1, MOST_PARTITIONS, partitionsMax);
     Bound.within("queue.batch.max", 1, MOST_IN_A_BATCH, batchMax);
+  }
+
+  /** Returns the longest delay of a message or of a negative acknowledgement. */
+  public Duration delayMax() {
+    return visibilityMax.compareTo(YEAR) > 0 ? visibilityMax : YEAR;
   }
 }

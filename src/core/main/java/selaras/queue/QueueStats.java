@@ -15,6 +15,7 @@ package selaras.queue;
  * @param produced messages ever stored, including redriven dead letters
  * @param delivered deliveries ever made
  * @param acknowledged messages ever acknowledged, automatically or by receipt
+ * @param expired messages ever removed at the end of their time to live
  * @param producedPerSecond messages produced per second; like the next two rates, zero until the
  *     totals have been sampled once
  */
@@ -28,11 +29,12 @@ public record QueueStats(
     long produced,
     long delivered,
     long acknowledged,
+    long expired,
     double producedPerSecond,
     double deliveredPerSecond,
     double acknowledgedPerSecond) {
   /** The statistics of a queue that was never used. */
-  public static final QueueStats NONE = new QueueStats(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+  public static final QueueStats NONE = new QueueStats(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
   /**
    * Returns the sum of these statistics and those of another partition. The age is the greater one
@@ -49,6 +51,7 @@ public record QueueStats(
         produced + other.produced,
         delivered + other.delivered,
         acknowledged + other.acknowledged,
+        expired + other.expired,
         producedPerSecond + other.producedPerSecond,
         deliveredPerSecond + other.deliveredPerSecond,
         acknowledgedPerSecond + other.acknowledgedPerSecond);

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Named message queues with at-least-once delivery. Each partition of a queue is first in, first
- * out.
+ * out among the messages of one priority. A message that has expired is not delivered.
  *
  * <p>A consumed message is leased, not removed. If it is not acknowledged before the lease ends, it
  * is redelivered before every younger message. After {@link QueueDefinition#maxDeliveries}

@@ -2,7 +2,8 @@ package selaras.topic;
 
 import java.util.Optional;
 import selaras.queue.NewMessage;
-import selaras.queue.selector.MessageSelector;
+import selaras.queue.property.MessageProperty;
+import selaras.queue.selector.Selector;
 
 /**
  * Decides what the queue of one subscription gets for each message. It must decide alike on every
@@ -35,9 +36,14 @@ public interface CopyRule {
           if (subscription.filter().isEmpty()) {
             return published -> Optional.of(published.copy());
           }
-          MessageSelector selector = MessageSelector.of(subscription.filter());
+          Selector selector = Selector.of(subscription.filter());
           return published ->
-              Optional.of(published.copy()).filter(copy -> selector.matches(copy.properties()));
+              Optional.of(published.copy())
+                  .filter(
+                      copy ->
+                          selector.matches(
+                              name -> MessageProperty.valueOf(copy.properties(), name),
+                              copy.terms().priority()));
         };
 
     CopyRule ruleOf(String topic, SubscriptionDefinition subscription);

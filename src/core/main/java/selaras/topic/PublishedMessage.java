@@ -23,6 +23,7 @@ public record PublishedMessage(Message message, long number, long publishedMilli
         Optional.empty(),
         false,
         message.trace(),
-        message.properties());
+        message.properties(),
+        message.terms());
   }
 }

@@ -1,5 +1,5 @@
 -- Appends new messages; for producing.lua and redrive.lua.
--- Uses    queue/prelude, queue/clock, queue/message
+-- Uses    queue/prelude, queue/clock, queue/message, queue/terms
 
 -- Assigns sequence numbers to new messages, and returns the last one. After a deletion of the queue, the numbers
 -- continue from the last one before it. If only the counter was lost, they continue from the current time in ms,
@@ -17,8 +17,8 @@ local function count_new(messages)
   return last
 end
 
--- For a queue ordered by key: puts a new message behind the last message with its key. Returns whether the
--- message has to wait.
+-- For a queue ordered by key: puts a new message behind the last message with its key. Returns that
+-- message if the new one has to wait for it.
 local function waits(seq, packed, due)
   local _, _, key = unpack_message(packed)
   if key == '' then
@@ -33,4 +33,26 @@ local function waits(seq, packed, due)
     end
   end
   return before
+end
+
+-- Puts a new message with terms (terms.lua) into its place. Returns false, and does nothing, if it has none.
+local function places_by_terms(seq, packed, extras, due, by_key)
+  local offset, expires = terms_of(extras)
+  if not offset then
+    return false
+  end
+  KEYS.has_terms = KEYS.has_terms or redis.call('SET', HAS_TERMS, '')
+  if expires then
+    redis.call('ZADD', EXPIRIES, expires, seq)
+  end
+  local before = by_key and waits(seq, packed, due)
+  if before and expires then
+    redis.call('ZADD', FOLLOWS, before, seq)
+  elseif not before and due > now then
+    redis.call('ZADD', DELAYED, due, seq)
+  elseif not before then
+    redis.call('ZADD', AGAIN, offset + seq, seq)
+    announce()
+  end
+  return true
 end

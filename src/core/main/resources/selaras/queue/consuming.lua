@@ -3,9 +3,11 @@
 -- Uses    queue/prelude, queue/clock, queue/message, queue/meta
 -- ARGV    of each call (together.lua): the token of its deliveries
 -- Returns for each call a list of its messages as message.lua shows them, or a single message alone, or '' for none.
---         Two other answers are not remembered: 'too many in flight' if there are messages but the maximum number is
---         leased, and 'later' if the calls before it have received so much that this call has to be made again.
---         If the script has made dead letters, one answer is a list that has 'dead letters' before the messages
+--         Three other answers are not remembered: 'too many in flight' if there are messages but the maximum number is
+--         leased; 'later' if the calls before it have received so much that this call has to be made again; and
+--         'call again' if it has met only expired messages, or selected ones that are gone, but there may be others.
+--         If the script has made dead letters, one answer is a list that has 'dead letters' before the messages.
+--         With a selection, a new answer is in a list after 'passed' and the number of selected messages that are gone
 local lease_ms = tonumber(ARGV[1]) -- 0 to remove the messages at once
 local max = tonumber(ARGV[2]) -- the maximum number of messages of a call
 local bytes_max = tonumber(ARGV[3]) -- the size after which a call gets no more messages
@@ -14,6 +16,7 @@ local in_flight_max = ARGV[5] -- the maximum number of leased messages
 local per_key = tonumber(ARGV[6]) -- the maximum number of messages with one key in a call
 local back_after = ARGV[7] -- the deliveries after which a returned message moves to the back; 0 for never
 local max_on_return = ARGV[8] -- max_deliveries for the end of a lease; greater if only a consume makes dead letters
+local selection = ARGV[9] -- '', or a comma and then <sequence>:<digest>, for each message that may be delivered
 local auto = lease_ms == 0
 local BYTES_AT_ONCE = 4000000 -- more would delay other calls, and a slow network would exceed its timeout
 

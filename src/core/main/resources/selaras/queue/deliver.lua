@@ -2,7 +2,7 @@
 -- the middle of consume.lua and consume-remembered.lua, which have set TOKENS and calls. It is no function, since one
 -- that refers to so many variables would make the script a tenth slower.
 -- Uses    queue/consuming
--- Calls   queue/next-of-keys, queue/give-back, queue/exhausted
+-- Calls   queue/next-of-keys, queue/give-back, queue/exhausted, queue/expire
 if answered == calls then
   return out
 end
@@ -23,6 +23,13 @@ if redis.call('ZCOUNT', LEASED, '-inf', before) > 0
 end
 local may_lease = auto and math.huge or in_flight_max - redis.call('ZCARD', LEASED)
 local in_order = auto and redis.call('EXISTS', TAILS) == 1
+local selected, passed_by
+if selection ~= '' then
+  at_once, selected, passed_by = 0, {}, {}
+  for one in string.gmatch(selection, '[^,]+') do
+    selected[#selected + 1] = one
+  end
+end
 
 -- Uses    queue/take
 
@@ -61,11 +68,16 @@ for call = 1, calls do
     end
     all_bytes = all_bytes + bytes
     local is_refused = may_lease < 1 and max > 0 and not messages[1]
-    if is_refused and (fresh[at] or redis.call('EXISTS', FRESH, AGAIN) > 0) then
+    if is_refused and (not selected or selected[1]) and (fresh[at] or redis.call('EXISTS', FRESH, AGAIN) > 0) then
       redis.call('HSET', COUNTS, 'full', 1)
       out[call] = 'too many in flight'
+    elseif not messages[1] and (has_more_expired or selected and selected[1]) then
+      out[call] = 'call again'
     else
       out[call], given[call] = messages[2] and messages or messages[1] or '', messages
+    end
+    if selected then
+      passed_by[call] = passed
     end
   end
 end
@@ -73,6 +85,11 @@ end
 local told = KEYS.has_made_dead and next(given)
 if told then
   out[told] = {'dead letters', unpack(given[told])}
+end
+if selected then
+  for call, count in pairs(passed_by) do
+    out[call] = {'passed', count, out[call]}
+  end
 end
 if fresh[at] then
   local not_taken = {}

@@ -1,7 +1,9 @@
 -- Housekeeping: makes messages ready again whose lease or delay has ended, and turns messages that were delivered too
--- often into dead letters. It removes messages that have waited for longer than the queue keeps them. Every ten seconds
--- it also samples the totals, from which stats.lua computes the rates, and removes what belongs to no message.
+-- often into dead letters. It removes messages that have expired, or waited for longer than the queue keeps them. Every
+-- ten seconds it also samples the totals, from which stats.lua computes the rates, and removes what belongs to no
+-- message.
 -- Uses    queue/put-back, queue/message, queue/discard
+-- Calls   queue/expire
 -- Returns how many messages were moved or removed
 local at_most = ARGV[1] -- how many leased messages to move, how many delayed ones, and how many old ones to remove
 local max_deliveries = ARGV[2] -- the deliveries after which a message becomes a dead letter
@@ -20,6 +22,19 @@ local function remove_leftovers(hash)
   end
 end
 
+local function remove_leftover_terms()
+  if redis.call('EXISTS', BODY) == 0 then
+    redis.call('UNLINK', HAS_TERMS, EXPIRIES)
+  end
+  for _, seq in ipairs(redis.call('ZRANDMEMBER', EXPIRIES, LEFTOVERS_AT_ONCE)) do
+    if redis.call('HEXISTS', BODY, seq) == 0 then
+      redis.call('ZREM', EXPIRIES, seq)
+    end
+  end
+end
+
+local found = redis.call('EXISTS', DELAYED, HAS_TERMS, HAS_TERMS) -- a key counts as often as it is named
+local has_delayed, has_terms = found % 2 == 1, found >= 2
 local totals = redis.call('HMGET', COUNTS, 'sequence', 'delivered', 'acknowledged', 'newer')
 if totals[1] then
   local newer = totals[4]
@@ -31,16 +46,27 @@ if totals[1] then
     remove_leftovers(EXTRAS)
     remove_leftovers(DUE)
     remove_leftovers(ERRORS)
+    if has_terms then
+      remove_leftover_terms()
+    end
   end
 end
-local moved = move_due(LEASED, at_most, max_deliveries) + move_due(DELAYED, at_most, max_deliveries)
+local moved = move_due(LEASED, at_most, max_deliveries)
+if has_delayed then
+  moved = moved + move_due(DELAYED, at_most, max_deliveries)
+end
+if has_terms then
+  local expired = redis.call('ZRANGEBYSCORE', EXPIRIES, '-inf', NOW, 'LIMIT', '0', at_most)
+  expire(KEYS, expired)
+  moved = moved + #expired
+end
 if not retention_ms then
   return moved
 end
 local oldest_kept = now - retention_ms
 
 -- Removes a ready message if it was produced too long ago. If it is in FRESH, it must be the first one there.
-local function expire(seq, from)
+local function remove_if_old(seq, from)
   if not seq then
     return false
   end
@@ -57,23 +83,29 @@ local function expire(seq, from)
   else
     redis.call('ZREM', AGAIN, seq)
   end
+  if has_terms then
+    redis.call('ZREM', EXPIRIES, seq)
+  end
   discard({seq})
   return true
 end
 
-local removed, spared, most = 0, 0, tonumber(at_most)
-while removed < most and expire(redis.call('LINDEX', FRESH, '0'), FRESH) do
+local removed, most = 0, tonumber(at_most)
+while removed < most and remove_if_old(redis.call('LINDEX', FRESH, '0'), FRESH) do
   removed = removed + 1
 end
 -- A message whose delay has ended lately stays, however old it is. Younger ones behind it may have to go.
-while removed < most and spared < most do
-  local seq = redis.call('ZRANGE', AGAIN, spared, spared)[1]
-  if seq and tonumber(redis.call('HGET', DUE, seq) or 0) >= oldest_kept then
-    spared = spared + 1
-  elseif expire(seq, AGAIN) then
-    removed = removed + 1
-  else
-    break
+for level = has_terms and -5 or 0, has_terms and 4 or 0 do
+  local spared = 0
+  while removed < most and spared < most do
+    local seq = redis.call('ZRANGEBYSCORE', AGAIN, level * LEVEL, (level + 1) * LEVEL, 'LIMIT', spared, 1)[1]
+    if seq and tonumber(redis.call('HGET', DUE, seq) or 0) >= oldest_kept then
+      spared = spared + 1
+    elseif remove_if_old(seq, AGAIN) then
+      removed = removed + 1
+    else
+      break
+    end
   end
 end
 return moved + removed

@@ -1,7 +1,7 @@
 -- The only part of the scripts that knows how a message is packed. PackedMessage is its counterpart in Java.
 --   content  <bytes of the key>:<key><text>
---   extras   the trace context and the properties, if any, as text without a colon. The scripts keep them in EXTRAS
---            and pass them on unread, so a member that no script needs is added in Java alone.
+--   extras   the terms (terms.lua), the trace context and the properties, if any, as text without a colon. The scripts
+--            keep them in EXTRAS and read only the terms, so a member that no script needs is added in Java alone.
 --   label    <random part of the id>, then a space and the extras if there are any. Java sends label and content.
 --   packed   <random part of the id>:<ms when produced>:<content>. This is the value in BODY.
 --   shown    <sequence>:<deliveries>:<token>:<ms of the first delivery>, then a space and the extras if there are any,

@@ -4,8 +4,8 @@
 -- KEYS, all of one partition and so in one hash slot:
 --   1 fresh    list: the sequence number of each message that has been ready since it was produced, oldest first
 --   2 again    sorted set: sequence, scored by itself, of the other ready messages, which were leased or delayed
---              before, or waited behind another message with their key. One that has moved to the back (take.lua) has
---              a higher score
+--              before, or waited behind another message with their key, or have terms (terms.lua), or were seen by a
+--              selector (search.lua). A priority changes the score, and so does a move to the back (take.lua)
 --   3 leased   sorted set: sequence, scored by the time in ms when the lease ends
 --   4 delayed  sorted set: sequence, scored by the time in ms when the delay ends
 --   5 body     hash: sequence -> the packed message (message.lua); its text is stored only here
@@ -16,8 +16,8 @@
 --  10 grave    hash: sequence -> <reason>:<ms when it became a dead letter>:<deliveries>:<ms of the first
 --              delivery>:<ms of the latest delivery>:<value in body>
 --  11 counts   hash with these fields:
---              sequence: the last sequence number; delivered, acknowledged: totals;
---              older, newer: samples of these three numbers;
+--              sequence: the last sequence number; delivered, acknowledged, expired: totals;
+--              older, newer: samples of the first three numbers;
 --              base: the sequence number before the first message, if the queue was deleted before;
 --              purged: the last sequence number when messages and dead letters were purged together;
 --              full: set if a consumer was refused since the maximum number of messages was leased
@@ -38,6 +38,11 @@
 -- delayed, and the others wait. Only a consumer that asks for several messages of a key leases some of those too. They
 -- keep their places in the chain, and are in a further key until they are the first of it or leave it:
 --     follows  sorted set: sequence, scored by the sequence before it in the chain
+-- Three keys exist only in a queue with priorities, times to live or selectors:
+--     terms     exists while a message may have terms (terms.lua)
+--     expiries  sorted set: sequence, scored by the ms when it expires, of the messages with a time to live that are
+--               not leased. One that waits in a chain is also in follows, so that it can leave the chain
+--     returns   list with a time to live: a random text, then each sequence that ready.lua has put into AGAIN since
 -- A message id is <partition>-<sequence>-<random>.
 -- Each script takes O(log n) time for each message that it touches, in a queue of n messages.
 local FRESH, AGAIN, LEASED, DELAYED, BODY, META, TAILS, NEXT, DEAD, LETTERS, COUNTS, ANSWER =
@@ -45,6 +50,7 @@ local FRESH, AGAIN, LEASED, DELAYED, BODY, META, TAILS, NEXT, DEAD, LETTERS, COU
 local PREFIX = string.sub(COUNTS, 1, -7)
 local EXTRAS, DUE, ERRORS = PREFIX .. 'traces', PREFIX .. 'due', PREFIX .. 'errors'
 local FOLLOWS = PREFIX .. 'follows'
+local HAS_TERMS, EXPIRIES, RETURNS = PREFIX .. 'terms', PREFIX .. 'expiries', PREFIX .. 'returns'
 local UNPACK_MAX = 6000 -- the most values for one unpack; the Lua stack has room for about 8000
 
 -- Notifies the waiting consumers on all nodes that messages of the queue are ready, at most once in a script.

@@ -1,6 +1,6 @@
 -- The common part of produce.lua and produce-checked.lua, which append messages to a partition. Each message is stored
 -- or refused on its own.
--- Uses    queue/together, queue/append, queue/message
+-- Uses    queue/together, queue/append, queue/message, queue/start-life
 local each = tonumber(ARGV[1]) -- the number of messages of a call
 local depth_max = tonumber(ARGV[2]) -- the maximum number of messages in the partition
 local by_key = ARGV[3] == '1' -- whether the queue is ordered by key
@@ -31,10 +31,11 @@ local function append(label, content, due, messages)
   bodies[#bodies + 1] = seq
   bodies[#bodies + 1] = packed
   if extras then
+    extras = start_life(extras, now)
     all_extras[#all_extras + 1] = seq
     all_extras[#all_extras + 1] = extras
   end
-  if not (by_key and waits(seq, packed, due)) then
+  if not (extras and places_by_terms(seq, packed, extras, due, by_key) or by_key and waits(seq, packed, due)) then
     if due > now then
       redis.call('ZADD', DELAYED, due, seq)
     else

@@ -1,23 +1,45 @@
 -- Functions that make messages ready again, and that free leases.
--- Uses    queue/prelude, queue/clock
+-- Uses    queue/prelude, queue/clock, queue/terms
+
+-- Returns whether one of three keys exists that few queues have: 1 stands for FOLLOWS, 2 for HAS_TERMS and 4 for
+-- RETURNS. EXISTS counts a key as often as it is named, so one command in a script answers all three questions.
+local function exists(bit)
+  KEYS.rare = KEYS.rare or redis.call('EXISTS', FOLLOWS, HAS_TERMS, HAS_TERMS, RETURNS, RETURNS, RETURNS, RETURNS)
+  return KEYS.rare % (2 * bit) >= bit
+end
 
 -- Returns the message before this one in its chain, if this one was leased together with an earlier one; else false.
 local function leader_of(seq)
-  KEYS.has_followers = KEYS.has_followers or redis.call('EXISTS', FOLLOWS)
+  KEYS.has_followers = KEYS.has_followers or exists(1) and 1 or 0
   return KEYS.has_followers == 1 and redis.call('ZSCORE', FOLLOWS, seq)
+end
+
+-- Lets the time to live of a message apply again, which it does not during a lease. Returns the offset of its score.
+local function resume_terms(seq)
+  local offset, expires = terms_of(exists(2) and redis.call('HGET', EXTRAS, seq))
+  if expires then
+    redis.call('ZADD', EXPIRIES, expires, seq)
+  end
+  return offset
 end
 
 -- Makes a message ready that is not new: it was returned to the queue, its lease or delay has ended, or it is the
 -- next message with its key. No other function does this. A message that is not the first of its chain waits there.
 local function make_ready(seq)
+  local RETURNS_MAX = 500000
+  local offset = resume_terms(seq)
   if not leader_of(seq) then
-    redis.call('ZADD', AGAIN, seq, seq)
+    redis.call('ZADD', AGAIN, offset and offset + seq or seq, seq)
+    if exists(4) and redis.call('RPUSHX', RETURNS, seq) > RETURNS_MAX then
+      redis.call('UNLINK', RETURNS) -- all searches start anew
+    end
     announce()
   end
 end
 
 -- Makes a returned message ready at a later time.
 local function make_ready_at(seq, due)
+  resume_terms(seq)
   local before = leader_of(seq)
   if before then
     redis.call('HSET', NEXT, before, string.format('%s:%.0f', seq, due))

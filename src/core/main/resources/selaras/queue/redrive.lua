@@ -33,7 +33,7 @@ local function send_again(seq, letter)
   redis.call('HDEL', LETTERS, seq)
   redis.call('HDEL', ERRORS, seq)
   redis.call('ZREM', DEAD, seq)
-  if not (by_key and waits(new, packed, now)) then
+  if not (places_by_terms(new, packed, extras, now, by_key) or by_key and waits(new, packed, now)) then
     redis.call('RPUSH', FRESH, new)
     announce()
   end

@@ -1,15 +1,19 @@
--- Takes the ready messages out of FRESH and AGAIN, oldest first. It is a step of deliver.lua, which has set:
+-- Takes the ready messages out of FRESH and AGAIN, in the order of their scores. It is a step of deliver.lua, which
+-- has set:
 --   has_waited  whether AGAIN may have messages
 --   has_extras  whether EXTRAS has any
 --   at_once     how many messages are read from FRESH at first; then it is twice as many each time
+-- Uses    queue/terms
 
 -- The table fresh has the first few messages of FRESH, which are no longer in that list. Their values in BODY and
 -- EXTRAS are in stored and stored_extras, and at is the position of the next one.
 local fresh, stored, stored_extras, at = {}, nil, nil, 1
 local back -- the oldest message in AGAIN; false if there is none, and nil if that is not known
 local back_score
-local may_pass = DUE_AT_ONCE -- how many more messages may move to the back or become dead letters in this script
-if not has_waited then
+local may_pass = DUE_AT_ONCE -- how many more messages may move to the back, expire or become dead letters here
+local has_more_expired = false
+local passed = 0 -- how many of the selected messages were taken or are not ready
+if not has_waited and not selected then
   back = false
 end
 
@@ -29,7 +33,9 @@ local function take(leader)
     local size = #fresh == at_once and math.max(1, #(stored[1] or ''), #(stored[#stored] or ''))
     at_once = size and math.min(2 * at_once, FRESH_AT_ONCE, math.ceil(BYTES_AT_ONCE / size)) or 0
   end
-  if back == nil then
+  if back == nil and selected then
+    -- Uses    queue/next-selected
+  elseif back == nil then
     local oldest = redis.call('ZRANGE', AGAIN, '0', '0', 'WITHSCORES')
     back, back_score = oldest[1] or false, tonumber(oldest[2])
   end
@@ -50,6 +56,19 @@ local function take(leader)
     return take()
   end
   local meta, extras = redis.call('HGET', META, seq), has_extras and redis.call('HGET', EXTRAS, seq)
+  local offset, expires = terms_of(extras)
+  if expires and expires <= now then
+    expire(KEYS, {seq})
+    may_pass = may_pass - 1
+    if may_pass > 0 then
+      return take()
+    end
+    has_more_expired = true
+    announce() -- the next call continues
+    return nil
+  elseif expires then
+    redis.call('ZREM', EXPIRIES, seq)
+  end
   if not meta then
     return seq, packed, '1', NOW, extras
   end
@@ -64,11 +83,16 @@ local function take(leader)
     return nil
   end
   local is_due_back = back_after ~= '0' and tonumber(deliveries) >= tonumber(back_after)
-  if is_due_back and back_score == tonumber(seq) and may_pass > 0 then
-    -- Its new score is behind all ready messages, and has a fraction so that it comes before the next new one.
-    local last = redis.call('ZRANGE', AGAIN, '-1', '-1', 'WITHSCORES')[2] or seq
-    local score = math.max(last, redis.call('HGET', COUNTS, 'sequence') or seq) + 1 / 1024
+  if is_due_back and back_score == (offset or 0) + seq and may_pass > 0 then
+    -- Its new score is behind all ready messages of its priority, and has a fraction so that it comes before the next
+    -- new one. A number with an offset has room for fewer digits after the point.
+    local newest = (offset or 0) + (redis.call('HGET', COUNTS, 'sequence') or seq)
+    local last = redis.call('ZREVRANGEBYSCORE', AGAIN, (offset or 0) + LEVEL, newest, 'WITHSCORES', 'LIMIT', 0, 1)[2]
+    local score = (last or newest) + ((offset or 0) == 0 and 1 / 1024 or 1 / 128)
     redis.call('ZADD', AGAIN, string.format('%.17g', score), seq)
+    if expires then
+      redis.call('ZADD', EXPIRIES, expires, seq)
+    end
     may_pass = may_pass - 1
     return take()
   end

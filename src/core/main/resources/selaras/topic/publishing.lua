@@ -1,7 +1,7 @@
 -- Appends messages to a topic. It takes the place of producing.lua, so that request ids, deduplication ids and fences
 -- work as in a queue. A topic without subscriptions accepts messages, and stores none.
 -- Replaces queue/producing
--- Uses    topic/prelude, queue/together, queue/message
+-- Uses    topic/prelude, queue/together, queue/message, queue/start-life
 local each = tonumber(ARGV[1]) -- the number of messages of a call
 local depth_max = tonumber(ARGV[2]) -- the default; or 0 or UNLIMITED, which override the setting of the topic
 local UNLIMITED = 2147483647
@@ -25,6 +25,7 @@ local function append(label, content, due)
   local random, extras = unpack_label(label)
   if is_subscribed then
     local due_text = due > now and string.format('%.0f', due) or NOW
+    extras = extras and start_life(extras, now)
     local shown = show_message(seq, '0', '', due_text, extras, pack_message(random, NOW, content))
     redis.call('XADD', LOG, seq .. '-0', 'n', number, 'm', shown)
     largest = math.max(largest, #shown)

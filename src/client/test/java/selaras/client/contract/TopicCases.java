@@ -103,7 +103,7 @@ interface TopicCases extends ContractCluster {
     List<String> matching =
         List.of(
             "rush and amount between 10 and 12",
-            "amount * price = 18 AND -amount < 0xA AND amount / 8 = 1.5",
+            "amount * price = 18 AND -amount < 0xA AND amount / 8 = 1 AND amount / 8f = 1.5",
             "country IN ('DE', 'ID') AND missing IS NULL AND country IS NOT NULL",
             "missing > 1 OR rush = TRUE",
             "country * 2 = 4 OR NOT country = 'DE' AND NOT amount BETWEEN 1 AND 2",

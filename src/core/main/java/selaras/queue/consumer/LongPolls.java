@@ -26,12 +26,14 @@ import selaras.queue.LeaseCommand;
 import selaras.queue.QueueBusyException;
 import selaras.queue.WorkQueue;
 import selaras.store.RequestSupersededException;
+import selaras.queue.selector.Selector;
 
 /**
  * The long polls on this node, for all queues. A waiting consumer blocks no thread. Instead a few
  * threads make consume calls for the waiting consumers. Such a call is a shared poll. There is one
- * at a time for each queue. It begins when a notification says that there may be messages, and also
- * at an interval.
+ * at a time for each queue and selector, so that no selector keeps a message or a notification from
+ * the other consumers. It begins when a notification says that there may be messages, and also at
+ * an interval.
  *
  * <p>Thread-safe. If the store does not respond, all waits for that queue fail.
  */
@@ -59,7 +61,7 @@ public final class LongPolls implements AutoCloseable {
   /** Guards all waiting lines. No thread blocks while it holds this lock. */
   private final Object lock = new Object();
 
-  private final Map<String, WaitingLine> lines = new HashMap<>();
+  private final Map<String, Map<Optional<Selector>, WaitingLine>> lines = new HashMap<>();
   private boolean closed;
 
   /**
@@ -90,8 +92,8 @@ public final class LongPolls implements AutoCloseable {
 
   /**
    * Consumes like {@link WorkQueue#consume}, but waits up to the given time if there is no message.
-   * If other consumers on this node already wait for the queue, this one waits behind them;
-   * otherwise the queue is called at once.
+   * If other consumers on this node already wait with the same selector, this one waits behind
+   * them; otherwise the queue is called at once.
    *
    * @param isConnected whether the caller is still connected; called just before the caller
    *     receives messages that it has waited for
@@ -101,7 +103,7 @@ public final class LongPolls implements AutoCloseable {
   public CompletableFuture<ConsumeOutcome> consume(
       String name, Consume command, Duration wait, BooleanSupplier isConnected) {
     LongPoll waiter = new LongPoll(command.waiting(), isConnected);
-    LineState state = state(name);
+    LineState state = state(name, command);
     (state.nobodyWaits()
             ? consumeOrEmpty(name, waiter.command())
             : CompletableFuture.completedFuture(List.<Delivery>of()))
@@ -124,9 +126,13 @@ public final class LongPolls implements AutoCloseable {
    */
   private record LineState(WaitingLine line, boolean nobodyWaits, long signals) {}
 
-  private LineState state(String name) {
+  private Map<Optional<Selector>, WaitingLine> linesOf(String name) {
+    return lines.getOrDefault(name, Map.of());
+  }
+
+  private LineState state(String name, Consume command) {
     synchronized (lock) {
-      WaitingLine line = lines.get(name);
+      WaitingLine line = linesOf(name).get(command.selector());
       return line == null
           ? new LineState(null, true, 0)
           : new LineState(line, line.size() == 0, line.signals());
@@ -136,31 +142,33 @@ public final class LongPolls implements AutoCloseable {
   private void join(String name, LongPoll waiter, LineState state, Duration wait) {
     Optional<ConsumeOutcome> refusal;
     synchronized (lock) {
-      WaitingLine line = lines.get(name);
-      refusal = takePlace(line, waiter);
+      refusal = takePlace(name, waiter);
       if (refusal.isEmpty()) {
-        if (line == null) {
-          line = new WaitingLine();
-          lines.put(name, line);
+        if (!lines.containsKey(name)) {
+          lines.put(name, new HashMap<>());
           notifications.listen(name);
         }
+        WaitingLine line =
+            lines.get(name).computeIfAbsent(waiter.command().selector(), any -> new WaitingLine());
         if (line == state.line() && state.nobodyWaits()) {
           line.foundNothing(state.signals());
         }
         line.join(waiter);
-        scheduleTimeout(wait, name, waiter);
+        scheduleTimeout(wait, line, waiter);
+        pollIfDue(name, line);
       }
     }
     // without the lock, since this may send the response
-    refusal.ifPresentOrElse(waiter::end, () -> pollIfDue(name));
+    refusal.ifPresent(waiter::end);
   }
 
   /** Takes a place for the consumer, or returns why it may not wait. */
-  private Optional<ConsumeOutcome> takePlace(WaitingLine line, LongPoll waiter) {
+  private Optional<ConsumeOutcome> takePlace(String name, LongPoll waiter) {
     if (closed) {
       return Optional.of(new ConsumeOutcome.NodeStops());
     }
-    if (line != null && line.size() >= limits.waitersOfQueue()) {
+    if (linesOf(name).values().stream().mapToInt(WaitingLine::size).sum()
+        >= limits.waitersOfQueue()) {
       var ofQueue =
           new Capacity(
               "waiters",
@@ -172,13 +180,13 @@ public final class LongPolls implements AutoCloseable {
     return places.take(waiter.placeOwner()).map(ConsumeOutcome.OverLimit::new);
   }
 
-  private void scheduleTimeout(Duration wait, String name, LongPoll waiter) {
+  private void scheduleTimeout(Duration wait, WaitingLine line, LongPoll waiter) {
     Future<?> end = timer.schedule(() -> timeOut(waiter), wait.toMillis(), TimeUnit.MILLISECONDS);
     waiter.whenOver(
         () -> {
           end.cancel(false);
           places.giveBack(waiter.placeOwner());
-          leave(name, waiter);
+          leave(line, waiter);
         });
   }
 
@@ -186,12 +194,9 @@ public final class LongPolls implements AutoCloseable {
     callbacks.execute(() -> waiter.end(new ConsumeOutcome.Delivered(List.of())));
   }
 
-  private void leave(String name, LongPoll waiter) {
+  private void leave(WaitingLine line, LongPoll waiter) {
     synchronized (lock) {
-      WaitingLine line = lines.get(name);
-      if (line != null) {
-        line.leave(waiter);
-      }
+      line.leave(waiter);
     }
   }
 
@@ -200,13 +205,11 @@ public final class LongPolls implements AutoCloseable {
    */
   public void messagesReady(String name) {
     synchronized (lock) {
-      WaitingLine line = lines.get(name);
-      if (line == null) {
-        return;
+      for (WaitingLine line : linesOf(name).values()) {
+        line.signal();
+        pollIfDue(name, line);
       }
-      line.signal();
     }
-    pollIfDue(name);
   }
 
   /**
@@ -219,7 +222,8 @@ public final class LongPolls implements AutoCloseable {
           .entrySet()
           .removeIf(
               entry -> {
-                if (entry.getValue().isIdle()) {
+                entry.getValue().values().removeIf(WaitingLine::isIdle);
+                if (entry.getValue().isEmpty()) {
                   notifications.ignore(entry.getKey());
                   return true;
                 }
@@ -230,10 +234,9 @@ public final class LongPolls implements AutoCloseable {
     awaited.forEach(this::messagesReady);
   }
 
-  private void pollIfDue(String name) {
+  private void pollIfDue(String name, WaitingLine line) {
     synchronized (lock) {
-      WaitingLine line = lines.get(name);
-      if (line != null && !closed) {
+      if (!closed) {
         line.begin(batchMax).ifPresent(poll -> polls.execute(() -> startPoll(name, line, poll)));
       }
     }
@@ -269,7 +272,7 @@ public final class LongPolls implements AutoCloseable {
     }
     found.handed().forEach(handed -> callbacks.execute(() -> deliverIfConnected(name, handed)));
     returnToQueue(name, found.left());
-    pollIfDue(name);
+    pollIfDue(name, line);
   }
 
   /**
@@ -348,7 +351,9 @@ public final class LongPolls implements AutoCloseable {
     List<LongPoll> all = new ArrayList<>();
     synchronized (lock) {
       closed = true;
-      lines.values().forEach(line -> all.addAll(line.clear()));
+      lines.values().stream()
+          .flatMap(its -> its.values().stream())
+          .forEach(line -> all.addAll(line.clear()));
     }
     all.forEach(waiter -> waiter.end(new ConsumeOutcome.NodeStops()));
     timer.shutdownNow();

@@ -9,9 +9,9 @@ import selaras.queue.Consume;
 import selaras.queue.Delivery;
 
 /**
- * The consumers that wait on this node for messages of one queue, in the order in which they came.
- * The line also determines when a shared poll is due, that is a consume call for waiting consumers.
- * Deterministic; not thread-safe.
+ * The consumers that wait on this node for messages of one queue with one selector or none, in the
+ * order in which they came. The line also determines when a shared poll is due, that is a consume
+ * call for waiting consumers. Deterministic; not thread-safe.
  */
 final class WaitingLine {
   /*

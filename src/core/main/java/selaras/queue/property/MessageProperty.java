@@ -49,6 +49,12 @@ public record MessageProperty(PropertyType type, String text, String label) {
     return type.parse(text);
   }
 
+  /** Returns the value of the property with a name, or null if there is none. */
+  public static Object valueOf(Map<String, MessageProperty> properties, String name) {
+    MessageProperty property = properties.get(name);
+    return property == null ? null : property.value();
+  }
+
   /** Returns the size that properties add to their message: names, labels and values in UTF-8. */
   public static int bytes(Map<String, MessageProperty> properties) {
     int bytes = 0;

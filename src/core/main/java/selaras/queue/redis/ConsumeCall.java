@@ -5,12 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import selaras.async.Futures;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
+import selaras.queue.search.Searches;
+import selaras.queue.search.Searches.Offered;
+import selaras.queue.selector.Selector;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
@@ -21,6 +25,12 @@ import selaras.store.redis.ScriptCall;
  * order.
  */
 final class ConsumeCall {
+  /**
+   * The maximum number of further scripts with which a call passes messages that have expired or do
+   * not match its selector.
+   */
+  private static final int ROUNDS_MAX = 100;
+
   private final String queue;
   private final Consume command;
   private final QueueDefinition definition;
@@ -29,27 +39,31 @@ final class ConsumeCall {
   private final int batchBytes;
   private final PartitionScripts partitions;
   private final DeadLetterTrigger deadLetters;
+  private final Searches searches;
 
   private final List<Delivery> taken = new ArrayList<>();
+  private final AtomicInteger rounds = new AtomicInteger(ROUNDS_MAX);
 
   /** Whether a partition has messages but delivers none, since the maximum number is in flight. */
   private boolean isInFlightLimitReached;
 
-  ConsumeCall(
-      String queue,
-      Consume command,
-      QueueDefinition definition,
-      RequestId request,
+  /** What all consume calls of a node share. */
+  record Parts(
       int batchBytes,
       PartitionScripts partitions,
-      DeadLetterTrigger deadLetters) {
-    this.deadLetters = deadLetters;
+      DeadLetterTrigger deadLetters,
+      Searches searches) {}
+
+  ConsumeCall(
+      String queue, Consume command, QueueDefinition definition, RequestId request, Parts parts) {
     this.queue = queue;
     this.command = command;
     this.definition = definition;
     this.request = request;
-    this.batchBytes = batchBytes;
-    this.partitions = partitions;
+    this.batchBytes = parts.batchBytes();
+    this.partitions = parts.partitions();
+    this.deadLetters = parts.deadLetters();
+    this.searches = parts.searches();
     this.first = definition.partitionFor(queue, request.id()).index();
   }
 
@@ -70,7 +84,7 @@ final class ConsumeCall {
   private CompletableFuture<Void> takeRemembered(int place) {
     boolean mayBeThere = command.waits() && request.sent() && definition.partitions() > 1;
     return mayBeThere && place < definition.partitions()
-        ? take(partition(place), 0).thenCompose(done -> takeRemembered(place + 1))
+        ? lease(partition(place), 0, "").thenCompose(done -> takeRemembered(place + 1))
         : CompletableFuture.completedFuture(null);
   }
 
@@ -106,11 +120,52 @@ final class ConsumeCall {
     return taken.size() < command.max() && Delivery.chars(taken) < batchBytes;
   }
 
-  /**
-   * Takes at most {@code max} messages from one partition; with zero, only messages that the
-   * partition remembers for this request.
-   */
+  /** Takes at most {@code max} messages from one partition. */
   private CompletableFuture<Void> take(Partition partition, int max) {
+    if (command.selector().isPresent()) {
+      return takeMatches(partition, max, command.selector().get());
+    }
+    return lease(partition, max, "")
+        .thenCompose(
+            result ->
+                result.isDone() || rounds.decrementAndGet() < 0
+                    ? CompletableFuture.completedFuture(null)
+                    : take(partition, max));
+  }
+
+  /** Takes matches. If the search has not ended, a waiting consumer is woken to go on with it. */
+  private CompletableFuture<Void> takeMatches(Partition partition, int max, Selector selector) {
+    var source = new ReadyMessages(partitions, partition, definition);
+    return searches
+        .take(
+            partition,
+            new Searches.Call(selector, max, rounds, source, names -> offer(partition, max, names)))
+        .thenCompose(
+            isComplete ->
+                isComplete || !command.waits() || !taken.isEmpty()
+                    ? CompletableFuture.completedFuture(null)
+                    : wake(partition));
+  }
+
+  /** Offers matches. Without any, only a request id needs a script, for its remembered answer. */
+  private CompletableFuture<Offered> offer(Partition partition, int max, List<String> names) {
+    return names.isEmpty() && !request.sent()
+        ? CompletableFuture.completedFuture(new Offered(0, true))
+        : lease(partition, max, "," + String.join(",", names));
+  }
+
+  private CompletableFuture<Void> wake(Partition partition) {
+    var call = new ScriptCall(QueueScripts.WAKE, PartitionKeys.of(partition), List.of());
+    return partitions.run(partition, call).thenRun(() -> {});
+  }
+
+  /**
+   * Runs the script that delivers at most {@code max} messages; with zero, only messages that the
+   * partition remembers for this request.
+   *
+   * @param selection see {@code consuming.lua}
+   */
+  private CompletableFuture<Offered> lease(Partition partition, int max, String selection) {
     Duration lease = command.visibility().orElse(definition.visibility());
     List<Object> common = new ArrayList<>();
     common.add(command.autoAck() ? 0 : lease.toMillis());
@@ -121,6 +176,7 @@ final class ConsumeCall {
     common.add(command.order().perKey());
     common.add(command.order().backAfter());
     common.add(definition.maxDeliveriesOnReturn());
+    common.add(selection);
     LuaScript script = QueueScripts.CONSUME;
     List<String> keys = List.of();
     if (request.sent()) {
@@ -136,21 +192,26 @@ final class ConsumeCall {
         new ScriptCall(script, partitions.commonKeys(partition), common, keys, List.of(token)));
   }
 
-  private CompletableFuture<Void> ask(Partition partition, ScriptCall call) {
+  private CompletableFuture<Offered> ask(Partition partition, ScriptCall call) {
     return partitions
         .run(partition, call)
         .thenCompose(
-            reply -> {
-              if ("later".equals(reply)) {
-                return ask(partition, call);
-              }
-              if (reply instanceof List<?> all && "dead letters".equals(all.getFirst())) {
-                read(partition, all.subList(1, all.size()));
-                return deadLetters.move(partition, definition).thenRun(() -> {});
-              }
-              read(partition, reply);
-              return CompletableFuture.completedFuture(null);
-            });
+            reply ->
+                reply instanceof List<?> all && "passed".equals(all.getFirst())
+                    ? answered(partition, all.get(2), ((Long) all.get(1)).intValue())
+                    : "later".equals(reply) ? ask(partition, call) : answered(partition, reply, 0));
+  }
+
+  private CompletableFuture<Offered> answered(Partition partition, Object reply, int gone) {
+    Offered result = new Offered(gone, !"call again".equals(reply));
+    if (reply instanceof List<?> all && "dead letters".equals(all.getFirst())) {
+      read(partition, all.subList(1, all.size()));
+      return deadLetters.move(partition, definition).thenApply(moved -> result);
+    }
+    if (result.isDone()) {
+      read(partition, reply);
+    }
+    return CompletableFuture.completedFuture(result);
   }
 
   private void read(Partition partition, Object reply) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.annotations.SerializedName;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -11,34 +12,55 @@ import selaras.queue.Delivery;
 import selaras.queue.Message;
 import selaras.queue.MessageId;
 import selaras.queue.MessageOrigin;
+import selaras.queue.MessageTerms;
 import selaras.queue.NewMessage;
 import selaras.queue.Partition;
 import selaras.queue.Receipt;
 import selaras.queue.TraceContext;
 import selaras.queue.property.MessageProperty;
 import selaras.queue.property.PropertyType;
+import selaras.queue.search.ReadyMessage;
 import selaras.queue.transaction.TransactedMessage;
+import selaras.store.redis.LuaScript;
 
 /**
  * The only class that knows how a message is packed for Redis. {@code message.lua} is its
  * counterpart in the scripts, and describes the forms: label, content, extras and shown.
  */
 final class PackedMessage {
+  private static final int DIGEST_DIGITS = 12;
+
   private PackedMessage() {}
 
   /**
-   * The optional members of a message, which the scripts store and return unread. As text they must
+   * The optional members of a message, of which the scripts read only the terms. As text they must
    * contain no colon, and are empty if the message has none of them.
    */
-  private record Extras(Optional<TraceContext> trace, Map<String, MessageProperty> properties) {
+  private record Extras(
+      Optional<TraceContext> trace, Map<String, MessageProperty> properties, MessageTerms terms) {
     static Extras of(NewMessage message) {
-      return new Extras(message.trace(), message.properties());
+      return new Extras(message.trace(), message.properties(), message.terms());
     }
 
     static Extras parse(String text) {
+      if (!text.startsWith("!")) {
+        return parse(text, MessageTerms.DEFAULT);
+      }
+      int end = text.indexOf('!', 1);
+      int priority = text.charAt(1) - '0';
+      String life = text.substring("!4,".length(), end);
+      long millis = life.isEmpty() ? 0 : Long.parseLong(life);
+      return parse(
+          text.substring(end + 1),
+          life.startsWith("+")
+              ? MessageTerms.of(priority, Duration.ofMillis(millis))
+              : new MessageTerms(priority, Duration.ZERO, millis));
+    }
+
+    private static Extras parse(String text, MessageTerms terms) {
       String[] lines = text.split("\n");
       if (lines.length == 1) {
-        return new Extras(TraceContext.ofText(text), Map.of());
+        return new Extras(TraceContext.ofText(text), Map.of(), terms);
       }
       Map<String, MessageProperty> properties = new LinkedHashMap<>();
       for (int i = 1; i < lines.length; i++) {
@@ -48,15 +70,18 @@ final class PackedMessage {
             unescaped(words[0]),
             new MessageProperty(type, unescaped(words[3]), unescaped(words[2])));
       }
-      return new Extras(TraceContext.ofText(lines[0]), properties);
+      return new Extras(TraceContext.ofText(lines[0]), properties, terms);
     }
 
-    /** Returns the trace context, and then a line {@code name;type;label;value} per property. */
+    /**
+     * Returns the terms, the trace context, and then a line {@code name;type;label;value} per
+     * property.
+     */
     String text() {
-      if (properties.isEmpty()) {
+      if (properties.isEmpty() && terms.equals(MessageTerms.DEFAULT)) {
         return TraceContext.toText(trace);
       }
-      StringBuilder text = new StringBuilder(TraceContext.toText(trace));
+      StringBuilder text = new StringBuilder(termsText()).append(TraceContext.toText(trace));
       properties.forEach(
           (name, it) ->
               text.append('\n')
@@ -68,6 +93,19 @@ final class PackedMessage {
                           escaped(it.label()),
                           escaped(it.text()))));
       return text.toString();
+    }
+
+    /** Returns the terms as {@code terms.lua} describes them. */
+    private String termsText() {
+      if (terms.equals(MessageTerms.DEFAULT)) {
+        return "";
+      }
+      String life = terms.timeToLive().isZero() ? "" : "+" + terms.timeToLive().toMillis();
+      return "!"
+          + terms.priority()
+          + ","
+          + (terms.expiresMillis() == 0 ? life : "" + terms.expiresMillis())
+          + "!";
     }
 
     private static String escaped(String text) {
@@ -114,7 +152,8 @@ final class PackedMessage {
               Optional.empty(),
               false,
               parsed.trace(),
-              parsed.properties()));
+              parsed.properties(),
+              parsed.terms()));
     }
   }
 
@@ -151,10 +190,28 @@ final class PackedMessage {
         textAt == 0 ? Optional.empty() : Optional.of(keyAndText.substring(0, textAt));
     return new Delivery(
         new Message(
-            id.toString(), keyAndText.substring(textAt), key, extras.trace(), extras.properties()),
+            id.toString(),
+            keyAndText.substring(textAt),
+            key,
+            extras.trace(),
+            extras.properties(),
+            extras.terms()),
         new Receipt(id, deliveries, token),
         producedMillis,
         Long.parseLong(firstAndExtras[0]));
+  }
+
+  /** Parses a message of {@code listing.lua}. Its name is that of {@code next-selected.lua}. */
+  static ReadyMessage ready(String sequence, double rank, String extras) {
+    Extras parsed = Extras.parse(extras);
+    Map<String, Object> values = new HashMap<>();
+    parsed.properties().forEach((name, property) -> values.put(name, property.value()));
+    return new ReadyMessage(
+        rank,
+        Long.parseLong(sequence),
+        () -> sequence + ":" + LuaScript.sha1(extras.getBytes(UTF_8)).substring(0, DIGEST_DIGITS),
+        parsed.terms().priority(),
+        values);
   }
 
   /** Converts a length in bytes of UTF-8 to a length in characters. */

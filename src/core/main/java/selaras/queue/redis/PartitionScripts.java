@@ -95,6 +95,11 @@ public final class PartitionScripts {
     return request.numbered().map(id -> answers.reference(key, id)).orElse(key);
   }
 
+  /** Runs a task that may block on a thread for responses. */
+  void execute(Runnable task) {
+    scripts.callbacks().execute(task);
+  }
+
   /** Runs a script with the keys of the partition, and blocks until its result is there. */
   Object runAndWait(LuaScript script, Partition partition, Object... args) {
     var call = new ScriptCall(script, PartitionKeys.of(partition), List.of(args));

@@ -31,6 +31,9 @@ final class QueueScripts {
   static final LuaScript GIVE_BACK = LuaScript.load("queue/give-back").alsoWhenFull();
   static final LuaScript STATS = LuaScript.load("queue/stats");
   static final LuaScript PEEK = LuaScript.load("queue/peek").alsoWhenFull();
+  static final LuaScript LIST_READY = LuaScript.load("queue/list-ready").alsoWhenFull();
+  static final LuaScript SEARCH = LuaScript.load("queue/search").alsoWhenFull();
+  static final LuaScript WAKE = LuaScript.load("queue/wake").alsoWhenFull();
   static final LuaScript PURGE = LuaScript.load("queue/purge").alsoWhenFull();
   static final LuaScript REMOVE = LuaScript.load("queue/remove").alsoWhenFull();
   static final LuaScript DEAD = LuaScript.load("queue/dead");

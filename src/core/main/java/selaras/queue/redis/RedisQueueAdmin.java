@@ -18,12 +18,13 @@ import selaras.queue.Message;
 import selaras.queue.MessageId;
 import selaras.queue.Ordering;
 import selaras.queue.Partition;
-import selaras.queue.PeekedMessage;
+import selaras.queue.PeekedPage;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.QueueStats;
+import selaras.queue.selector.Selector;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.ScriptCall;
 
@@ -66,37 +67,20 @@ public final class RedisQueueAdmin implements QueueAdmin {
         n[6],
         n[7],
         n[8],
+        n[13],
         rate(n[10], seconds),
         rate(n[11], seconds),
         rate(n[12], seconds));
   }
 
   @Override
-  public List<PeekedMessage> peek(String queue, int max) {
-    List<PeekedMessage> seen = new ArrayList<>();
-    int room = limits.batchBytes();
-    for (Partition partition : partitionsOf(queue)) {
-      if (seen.size() < max && room > 0) {
-        List<PeekedMessage> more = peek(partition, max - seen.size(), room);
-        seen.addAll(more);
-        room -= bytes(more.stream().map(PeekedMessage::message));
-      }
-    }
-    return seen;
-  }
-
-  private List<PeekedMessage> peek(Partition partition, int max, int room) {
-    int maxDeliveries =
-        catalog.definition(partition.queue()).orElse(limits.defaults()).maxDeliveriesOnReturn();
-    Object reply =
-        partitions.runAndWait(
-            QueueScripts.PEEK, partition, max, room, QueueScripts.DUE_AT_ONCE, maxDeliveries);
-    return each(
-        reply,
-        fields -> {
-          Delivery shown = PackedMessage.parse(partition, (String) fields.next());
-          return new PeekedMessage(shown.message(), shown.deliveries(), millis(fields.next()));
-        });
+  public PeekedPage peek(
+      String queue, int max, Optional<Selector> selector, PeekedPage.Cursor from) {
+    return catalog
+        .definition(queue)
+        .map(
+            it -> new PeekCall(partitions, queue, it, selector, max, limits.batchBytes()).run(from))
+        .orElse(new PeekedPage(List.of(), Optional.empty()));
   }
 
   @Override

@@ -31,6 +31,7 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.QueueMaintenance;
 import selaras.queue.WorkQueue;
+import selaras.queue.search.Searches;
 import selaras.store.redis.Fences;
 import selaras.temporary.TemporaryName;
 
@@ -48,7 +49,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
   private final RedisQueueCatalog catalog;
   private final PartitionScripts partitions;
   private final QueueLimits limits;
-  private final int batchBytes;
+  private final ConsumeCall.Parts consuming;
   private final Fences fences;
   private final ResponseBacklog backlog;
   private final MessageCountLimit messageLimit;
@@ -71,7 +72,8 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
     this.catalog = catalog;
     this.partitions = partitions;
     this.limits = limits;
-    this.batchBytes = limits.batchBytes();
+    Searches searches = new Searches(partitions::execute, System::nanoTime);
+    this.consuming = new ConsumeCall.Parts(limits.batchBytes(), partitions, deadLetters, searches);
     this.fences = fences;
     this.backlog = backlog;
     this.settling = new SettleCalls(catalog, partitions, limits, deadLetters);
@@ -268,8 +270,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance {
     // an empty answer is remembered too if the client sent a request id
     QueueDefinition definition = known.orElseGet(limits::defaults);
     RequestId request = RequestId.of(command.requestId(), limits);
-    return new ConsumeCall(queue, command, definition, request, batchBytes, partitions, deadLetters)
-        .run();
+    return new ConsumeCall(queue, command, definition, request, consuming).run();
   }
 
   @Override

@@ -113,7 +113,8 @@ public record LuaScript(String name, String source, String digest) {
     }
   }
 
-  private static String sha1(byte[] bytes) {
+  /** Returns the digest that {@code redis.sha1hex} returns in a script. */
+  public static String sha1(byte[] bytes) {
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(bytes));
     } catch (NoSuchAlgorithmException e) {

@@ -168,4 +168,9 @@ public final class RedisScripts {
       }
     }
   }
+
+  /** Returns the threads that complete the futures of calls. They may block. */
+  public Executor callbacks() {
+    return callbacks;
+  }
 }

@@ -78,6 +78,11 @@ class QueueMetrics {
         QUEUE,
         each(QueueStats::delivered));
     each.counter("acknowledged", "Messages acknowledged.", QUEUE, each(QueueStats::acknowledged));
+    each.counter(
+        "expired",
+        "Messages removed at the end of their time to live.",
+        QUEUE,
+        each(QueueStats::expired));
 
     // These cannot be computed from the totals: when a partition moves to another node, its totals
     // move with it.

@@ -1,9 +1,11 @@
 package selaras.web.queue;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import selaras.queue.DeadLetter;
 import selaras.queue.PeekedMessage;
+import selaras.queue.PeekedPage;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueStats;
@@ -32,8 +34,19 @@ final class QueueAdminAnswers {
     return Math.round(rate * 10) / 10.0;
   }
 
+  static JsonAnswer page(String queue, PeekedPage page) {
+    return QueueAnswers.success(queue)
+        .with("messages", page.messages().stream().map(QueueAdminAnswers::peeked).toList())
+        .with("cursor", page.next().map(PeekedPage.Cursor::toString).orElse(null));
+  }
+
+  static JsonAnswer deadLetters(String queue, List<DeadLetter> letters) {
+    return QueueAnswers.success(queue)
+        .with("messages", letters.stream().map(QueueAdminAnswers::dead).toList());
+  }
+
   /** Describes a message that a consumer could receive now. */
-  static JsonAnswer peeked(PeekedMessage peeked) {
+  private static JsonAnswer peeked(PeekedMessage peeked) {
     JsonAnswer answer =
         QueueAnswers.withMessage(new JsonAnswer(), peeked.message())
             .with("deliveries", peeked.deliveries())
@@ -41,7 +54,7 @@ final class QueueAdminAnswers {
     return QueueAnswers.withTrace(answer, peeked.message());
   }
 
-  static JsonAnswer dead(DeadLetter letter) {
+  private static JsonAnswer dead(DeadLetter letter) {
     JsonAnswer answer =
         QueueAnswers.withMessage(new JsonAnswer(), letter.message())
             .with("reason", letter.reason().name().toLowerCase(Locale.ROOT))

@@ -17,15 +17,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import selaras.access.Role;
 import selaras.queue.DefineOutcome;
 import selaras.queue.DefineOutcome.Defined;
 import selaras.queue.DefineOutcome.DifferentPartitioning;
+import selaras.queue.PeekedPage;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueDefinition;
+import selaras.queue.selector.Selector;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
@@ -120,11 +120,14 @@ public class QueueAdminResource {
   @GET
   @Path("/peek/{queue}")
   @RequiresRole(Role.READER)
-  @Reads(query = "max")
+  @Reads(query = "max selector cursor")
   public CompletionStage<JsonAnswer> peek(@Context Call call) {
     String queue = call.unlessForeign(call.name());
     int max = requests.max(call.query());
-    return messages(queue, () -> admin.peek(queue, max).stream().map(QueueAdminAnswers::peeked));
+    Optional<Selector> selector = QueueRequests.selector(call.query());
+    PeekedPage.Cursor from = QueueRequests.cursor(call.query());
+    return largeResponses.ofList(
+        () -> QueueAdminAnswers.page(queue, admin.peek(queue, max, selector, from)));
   }
 
   @GET
@@ -137,13 +140,8 @@ public class QueueAdminResource {
     int max = requests.entries(query);
     String after =
         query.optionalName("after").map(id -> QueueRequests.messageId("after", id)).orElse("");
-    return messages(
-        queue, () -> admin.deadLetters(queue, after, max).stream().map(QueueAdminAnswers::dead));
-  }
-
-  private CompletionStage<JsonAnswer> messages(String queue, Supplier<Stream<JsonAnswer>> all) {
     return largeResponses.ofList(
-        () -> QueueAnswers.success(queue).with("messages", all.get().toList()));
+        () -> QueueAdminAnswers.deadLetters(queue, admin.deadLetters(queue, after, max)));
   }
 
   /**

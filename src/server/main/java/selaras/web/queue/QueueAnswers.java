@@ -5,6 +5,7 @@ import java.util.Optional;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseOutcome;
 import selaras.queue.Message;
+import selaras.queue.MessageTerms;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.ProduceOutcome.Duplicate;
 import selaras.queue.ProduceOutcome.NoSuchQueue;
@@ -105,10 +106,13 @@ final class QueueAnswers {
   }
 
   static JsonAnswer withMessage(JsonAnswer answer, Message message) {
+    MessageTerms terms = message.terms();
     return answer
         .withJson("message", message.body())
         .with("message_id", message.id())
         .with("key", message.key().orElse(null))
+        .with("priority", terms.hasDefaultPriority() ? null : terms.priority())
+        .with("expires_at", terms.expiresMillis() == 0 ? null : terms.expiresMillis())
         .with("properties", PropertiesJson.write(message.properties()));
   }
 

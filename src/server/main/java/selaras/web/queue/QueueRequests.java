@@ -11,8 +11,10 @@ import java.util.function.Supplier;
 import selaras.queue.Consume;
 import selaras.queue.LeaseCommand;
 import selaras.queue.MessageId;
+import selaras.queue.MessageTerms;
 import selaras.queue.NewMessage;
 import selaras.queue.Ordering;
+import selaras.queue.PeekedPage.Cursor;
 import selaras.queue.Produce;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
@@ -21,6 +23,7 @@ import selaras.queue.TraceContext;
 import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.consumer.Subscriber;
 import selaras.queue.property.MessageProperty;
+import selaras.queue.selector.Selector;
 import selaras.store.UpgradeGate;
 import selaras.web.http.Body;
 import selaras.web.http.Members;
@@ -32,7 +35,8 @@ import selaras.web.http.RequestLimits;
 @Singleton
 class QueueRequests {
   /** The members that {@link #message} reads. */
-  static final String MESSAGE = "message key delay_ms dedup_id traceparent tracestate properties";
+  static final String MESSAGE =
+      "message key delay_ms priority ttl_ms dedup_id traceparent tracestate properties";
 
   /** The members that {@link #definition} reads. */
   static final String DEFINITION =
@@ -67,7 +71,19 @@ class QueueRequests {
         Optional.empty(),
         false,
         trace(body),
-        properties(body));
+        properties(body),
+        terms(body));
+  }
+
+  private MessageTerms terms(Body body) {
+    long priority =
+        body.optionalNumber("priority", 0, MessageTerms.MAX_PRIORITY)
+            .orElse(MessageTerms.DEFAULT.priority());
+    MessageTerms terms = MessageTerms.of((int) priority, body.timeOrZero("ttl_ms", MOST_RETENTION));
+    if (!terms.equals(MessageTerms.DEFAULT)) {
+      upgrade.require("priorities and times to live");
+    }
+    return terms;
   }
 
   private Map<String, MessageProperty> properties(Body body) {
@@ -89,13 +105,14 @@ class QueueRequests {
 
   /**
    * Reads several messages. The values that an application passes on, such as the key, are checked
-   * for each entry, so an invalid one only refuses its entry. An invalid delay_ms is a fault of the
-   * calling program and refuses the whole request.
+   * for each entry, so an invalid one only refuses its entry. An invalid delay_ms, priority or
+   * ttl_ms is a fault of the calling program and refuses the whole request.
    */
   BatchEntries<NewMessage> messages(Body body) {
     body.refuseTogetherWith("messages", OF_ONE_MESSAGE);
     List<Body> entries = body.objects("messages", limits.batchMax());
     entries.forEach(this::delay);
+    entries.forEach(this::terms);
     return BatchEntries.of(entries, this::message);
   }
 
@@ -105,10 +122,37 @@ class QueueRequests {
     if (perKey > 1) {
       upgrade.require("several messages of one key");
     }
+    int backAfter = query.count("back_after", 0, UNLIMITED);
+    Optional<Selector> selector = selector(query);
+    if (selector.isPresent()) {
+      if (perKey > 1 || backAfter > 0) {
+        throw Problem.badMember("selector", "goes with neither per_key nor back_after");
+      }
+      upgrade.require("selectors");
+    }
     return new Consume(max(query), visibility(query), autoAck, query.requestId())
-        .inOrder(perKey, query.count("back_after", 0, UNLIMITED))
+        .inOrder(perKey, backAfter)
+        .selecting(selector)
         .withPollId(query.optionalName("poll_id"))
         .by(query.call().owner());
+  }
+
+  /** Returns the selector, unless it is missing or blank, as in JMS. */
+  static Optional<Selector> selector(Query query) {
+    Optional<String> text = query.optionalText("selector", any -> true);
+    try {
+      return text.filter(it -> !it.isBlank()).map(Selector::of);
+    } catch (IllegalArgumentException e) {
+      throw Problem.badMember("selector", e.getMessage());
+    }
+  }
+
+  /** Returns where a page of ready messages begins. */
+  static Cursor cursor(Query query) {
+    return query
+        .optionalText("cursor", text -> Cursor.parse(text).isPresent())
+        .flatMap(Cursor::parse)
+        .orElse(Cursor.START);
   }
 
   /** Returns how long a consumer waits if there is no message. */
@@ -244,7 +288,7 @@ class QueueRequests {
   }
 
   private Duration delay(Body body) {
-    return body.timeOrZero("delay_ms", limits.visibilityMax());
+    return body.timeOrZero("delay_ms", limits.delayMax());
   }
 
   private Optional<Duration> visibility(Members request) {

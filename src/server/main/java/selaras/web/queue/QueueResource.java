@@ -69,7 +69,7 @@ public class QueueResource {
   @Path("/consume/{queue}")
   @FastPath
   @RequiresRole(Role.CLIENT)
-  @Reads(query = "wait_ms visibility_ms max per_key back_after ack poll_id request_id")
+  @Reads(query = "wait_ms visibility_ms max selector per_key back_after ack poll_id request_id")
   public CompletionStage<JsonAnswer> consume(@Context Call call) {
     String queue = call.unlessForeign(call.name());
     Query query = call.query();

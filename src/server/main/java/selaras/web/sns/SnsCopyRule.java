@@ -103,7 +103,8 @@ public final class SnsCopyRule implements CopyRule {
         Optional.empty(),
         false,
         published.message().trace(),
-        properties);
+        properties,
+        published.message().terms());
   }
 
   private Duration delayOfQueue() {

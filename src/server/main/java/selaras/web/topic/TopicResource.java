@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import selaras.access.Role;
 import selaras.queue.BlockingCallLimit;
-import selaras.queue.selector.MessageSelector;
+import selaras.queue.selector.Selector;
 import selaras.topic.SubscriptionDefinition;
 import selaras.topic.TopicDefinition;
 import selaras.topic.Topics;
@@ -140,7 +140,7 @@ public class TopicResource {
       return "";
     }
     try {
-      MessageSelector.of(filter);
+      Selector.of(filter);
       return filter;
     } catch (IllegalArgumentException e) {
       throw Problem.badMember("filter", e.getMessage());

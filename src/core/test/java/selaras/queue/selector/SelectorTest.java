@@ -11,25 +11,44 @@ import org.junit.jupiter.params.provider.ValueSource;
 import selaras.queue.property.MessageProperty;
 import selaras.queue.property.PropertyType;
 
-final class MessageSelectorTest {
+final class SelectorTest {
   private static final Map<String, MessageProperty> PROPERTIES =
-      Map.of(
-          "country", MessageProperty.string("ID"),
-          "note", MessageProperty.string("50%_it's\n€😀"),
-          "order.kind", MessageProperty.string("gift"),
-          "rush", property(PropertyType.BOOLEAN, "true"),
-          "amount", property(PropertyType.LONG, "12"),
-          "small", property(PropertyType.BYTE, "3"),
-          "price", property(PropertyType.NUMBER, "1.50"),
-          "photo", property(PropertyType.BINARY, "AQI="));
+      Map.ofEntries(
+          Map.entry("country", MessageProperty.string("ID")),
+          Map.entry("note", MessageProperty.string("50%_it's\n€😀")),
+          Map.entry("order.kind", MessageProperty.string("gift")),
+          Map.entry("rush", property(PropertyType.BOOLEAN, "true")),
+          Map.entry("amount", property(PropertyType.LONG, "12")),
+          Map.entry("small", property(PropertyType.BYTE, "3")),
+          Map.entry("price", property(PropertyType.NUMBER, "1.50")),
+          Map.entry("tenth", property(PropertyType.FLOAT, "0.1")),
+          Map.entry("größe", property(PropertyType.INT, "2147483647")),
+          Map.entry("nan", property(PropertyType.DOUBLE, "NaN")),
+          Map.entry("photo", property(PropertyType.BINARY, "AQI=")));
 
   private static MessageProperty property(PropertyType type, String text) {
     return MessageProperty.of(type, text, "").orElseThrow();
   }
 
+  private static boolean matches(String text, Map<String, MessageProperty> properties) {
+    return Selector.of(text).matches(name -> MessageProperty.valueOf(properties, name), 7);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "7 / 2 = 3 AND -7 / 2 = -3 AND 7 / 2. = 3.5 AND 1 + 2 * 3 - 4 / 4 = 6 AND 1. / 0 > 9E99",
+        "price = 1.5f AND price = 15e-1D AND price = .15E1 AND price = 0x1.8p0 AND amount = 12F",
+        "amount = 014 AND amount = 0b1100 AND amount = 1_2L AND amount = +12 AND 0x1d = 29",
+        "-9223372036854775808L < 9223372036854775807 AND 0xFFFFFFFFFFFFFFFFL = -1",
+        "9007199254740993 <> 9007199254740992 AND 16777217 = 16777216f",
+        "tenth = 0.1f AND tenth <> 0.1 AND tenth + tenth = 0.2f",
+        "größe + 1 < 0 AND größe + 1L > 0",
+        "nan <> nan AND NOT nan > 0 AND NOT nan <= 0",
+        "JMSPriority = 7 AND JMSDeliveryMode = 'PERSISTENT' AND JMSType IS NULL",
+        "amount\t=\f12\r\nAnD ın IS NULL",
+        "NOT (missing AND FALSE) AND (missing OR TRUE) AND amount NOT BETWEEN missing AND 5",
+        "NOT (amount = '12') AND NOT (amount IN ('12')) AND NOT (country > note)",
         "country = 'ID'",
         "rush",
         "NOT country = 'DE' AND NOT amount > 20 AND NOT country IS NULL",
@@ -49,13 +68,19 @@ final class MessageSelectorTest {
         "amount = 0xC AND amount = 1.2E1 AND -amount = -12"
       })
   void matches_aTrueCondition_returnsTrue(String text) {
-    assertThat(MessageSelector.of(text).matches(PROPERTIES)).isTrue();
+    assertThat(matches(text, PROPERTIES)).isTrue();
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
         "country <> 'ID'",
+        "amount / 0 = 1 OR NOT (amount / 0 = 1)",
+        "amount NOT IN ('1') OR amount NOT LIKE '2' OR country NOT BETWEEN 1 AND 2",
+        "country < note OR country >= note",
+        "NOT (missing AND TRUE) OR NOT (missing OR FALSE) OR NOT missing",
+        "missing NOT IN ('a') OR missing NOT BETWEEN 1 AND 2 OR -missing < 1",
+        "COUNTRY = 'ID' OR country = 'id'",
         "missing <> 'ID'",
         "'ID' <> missing",
         "country <> missing",
@@ -73,7 +98,7 @@ final class MessageSelectorTest {
         "country"
       })
   void matches_aFalseOrUnknownCondition_returnsFalse(String text) {
-    assertThat(MessageSelector.of(text).matches(PROPERTIES)).isFalse();
+    assertThat(matches(text, PROPERTIES)).isFalse();
   }
 
   @ParameterizedTest
@@ -81,6 +106,26 @@ final class MessageSelectorTest {
       strings = {
         "",
         "country =",
+        "NULL = 0",
+        "a = NULL",
+        "TRUE = 0",
+        "ESCAPE = 0",
+        "a > 'b'",
+        "a <= TRUE",
+        "a BETWEEN 'a' AND 'b'",
+        "a NOT IN (1, 2)",
+        "a IN ()",
+        "a LIKE 7",
+        "a + 1 IS NULL",
+        "a + 'b' = 1",
+        "a % 2 = 0",
+        "a != 1",
+        "a = b = c",
+        "1a IS NULL",
+        "a = 08",
+        "a = 9223372036854775808",
+        "a = 1e99f",
+        "a LIKE 'a' ESCAPE ''",
         "country == 'ID'",
         "country = 'ID' rush",
         "country = 'ID",
@@ -100,20 +145,20 @@ final class MessageSelectorTest {
       })
   void of_noSelector_isRefused(String text) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> MessageSelector.of(text))
+        .isThrownBy(() -> Selector.of(text))
         .withMessageStartingWith("is no valid selector: ");
   }
 
   @Test
   void of_overALimit_isRefused() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> MessageSelector.of("a = '" + "x".repeat(4096) + "'"))
+        .isThrownBy(() -> Selector.of("a = '" + "x".repeat(4096) + "'"))
         .withMessageContaining("4096 characters");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> MessageSelector.of(nested(17)))
+        .isThrownBy(() -> Selector.of(nested(17)))
         .withMessageContaining("16 levels");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> MessageSelector.of("NOT ".repeat(1000) + "a"))
+        .isThrownBy(() -> Selector.of("NOT ".repeat(1000) + "a"))
         .withMessageContaining("1000 words");
   }
 
@@ -126,10 +171,10 @@ final class MessageSelectorTest {
   void matches_atTheLimits_isQuick() {
     var many = Map.of("a", MessageProperty.string("a".repeat(200_000)));
 
-    assertThat(MessageSelector.of(nested(16)).matches(PROPERTIES)).isTrue();
-    assertThat(MessageSelector.of("NOT ".repeat(998) + "rush").matches(PROPERTIES)).isTrue();
-    assertThat(MessageSelector.of("+".repeat(990) + "amount > 0").matches(PROPERTIES)).isTrue();
-    assertThat(MessageSelector.of("a LIKE '%a%a%a%a%b'").matches(many)).isFalse();
-    assertThat(MessageSelector.of("a LIKE '%a%a%a%a%a'").matches(many)).isTrue();
+    assertThat(matches(nested(16), PROPERTIES)).isTrue();
+    assertThat(matches("NOT ".repeat(998) + "rush", PROPERTIES)).isTrue();
+    assertThat(matches("+".repeat(990) + "amount > 0", PROPERTIES)).isTrue();
+    assertThat(matches("a LIKE '%a%a%a%a%b'", many)).isFalse();
+    assertThat(matches("a LIKE '%a%a%a%a%a'", many)).isTrue();
   }
 }

@@ -1,0 +1,26 @@
+package selaras.queue;
+
+import java.time.Duration;
+
+/**
+ * The priority of a message, and how long it lives. The store turns a time to live into the time of
+ * the expiry, which the message then keeps wherever it moves.
+ *
+ * @param priority from 0 to 9; a message is delivered before all ready ones with a lower priority
+ * @param timeToLive of a message that has not been stored yet; zero for no limit
+ * @param expiresMillis when a stored message expires, in milliseconds since 1970 by the clock of
+ *     the store; zero for never
+ */
+public record MessageTerms(int priority, Duration timeToLive, long expiresMillis) {
+  public static final int MAX_PRIORITY = 9;
+  public static final MessageTerms DEFAULT = of(4, Duration.ZERO);
+
+  /** Returns the terms of a new message. */
+  public static MessageTerms of(int priority, Duration timeToLive) {
+    return new MessageTerms(priority, timeToLive, 0);
+  }
+
+  public boolean hasDefaultPriority() {
+    return priority == DEFAULT.priority;
+  }
+}

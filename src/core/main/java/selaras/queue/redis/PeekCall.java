@@ -1,0 +1,89 @@
+package selaras.queue.redis;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import selaras.queue.Delivery;
+import selaras.queue.Partition;
+import selaras.queue.PeekedMessage;
+import selaras.queue.PeekedPage;
+import selaras.queue.PeekedPage.Cursor;
+import selaras.queue.QueueDefinition;
+import selaras.queue.search.ReadyMessage;
+import selaras.queue.search.Round;
+import selaras.queue.selector.Selector;
+
+/** One call that reads a page of ready messages, from one partition after another. It blocks. */
+final class PeekCall {
+  /** The number of messages that one script shows to a selector. */
+  private static final int LISTED_AT_ONCE = 1_000;
+
+  /** The maximum number of lists that a call reads beyond the first one of each partition. */
+  private static final int LISTS_MAX = 20;
+
+  private final PartitionScripts scripts;
+  private final String queue;
+  private final QueueDefinition definition;
+  private final Optional<Selector> selector;
+  private final List<PeekedMessage> seen = new ArrayList<>();
+  private int left;
+  private int bytesLeft;
+
+  PeekCall(
+      PartitionScripts scripts,
+      String queue,
+      QueueDefinition definition,
+      Optional<Selector> selector,
+      int max,
+      int bytesMax) {
+    this.scripts = scripts;
+    this.queue = queue;
+    this.definition = definition;
+    this.selector = selector;
+    this.left = max;
+    this.bytesLeft = bytesMax;
+  }
+
+  PeekedPage run(Cursor from) {
+    Cursor at = from;
+    int lists = 0;
+    while (at.partition() < definition.partitions()) {
+      if (left == 0 || bytesLeft <= 0 || lists > LISTS_MAX) {
+        return new PeekedPage(seen, Optional.of(at));
+      }
+      double passed = read(new Partition(queue, at.partition()), at.after());
+      boolean isAtEnd = passed == Double.POSITIVE_INFINITY;
+      at = isAtEnd ? Cursor.startOf(at.partition() + 1) : new Cursor(at.partition(), passed);
+      lists += isAtEnd ? 0 : 1;
+    }
+    return new PeekedPage(seen, Optional.empty());
+  }
+
+  /** Reads the matches of one list, and returns the rank up to which it has passed all messages. */
+  private double read(Partition partition, double after) {
+    ReadyMessages.Page page =
+        new ReadyMessages(scripts, partition, definition)
+            .page(new Round.PageRequest(after, selector.isPresent() ? LISTED_AT_ONCE : left));
+    List<ReadyMessage> matches =
+        page.messages().stream().filter(it -> selector.map(it::matches).orElse(true)).toList();
+    int looked = matches.isEmpty() ? 0 : load(partition, matches);
+    return looked == matches.size() ? page.end() : matches.get(looked - 1).rank();
+  }
+
+  /** Reads the first messages that have room, and returns how many it has looked at. */
+  private int load(Partition partition, List<ReadyMessage> matches) {
+    List<Object> args = new ArrayList<>(List.of(left, bytesLeft));
+    matches.forEach(match -> args.add(match.sequence()));
+    List<?> reply = (List<?>) scripts.runAndWait(QueueScripts.PEEK, partition, args.toArray());
+    for (Object each : (List<?>) reply.get(2)) {
+      List<?> fields = (List<?>) each;
+      Delivery shown = PackedMessage.parse(partition, (String) fields.get(0));
+      Duration age = Duration.ofMillis((Long) fields.get(1));
+      seen.add(new PeekedMessage(shown.message(), shown.deliveries(), age));
+      left--;
+    }
+    bytesLeft -= ((Long) reply.get(1)).intValue();
+    return ((Long) reply.get(0)).intValue();
+  }
+}

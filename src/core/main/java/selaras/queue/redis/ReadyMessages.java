@@ -1,0 +1,75 @@
+package selaras.queue.redis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import selaras.queue.Partition;
+import selaras.queue.QueueDefinition;
+import selaras.queue.search.ReadyMessage;
+import selaras.queue.search.Round;
+import selaras.store.redis.ScriptCall;
+
+/** Lists the ready messages of a partition without their texts, as {@code listing.lua} does. */
+record ReadyMessages(PartitionScripts scripts, Partition partition, QueueDefinition definition)
+    implements Round.Source {
+  /** The size of the page with which searches start anew, if none of them has asked for one. */
+  private static final int FIRST_PAGE = 128;
+
+  /**
+   * Ready messages in the order of delivery.
+   *
+   * @param end the rank up to which the page is complete; infinite if no message follows
+   */
+  record Page(List<ReadyMessage> messages, double end) {}
+
+  /** Reads a page, and blocks until it is there. */
+  Page page(Round.PageRequest request) {
+    Object[] args = args(Optional.of(request)).toArray();
+    List<?> reply = (List<?>) scripts.runAndWait(QueueScripts.LIST_READY, partition, args);
+    return new Page(messages(reply.get(0)), end(reply.get(1)));
+  }
+
+  @Override
+  public CompletableFuture<Round> next(Round.Position from, Optional<Round.PageRequest> page) {
+    List<Object> args = args(page);
+    args.addAll(List.of(from.epoch(), from.sequence(), from.index(), RequestId.random()));
+    return scripts
+        .run(partition, new ScriptCall(QueueScripts.SEARCH, PartitionKeys.of(partition), args))
+        .thenApply(reply -> round((List<?>) reply));
+  }
+
+  private List<Object> args(Optional<Round.PageRequest> page) {
+    return new ArrayList<>(
+        List.of(
+            QueueScripts.DUE_AT_ONCE,
+            definition.maxDeliveriesOnReturn(),
+            page.map(it -> Double.isInfinite(it.after()) ? "-inf" : "" + it.after()).orElse(""),
+            page.map(Round.PageRequest::size).orElse(FIRST_PAGE)));
+  }
+
+  private static Round round(List<?> reply) {
+    return new Round(
+        new Round.Position((String) reply.get(0), (Long) reply.get(1), (Long) reply.get(2)),
+        reply.get(3).equals(1L),
+        reply.get(4).equals(1L),
+        (Long) reply.get(5),
+        messages(reply.get(6)),
+        messages(reply.get(7)),
+        end(reply.get(8)));
+  }
+
+  private static double end(Object score) {
+    return score.equals("") ? Double.POSITIVE_INFINITY : Double.parseDouble((String) score);
+  }
+
+  private static List<ReadyMessage> messages(Object reply) {
+    List<?> words = (List<?>) reply;
+    List<ReadyMessage> messages = new ArrayList<>();
+    for (int i = 0; i < words.size(); i += 3) {
+      double rank = Double.parseDouble((String) words.get(i + 1));
+      messages.add(PackedMessage.ready((String) words.get(i), rank, (String) words.get(i + 2)));
+    }
+    return messages;
+  }
+}

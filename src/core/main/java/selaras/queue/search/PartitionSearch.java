@@ -1,0 +1,174 @@
+package selaras.queue.search;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import selaras.async.Futures;
+import selaras.queue.search.Search.Candidate;
+import selaras.queue.selector.Selector;
+
+/**
+ * The searches of this node in one partition. They share their rounds, of which one at a time is in
+ * flight. A round reads a page for the search that has waited longest for one, and all others whose
+ * cursors are within that page use it too. Thread-safe.
+ */
+final class PartitionSearch {
+  /** The depth below which a search is so cheap that it ends with its last candidate. */
+  private static final int TINY_DEPTH = 32;
+
+  /** The depth below which a search is kept only briefly without a call. */
+  private static final int SMALL_DEPTH = 1_000;
+
+  private static final long BRIEFLY = Duration.ofSeconds(3).toNanos();
+  private static final long LONG = Duration.ofMinutes(10).toNanos();
+
+  private final Executor threads;
+  private final Map<Selector, Search> searches = new HashMap<>();
+  private final LinkedHashSet<Search> wantingPage = new LinkedHashSet<>();
+  private Round.Position position = Round.Position.NONE;
+  private boolean isBehind;
+  private long depth;
+  private boolean isRunning;
+
+  /** The round that has not begun yet, or null if nobody waits for one. */
+  private Awaited next;
+
+  private record Awaited(Round.Source source, CompletableFuture<Void> done) {}
+
+  /**
+   * @param threads runs the rounds that follow another one, so that no caller serves others for
+   *     long
+   */
+  PartitionSearch(Executor threads) {
+    this.threads = threads;
+  }
+
+  synchronized Search open(Selector selector) {
+    Search search = searches.computeIfAbsent(selector, Search::new);
+    search.users++;
+    return search;
+  }
+
+  /**
+   * Ends the use of a search. Each one that is kept costs an evaluation for every new message, and
+   * most selectors for a reply are never used again.
+   */
+  synchronized void close(Selector selector, boolean hasTaken, boolean hasRoom, long nanos) {
+    Search search = searches.get(selector);
+    search.users--;
+    search.usedNanos = nanos;
+    boolean isSpent = hasTaken && depth < TINY_DEPTH && search.first(1).isEmpty();
+    if (search.users == 0) {
+      wantingPage.remove(search);
+      if (isSpent || !hasRoom) {
+        searches.remove(selector);
+      }
+    }
+  }
+
+  synchronized void removeIdle(long nanos, boolean hasRoom) {
+    long kept = hasRoom && depth >= SMALL_DEPTH ? LONG : BRIEFLY;
+    searches.values().removeIf(search -> search.users == 0 && nanos - search.usedNanos > kept);
+  }
+
+  synchronized int size() {
+    return searches.size();
+  }
+
+  /** Returns whether a further round may find one of the first so many matches. */
+  synchronized boolean isIncomplete(Search search, int wanted) {
+    return isBehind || search.lacks(wanted);
+  }
+
+  synchronized List<Candidate> candidates(Search search, int most) {
+    return search.first(most);
+  }
+
+  synchronized void forget(Search search, List<Candidate> gone) {
+    gone.forEach(search::forget);
+  }
+
+  /** Returns the end of a round that begins after this call. */
+  CompletableFuture<Void> round(Search search, int wanted, Round.Source source) {
+    CompletableFuture<Void> done;
+    boolean isFirst;
+    synchronized (this) {
+      if (search.lacks(wanted)) {
+        wantingPage.add(search);
+      }
+      next = next == null ? new Awaited(source, new CompletableFuture<>()) : next;
+      done = next.done();
+      isFirst = !isRunning;
+      isRunning = true;
+    }
+    if (isFirst) {
+      run();
+    }
+    return done;
+  }
+
+  private void run() {
+    Awaited round;
+    Round.Position from;
+    Optional<Round.PageRequest> page;
+    synchronized (this) {
+      round = next;
+      next = null;
+      from = position;
+      page =
+          wantingPage.isEmpty()
+              ? Optional.empty()
+              : Optional.of(wantingPage.removeFirst().nextPage());
+    }
+    Futures.begun(() -> round.source().next(from, page))
+        .thenAccept(result -> apply(page, result))
+        .whenComplete((any, failure) -> end(round, failure))
+        .exceptionally(toldToTheCallers -> null);
+  }
+
+  private synchronized void apply(Optional<Round.PageRequest> page, Round round) {
+    position = round.position();
+    isBehind = round.isBehind();
+    depth = round.depth();
+    for (Search search : searches.values()) {
+      if (round.isAnew()) {
+        search.startAnew();
+        search.pass(Double.NEGATIVE_INFINITY, round.page(), round.pageEnd());
+      } else {
+        search.see(round.arrived());
+        page.ifPresent(asked -> search.pass(asked.after(), round.page(), round.pageEnd()));
+      }
+    }
+    wantingPage.removeIf(search -> !search.lacks(Search.CANDIDATES_MAX));
+  }
+
+  private void end(Awaited round, Throwable failure) {
+    boolean isMore;
+    synchronized (this) {
+      isMore = next != null;
+      isRunning = isMore;
+    }
+    if (isMore) {
+      runElsewhere();
+    }
+    if (failure == null) {
+      round.done().complete(null);
+    } else {
+      round.done().completeExceptionally(failure);
+    }
+  }
+
+  private void runElsewhere() {
+    try {
+      threads.execute(this::run);
+    } catch (RejectedExecutionException nodeStops) {
+      run();
+    }
+  }
+}

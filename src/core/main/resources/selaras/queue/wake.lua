@@ -1,0 +1,4 @@
+-- Notifies the waiting consumers, so that a search which has used up the rounds of one call goes on at once.
+-- Uses    queue/prelude
+announce()
+return 1
