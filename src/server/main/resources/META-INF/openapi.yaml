@@ -506,6 +506,7 @@ paths:
         - {name: visibility_ms, in: query, description: milliseconds of the lease, schema: {type: integer, minimum: 1, maximum: 43200000, default: 30000}}
         - {name: max, in: query, description: largest number of messages, schema: {type: integer, minimum: 1, maximum: 100, default: 1}}
         - {name: ack, in: query, description: "auto: messages are acknowledged when they are sent, so each is delivered at most once", schema: {type: string, enum: [manual, auto], default: manual}}
+        - {name: selector, in: query, description: "only matching messages are taken, and the others keep their places; goes with neither per_key nor back_after", schema: {$ref: "#/components/schemas/Selector"}}
         - {name: per_key, in: query, description: "in a queue ordered by key, the most messages with one key that the call leases; they come in order", schema: {type: integer, minimum: 1, maximum: 100, default: 1}}
         - {name: back_after, in: query, description: "a returned message that was delivered this many times goes behind the other ready messages; by default it keeps its place", schema: {type: integer, minimum: 1}}
         - {name: poll_id, in: query, description: "a new random id, such as a UUID, by which a nack returns the messages of this call if its response is lost", schema: {$ref: "#/components/schemas/Name"}}
@@ -691,7 +692,7 @@ paths:
                 receipt: {$ref: "#/components/schemas/Name"}
                 receipts: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Name"}}
                 request_id: {$ref: "#/components/schemas/Name"}
-                delay_ms: {type: integer, minimum: 0, maximum: 43200000, default: 0, description: milliseconds until it can be delivered again}
+                delay_ms: {type: integer, format: int64, minimum: 0, maximum: 31622400000, default: 0, description: milliseconds until it can be delivered again}
                 dead: {type: boolean, default: false, description: "makes it a dead letter at once, because another delivery would not help"}
                 error: {type: string, description: "why the message has failed; its dead letter shows the first 1,000 characters of the latest error"}
                 untried: {type: boolean, default: false, description: the message was not processed; it returns to its place and this delivery is not counted}
@@ -778,7 +779,7 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/QueueStats"}
               example: {success: true, queue: orders, depth: 0, in_flight: 1, delayed: 0, waiting: 0, dead: 1, oldest_age_ms: 0,
-                produced: 3, delivered: 4, acknowledged: 1, produced_per_second: 0.7, delivered_per_second: 1.4,
+                produced: 3, delivered: 4, acknowledged: 1, expired: 0, produced_per_second: 0.7, delivered_per_second: 1.4,
                 acknowledged_per_second: 0.3}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -883,9 +884,12 @@ paths:
     get:
       tags: [queue]
       operationId: peek
-      summary: "Show the oldest messages without consuming them"
-      description: For the role reader.
-      parameters: [{$ref: "#/components/parameters/max"}]
+      summary: "Show the ready messages without consuming them"
+      description: For the role reader. The messages come partition after partition, in the order of their delivery.
+      parameters:
+        - {$ref: "#/components/parameters/max"}
+        - {name: selector, in: query, description: only matching messages are shown, schema: {$ref: "#/components/schemas/Selector"}}
+        - {name: cursor, in: query, description: the cursor of the previous page, schema: {type: string}}
       responses:
         "200":
           description: The messages that a consumer would get
@@ -971,7 +975,7 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Queues"}
               example: {success: true, queues: [{queue: orders, depth: 0, in_flight: 1, delayed: 0, waiting: 0, dead: 0, oldest_age_ms: 0,
-                produced: 5, delivered: 6, acknowledged: 1, produced_per_second: 0.9, delivered_per_second: 1.3,
+                produced: 5, delivered: 6, acknowledged: 1, expired: 0, produced_per_second: 0.9, delivered_per_second: 1.3,
                 acknowledged_per_second: 0.2}]}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -2347,7 +2351,9 @@ components:
       properties:
         message: {$ref: "#/components/schemas/Payload"}
         key: {type: string, maxLength: 256, description: in a queue ordered by key, messages of one key are delivered in order}
-        delay_ms: {type: integer, minimum: 0, maximum: 43200000, default: 0, description: milliseconds until it can be delivered}
+        delay_ms: {type: integer, format: int64, minimum: 0, maximum: 31622400000, default: 0, description: milliseconds until it can be delivered}
+        priority: {type: integer, minimum: 0, maximum: 9, default: 4, description: it is delivered before all ready messages of its partition with a lower priority}
+        ttl_ms: {type: integer, format: int64, minimum: 0, maximum: 3153600000000, default: 0, description: "milliseconds after which it is no longer delivered, and is removed; 0 for never"}
         dedup_id: {type: string, maxLength: 256, description: "a second message with the same id and key within dedup_window_ms is not stored"}
         traceparent: {$ref: "#/components/schemas/Traceparent"}
         tracestate: {$ref: "#/components/schemas/Tracestate"}
@@ -2480,6 +2486,9 @@ components:
           title: {type: string}
           status: {type: integer}
           detail: {type: string}
+    Priority: {type: integer, minimum: 0, maximum: 9, description: "missing if it is the default, 4"}
+    ExpiresAt: {type: integer, format: int64, description: "when the time to live ends, in milliseconds since 1970 by the clock of Redis"}
+    Selector: {type: string, maxLength: 4096, description: "a JMS selector on the properties and JMSPriority; missing or blank for all messages"}
     Delivery:
       type: object
       properties:
@@ -2491,6 +2500,8 @@ components:
         traceparent: {$ref: "#/components/schemas/Traceparent"}
         tracestate: {$ref: "#/components/schemas/Tracestate"}
         properties: {$ref: "#/components/schemas/Properties"}
+        priority: {$ref: "#/components/schemas/Priority"}
+        expires_at: {$ref: "#/components/schemas/ExpiresAt"}
     Consumed:
       type: object
       required: [success, queue, message]
@@ -2505,6 +2516,8 @@ components:
         traceparent: {$ref: "#/components/schemas/Traceparent"}
         tracestate: {$ref: "#/components/schemas/Tracestate"}
         properties: {$ref: "#/components/schemas/Properties"}
+        priority: {$ref: "#/components/schemas/Priority"}
+        expires_at: {$ref: "#/components/schemas/ExpiresAt"}
         status: {type: string, enum: [empty]}
         messages: {type: array, description: all of them where max was over 1, items: {$ref: "#/components/schemas/Delivery"}}
     Settled:
@@ -2531,6 +2544,7 @@ components:
         produced: {type: integer, format: int64}
         delivered: {type: integer, format: int64}
         acknowledged: {type: integer, format: int64}
+        expired: {type: integer, format: int64, description: messages removed at the end of their time to live}
         produced_per_second: {type: number}
         delivered_per_second: {type: number}
         acknowledged_per_second: {type: number}
@@ -2556,6 +2570,7 @@ components:
       properties:
         success: {$ref: "#/components/schemas/Success"}
         queue: {type: string}
+        cursor: {type: string, description: "where the next page begins; missing on the last page. A page with a cursor can be empty"}
         messages:
           type: array
           items:
@@ -2569,6 +2584,8 @@ components:
               traceparent: {$ref: "#/components/schemas/Traceparent"}
               tracestate: {$ref: "#/components/schemas/Tracestate"}
               properties: {$ref: "#/components/schemas/Properties"}
+              priority: {$ref: "#/components/schemas/Priority"}
+              expires_at: {$ref: "#/components/schemas/ExpiresAt"}
     Webhook:
       type: object
       required: [success, queue, url, max_in_flight, timeout_ms, owner]
@@ -2704,6 +2721,8 @@ components:
               traceparent: {$ref: "#/components/schemas/Traceparent"}
               tracestate: {$ref: "#/components/schemas/Tracestate"}
               properties: {$ref: "#/components/schemas/Properties"}
+              priority: {$ref: "#/components/schemas/Priority"}
+              expires_at: {$ref: "#/components/schemas/ExpiresAt"}
     Queues:
       type: object
       required: [success, queues]

@@ -25,8 +25,8 @@ import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
 import selaras.queue.QueueBusyException;
 import selaras.queue.WorkQueue;
-import selaras.store.RequestSupersededException;
 import selaras.queue.selector.Selector;
+import selaras.store.RequestSupersededException;
 
 /**
  * The long polls on this node, for all queues. A waiting consumer blocks no thread. Instead a few
@@ -260,7 +260,7 @@ public final class LongPolls implements AutoCloseable {
       refused = line.refuse(poll);
     }
     refused.forEach(waiter -> callbacks.execute(() -> fail(waiter, failure)));
-    pollIfDue(name);
+    pollIfDue(name, line);
     return null;
   }
 

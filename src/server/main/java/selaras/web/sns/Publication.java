@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import selaras.access.Sha256;
+import selaras.queue.MessageTerms;
 import selaras.queue.NewMessage;
 import selaras.queue.property.MessageProperty;
 import selaras.web.sqs.AttributeProperties;
@@ -62,7 +63,8 @@ record Publication(NewMessage message, int bytes) {
             Optional.empty(),
             !topic.deduplicatesByGroup(),
             Optional.empty(),
-            properties);
+            properties,
+            MessageTerms.DEFAULT);
     return new Publication(message, text.getBytes(UTF_8).length + attributes.bytes());
   }
 
