@@ -1,5 +1,5 @@
 -- Stores the messages of a transaction where consumers do not get them, and its receipts.
--- Uses    transaction/state
+-- Uses    transaction/state, queue/start-life
 -- Returns {'prepared', the time in ms, the receipts that the transaction has, or ''}, {'ended'}, {'too many'}, or
 --         {'share'} if the principal has its maximum number of transactions
 local summary = ARGV[2] -- the summary for lists
@@ -27,6 +27,12 @@ if redis.call('HLEN', ENTRIES) >= share then
   if own >= share then
     return {'share'}
   end
+end
+-- A time to live counts from now. A quote within a text of JSON is escaped, so this finds only the extras.
+if string.find(messages, '"trace":"!', 1, true) then
+  messages = string.gsub(messages, '("trace":")(!%d,%+%d+)', function(name, terms)
+    return name .. start_life(terms, now)
+  end)
 end
 redis.call('HSET', MESSAGES, id, messages)
 redis.call('HSET', ENTRIES, id, 'prepared ' .. now .. ' ' .. summary)

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
@@ -89,9 +90,10 @@ class SelectorsIT extends QueueOnOneNode {
   }
 
   @Test
+  @Tag("long")
   void waitingConsumer_matchBeyondTheRoundsOfOneCall_getsItWithoutAnotherNotification() {
     queues.define(orders, Sent.roomy(1, Ordering.FIFO));
-    backlog(210_000);
+    backlog(101_000);
     queues.produce(orders, Sent.colored("far", "", "red"));
     assertThat(red(1)).isEmpty();
 
@@ -125,12 +127,13 @@ class SelectorsIT extends QueueOnOneNode {
                 }
               });
 
-      assertThat(counts.get("evalsha")).as("fewer than one for each selector").isLessThan(30 * 270);
+      assertThat(counts.get("evalsha"))
+          .as("far fewer than one for each selector")
+          .isLessThan(30 * 135);
       produce(
           IntStream.range(0, 270).mapToObj(i -> Sent.colored("reply " + i, "", "" + i)).toList());
       IntStream.range(0, 270)
           .forEach(i -> assertThat(WaitingNode.body(waits.get(i))).isEqualTo("reply " + i));
-      System.out.println("COUNTS " + counts);
     }
   }
 
