@@ -93,6 +93,14 @@ record CallArguments(String method, List<String> path, JsonObject members) {
     return members.has(member) && members.get(member).getAsBoolean();
   }
 
+  /** Returns the parameter {@code selector}, unless it is missing or blank. */
+  Optional<Selector> selector() {
+    return Optional.ofNullable(members.get("selector"))
+        .map(JsonElement::getAsString)
+        .filter(text -> !text.isBlank())
+        .map(text -> selector("selector", text));
+  }
+
   /** Parses the selector in a member or parameter, or throws a {@link Refusal}. */
   static Selector selector(String name, String text) {
     try {

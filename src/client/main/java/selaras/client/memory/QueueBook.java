@@ -3,6 +3,7 @@ package selaras.client.memory;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -15,6 +16,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import selaras.client.messaging.MessageOptions;
+import selaras.client.selector.Selector;
 
 /**
  * An in-memory queue: its messages in the order in which they were sent, its dead letters, and the
@@ -33,6 +36,12 @@ final class QueueBook {
   private long lastSequence;
   private long delivered;
   private long acknowledged;
+  private long expired;
+
+  /** Whether a message with a priority, or with a time to live, was ever stored. */
+  private boolean hasPriorities;
+
+  private boolean hasExpiries;
 
   /** A request for messages. */
   record Consumer(
@@ -40,7 +49,8 @@ final class QueueBook {
       int most,
       long lease,
       long waitsUntil,
-      Optional<String> poll) {}
+      Optional<String> poll,
+      Optional<Selector> selector) {}
 
   /** The message that was stored with a deduplication id. */
   private record Twin(String id, long until) {}
@@ -90,6 +100,8 @@ final class QueueBook {
   private void add(StoredMessage message) {
     lastSequence++;
     messages.put(message.id, message);
+    hasPriorities |= message.priority != MessageOptions.DEFAULT_PRIORITY;
+    hasExpiries |= message.expires < Long.MAX_VALUE;
     if (message.due > 0) {
       unavailable.add(message);
     }
@@ -105,17 +117,20 @@ final class QueueBook {
     consumers.add(consumer);
   }
 
-  /** Ends leases and delays whose time is over, then gives messages to the waiting consumers. */
+  /** Ends leases, delays and lives whose time is over, then serves the waiting consumers. */
   void advance(long now) {
     for (StoredMessage message : List.copyOf(unavailable)) {
       if (message.due < now) {
         makeAvailable(message, 0);
       }
     }
+    List<StoredMessage> over = mortal().filter(message -> message.expires <= now).toList();
+    over.forEach(this::remove);
+    expired += over.size();
     Iterator<Consumer> waiting = consumers.iterator();
     while (waiting.hasNext()) {
       Consumer consumer = waiting.next();
-      List<StoredMessage> got = consumer.answer().isDone() ? List.of() : take(consumer.most());
+      List<StoredMessage> got = consumer.answer().isDone() ? List.of() : take(consumer);
       got.forEach(message -> message.deliver(now + consumer.lease(), consumer.poll()));
       delivered += got.size();
       if (!got.isEmpty() || consumer.waitsUntil() <= now || consumer.answer().isDone()) {
@@ -125,26 +140,44 @@ final class QueueBook {
     }
   }
 
+  /** Returns the messages that can expire now. A leased one stays with its consumer. */
+  private Stream<StoredMessage> mortal() {
+    return hasExpiries
+        ? messages.values().stream().filter(it -> it.expires < Long.MAX_VALUE && !it.isLeased)
+        : Stream.empty();
+  }
+
+  private List<StoredMessage> take(Consumer consumer) {
+    List<StoredMessage> taken = ready(consumer.selector(), -1, consumer.most());
+    unavailable.addAll(taken);
+    return taken;
+  }
+
   /**
-   * Returns the oldest available messages. If the queue orders by key, a message is only available
-   * when there is no earlier one with its key.
+   * Returns the first available messages after a rank, in the order of delivery. If the queue
+   * orders by key, a message is only available when there is no earlier one with its key.
    */
-  private List<StoredMessage> take(int most) {
-    List<StoredMessage> taken = new ArrayList<>();
+  List<StoredMessage> ready(Optional<Selector> selector, long after, int most) {
+    List<StoredMessage> ready = new ArrayList<>();
     Set<String> keys = new HashSet<>();
     if (messages.size() > unavailable.size()) {
       for (StoredMessage message : messages.values()) {
         boolean isFirst = !terms.byKey() || message.key.map(keys::add).orElse(true);
-        if (isFirst && !unavailable.contains(message)) {
-          taken.add(message);
+        if (isFirst
+            && !unavailable.contains(message)
+            && message.rank() > after
+            && message.matches(selector)) {
+          ready.add(message);
         }
-        if (taken.size() == most) {
+        if (ready.size() == most && !hasPriorities) {
           break;
         }
       }
     }
-    unavailable.addAll(taken);
-    return taken;
+    return ready.stream()
+        .sorted(Comparator.comparingLong(StoredMessage::rank))
+        .limit(most)
+        .toList();
   }
 
   private static Reply delivered(List<StoredMessage> messages, int most) {
@@ -157,10 +190,12 @@ final class QueueBook {
     return Reply.success(body);
   }
 
-  /** Returns the earliest time at which a lease, a delay or a wait ends. */
+  /** Returns the earliest time at which a lease, a delay, a life or a wait ends. */
   long nextDue() {
     return Stream.concat(
-            unavailable.stream().map(message -> message.due),
+            Stream.concat(
+                unavailable.stream().map(message -> message.due),
+                mortal().map(message -> message.expires)),
             consumers.stream().map(Consumer::waitsUntil))
         .reduce(Long.MAX_VALUE, Math::min);
   }
@@ -244,6 +279,8 @@ final class QueueBook {
     for (StoredMessage message : back) {
       message.deliveries = 0;
       message.reason = "";
+      message.error = "";
+      message.sequence = ++lastSequence;
       message.receipt = "";
       message.giveBack(0);
       messages.put(message.id, message);
@@ -273,6 +310,7 @@ final class QueueBook {
     all.addProperty("produced", lastSequence);
     all.addProperty("delivered", delivered);
     all.addProperty("acknowledged", acknowledged);
+    all.addProperty("expired", expired);
     return all;
   }
 

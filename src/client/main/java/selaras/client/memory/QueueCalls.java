@@ -64,6 +64,7 @@ final class QueueCalls {
     switch (call.path().get(1)) {
       case "produce" -> answer.complete(produce(call, message -> queue.store(message, now)));
       case "consume" -> queue.consume(consumer(call, answer, now));
+      case "peek" -> answer.complete(peek(queue, call));
       case "dead" -> answer.complete(deadLetters(queue));
       case "stats" -> answer.complete(Reply.success(queue.statistics(now)));
       case "redrive" -> answer.complete(redrive(queue, call.optionalName("message_id")));
@@ -124,7 +125,8 @@ final class QueueCalls {
         (int) call.number("max", 1, 1, LARGEST_BATCH),
         call.number("visibility_ms", LEASE, 1, HALF_A_DAY),
         now + call.number("wait_ms", 0, 0, HALF_A_DAY),
-        call.optionalName("poll_id"));
+        call.optionalName("poll_id"),
+        call.selector());
   }
 
   /** Has the message of a call stored, or each of several. */
@@ -173,7 +175,10 @@ final class QueueCalls {
       case "extend" ->
           queue.extend(message, now + call.number("visibility_ms", LEASE, 1, HALF_A_DAY));
       case "nack" -> {
-        long delay = call.number("delay_ms", 0, 0, HALF_A_DAY);
+        long delay = call.number("delay_ms", 0, 0, StoredMessage.LONGEST_DELAY);
+        if (call.members().has("error")) {
+          message.error = call.members().get("error").getAsString();
+        }
         if (call.flag("untried")) {
           queue.giveBackUntried(message);
         } else if (call.flag("dead")) {
@@ -219,6 +224,20 @@ final class QueueCalls {
     }
     JsonObject body = new JsonObject();
     body.addProperty("redriven", redriven);
+    return Reply.success(body);
+  }
+
+  private static Reply peek(QueueBook queue, CallArguments call) {
+    int most = (int) call.number("max", 1, 1, LARGEST_BATCH);
+    List<StoredMessage> page =
+        queue.ready(call.selector(), call.number("cursor", -1, -1, Long.MAX_VALUE), most);
+    JsonArray messages = new JsonArray();
+    page.forEach(message -> messages.add(message.json()));
+    JsonObject body = new JsonObject();
+    body.add("messages", messages);
+    if (page.size() == most) {
+      body.addProperty("cursor", "" + page.get(most - 1).rank());
+    }
     return Reply.success(body);
   }
 

@@ -8,11 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import selaras.client.messaging.CurrentTrace;
+import selaras.client.messaging.MessageOptions;
+import selaras.client.messaging.TypedProperties;
+import selaras.client.selector.Selector;
 
 /** A message of a queue, until it is acknowledged. */
 final class StoredMessage {
-  private static final long HALF_A_DAY = 43_200_000;
+  static final long LONGEST_DELAY = 366 * 86_400_000L;
+  private static final long LONGEST_LIFE = 36_500 * 86_400_000L;
   private static final int MOST_PROPERTIES = 128;
+
+  /** The member that has the time from which the time to live of a prepared message counts. */
+  private static final String PREPARED = "prepared_at";
 
   final String id;
   final Optional<String> key;
@@ -24,10 +31,24 @@ final class StoredMessage {
 
   private final Map<String, String> trace;
   final long sent;
+  final int priority;
+
+  /** The time at which the time to live ends; the greatest long if there is none. */
+  final long expires;
+
+  /** The same in milliseconds since 1970. */
+  private final long expiresAt;
+
   int deliveries;
+
+  /** Its place among the messages of its priority. */
+  long sequence;
 
   /** Why it is a dead letter; empty if it is none. */
   String reason = "";
+
+  /** The latest error that a consumer has reported; empty if there is none. */
+  String error = "";
 
   /**
    * The receipt by which the consumer of the latest delivery settles the message; empty if no
@@ -58,9 +79,31 @@ final class StoredMessage {
     this.key = call.optionalName("key");
     this.dedupId = call.optionalName("dedup_id");
     this.trace = CurrentTrace.of(call.members());
-    long delay = call.number("delay_ms", 0, 0, HALF_A_DAY);
+    long delay = call.number("delay_ms", 0, 0, LONGEST_DELAY);
     this.due = delay == 0 ? 0 : now + delay;
+    this.priority =
+        (int)
+            call.number(
+                "priority", MessageOptions.DEFAULT_PRIORITY, 0, MessageOptions.MAX_PRIORITY);
+    long life = call.number("ttl_ms", 0, 0, LONGEST_LIFE);
+    this.expires = life == 0 ? Long.MAX_VALUE : call.number(PREPARED, now, 0, now) + life;
+    this.expiresAt = life == 0 ? 0 : System.currentTimeMillis() + expires - now;
+    this.sequence = sequence;
     this.id = "0-" + sequence + "-" + UUID.randomUUID().toString().substring(24);
+  }
+
+  /** Lets the time to live of a message of a transaction count from now. */
+  static void startLife(CallArguments message, long now) {
+    message.members().addProperty(PREPARED, now);
+  }
+
+  boolean matches(Optional<Selector> selector) {
+    return selector.isEmpty() || selector.get().matches(TypedProperties.of(json())::get, priority);
+  }
+
+  /** Returns its place in the order of delivery; the lowest comes first. */
+  long rank() {
+    return ((long) (MessageOptions.MAX_PRIORITY - priority) << 48) + sequence;
   }
 
   /** Checks the number and the names of properties, and returns the size of names and values. */
@@ -106,10 +149,19 @@ final class StoredMessage {
     if (properties != null) {
       json.add("properties", properties);
     }
+    if (priority != MessageOptions.DEFAULT_PRIORITY) {
+      json.addProperty("priority", priority);
+    }
+    if (expiresAt > 0) {
+      json.addProperty("expires_at", expiresAt);
+    }
     json.addProperty("receipt", receipt);
     json.addProperty("deliveries", deliveries);
     if (!reason.isEmpty()) {
       json.addProperty("reason", reason);
+      if (!error.isEmpty()) {
+        json.addProperty("error", error);
+      }
     }
     return json;
   }

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.TypedProperties;
 import selaras.client.selector.Selector;
 import selaras.client.temporary.TemporaryKind;
@@ -82,7 +83,9 @@ final class TopicCalls {
           .getOrDefault(topic, Map.of())
           .forEach(
               (queue, filter) -> {
-                if (filter.condition().matches(properties::get, 4)) {
+                if (filter
+                    .condition()
+                    .matches(properties::get, MessageOptions.priorityOf(message.members()))) {
                   queues.named(queue).storeCopy(message, now);
                 }
               });

@@ -58,6 +58,7 @@ final class TransactionCalls {
   private Work hold(CallArguments call, long now) {
     List<CallArguments> messages = entries(call, "messages");
     for (CallArguments message : messages) {
+      StoredMessage.startLife(message, now);
       if (isForTopic(message)) {
         new QueueBook(QueueTerms.DEFAULTS).check(message, now);
       } else {

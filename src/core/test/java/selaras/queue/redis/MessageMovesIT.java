@@ -13,13 +13,13 @@ import selaras.queue.DeadLetter;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
 import selaras.queue.MessageOrigin;
-import selaras.queue.MoveTask;
-import selaras.queue.MoveTask.Status;
 import selaras.queue.NewMessage;
 import selaras.queue.Ordering;
 import selaras.queue.Partition;
 import selaras.queue.Produce;
 import selaras.queue.QueueDefinition;
+import selaras.queue.move.MoveTask;
+import selaras.queue.move.MoveTask.Status;
 import selaras.testing.RealRedis;
 
 /** Moves messages between queues, also when a node stops between two steps of a move. */

@@ -310,7 +310,7 @@ class RedisQueueIT extends QueueOnOneNode {
     produce(3);
     Partition partition = new Partition(orders, 0);
     List<String> keys = new PartitionScripts(null, 1).commonKeys(partition);
-    List<String> args = List.of("30000", "2", "1000", "3", "20", "1", "0", "3", "aa");
+    List<String> args = List.of("30000", "2", "1000", "3", "20", "1", "0", "3", "", "aa");
 
     List<?> first = (List<?>) queues.store.scripts().runAndWait(QueueScripts.CONSUME, keys, args);
 

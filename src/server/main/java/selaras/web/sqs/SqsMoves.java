@@ -9,11 +9,11 @@ import jakarta.inject.Singleton;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import selaras.queue.MoveTask;
-import selaras.queue.MoveTasks;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
+import selaras.queue.move.MoveTask;
+import selaras.queue.move.MoveTasks;
 import selaras.web.http.JsonAnswer;
 
 /**

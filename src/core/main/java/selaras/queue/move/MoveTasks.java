@@ -1,4 +1,4 @@
-package selaras.queue;
+package selaras.queue.move;
 
 import java.util.Optional;
 
