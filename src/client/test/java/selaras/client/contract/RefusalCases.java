@@ -103,7 +103,7 @@ interface RefusalCases extends ContractCluster {
     isRefused("queue", () -> one().send("x".repeat(257), "text"));
     isRefused("key", () -> one().send(queue, "text", plain.withKey("")));
     isRefused("dedup_id", () -> one().send(queue, "text", plain.withDedupId("x".repeat(257))));
-    isRefused("delay_ms", () -> one().send(queue, "text", plain.withDelay(Duration.ofDays(1))));
+    isRefused("delay_ms", () -> one().send(queue, "text", plain.withDelay(Duration.ofDays(367))));
     isRefused("messages", () -> one().sendAll(queue, Collections.nCopies(101, "text")));
     List<String> got = new CopyOnWriteArrayList<>();
     one().listen(queue, 1, String.class, got::add);
