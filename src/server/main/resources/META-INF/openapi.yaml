@@ -1282,14 +1282,14 @@ paths:
                 ttl_ms: {$ref: "#/components/schemas/Ttl"}
                 request_id: {$ref: "#/components/schemas/Name"}
             examples:
-              durable: {value: {topic: orders, durable: true, shared: true}}
+              shared: {value: {topic: orders, shared: true}}
       responses:
         "200":
           description: Joined
           content:
             application/json:
               schema: {$ref: "#/components/schemas/NamedSubscriptionChanged"}
-              example: {success: true, subscription: billing, queue: billing.7f1a9c3e58d0, consumer: temporary-consumer-5b0c7e1d9a3f48c2b6e4d07f1a9c3e58, ttl_ms: 30000, created: true}
+              example: {success: true, subscription: billing, queue: temporary-queue-7f1a9c3e58d05b0c7e1d9a3f48c2b6e4, consumer: temporary-consumer-5b0c7e1d9a3f48c2b6e4d07f1a9c3e58, ttl_ms: 30000, created: true}
         "409":
           description: The subscription has a consumer, or only one of it and the wanted one is shared
           content:

@@ -43,7 +43,7 @@ function createRow({ topic }) {
 }
 
 function updateRow(line, topic) {
-  const troubles = topic.subscriptions.filter(({ state }) => state !== 'ok');
+  const troubles = [...topic.subscriptions, ...topic.leaving ?? []].filter(({ state }) => state !== 'ok');
   write(line.querySelector('.why'), troubles.map(({ queue, state }) => `${queue} ${TROUBLES[state]}`).join(', '));
   lines(line.querySelector('.subscriptions'), topic.subscriptions.map(describe));
   write(line.querySelector('.depth'), number(topic.depth));

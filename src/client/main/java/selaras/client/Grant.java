@@ -40,7 +40,8 @@ final class Grant {
   /** The thread that used the lock last. */
   private volatile Thread user = Thread.currentThread();
 
-  private boolean hasWarned;
+  /** Whether the end of that thread is still to be logged. */
+  private volatile boolean mayWarn = true;
 
   Grant(ClientParts parts, Unlocks unlocks, LockSpec spec, String holderId, Answer answer) {
     this.parts = parts;
@@ -79,6 +80,10 @@ final class Grant {
     if (user != Thread.currentThread()) {
       user = Thread.currentThread();
     }
+  }
+
+  void detach() {
+    mayWarn = false;
   }
 
   /** Returns whether work is running under this lock that the client can interrupt. */
@@ -153,10 +158,10 @@ final class Grant {
    * minute. The lock is still kept, since another thread may release it.
    */
   private void warnIfForgotten() {
-    if (!hasWarned
+    if (mayWarn
         && !user.isAlive()
         && parts.renewals().warnings.allows(parts.clock().getAsLong())) {
-      hasWarned = true;
+      mayWarn = false;
       String text =
           "{0} is still renewed, but the thread {1} that held it has ended; close the lock";
       LOG.log(Level.WARNING, text, spec, user.getName());

@@ -112,6 +112,14 @@ public final class HeldLock implements AutoCloseable {
     return GuardedWork.run(this, work);
   }
 
+  /**
+   * Says that this lock is meant to outlive the thread that has acquired it, so that the end of
+   * that thread is not logged.
+   */
+  public void detach() {
+    grant.detach();
+  }
+
   /** Records whether work is running under this lock that the client can interrupt. */
   void isAtWork(boolean now) {
     grant.isAtWork(now);

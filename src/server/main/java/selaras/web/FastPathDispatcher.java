@@ -1,5 +1,6 @@
 package selaras.web;
 
+import selaras.web.temporary.TemporariesResource;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.servlet.AsyncContext;
@@ -78,6 +79,7 @@ public class FastPathDispatcher {
       LockViewsResource views,
       QueueResource queues,
       TopicResource topics,
+      TemporariesResource temporaries,
       CacheResource cache,
       WatchResource watches,
       AwsEndpoint aws)
@@ -87,6 +89,7 @@ public class FastPathDispatcher {
     add(LockViewsResource.class, views);
     add(QueueResource.class, queues);
     add(TopicResource.class, topics);
+    add(TemporariesResource.class, temporaries);
     add(CacheResource.class, cache);
     add(WatchResource.class, watches);
     Method anyAction = AwsEndpoint.class.getMethod("answer", Call.class);

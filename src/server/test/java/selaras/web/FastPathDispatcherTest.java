@@ -1,5 +1,6 @@
 package selaras.web;
 
+import selaras.web.temporary.TemporariesResource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Method;
@@ -53,6 +54,8 @@ final class FastPathDispatcherTest {
     "POST, /lock/renew,",
     "POST, /queue/produce/orders,",
     "POST, /topic/publish/orders,",
+    "POST, /temporaries,",
+    "POST, /temporaries/delete,",
     "GET, /queue/consume/orders, max=10&wait_ms=5",
     "GET, /queue/consume/a%2Fb,",
     "GET, /cache/user:1001,",

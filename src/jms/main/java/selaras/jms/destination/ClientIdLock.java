@@ -64,6 +64,7 @@ final class ClientIdLock {
       acquired.close();
       return;
     }
+    acquired.detach();
     acquired.onLost(
         why -> {
           if (why != LossReason.CLIENT_CLOSED) {

@@ -18,14 +18,14 @@ public final class Destinations {
   /** Returns the queue with this name, which is a temporary one if the name says so. */
   public static Queue queue(String name) {
     return TemporaryKind.QUEUE.names(name)
-        ? new SelarasTemporaryQueue(name)
+        ? new SelarasTemporaryQueue(name, false)
         : new SelarasQueue(name);
   }
 
   /** Returns the topic with this name, which is a temporary one if the name says so. */
   public static Topic topic(String name) {
     return TemporaryKind.TOPIC.names(name)
-        ? new SelarasTemporaryTopic(name)
+        ? new SelarasTemporaryTopic(name, false)
         : new SelarasTopic(name);
   }
 

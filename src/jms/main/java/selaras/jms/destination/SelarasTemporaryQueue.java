@@ -7,8 +7,12 @@ import jakarta.jms.TemporaryQueue;
 public final class SelarasTemporaryQueue extends NamedDestination implements TemporaryQueue {
   private static final long serialVersionUID = 1;
 
-  SelarasTemporaryQueue(String name) {
+  /** Whether a session has returned this object, and it was not made of a name. */
+  private final transient boolean isOriginal;
+
+  SelarasTemporaryQueue(String name, boolean isOriginal) {
     super(name);
+    this.isOriginal = isOriginal;
   }
 
   @Override
@@ -18,6 +22,6 @@ public final class SelarasTemporaryQueue extends NamedDestination implements Tem
 
   @Override
   public void delete() throws JMSException {
-    TemporaryDestinations.delete(name);
+    TemporaryDestinations.delete(name, isOriginal);
   }
 }

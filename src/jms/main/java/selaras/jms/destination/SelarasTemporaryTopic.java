@@ -7,8 +7,12 @@ import jakarta.jms.TemporaryTopic;
 public final class SelarasTemporaryTopic extends NamedDestination implements TemporaryTopic {
   private static final long serialVersionUID = 1;
 
-  SelarasTemporaryTopic(String name) {
+  /** Whether a session has returned this object, and it was not made of a name. */
+  private final transient boolean isOriginal;
+
+  SelarasTemporaryTopic(String name, boolean isOriginal) {
     super(name);
+    this.isOriginal = isOriginal;
   }
 
   @Override
@@ -18,6 +22,6 @@ public final class SelarasTemporaryTopic extends NamedDestination implements Tem
 
   @Override
   public void delete() throws JMSException {
-    TemporaryDestinations.delete(name);
+    TemporaryDestinations.delete(name, isOriginal);
   }
 }

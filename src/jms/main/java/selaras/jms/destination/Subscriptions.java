@@ -107,11 +107,11 @@ public final class Subscriptions implements AutoCloseable {
   }
 
   public TemporaryQueue createTemporaryQueue() throws JMSException {
-    return new SelarasTemporaryQueue(create(client::temporaryQueue));
+    return new SelarasTemporaryQueue(create(client::temporaryQueue), true);
   }
 
   public TemporaryTopic createTemporaryTopic() throws JMSException {
-    return new SelarasTemporaryTopic(create(client::temporaryTopic));
+    return new SelarasTemporaryTopic(create(client::temporaryTopic), true);
   }
 
   private String create(Supplier<Temporary> creation) throws JMSException {

@@ -61,9 +61,16 @@ final class TemporaryDestinations {
     own.consumers--;
   }
 
-  /** Deletes a destination. One that is not known here has ended, or belongs to another process. */
-  static void delete(String name) throws JMSException {
+  /**
+   * Deletes a destination.
+   *
+   * @param isOwn whether this process has created it, so that it has ended if it is not known here
+   */
+  static void delete(String name, boolean isOwn) throws JMSException {
     TemporaryDestinations creator = CREATORS.get(name);
+    if (creator == null && !isOwn) {
+      throw new InvalidDestinationException(name + " has ended, or another process has created it");
+    }
     Created unused = creator == null ? null : creator.removeUnused(name);
     if (unused != null) {
       unused.temporary.close();

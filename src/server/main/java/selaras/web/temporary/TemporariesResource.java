@@ -1,5 +1,8 @@
 package selaras.web.temporary;
 
+import selaras.web.http.FastPath;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -35,9 +38,10 @@ public class TemporariesResource {
 
   /** Creates a queue or a topic. One whose response is lost ends with its lease. */
   @POST
+  @FastPath
   @RequiresRole(Role.CLIENT)
   @Reads(body = "kind ttl_ms")
-  public JsonAnswer create(Body body) {
+  public CompletionStage<JsonAnswer> create(Body body) {
     Owner creator = body.call().owner();
     boolean isTopic = body.choice("kind", "queue", "topic").equals("topic");
     String name = (isTopic ? TemporaryName.TOPIC : TemporaryName.QUEUE).draw(creator);
@@ -46,7 +50,7 @@ public class TemporariesResource {
     if (limit.isPresent()) {
       throw Problem.tooMany(limit.get());
     }
-    return JsonAnswer.success().with("name", name).with("ttl_ms", lease.toMillis());
+    return CompletableFuture.completedFuture(JsonAnswer.success().with("name", name).with("ttl_ms", lease.toMillis()));
   }
 
   @POST
@@ -59,10 +63,11 @@ public class TemporariesResource {
 
   @POST
   @Path("/delete")
+  @FastPath
   @RequiresRole(Role.CLIENT)
   @Reads(body = "names")
-  public JsonAnswer delete(Body body) {
-    return JsonAnswer.success().with("ended", temporaries.delete(names(body)));
+  public CompletionStage<JsonAnswer> delete(Body body) {
+    return CompletableFuture.completedFuture(JsonAnswer.success().with("ended", temporaries.delete(names(body))));
   }
 
   static Duration lease(Body body) {
