@@ -158,9 +158,7 @@ final class Grant {
    * minute. The lock is still kept, since another thread may release it.
    */
   private void warnIfForgotten() {
-    if (mayWarn
-        && !user.isAlive()
-        && parts.renewals().warnings.allows(parts.clock().getAsLong())) {
+    if (mayWarn && !user.isAlive() && parts.renewals().warnings.allows(parts.clock().getAsLong())) {
       mayWarn = false;
       String text =
           "{0} is still renewed, but the thread {1} that held it has ended; close the lock";

@@ -1,6 +1,5 @@
 package selaras.web;
 
-import selaras.web.temporary.TemporariesResource;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.servlet.AsyncContext;
@@ -37,6 +36,7 @@ import selaras.web.http.WholeResponse;
 import selaras.web.lock.LockViewsResource;
 import selaras.web.lock.LocksResource;
 import selaras.web.queue.QueueResource;
+import selaras.web.temporary.TemporariesResource;
 import selaras.web.topic.TopicResource;
 
 /**

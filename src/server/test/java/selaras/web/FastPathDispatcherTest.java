@@ -1,6 +1,5 @@
 package selaras.web;
 
-import selaras.web.temporary.TemporariesResource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Method;
@@ -26,7 +25,7 @@ final class FastPathDispatcherTest {
   private final FastPathDispatcher calls;
 
   FastPathDispatcherTest() throws NoSuchMethodException {
-    calls = new FastPathDispatcher(null, null, null, null, null, null, null, null);
+    calls = new FastPathDispatcher(null, null, null, null, null, null, null, null, null);
   }
 
   @Test

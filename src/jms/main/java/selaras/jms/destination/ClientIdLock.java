@@ -44,7 +44,8 @@ final class ClientIdLock {
       throws JMSException {
     ClientIdLock own = new ClientIdLock(client, id, onLoss);
     own.hold(
-        DestinationCalls.call(() -> client.tryLock(own.spec, Duration.ZERO)).orElseThrow(own::taken));
+        DestinationCalls.call(() -> client.tryLock(own.spec, Duration.ZERO))
+            .orElseThrow(own::taken));
     return own;
   }
 

@@ -60,7 +60,8 @@ final class DestinationsTest {
         .isEqualTo(new NativeDestination("jms/Bestellübersicht", false));
     assertThat(Destinations.toNative((Topic) () -> "x".repeat(257)))
         .matches(it -> it.isTopic() && it.name().matches("sha256:\\w{64}"));
-    for (Destination nameless : new Destination[] {null, new SelarasQueue(""), (Topic) () -> null}) {
+    for (Destination nameless :
+        new Destination[] {null, new SelarasQueue(""), (Topic) () -> null}) {
       assertThatThrownBy(() -> Destinations.toNative(nameless))
           .isInstanceOf(InvalidDestinationException.class);
     }

@@ -37,7 +37,8 @@ final class SubscriptionsTest {
   private static final Duration WAIT = Duration.ofSeconds(30);
   private static final Topic NEWS = new SelarasTopic("news");
   private static final String LOCK = "jms.client-id:shop";
-  private static final Options BRIEF = Options.defaults().withName("connection").withLease(Duration.ofSeconds(1));
+  private static final Options BRIEF =
+      Options.defaults().withName("connection").withLease(Duration.ofSeconds(1));
 
   private final InMemoryCluster cluster = new InMemoryCluster();
   private final Selaras client = cluster.connect();
@@ -91,7 +92,8 @@ final class SubscriptionsTest {
     String name = ":".repeat(128);
     JMSContext first = connect(id);
     first.createDurableConsumer(NEWS, name, null, true);
-    assertThatThrownBy(() -> first.unsubscribe(name)).isExactlyInstanceOf(JMSRuntimeException.class);
+    assertThatThrownBy(() -> first.unsubscribe(name))
+        .isExactlyInstanceOf(JMSRuntimeException.class);
     assertThatThrownBy(() -> connect(id)).isInstanceOf(InvalidClientIDRuntimeException.class);
     assertThatThrownBy(() -> connect().unsubscribe(name))
         .isInstanceOf(InvalidDestinationRuntimeException.class);

@@ -1,8 +1,5 @@
 package selaras.web.temporary;
 
-import selaras.web.http.FastPath;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -13,12 +10,15 @@ import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import selaras.access.LimitReached;
 import selaras.access.Owner;
 import selaras.access.Role;
 import selaras.temporary.Temporaries;
 import selaras.temporary.TemporaryName;
 import selaras.web.http.Body;
+import selaras.web.http.FastPath;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
 import selaras.web.http.Reads;
@@ -50,7 +50,8 @@ public class TemporariesResource {
     if (limit.isPresent()) {
       throw Problem.tooMany(limit.get());
     }
-    return CompletableFuture.completedFuture(JsonAnswer.success().with("name", name).with("ttl_ms", lease.toMillis()));
+    return CompletableFuture.completedFuture(
+        JsonAnswer.success().with("name", name).with("ttl_ms", lease.toMillis()));
   }
 
   @POST
@@ -67,7 +68,8 @@ public class TemporariesResource {
   @RequiresRole(Role.CLIENT)
   @Reads(body = "names")
   public CompletionStage<JsonAnswer> delete(Body body) {
-    return CompletableFuture.completedFuture(JsonAnswer.success().with("ended", temporaries.delete(names(body))));
+    return CompletableFuture.completedFuture(
+        JsonAnswer.success().with("ended", temporaries.delete(names(body))));
   }
 
   static Duration lease(Body body) {
