@@ -64,10 +64,15 @@ public final class Branch {
     return add(() -> work.add(message, max));
   }
 
-  /** Adds a received message in the same way. */
+  /** Adds a received message in the same way. One that is refused is given back untried. */
   public boolean add(MessageLease message, TransactionalQueues queues) throws XAException {
     int max = queues.entriesMax(work.receivedCount());
-    return add(() -> work.add(message, max));
+    try {
+      return add(() -> work.add(message, max));
+    } catch (XAException e) {
+      message.giveBackUntried();
+      throw e;
+    }
   }
 
   private synchronized boolean add(Runnable addition) throws XAException {

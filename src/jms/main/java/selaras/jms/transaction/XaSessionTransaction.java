@@ -10,13 +10,14 @@ import javax.transaction.xa.XAResource;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
 import selaras.client.xa.BranchResource;
-import selaras.client.xa.XaErrors;
 
 /**
  * The transactions of an XA session, which a transaction manager begins and ends. Between them the
  * session works as one that acknowledges automatically.
  */
 public final class XaSessionTransaction implements SessionTransaction {
+  private static final String BEHIND_CALLER = "another thread has rolled the transaction back";
+
   private final BranchResource resource;
   private final Runnable beforeRedelivery;
 
@@ -32,28 +33,32 @@ public final class XaSessionTransaction implements SessionTransaction {
   @Override
   public boolean send(Outgoing message) throws JMSException {
     try {
-      return requireOutsideOnPurpose(resource.send(message));
+      if (resource.send(message)) {
+        return true;
+      }
     } catch (XAException e) {
       throw refusal(e);
     }
+    if (resource.wasRolledBackBehindCaller()) {
+      throw new TransactionRolledBackException(BEHIND_CALLER);
+    }
+    return false;
   }
 
   @Override
   public boolean receive(MessageLease message) throws JMSException {
     try {
-      return requireOutsideOnPurpose(resource.receive(message, beforeRedelivery));
+      if (resource.receive(message, beforeRedelivery)) {
+        return true;
+      }
     } catch (XAException e) {
-      message.giveBackUntried();
       throw refusal(e);
     }
-  }
-
-  private boolean requireOutsideOnPurpose(boolean isInTransaction) throws XAException {
-    if (!isInTransaction && resource.wasRolledBackBehindCaller()) {
-      throw XaErrors.of(
-          XAException.XA_RBROLLBACK, "another thread has rolled the transaction back");
+    if (resource.wasRolledBackBehindCaller()) {
+      message.giveBackUntried();
+      throw new TransactionRolledBackException(BEHIND_CALLER);
     }
-    return isInTransaction;
+    return false;
   }
 
   private static JMSException refusal(XAException e) {
