@@ -21,14 +21,13 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionManager;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -178,7 +177,7 @@ class NarayanaIT {
     manager.begin();
     send(enlisted(session()), 1);
     XASession lost = session();
-    manager.getTransaction().enlistResource(failingToCommit(lost.getXAResource()));
+    manager.getTransaction().enlistResource(new FailingToCommit(lost.getXAResource()));
     receiveBoth(lost);
     send(lost, 2);
     manager.commit();
@@ -190,21 +189,57 @@ class NarayanaIT {
     assertThat(count(in, "acknowledged")).isEqualTo(2);
   }
 
-  private static XAResource failingToCommit(XAResource resource) {
-    return (XAResource)
-        Proxy.newProxyInstance(
-            NarayanaIT.class.getClassLoader(),
-            new Class<?>[] {XAResource.class},
-            (proxy, method, arguments) -> {
-              if (method.getName().equals("commit")) {
-                throw new XAException(XAException.XAER_RMFAIL);
-              }
-              try {
-                return method.invoke(resource, arguments);
-              } catch (InvocationTargetException e) {
-                throw e.getCause();
-              }
-            });
+  /** A resource whose process seems to die between the two phases. */
+  private record FailingToCommit(XAResource real) implements XAResource {
+    @Override
+    public void commit(Xid xid, boolean onePhase) throws XAException {
+      throw new XAException(XAException.XAER_RMFAIL);
+    }
+
+    @Override
+    public void start(Xid xid, int flags) throws XAException {
+      real.start(xid, flags);
+    }
+
+    @Override
+    public void end(Xid xid, int flags) throws XAException {
+      real.end(xid, flags);
+    }
+
+    @Override
+    public int prepare(Xid xid) throws XAException {
+      return real.prepare(xid);
+    }
+
+    @Override
+    public void rollback(Xid xid) throws XAException {
+      real.rollback(xid);
+    }
+
+    @Override
+    public void forget(Xid xid) throws XAException {
+      real.forget(xid);
+    }
+
+    @Override
+    public Xid[] recover(int flags) throws XAException {
+      return real.recover(flags);
+    }
+
+    @Override
+    public boolean isSameRM(XAResource other) throws XAException {
+      return real.isSameRM(other);
+    }
+
+    @Override
+    public int getTransactionTimeout() throws XAException {
+      return real.getTransactionTimeout();
+    }
+
+    @Override
+    public boolean setTransactionTimeout(int seconds) throws XAException {
+      return real.setTransactionTimeout(seconds);
+    }
   }
 
   private static void recoverWith(XAResource resource) {

@@ -37,15 +37,22 @@ public record LocalCommit(Outcome outcome, String reason, Optional<Answer> refus
       return DONE;
     }
     work.stopExtending();
-    LocalCommit commit =
-        work.messageCount() + work.receivedCount() == 1 ? plain(queues, work) : whole(queues, work);
+    LocalCommit commit = isSingle(work) ? plain(queues, work) : whole(queues, work);
     if (commit.outcome == Outcome.COMMITTED) {
       work.leaveToService();
     }
     return commit;
   }
 
-  /** A single message or receipt is atomic by itself. */
+  /**
+   * A single message or receipt is atomic by itself. But only a transaction takes the receipt of a
+   * temporary queue that has ended.
+   */
+  private static boolean isSingle(TransactedWork work) {
+    return work.messageCount() + work.receivedCount() == 1
+        && work.received().stream().noneMatch(MessageLease::isFromTemporaryQueue);
+  }
+
   private static LocalCommit plain(TransactionalQueues queues, TransactedWork work) {
     if (work.receivedCount() == 1) {
       return await(queues.acknowledge(work.received().get(0)));

@@ -82,8 +82,7 @@ final class LocalSessionTransaction implements SessionTransaction {
     synchronized (this) {
       isClosed = true;
     }
-    rollback();
-    return CompletableFuture.completedFuture(null);
+    return giveBack(take());
   }
 
   private synchronized TransactedWork take() {
@@ -92,10 +91,13 @@ final class LocalSessionTransaction implements SessionTransaction {
     return ending;
   }
 
-  private void giveBack(TransactedWork ending) {
+  /** Waits a few seconds for the messages to be back, and returns the end of what may be left. */
+  private CompletableFuture<Void> giveBack(TransactedWork ending) {
     if (ending.receivedCount() > 0) {
       beforeRedelivery.run();
-      TransactedCalls.awaitSoon(ending.giveBack());
     }
+    CompletableFuture<Void> back = ending.giveBack();
+    TransactedCalls.awaitSoon(back);
+    return back;
   }
 }

@@ -9,8 +9,10 @@ import static selaras.jms.transaction.SessionsInMemory.send;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.Session;
+import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TransactionRolledBackException;
 import java.time.Duration;
 import java.util.List;
@@ -124,6 +126,26 @@ class TransactedSessionTest {
 
     assertThat(List.of(next(consumer), next(consumer), next(consumer)))
         .containsExactly("a2", "b2", "c1");
+    send(session, "kept");
+    session.commit();
+    assertThat(cluster.sent()).containsExactly("kept");
+  }
+
+  @Test
+  void commit_temporaryQueueHasEnded_succeeds() throws JMSException {
+    TemporaryQueue replies = session.createTemporaryQueue();
+    MessageProducer producer = session.createProducer(replies);
+    producer.send(session.createTextMessage("a"));
+    session.commit();
+    try (MessageConsumer consumer = session.createConsumer(replies)) {
+      assertThat(next(consumer)).isEqualTo("a1");
+    }
+    replies.delete();
+    session.commit();
+
+    producer.send(session.createTextMessage("late"));
+    session.commit();
+    producer.send(session.createTextMessage("late"));
     send(session, "kept");
     session.commit();
     assertThat(cluster.sent()).containsExactly("kept");
