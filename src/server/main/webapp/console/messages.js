@@ -138,6 +138,10 @@ function deliveries(message) {
 
 function entry(message, facts, ...buttons) {
   const key = message.key === undefined ? [] : [`key ${message.key}`];
+  const terms = [
+    ...(message.priority === undefined ? [] : [`priority ${message.priority}`]),
+    ...(message.expires_at === undefined ? [] : [`expires ${new Date(message.expires_at).toLocaleString()}`]),
+  ];
   const properties = Object.entries(message.properties ?? {})
     .map(([name, value]) => `${name} = ${String(value.value ?? value).slice(0, 100)}`);
   const text = JSON.stringify(message.message, null, 2);
@@ -145,6 +149,6 @@ function entry(message, facts, ...buttons) {
     ? `${text.slice(0, MAX_CHARACTERS)}… (${number(text.length)} characters)` : text;
   return el('li', { 'data-id': message.message_id },
     el('div', { className: 'head' },
-      el('p', {}, el('b', {}, message.message_id), ' ', el('small', {}, [...key, ...properties, ...facts].join(' · '))), ...buttons),
+      el('p', {}, el('b', {}, message.message_id), ' ', el('small', {}, [...key, ...terms, ...properties, ...facts].join(' · '))), ...buttons),
     el('pre', { tabIndex: 0, 'aria-label': `Text of ${message.message_id}` }, shown));
 }

@@ -140,7 +140,7 @@ class MalformedRequestIT {
   void post_hugeValue_refused() {
     String value = "\"" + "x".repeat(1_048_576) + "\"";
     cluster.api().post(1, "/cache", "{\"key\":\"k\",\"value\":" + value + "}").problem(413);
-    cluster.api().post(1, "/queue/produce/orders", "{\"message\":" + value + "}").problem(413);
+    cluster.api().post(1, "/queue/produce/orders", "{\"message\":[" + value + "]}").problem(413);
     healthy();
   }
 

@@ -93,6 +93,36 @@ final class CommandsIT {
   }
 
   @Test
+  void receive_withASelector_showsTypedPropertiesAndTerms() {
+    run("queue", "send", name, "text", "--property", "amount=12").ok();
+    run(
+            "queue",
+            "send",
+            name,
+            "number",
+            "--property",
+            "amount:long=12",
+            "--priority",
+            "1",
+            "--ttl",
+            "1h")
+        .ok();
+    assertThat(run("queue", "peek", name, "--selector", "amount > 9").ok())
+        .hasLineCount(2)
+        .contains("number");
+
+    JsonObject got =
+        run("queue", "receive", name, "--selector", "amount > 9", "--count", "1", "--json")
+            .json()
+            .get(0);
+    assertThat(got.get("properties")).hasToString("{\"amount\":12}");
+    assertThat(got.get("priority").getAsInt()).isEqualTo(1);
+    assertThat(got.keySet()).contains("expires_at");
+    assertThat(run("queue", "receive", name, "--selector", "amount >").failure(2))
+        .contains("no valid selector");
+  }
+
+  @Test
   void send_thatStopsHalfWay_saysWhichLinesWereSent() {
     assertThat(pipe("1\n2\nno\n4\n", "queue", "send", name, "--format", "json").failure(1))
         .contains("sent the first 2 lines", "line 3 is not JSON");

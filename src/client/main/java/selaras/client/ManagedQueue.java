@@ -7,12 +7,16 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import selaras.client.exceptions.RefusedException;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
+import selaras.client.messaging.BrowsedMessage;
+import selaras.client.messaging.MessageBrowser;
 import selaras.client.queue.FailedMessage;
 import selaras.client.queue.QueueSettings;
 import selaras.client.queue.QueueStatistics;
+import selaras.client.queue.ReceivedMessage;
 
 /**
  * The operation of a queue: its settings, its statistics and its dead letters. If the nodes require
@@ -23,10 +27,14 @@ public final class ManagedQueue {
   private static final int PAGE = 100;
 
   private final ClientParts parts;
+  private final String queue;
+
+  /** The queue as a segment of a path. */
   private final String name;
 
   ManagedQueue(ClientParts parts, String name) {
     this.parts = parts;
+    this.queue = name;
     this.name = ClientParts.segment("queue", name);
   }
 
@@ -60,7 +68,34 @@ public final class ManagedQueue {
         Duration.ofMillis(all.number("oldest_age_ms")),
         all.number("produced"),
         all.number("delivered"),
-        all.number("acknowledged"));
+        all.number("acknowledged"),
+        all.body().has("expired") ? all.number("expired") : 0);
+  }
+
+  /**
+   * Reads the messages that are ready, in the order of their delivery, and leaves them in the
+   * queue. The stream fetches them page by page.
+   *
+   * @param selector a selector of JMS, or an empty text for all messages
+   * @throws IllegalArgumentException if the selector is invalid
+   */
+  public <T> Stream<ReceivedMessage<T>> browse(String selector, Class<T> type) {
+    MessageBrowser browser = new MessageBrowser(parts.calls()::call, queue, selector);
+    return Stream.generate(browser::nextPage)
+        .takeWhile(page -> !page.isEmpty())
+        .flatMap(List::stream)
+        .map(message -> received(message, type));
+  }
+
+  @SuppressWarnings("unchecked") // the caller names the type
+  private <T> ReceivedMessage<T> received(BrowsedMessage message, Type type) {
+    return new ReceivedMessage<>(
+        (T) parts.value(message.json(), type),
+        message.id(),
+        message.key(),
+        message.deliveries(),
+        message.trace(),
+        message.properties());
   }
 
   /**
@@ -92,7 +127,8 @@ public final class ManagedQueue {
         letter.get("message_id").getAsString(),
         Optional.ofNullable(letter.get("key")).map(JsonElement::getAsString),
         letter.get("deliveries").getAsInt(),
-        letter.get("reason").getAsString());
+        letter.get("reason").getAsString(),
+        Optional.ofNullable(letter.get("error")).map(JsonElement::getAsString));
   }
 
   /**

@@ -32,10 +32,11 @@ final class QueueWorkers {
   }
 
   @SuppressWarnings("unchecked") // the caller names the type
-  <T> Subscription listen(String queue, int threads, Type type, MessageHandler<T> handler) {
+  <T> Subscription listen(
+      String queue, String selector, int threads, Type type, MessageHandler<T> handler) {
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(handler, "handler");
-    return start(queue, threads, message -> handler.handle((T) argument(message, type)));
+    return start(queue, selector, threads, message -> handler.handle((T) argument(message, type)));
   }
 
   @SuppressWarnings("unchecked") // the caller names the type
@@ -45,13 +46,14 @@ final class QueueWorkers {
     Objects.requireNonNull(handler, "handler");
     return start(
         queue,
+        "",
         threads,
         message ->
             new QueueTransaction(parts, messaging.transactions(), true)
                 .handle(handler, (T) argument(message, type), message));
   }
 
-  private Subscription start(String queue, int threads, Worker.Handler handler) {
+  private Subscription start(String queue, String selector, int threads, Worker.Handler handler) {
     if (threads < 1) {
       throw new IllegalArgumentException("threads: " + threads + "; there has to be one");
     }
@@ -64,7 +66,7 @@ final class QueueWorkers {
             handler.handle(message);
           }
         };
-    ConsumeLoop loop = loop(queue, threads, bound);
+    ConsumeLoop loop = loop(messaging.source(queue).withSelector(selector), threads, bound);
     loops.removeIf(ConsumeLoop::hasEnded);
     loops.add(loop);
     if (closed) {
@@ -74,8 +76,7 @@ final class QueueWorkers {
     return new WorkerSubscription(loop);
   }
 
-  private ConsumeLoop loop(String queue, int threads, Worker.Handler handler) {
-    MessageSource source = messaging.source(queue);
+  private ConsumeLoop loop(MessageSource source, int threads, Worker.Handler handler) {
     return new Worker(source, threads, parts.workers(), messaging.timeout(), handler).loop();
   }
 

@@ -481,7 +481,7 @@ public final class Selaras implements AutoCloseable {
    */
   public <T> Subscription listen(
       String queue, int threads, Class<T> type, MessageHandler<T> handler) {
-    return workers.listen(queue, threads, type, handler);
+    return workers.listen(queue, "", threads, type, handler);
   }
 
   /**
@@ -492,7 +492,7 @@ public final class Selaras implements AutoCloseable {
    */
   public <T> Subscription listen(
       String queue, int threads, GenericType<T> type, MessageHandler<T> handler) {
-    return workers.listen(queue, threads, GenericType.plain(type), handler);
+    return workers.listen(queue, "", threads, GenericType.plain(type), handler);
   }
 
   /**
@@ -500,7 +500,24 @@ public final class Selaras implements AutoCloseable {
    * #listen(String, int, GenericType, MessageHandler)}.
    */
   public <T> Subscription listen(String queue, int threads, Type type, MessageHandler<T> handler) {
-    return workers.listen(queue, threads, GenericType.plain(type), handler);
+    return workers.listen(queue, "", threads, GenericType.plain(type), handler);
+  }
+
+  /**
+   * Consumes only the messages that match a selector of JMS, such as {@code country = 'ID'}; see
+   * {@link #listen(String, int, Class, MessageHandler)}. The others stay in their places.
+   *
+   * @throws IllegalArgumentException if the selector is invalid
+   */
+  public <T> Subscription listen(
+      String queue, String selector, int threads, Class<T> type, MessageHandler<T> handler) {
+    return workers.listen(queue, selector, threads, type, handler);
+  }
+
+  /** Consumes the messages of a generic type that match a selector. */
+  public <T> Subscription listen(
+      String queue, String selector, int threads, GenericType<T> type, MessageHandler<T> handler) {
+    return workers.listen(queue, selector, threads, GenericType.plain(type), handler);
   }
 
   /** Begins a transaction, whose messages are sent together or not at all. Sends nothing yet. */

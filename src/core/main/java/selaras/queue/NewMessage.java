@@ -1,10 +1,11 @@
 package selaras.queue;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import selaras.queue.property.MessageProperty;
+import selaras.queue.property.MessageSize;
 
 /**
  * A message to be produced.
@@ -38,6 +39,8 @@ public record NewMessage(
   public static final NewMessage REFUSED =
       new NewMessage("", Optional.empty(), Duration.ZERO, Optional.empty());
 
+  private static final String ERROR = "selaras_error";
+
   /** Creates a message that comes from a producer, and not from another queue. */
   public NewMessage(String body, Optional<String> key, Duration delay, Optional<String> dedupId) {
     this(body, key, delay, dedupId, Optional.empty(), false, Optional.empty());
@@ -66,9 +69,21 @@ public record NewMessage(
         body, key, delay, dedupId, origin, dedupAcrossKeys, trace, properties, others);
   }
 
-  /** Returns the size that limits apply to: that of the JSON text and the properties in UTF-8. */
+  /** Returns the size of the JSON text and the properties in UTF-8. */
   public int bytes() {
-    return body.getBytes(StandardCharsets.UTF_8).length + MessageProperty.bytes(properties);
+    return MessageSize.bytes(body, properties);
+  }
+
+  /** Returns whether this message is within a limit of its size. */
+  public boolean fits(int limit) {
+    return MessageSize.fits(body, properties, limit);
+  }
+
+  /** Returns this dead letter with a property for its error, unless it has no room for one. */
+  public NewMessage withError(String error) {
+    Map<String, MessageProperty> all = new LinkedHashMap<>(properties);
+    all.put(ERROR, MessageProperty.string(error));
+    return all.size() > MessageProperty.MAX_PER_MESSAGE ? this : withProperties(all);
   }
 
   /** Creates a message that moves from another queue. */

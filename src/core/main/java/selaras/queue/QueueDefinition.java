@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  *     consumer sets another one
  * @param depthMax the maximum number of messages in one partition, including dead letters
  * @param inFlightMax the maximum number of leased messages in one partition
- * @param messageBytes the maximum size of a message, as {@link NewMessage#bytes} counts it
+ * @param messageBytes the maximum size of a message, as {@link NewMessage#fits} counts it
  * @param dedupWindow how long a deduplication id is remembered
  * @param retention the time after which a message that nobody has consumed is removed, counted from
  *     when it was produced or its latest delay ended; zero if it is kept forever

@@ -225,7 +225,8 @@ final class Parts {
 
   @Produces @Singleton
   final RedisMessageMoves messageMoves =
-      new RedisMessageMoves(store, queueCatalog, workQueue, queueAdmin, partitions, queueLimits);
+      new RedisMessageMoves(
+          store, queueCatalog, workQueue, queueAdmin, partitions, queueLimits, upgradeGate);
 
   @Produces @Singleton
   final RedisRecentConsumers recentConsumers = new RedisRecentConsumers(store, System::nanoTime);

@@ -2,6 +2,7 @@ package selaras.cli.queue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,9 +16,11 @@ import java.util.function.BooleanSupplier;
 import selaras.cli.process.GuardedProgram;
 import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.ExitStatus;
+import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
 import selaras.cli.terminal.ValueFormat;
 import selaras.client.messaging.MessageLease;
+import selaras.client.messaging.TypedProperties;
 
 /** Runs a program for each message, and settles the message by its exit status. Thread-safe. */
 final class MessageProgram {
@@ -26,6 +29,9 @@ final class MessageProgram {
 
   /** How long to wait for the rest of that text, which a child of the program may keep open. */
   private static final long ERROR_MILLIS = 1_000;
+
+  /** Linux starts no program with a variable of more than 128 KiB. */
+  private static final int PROPERTIES_CHARS = 32_768;
 
   private final Terminal terminal;
   private final String queue;
@@ -86,6 +92,14 @@ final class MessageProgram {
     environment.put("SELARAS_MESSAGE_ID", message.id());
     environment.put("SELARAS_MESSAGE_KEY", message.key().orElse("").replace('\0', ' '));
     environment.put("SELARAS_DELIVERIES", Integer.toString(message.deliveries()));
+    environment.put("SELARAS_PRIORITY", Integer.toString(message.priority()));
+    JsonObject shown = new JsonObject();
+    TypedProperties.addTo(shown, message.properties());
+    String properties = JsonFields.object(shown, "properties").toString();
+    environment.remove("SELARAS_PROPERTIES");
+    if (properties.length() <= PROPERTIES_CHARS) {
+      environment.put("SELARAS_PROPERTIES", properties);
+    }
     return builder;
   }
 

@@ -22,6 +22,7 @@ import selaras.cli.terminal.TextTable;
 public final class QueueCommands {
   private static final String QUEUE = "QUEUE";
   private static final int MAX_CELL = 200;
+  private static final int MAX_PAGE = 100;
 
   private final Terminal terminal;
   private final ClusterCalls cluster;
@@ -112,23 +113,36 @@ public final class QueueCommands {
     new LineSender(terminal, cluster, path("produce", queue), options).send(message);
   }
 
-  @Command(description = "Shows the oldest messages without taking them.")
+  @Command(description = "Shows the next messages without taking them.")
   void peek(
       @Parameters(paramLabel = QUEUE) String queue,
       @Option(
               names = "--count",
               defaultValue = "10",
               paramLabel = "N",
-              description = "How many, up to 100 (10).")
-          int count) {
+              description = "How many (10).")
+          int count,
+      @Mixin SelectorOption selector) {
     existing(queue);
-    new TextTable(terminal)
-        .column("ID", "message_id")
-        .column("AGE", "age_ms")
-        .column("DELIVERIES", "deliveries")
-        .column("KEY", "key")
-        .column("MESSAGE", message -> shortened(message, "message"))
-        .write(JsonFields.objects(cluster.get(path("peek", queue) + "?max=" + count), "messages"));
+    TextTable table =
+        new TextTable(terminal)
+            .column("ID", "message_id")
+            .column("AGE", "age_ms")
+            .column("DELIVERIES", "deliveries")
+            .column("KEY", "key")
+            .column("MESSAGE", message -> shortened(message, "message"));
+    int left = count;
+    String cursor = "";
+    do {
+      String query =
+          ClusterCalls.query(
+              "max", Math.min(left, MAX_PAGE), "selector", selector.checked(), "cursor", cursor);
+      JsonObject page = cluster.get(path("peek", queue) + query);
+      List<JsonObject> messages = JsonFields.objects(page, "messages");
+      table.write(messages);
+      left -= messages.size();
+      cursor = JsonFields.text(page, "cursor");
+    } while (left > 0 && !cursor.isEmpty());
   }
 
   private static String shortened(JsonObject message, String member) {

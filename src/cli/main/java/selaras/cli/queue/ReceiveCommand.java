@@ -1,8 +1,10 @@
 package selaras.cli.queue;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,7 +32,9 @@ import selaras.client.messaging.ConsumeLoop;
 import selaras.client.messaging.Handover;
 import selaras.client.messaging.LoopSettings;
 import selaras.client.messaging.MessageLease;
+import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.Recipient;
+import selaras.client.messaging.TypedProperties;
 
 /** Takes messages from a queue, and writes each or runs a program for it. */
 @Command(
@@ -77,6 +81,7 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
       description = "How many commands run at a time (1).")
   int workers = 1;
 
+  @Mixin SelectorOption selector;
   @Mixin ProgramOptions options;
 
   ReceiveCommand(Terminal terminal, ClusterCalls cluster) {
@@ -95,7 +100,10 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
         new LoopSettings(
             queue, System.getLogger("selaras.cli"), atOnce(), pollWait, cluster.timeout(), false);
     ConsumeLoop loop =
-        new ConsumeLoop(cluster.messages(queue, options.lease(), this::onPoll), settings, this);
+        new ConsumeLoop(
+            cluster.messages(queue, options.lease(), this::onPoll).withSelector(selector.checked()),
+            settings,
+            this);
     Signals.onEnding(this::onSignal);
     lastWork = System.nanoTime();
     loop.wake();
@@ -204,7 +212,7 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
 
   private void write(MessageLease message) {
     JsonElement content = JsonParser.parseString(message.json());
-    terminal.result(
+    JsonObject shown =
         JsonFields.of(
             "message_id",
             message.id(),
@@ -212,9 +220,14 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
             message.key().orElse(null),
             "deliveries",
             message.deliveries(),
+            "priority",
+            message.priority() == MessageOptions.DEFAULT_PRIORITY ? null : message.priority(),
+            "expires_at",
+            message.expiresAt().map(Instant::toEpochMilli).orElse(null),
             "message",
-            content),
-        ValueFormat.text(content));
+            content);
+    TypedProperties.addTo(shown, message.properties());
+    terminal.result(shown, ValueFormat.text(content));
     message.acknowledge();
   }
 }

@@ -4,12 +4,17 @@ import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.ValueFormat;
 
 /** The options of the commands that send messages. They apply to every message. */
 final class SendingOptions {
+  private static final Pattern TYPED =
+      Pattern.compile("(.+):(string|boolean|byte|short|int|long|float|double|number|binary)");
+
   @Option(
       names = "--key",
       paramLabel = "KEY",
@@ -22,6 +27,15 @@ final class SendingOptions {
       description = "Nobody gets the message before this time.")
   Duration delay;
 
+  @Option(names = "--priority", paramLabel = "N", description = "From 0 to 9, the most urgent (4).")
+  Integer priority;
+
+  @Option(
+      names = "--ttl",
+      paramLabel = "TIME",
+      description = "Nobody gets the message after this time.")
+  Duration timeToLive;
+
   @Option(
       names = "--dedup-id",
       paramLabel = "ID",
@@ -33,8 +47,8 @@ final class SendingOptions {
 
   @Option(
       names = "--property",
-      paramLabel = "NAME=TEXT",
-      description = "A property for filters; may be repeated.")
+      paramLabel = "NAME[:TYPE]=VALUE",
+      description = "A property, such as country=ID or amount:long=12; may be repeated.")
   Map<String, String> properties = new LinkedHashMap<>();
 
   /** Returns a message as the API takes it. */
@@ -47,13 +61,27 @@ final class SendingOptions {
             key,
             "delay_ms",
             delay,
+            "priority",
+            priority,
+            "ttl_ms",
+            timeToLive,
             "dedup_id",
             dedupId);
     if (!properties.isEmpty()) {
       JsonObject all = new JsonObject();
-      properties.forEach(all::addProperty);
+      properties.forEach((name, value) -> add(name, value, all));
       entry.add("properties", all);
     }
     return entry;
+  }
+
+  /** Adds a property. It is a string, unless its name ends with a colon and a type. */
+  private static void add(String name, String value, JsonObject properties) {
+    Matcher typed = TYPED.matcher(name);
+    if (typed.matches()) {
+      properties.add(typed.group(1), JsonFields.of("type", typed.group(2), "value", value));
+    } else {
+      properties.addProperty(name, value);
+    }
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -17,6 +18,8 @@ final class StoredMessage {
   static final long LONGEST_DELAY = 366 * 86_400_000L;
   private static final long LONGEST_LIFE = 36_500 * 86_400_000L;
   private static final int MOST_PROPERTIES = 128;
+  private static final int MEBIBYTE = 1 << 20;
+  private static final int FREE_PROPERTY_BYTES = 64 << 10;
 
   /** The member that has the time from which the time to live of a prepared message counts. */
   private static final String PREPARED = "prepared_at";
@@ -70,8 +73,9 @@ final class StoredMessage {
     }
     this.body = call.members().get("message");
     this.properties = call.members().getAsJsonObject("properties");
-    int bytes = body.toString().getBytes(UTF_8).length + checkedBytes(properties);
-    if (bytes > terms.messageBytes()) {
+    int propertyBytes = checkedBytes(properties);
+    int bytes = body.toString().getBytes(UTF_8).length + propertyBytes;
+    if (bytes > terms.messageBytes() && !contentFits(body, propertyBytes, terms.messageBytes())) {
       String detail = "message: " + bytes + " bytes; at most " + terms.messageBytes();
       throw new Refusal(413, "too large", detail);
     }
@@ -104,6 +108,20 @@ final class StoredMessage {
   /** Returns its place in the order of delivery; the lowest comes first. */
   long rank() {
     return ((long) (MessageOptions.MAX_PRIORITY - priority) << 48) + sequence;
+  }
+
+  /** A limit of 1 MiB also takes a string with so much text or so many bytes in Base64. */
+  private static boolean contentFits(JsonElement body, int propertyBytes, long limit) {
+    if (limit < MEBIBYTE || propertyBytes > FREE_PROPERTY_BYTES || !body.isJsonPrimitive()) {
+      return false;
+    }
+    String text = body.getAsString();
+    try {
+      return text.getBytes(UTF_8).length <= limit
+          || (text.length() % 4 == 0 && Base64.getDecoder().decode(text).length <= limit);
+    } catch (IllegalArgumentException noBase64) {
+      return false;
+    }
   }
 
   /** Checks the number and the names of properties, and returns the size of names and values. */

@@ -5,6 +5,9 @@ import selaras.client.selector.Selector;
 
 /** Checks a selector as a node does, but without a call. */
 public final class SelectorSyntax {
+  /** A node takes 8 KiB for the URL and the headers of a request together. */
+  private static final int MAX_PARAMETER_CHARS = 6_000;
+
   private SelectorSyntax() {}
 
   /**
@@ -25,7 +28,14 @@ public final class SelectorSyntax {
   /** Checks a selector, and returns what it adds to a query that has other parameters. */
   static String parameter(String selector) {
     check(selector);
-    return isGiven(selector) ? "&selector=" + ApiCall.encoded(selector) : "";
+    String parameter = isGiven(selector) ? "&selector=" + ApiCall.encoded(selector) : "";
+    if (parameter.length() > MAX_PARAMETER_CHARS) {
+      throw new IllegalArgumentException(
+          "the selector is too long for a URL: at most "
+              + MAX_PARAMETER_CHARS
+              + " characters when it is encoded");
+    }
+    return parameter;
   }
 
   private static boolean isGiven(String selector) {

@@ -67,7 +67,7 @@ public final class TypedProperties {
   }
 
   /** Adds checked properties to a message, unless there are none. */
-  static void addTo(JsonObject message, Map<String, Object> properties) {
+  public static void addTo(JsonObject message, Map<String, Object> properties) {
     if (!properties.isEmpty()) {
       JsonObject members = new JsonObject();
       properties.forEach((name, value) -> members.add(name, json(value)));

@@ -14,6 +14,7 @@ import java.time.Duration;
  * @param produced the messages that were sent since the queue exists
  * @param delivered the deliveries since then
  * @param acknowledged the messages that were handled since then
+ * @param expired the messages that were removed since then at the end of their time to live
  */
 public record QueueStatistics(
     long depth,
@@ -24,4 +25,19 @@ public record QueueStatistics(
     Duration oldestAge,
     long produced,
     long delivered,
-    long acknowledged) {}
+    long acknowledged,
+    long expired) {
+  /** Creates statistics without expired messages. */
+  public QueueStatistics(
+      long depth,
+      long inFlight,
+      long delayed,
+      long waiting,
+      long dead,
+      Duration oldestAge,
+      long produced,
+      long delivered,
+      long acknowledged) {
+    this(depth, inFlight, delayed, waiting, dead, oldestAge, produced, delivered, acknowledged, 0);
+  }
+}

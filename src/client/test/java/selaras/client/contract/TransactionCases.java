@@ -36,7 +36,7 @@ interface TransactionCases extends ContractCluster {
   default void transaction_withARefusedMessage_sendsNone() {
     one().send(name("out"), "before");
     QueueTransaction transaction =
-        one().transaction().send(name("out"), "a").send(name("out"), "x".repeat(1 << 20));
+        one().transaction().send(name("out"), "a").send(name("out"), "x".repeat(2 << 20));
     assertThatThrownBy(transaction::commit).isInstanceOf(RefusedException.class);
     assertThat(one().queue(name("out")).statistics().depth()).isEqualTo(1);
   }

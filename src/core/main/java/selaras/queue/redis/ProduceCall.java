@@ -126,11 +126,10 @@ final class ProduceCall {
     Map<Partition, List<Integer>> parts = new LinkedHashMap<>();
     for (int i = 0; i < outcomes.length; i++) {
       NewMessage message = command.messages().get(i);
-      int bytes = message.bytes();
       if (message.equals(NewMessage.REFUSED)) {
         outcomes[i] = new AlreadyRefused();
-      } else if (bytes > definition.messageBytes() && message.origin().isEmpty()) {
-        outcomes[i] = new TooLarge(bytes, definition.messageBytes());
+      } else if (!message.fits(definition.messageBytes()) && message.origin().isEmpty()) {
+        outcomes[i] = new TooLarge(message.bytes(), definition.messageBytes());
       } else {
         Partition partition = definition.partitionFor(queue, message.routingKey(request.id()));
         parts.computeIfAbsent(partition, any -> new ArrayList<>()).add(i);

@@ -30,6 +30,7 @@ import selaras.queue.QueueStats;
 import selaras.queue.move.MoveTask;
 import selaras.queue.move.MoveTask.Status;
 import selaras.queue.move.MoveTasks;
+import selaras.store.UpgradeGate;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ScriptCall;
 
@@ -64,6 +65,7 @@ public final class RedisMessageMoves implements MoveTasks {
   private final RedisQueueAdmin admin;
   private final PartitionScripts partitions;
   private final QueueLimits limits;
+  private final UpgradeGate upgrade;
 
   public RedisMessageMoves(
       RedisStore store,
@@ -71,7 +73,9 @@ public final class RedisMessageMoves implements MoveTasks {
       RedisWorkQueue queues,
       RedisQueueAdmin admin,
       PartitionScripts partitions,
-      QueueLimits limits) {
+      QueueLimits limits,
+      UpgradeGate upgrade) {
+    this.upgrade = upgrade;
     this.store = store;
     this.catalog = catalog;
     this.queues = queues;
@@ -118,12 +122,18 @@ public final class RedisMessageMoves implements MoveTasks {
     long began = System.nanoTime();
     List<NewMessage> letters =
         admin.deadLetters(from, "0", AT_ONCE, limits.batchBytes()).stream()
-            .map(DeadLetter::message)
-            .map(message -> NewMessage.moved(message, from))
+            .map(letter -> moved(letter, from))
             .toList();
     return letters.isEmpty() || isLate(began)
         ? 0
         : move(letters, target.get(), stored -> remove(from, stored));
+  }
+
+  private NewMessage moved(DeadLetter letter, Partition from) {
+    NewMessage message = NewMessage.moved(letter.message(), from);
+    return letter.error().isEmpty() || !upgrade.isOpen()
+        ? message
+        : message.withError(letter.error());
   }
 
   /**

@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import selaras.queue.Delivery;
+import selaras.queue.LeaseCommand;
 import selaras.queue.LeaseOutcome;
+import selaras.queue.Message;
 import selaras.queue.MessageTerms;
 import selaras.queue.NewMessage;
 import selaras.queue.Ordering;
@@ -151,7 +153,7 @@ class MessageTermsIT extends QueueOnOneNode {
   }
 
   @Test
-  void deadLetter_redrivenOrMoved_keepsItsTerms() {
+  void deadLetter_redrivenOrMoved_keepsItsTermsAndItsError() {
     queues.define(orders, with(ZERO, Optional.of("failed")));
     queues.produce(orders, Sent.with("urgent", "", 8, HOUR));
     Delivery first = queues.take(orders);
@@ -165,8 +167,11 @@ class MessageTermsIT extends QueueOnOneNode {
     Delivery second = queues.take(orders);
     assertThat(second.message().terms()).isEqualTo(terms);
 
-    queues.reject(orders, second);
+    queues.queue.settle(
+        orders, new LeaseCommand.Reject(second.receipt().toString(), "no paper", Optional.empty()));
     queues.moves.moveDeadLetters(new Partition(orders, 0));
-    assertThat(queues.take("failed").message().terms()).isEqualTo(terms);
+    Message moved = queues.take("failed").message();
+    assertThat(moved.terms()).isEqualTo(terms);
+    assertThat(moved.properties().get("selaras_error").text()).isEqualTo("no paper");
   }
 }

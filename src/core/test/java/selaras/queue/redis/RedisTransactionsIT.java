@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
 import selaras.async.Futures;
+import selaras.queue.Message;
+import selaras.queue.MessageTerms;
 import selaras.queue.NewMessage;
 import selaras.queue.Ordering;
 import selaras.queue.ProduceOutcome.QueueFull;
@@ -64,6 +66,22 @@ class RedisTransactionsIT {
             .mapToObj(i -> new TransactedMessage(queueNames[i], plain("" + i)))
             .toList();
     return Futures.await(transactions.prepare(id, messages, List.of()));
+  }
+
+  @Test
+  void timeToLive_countsFromThePrepare() throws InterruptedException {
+    String body = "{\"trace\":\"!4,+5!\"}";
+    NewMessage message = plain(body).withTerms(MessageTerms.of(7, Duration.ofHours(1)));
+    Futures.await(
+        transactions.prepare(ID, List.of(new TransactedMessage("orders", message)), List.of()));
+    long prepared = System.currentTimeMillis();
+    Thread.sleep(2);
+    commit(ID);
+
+    Message got = queues.take("orders").message();
+    assertThat(got.body()).isEqualTo(body);
+    assertThat(got.terms().priority()).isEqualTo(7);
+    assertThat(got.terms().expiresMillis() - 3_600_000).isBetween(prepared - 60_000, prepared);
   }
 
   /** Each principal may have two of at most three transactions. */

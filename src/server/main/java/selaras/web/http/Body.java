@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The JSON object in the body of a request, or an object within it. */
@@ -190,7 +191,7 @@ public final class Body extends Members {
     if (object.json.size() > max) {
       throw invalid(member, "must have at most " + max + " members");
     }
-    checkValue(prefix + member, object.json.toString());
+    checkValue(prefix + member, object.json.toString(), any -> false);
     Map<String, T> values = new LinkedHashMap<>();
     object.json.forEach(
         (name, value) -> {
@@ -281,11 +282,16 @@ public final class Body extends Members {
 
   /** Returns the JSON text of a required value of any type, null included. */
   public String anyJson(String member) {
+    return anyJson(member, any -> false);
+  }
+
+  /** Like {@link #anyJson(String)}, but takes a text over the limit if the test allows it. */
+  public String anyJson(String member, Predicate<String> mayBeLarger) {
     JsonValue value = json.get(member);
     if (value == null) {
       throw invalid(member, "is required");
     }
-    return checkValue(prefix + member, value.toString());
+    return checkValue(prefix + member, value.toString(), mayBeLarger);
   }
 
   /** Returns the member, or empty if it is missing or null. */

@@ -23,6 +23,7 @@ import selaras.queue.TraceContext;
 import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.consumer.Subscriber;
 import selaras.queue.property.MessageProperty;
+import selaras.queue.property.MessageSize;
 import selaras.queue.selector.Selector;
 import selaras.store.UpgradeGate;
 import selaras.web.http.Body;
@@ -64,7 +65,7 @@ class QueueRequests {
 
   NewMessage message(Body body) {
     return new NewMessage(
-        body.anyJson("message"),
+        body.anyJson("message", json -> MessageSize.fits(json, Map.of(), api.valueBytes())),
         body.optionalName("key"),
         delay(body),
         body.optionalName("dedup_id"),

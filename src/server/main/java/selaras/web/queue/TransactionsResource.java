@@ -125,10 +125,9 @@ public class TransactionsResource {
     for (Body entry : entries(body, MESSAGES)) {
       String queue = destination(entry, messages.size());
       NewMessage message = requests.message(entry);
-      int bytes = message.bytes();
       int limit = sizes.computeIfAbsent(queue, this::messageBytes);
-      if (bytes > limit) {
-        throw Problem.tooLarge("messages[" + messages.size() + "].message", bytes, limit);
+      if (!message.fits(limit)) {
+        throw Problem.tooLarge("messages[" + messages.size() + "].message", message.bytes(), limit);
       }
       messages.add(new TransactedMessage(queue, message));
     }

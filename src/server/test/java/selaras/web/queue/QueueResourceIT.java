@@ -37,6 +37,36 @@ class QueueResourceIT {
   }
 
   @Test
+  void selectorPriorityAndTimeToLive_areShownAndChecked() {
+    long before = System.currentTimeMillis();
+    produce("1");
+    produce("2,\"priority\":9,\"ttl_ms\":3600000");
+    produce("3,\"priority\":0");
+    String peek = "/queue/peek/" + queue + "?max=2";
+    String cursor = api.get(1, peek).ok().string("cursor");
+    var last = api.get(1, peek + "&cursor=" + cursor).ok().json();
+    assertThat(last.getJsonArray("messages").getJsonObject(0).getInt("message")).isEqualTo(3);
+    assertThat(last).doesNotContainKey("cursor");
+
+    assertThat(consume("?selector=JMSPriority%3D4").json())
+        .doesNotContainKeys("priority", "expires_at", "status");
+    Answer urgent = consume("?selector=+");
+    assertThat(urgent.number("priority")).isEqualTo(9);
+    assertThat(urgent.number("expires_at") - 3_600_000)
+        .isBetween(before, System.currentTimeMillis());
+
+    for (String query :
+        List.of("selector=a%3D", "selector=a&per_key=2", "selector=a&back_after=1")) {
+      assertThat(api.get(1, "/queue/consume/" + queue + "?" + query).problem(400).string("member"))
+          .isEqualTo("selector");
+    }
+    api.get(1, peek + "&cursor=0-7ff8000000000000").problem(400);
+    for (String member : List.of("\"priority\":10", "\"ttl_ms\":-1", "\"delay_ms\":31622400001")) {
+      post("produce", "{\"message\":1," + member + "}").problem(400);
+    }
+  }
+
+  @Test
   void nack_ofAPoll_returnsItsMessagesButThoseExcepted() {
     List.of("1", "2", "3").forEach(this::produce);
     String poll = UUID.randomUUID().toString();
@@ -335,7 +365,7 @@ class QueueResourceIT {
   @Test
   void batch_someEntriesCannotBeStored_theOthersAre() {
     String longName = "x".repeat(257);
-    String large = "x".repeat(1_048_600);
+    String large = "-".repeat(1_048_600);
     String messages =
         "{'message':1},{'message':2,'key':''},{'message':3,'key':'%s'},{'message':4,'dedup_id':''},"
             + "{'message':'%s'},{'key':'k'},{'message':5,'key':'k'}";

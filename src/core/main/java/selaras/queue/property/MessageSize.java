@@ -1,0 +1,49 @@
+package selaras.queue.property;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Map;
+
+/**
+ * Decides whether a message is within a limit. Its size is that of its JSON text and its
+ * properties. A limit of 1 MiB or more also takes a string whose content has that size, as text or
+ * in Base64, with some properties. So a sender need not reckon with escapes and encodings, while a
+ * small limit, which protects a consumer, stays exact.
+ */
+public final class MessageSize {
+  private static final int MEBIBYTE = 1 << 20;
+  private static final int FREE_PROPERTY_BYTES = 64 << 10;
+
+  private MessageSize() {}
+
+  /** Returns the size of the JSON text and the properties in UTF-8. */
+  public static int bytes(String json, Map<String, MessageProperty> properties) {
+    return json.getBytes(UTF_8).length + MessageProperty.bytes(properties);
+  }
+
+  public static boolean fits(String json, Map<String, MessageProperty> properties, int limit) {
+    return bytes(json, properties) <= limit
+        || (limit >= MEBIBYTE
+            && json.startsWith("\"")
+            && MessageProperty.bytes(properties) <= FREE_PROPERTY_BYTES
+            && contentBytes(json.substring(1, json.length() - 1)) <= limit);
+  }
+
+  /** Returns the size of the bytes or the text that the inside of a JSON string stands for. */
+  private static int contentBytes(String inside) {
+    int digits = inside.length() - (inside.endsWith("==") ? 2 : inside.endsWith("=") ? 1 : 0);
+    if (inside.length() % 4 == 0 && inside.chars().limit(digits).allMatch(MessageSize::isBase64)) {
+      return (int) (digits * 3L / 4);
+    }
+    int bytes = inside.getBytes(UTF_8).length;
+    // a node writes six characters only for a control character, which has one byte
+    for (int at = inside.indexOf('\\'); at >= 0; at = inside.indexOf('\\', at + 2)) {
+      bytes -= inside.charAt(at + 1) == 'u' ? 5 : 1;
+    }
+    return bytes;
+  }
+
+  private static boolean isBase64(int letter) {
+    return (letter < 128 && Character.isLetterOrDigit(letter)) || letter == '+' || letter == '/';
+  }
+}
