@@ -79,7 +79,10 @@ public final class TransactedWork {
    */
   public CompletableFuture<Void> giveBack() {
     List<MessageLease> all = takeReceived();
-    all.forEach(message -> message.giveBack(Duration.ZERO, "the transaction was rolled back"));
+    all.forEach(message -> message.lease().giveBack()); // at once, as sending takes a while
+    // only messages without an error share their calls
+    String error = all.size() == 1 ? "the transaction was rolled back" : "";
+    all.forEach(message -> message.giveBack(Duration.ZERO, error));
     return CompletableFuture.allOf(
         all.stream().map(MessageLease::settled).toArray(CompletableFuture<?>[]::new));
   }
