@@ -35,6 +35,7 @@ public class VerbatimPaths extends HttpServerProbe.Adapter implements ServletCon
   static final List<String> WITH_NAMES =
       List.of(
           "/cache/",
+          "/cache-watch/",
           "/lock/",
           "/queue/",
           "/locks",
