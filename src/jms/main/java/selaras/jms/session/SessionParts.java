@@ -6,6 +6,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +21,9 @@ import selaras.jms.transaction.SessionTransaction;
 /** The objects that the producers and consumers of a session share, and their end. Thread-safe. */
 final class SessionParts {
   private static final Logger LOG = System.getLogger("selaras.jms");
+
+  /** How long the consumers pause after a message has found no taker. */
+  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private final ConnectionParts connection;
   private final Deliveries deliveries = new Deliveries();
@@ -125,7 +129,7 @@ final class SessionParts {
     connection.exceptions().report(refusal);
     CompletableFuture<Void> pause = new CompletableFuture<>();
     deliveries.holdUntil(pause);
-    messaging().delayedTasks().after(messaging().timeout(), () -> pause.complete(null));
+    messaging().delayedTasks().after(PAUSE, () -> pause.complete(null));
   }
 
   void start() {

@@ -1,0 +1,152 @@
+package selaras.jms.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import jakarta.jms.CompletionListener;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import jakarta.jms.IllegalStateException;
+import jakarta.jms.ResourceAllocationException;
+import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.Destination;
+import jakarta.jms.DeliveryMode;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.BeforeEach;
+
+/** Tests sending, with and without a completion listener. */
+final class SendTest extends InMemoryFixture {
+  private final List<String> outcomes = new CopyOnWriteArrayList<>();
+  private Session session;
+  private MessageProducer producer;
+
+  @BeforeEach
+  void createProducer() throws JMSException {
+    session = connection.createSession();
+    producer = session.createProducer(queue);
+  }
+
+  private CompletionListener completion(Listener onCompletion) {
+    return new CompletionListener() {
+      @Override
+      public void onCompletion(Message message) {
+        listener(onCompletion).onMessage(message);
+      }
+
+      @Override
+      public void onException(Message message, Exception failure) {
+        outcomes.add(failure.getClass().getSimpleName());
+      }
+    };
+  }
+
+  @Test
+  void send_setsTheHeaders_whichTheReceiverSees() throws JMSException {
+    Message sent = session.createTextMessage("a");
+    producer.setDeliveryDelay(20);
+
+    producer.send(sent, DeliveryMode.NON_PERSISTENT, 7, 600_000);
+
+    for (Message message : List.of(sent, consumer().receive(WAIT_MS))) {
+      assertThat(message.getJMSMessageID()).startsWith("ID:").isEqualTo(sent.getJMSMessageID());
+      assertThat(message.getJMSDestination()).isEqualTo(queue);
+      assertThat(message.getJMSDeliveryMode()).isEqualTo(DeliveryMode.NON_PERSISTENT);
+      assertThat(message.getJMSPriority()).isEqualTo(7);
+      assertThat(message.getJMSExpiration()).isEqualTo(sent.getJMSTimestamp() + 600_000);
+      assertThat(message.getJMSDeliveryTime()).isEqualTo(sent.getJMSTimestamp() + 20);
+    }
+  }
+
+  @Test
+  void send_withInvalidTerms_isRefusedBeforeAnyCall() throws JMSException {
+    Message message = session.createMessage();
+
+    assertThatThrownBy(() -> producer.send(message, 3, 4, 0)).hasMessageContaining("DeliveryMode");
+    assertThatThrownBy(() -> producer.send(message, 2, 10, 0)).hasMessageContaining("priority");
+    assertThatThrownBy(() -> producer.send(message, 2, 4, -1)).hasMessageContaining("time to live");
+    assertThatThrownBy(() -> producer.send(queue, message)).isInstanceOf(UnsupportedOperationException.class);
+    assertThatThrownBy(() -> session.createProducer(null).send((Destination) null, message)).isInstanceOf(InvalidDestinationException.class);
+  }
+
+  @Test
+  void asynchronousAndOtherSends_keepTheirOrder_andSoDoTheListeners() throws JMSException {
+    Thread sender = Thread.currentThread();
+    CompletionListener listener = completion(message -> outcomes.add(Thread.currentThread() == sender ? "" : text(message)));
+    List<String> asynchronous = new ArrayList<>();
+    for (String text : numbers(0, 1_500)) {
+      if (text.endsWith("300")) {
+        producer.send(session.createTextMessage(text));
+      } else {
+        producer.send(session.createTextMessage(text), listener);
+        asynchronous.add(text);
+      }
+    }
+
+    producer.close();
+
+    assertThat(outcomes).isEqualTo(asynchronous);
+    assertThat(receive(consumer(), 1_500)).isEqualTo(numbers(0, 1_500));
+  }
+
+  @Test
+  void fullQueue_refusesOnlyTheMessagesThatDoNotFit() throws JMSException {
+    cluster.defineQueue("orders", "{\"depth_max\":3}");
+    for (String text : numbers(0, 5)) {
+      producer.send(session.createTextMessage(text), completion(it -> outcomes.add(text(it))));
+    }
+
+    assertThatThrownBy(() -> producer.send(session.createMessage()))
+        .isInstanceOfSatisfying(ResourceAllocationException.class, e -> assertThat(e.getErrorCode()).isEqualTo("queue-full"));
+    session.close();
+    assertThat(outcomes).containsExactly("0", "1", "2", "ResourceAllocationException", "ResourceAllocationException");
+  }
+
+  @Test
+  void commit_waitsForCompletionListeners_whichMustNotEndAnything() throws JMSException {
+    Session transacted = connection.createSession(Session.SESSION_TRANSACTED);
+    MessageProducer own = transacted.createProducer(queue);
+    List<Throwable> refusals = new CopyOnWriteArrayList<>();
+    own.send(transacted.createTextMessage("a"), completion(message -> {
+      refusals.add(catchThrowable(transacted::commit));
+      refusals.add(catchThrowable(transacted::rollback));
+      refusals.add(catchThrowable(own::close));
+      refusals.add(catchThrowable(transacted::close));
+      refusals.add(catchThrowable(connection::close));
+    }));
+
+    transacted.commit();
+
+    assertThat(refusals).hasSize(5).hasOnlyElementsOfType(IllegalStateException.class);
+    assertThat(text(consumer().receiveNoWait())).isEqualTo("a");
+  }
+
+  @Test
+  void manyThreads_eachKeepsItsOrder() throws Exception {
+    List<Future<Object>> senders = new ArrayList<>();
+    for (String name : numbers(0, 8)) {
+      Session own = connection.createSession();
+      senders.add(blocked(() -> {
+        for (String text : numbers(0, 50)) {
+          own.createProducer(queue).send(own.createTextMessage(name + ":" + text));
+        }
+        return null;
+      }));
+    }
+    for (Future<Object> sender : senders) {
+      sender.get();
+    }
+
+    Map<Character, List<String>> bySender =
+        receive(consumer(), 400).stream()
+            .collect(Collectors.groupingBy(it -> it.charAt(0), Collectors.mapping(it -> it.substring(2), Collectors.toList())));
+    assertThat(bySender.values()).hasSize(8).containsOnly(numbers(0, 50));
+  }
+}
