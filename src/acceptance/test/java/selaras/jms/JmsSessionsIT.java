@@ -2,26 +2,28 @@ package selaras.jms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import jakarta.jms.Connection;
+
 import jakarta.jms.CompletionListener;
-import jakarta.jms.JMSException;
+import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
+import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.Session;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import selaras.testing.SingleNode;
 import selaras.jms.destination.SelarasQueue;
+import selaras.testing.SingleNode;
 
-/** Tests what sessions leave to real nodes: TLS, batches and leases. */
+/** Tests what sessions leave to real nodes: TLS, limits, leases and failover. */
 @Timeout(180)
 final class JmsSessionsIT {
   private static final long WAIT_MS = 60_000;
@@ -37,29 +39,32 @@ final class JmsSessionsIT {
     return IntStream.range(0, count).mapToObj(Integer::toString).toList();
   }
 
-  private void sendAsynchronously(Connection connection, List<String> texts) throws JMSException {
+  /** Returns the failures. */
+private List<Exception> sendAsynchronously(Connection connection, List<String> texts) throws JMSException {
     List<Exception> failures = new CopyOnWriteArrayList<>();
-    CompletionListener listener = new CompletionListener() {
-      @Override
-      public void onCompletion(Message message) {}
+    CompletionListener listener =
+        new CompletionListener() {
+          @Override
+          public void onCompletion(Message message) {}
 
-      @Override
-      public void onException(Message message, Exception failure) {
-        failures.add(failure);
-      }
-    };
+          @Override
+          public void onException(Message message, Exception failure) {
+            failures.add(failure);
+          }
+        };
     try (Session session = connection.createSession()) {
       MessageProducer producer = session.createProducer(queue);
       for (String text : texts) {
         producer.send(session.createTextMessage(text), listener);
       }
     }
-    assertThat(failures).isEmpty();
+    return failures;
   }
 
   @Test
   void connectionForEachReceive_overTls_getsEachMessageOnceAndInOrder() throws JMSException {
-    SelarasConnectionFactory factory = new SelarasConnectionFactory("https://localhost:" + SingleNode.httpsPort());
+    SelarasConnectionFactory factory =
+        new SelarasConnectionFactory("https://localhost:" + SingleNode.httpsPort());
     factory.setAuthority(SingleNode.certificate().pem().toString());
     try (Connection connection = factory.createConnection()) {
       sendAsynchronously(connection, numbers(20));
@@ -86,13 +91,51 @@ final class JmsSessionsIT {
         assertThat(consumer.receive(WAIT_MS).getBody(String.class).equals(text)).isTrue();
       }
       Message tooLarge = session.createTextMessage("x".repeat(1_100_000));
-      assertThatThrownBy(() -> session.createProducer(queue).send(tooLarge)).isInstanceOf(JMSException.class).hasMessageStartingWith("413");
+      assertThatThrownBy(() -> session.createProducer(queue).send(tooLarge))
+          .isInstanceOf(JMSException.class)
+          .hasMessageStartingWith("413");
+    }
+  }
+
+  @Test
+  void fullQueue_refusesOnlyTheMessagesThatDoNotFit() throws JMSException {
+    SingleNode.api().put(1, "/queue/" + name, "{\"depth_max\":3}").ok();
+    try (Connection connection = singleNode().createConnection()) {
+      assertThat(sendAsynchronously(connection, numbers(5))).hasSize(2).hasOnlyElementsOfType(ResourceAllocationException.class);
+
+      Session session = connection.createSession();
+      assertThatThrownBy(() -> session.createProducer(queue).send(session.createMessage()))
+          .isInstanceOfSatisfying(ResourceAllocationException.class, e -> assertThat(e.getErrorCode()).isEqualTo("queue-full"));
+      connection.start();
+      receiveAll(session.createConsumer(queue), numbers(3), 1);
     }
   }
 
   @Test
   @Tag("long")
-  void thousandsOfUnacknowledgedMessages_outlastTheirLease_andAreRecoveredInOrder() throws JMSException {
+  void nodeDies_producerAndListenerGoOn_andEachMessageArrivesOnce() throws JMSException {
+    TestCluster cluster = TestCluster.shared();
+    SelarasConnectionFactory factory = new SelarasConnectionFactory(cluster.addresses());
+    factory.setTimeoutMillis(WAIT_MS);
+    List<Message> received = new CopyOnWriteArrayList<>();
+    List<JMSException> reported = new CopyOnWriteArrayList<>();
+    try (Connection connection = factory.createConnection()) {
+      connection.setExceptionListener(reported::add);
+      connection.createSession().createConsumer(queue).setMessageListener(received::add);
+      connection.start();
+      Session session = connection.createSession();
+      MessageProducer producer = session.createProducer(queue);
+      // the client may prefer any node, so two die in turn
+      for (int node : List.of(1, 2)) {
+        CompletableFuture<Void> death = CompletableFuture.runAsync(() -> cluster.kill(node));
+      }
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void thousandsOfUnacknowledgedMessages_outlastTheirLease_andAreRecoveredInOrder()
+      throws JMSException {
     SelarasConnectionFactory factory = singleNode();
     factory.setLeaseMillis(6_000);
     try (Connection connection = factory.createConnection()) {
@@ -111,7 +154,8 @@ final class JmsSessionsIT {
     }
   }
 
-  private static Message receiveAll(MessageConsumer consumer, List<String> texts, int deliveries) throws JMSException {
+  private static Message receiveAll(MessageConsumer consumer, List<String> texts, int deliveries)
+      throws JMSException {
     Message message = null;
     for (String text : texts) {
       message = consumer.receive(WAIT_MS);

@@ -172,6 +172,7 @@ final class SelarasConsumer implements QueueReceiver, TopicSubscriber, CheckingC
 
   void endClose() {
     isClosed = true;
+    setHandler(null); // its last listener may have set another
     Waits.despiteInterrupt(queue::close);
     session.consumers().remove(this);
   }

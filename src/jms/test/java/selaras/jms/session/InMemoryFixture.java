@@ -1,30 +1,31 @@
 package selaras.jms.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Queue;
-import java.util.List;
-import java.util.ArrayList;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.Future;
-import java.util.stream.IntStream;
-import java.util.logging.Logger;
+import java.util.concurrent.FutureTask;
 import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import selaras.client.InMemoryCluster;
 import selaras.client.Selaras;
 import selaras.client.queue.QueueStatistics;
-import selaras.testing.Eventually;
 import selaras.jms.SelarasConnectionFactory;
 import selaras.jms.destination.SelarasQueue;
+import selaras.testing.Eventually;
 
 /** A started connection to a cluster in memory, and what the tests of sessions do with it. */
 @Timeout(120)
@@ -115,7 +116,10 @@ abstract class InMemoryFixture {
     FutureTask<T> task = new FutureTask<>(call);
     Thread thread = new Thread(task);
     thread.start();
-    Eventually.holds("the thread waits", WAIT, () -> task.isDone() || thread.getState().name().endsWith("WAITING"));
+    Eventually.holds(
+        "the thread waits",
+        WAIT,
+        () -> task.isDone() || thread.getState().name().endsWith("WAITING"));
     return task;
   }
 }

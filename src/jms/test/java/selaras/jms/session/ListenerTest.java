@@ -2,20 +2,21 @@ package selaras.jms.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+
 import jakarta.jms.ConnectionConsumer;
+import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
-import jakarta.jms.Session;
-import jakarta.jms.IllegalStateException;
 import jakarta.jms.ServerSession;
+import jakarta.jms.Session;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.io.IOException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
@@ -32,10 +33,13 @@ final class ListenerTest extends InMemoryFixture {
   void listener_getsAllInOrder_onAThreadThatKeepsTheProgramRunningUntilTheClose() throws Exception {
     fill(1_000);
     CompletableFuture<Thread> thread = new CompletableFuture<>();
-    consumer().setMessageListener(listener(message -> {
-      thread.complete(Thread.currentThread());
-      seen.add(text(message));
-    }));
+    consumer()
+        .setMessageListener(
+            listener(
+                message -> {
+                  thread.complete(Thread.currentThread());
+                  seen.add(text(message));
+                }));
     awaitSeen(1_000);
     assertThat(thread.get().isDaemon()).isFalse();
 
@@ -50,26 +54,35 @@ final class ListenerTest extends InMemoryFixture {
   void listener_throws_getsTheMessageAgainBeforeTheNext_untilItIsADeadLetter() throws JMSException {
     cluster.defineQueue("orders", "{\"max_deliveries\":3}");
     fill(200);
-    consumer().setMessageListener(listener(message -> {
-      seen.add(counted(message));
-      if (text(message).equals("100")) {
-        throw new IOException("meant to fail");
-      }
-    }));
+    consumer()
+        .setMessageListener(
+            listener(
+                message -> {
+                  seen.add(counted(message));
+                  if (text(message).equals("100")) {
+                    throw new IOException("meant to fail");
+                  }
+                }));
 
     awaitSeen(202);
 
-    assertThat(seen.subList(99, 105)).containsExactly("99/1", "100/1", "100/2", "100/3", "101/1", "102/1");
+    assertThat(seen.subList(99, 105))
+        .containsExactly("99/1", "100/1", "100/2", "100/3", "101/1", "102/1");
     assertThat(cluster.deadLetters("orders")).containsExactly("\"100\"");
   }
 
   @Test
   void listener_throwsInClientAcknowledge_getsTheNextMessage() throws JMSException {
     fill(2);
-    connection.createSession(Session.CLIENT_ACKNOWLEDGE).createConsumer(queue).setMessageListener(listener(message -> {
-      seen.add(counted(message));
-      throw new IOException("meant to fail");
-    }));
+    connection
+        .createSession(Session.CLIENT_ACKNOWLEDGE)
+        .createConsumer(queue)
+        .setMessageListener(
+            listener(
+                message -> {
+                  seen.add(counted(message));
+                  throw new IOException("meant to fail");
+                }));
 
     awaitSeen(2);
 
@@ -81,12 +94,16 @@ final class ListenerTest extends InMemoryFixture {
   void listener_recoversInAutoAcknowledge_getsTheMessageAgain() throws JMSException {
     fill(2);
     Session session = connection.createSession();
-    session.createConsumer(queue).setMessageListener(listener(message -> {
-      seen.add(counted(message));
-      if (seen.size() == 1) {
-        session.recover();
-      }
-    }));
+    session
+        .createConsumer(queue)
+        .setMessageListener(
+            listener(
+                message -> {
+                  seen.add(counted(message));
+                  if (seen.size() == 1) {
+                    session.recover();
+                  }
+                }));
 
     awaitSeen(3);
 
@@ -97,12 +114,15 @@ final class ListenerTest extends InMemoryFixture {
   void listener_becomesSlow_leavesTheOtherMessagesToOtherConsumers() throws Exception {
     fill(500);
     CountDownLatch release = new CountDownLatch(1);
-    consumer().setMessageListener(listener(message -> {
-      seen.add(text(message));
-      if (seen.size() == 200) {
-        release.await();
-      }
-    }));
+    consumer()
+        .setMessageListener(
+            listener(
+                message -> {
+                  seen.add(text(message));
+                  if (seen.size() == 200) {
+                    release.await();
+                  }
+                }));
     awaitSeen(200);
     try {
       assertThat(receive(consumer(), 300)).containsExactlyInAnyOrderElementsOf(numbers(200, 500));
@@ -118,12 +138,17 @@ final class ListenerTest extends InMemoryFixture {
     AtomicInteger running = new AtomicInteger();
     connection.stop();
     Session session = connection.createSession();
-    session.createConsumer(queue).setMessageListener(message -> {
-      running.incrementAndGet();
-      Pause.millis(250);
-      running.decrementAndGet();
-    });
-    session.createConsumer(session.createQueue("other")).setMessageListener(listener(message -> seen.add(counted(message) + " beside " + running)));
+    session
+        .createConsumer(queue)
+        .setMessageListener(
+            message -> {
+              running.incrementAndGet();
+              Pause.millis(250);
+              running.decrementAndGet();
+            });
+    session
+        .createConsumer(session.createQueue("other"))
+        .setMessageListener(listener(message -> seen.add(counted(message) + " beside " + running)));
     connection.start();
 
     awaitSeen(1);
@@ -136,11 +161,17 @@ final class ListenerTest extends InMemoryFixture {
     fill(2);
     CountDownLatch release = new CountDownLatch(1);
     Session session = connection.createSession();
-    session.createConsumer(queue).setMessageListener(listener(message -> {
-      seen.add(text(message));
-      release.await();
-      session.createProducer(session.createQueue("replies")).send(session.createMessage());
-    }));
+    session
+        .createConsumer(queue)
+        .setMessageListener(
+            listener(
+                message -> {
+                  seen.add(text(message));
+                  release.await();
+                  session
+                      .createProducer(session.createQueue("replies"))
+                      .send(session.createMessage());
+                }));
     awaitSeen(1);
 
     Future<?> stop = blocked(() -> catchThrowable(connection::stop));
@@ -162,10 +193,16 @@ final class ListenerTest extends InMemoryFixture {
     Session session = connection.createSession();
     MessageConsumer consumer = session.createConsumer(queue);
     CompletableFuture<List<Throwable>> refusals = new CompletableFuture<>();
-    consumer.setMessageListener(listener(message -> {
-      consumer.close();
-      refusals.complete(List.of(catchThrowable(session::close), catchThrowable(connection::stop), catchThrowable(connection::close)));
-    }));
+    consumer.setMessageListener(
+        listener(
+            message -> {
+              consumer.close();
+              refusals.complete(
+                  List.of(
+                      catchThrowable(session::close),
+                      catchThrowable(connection::stop),
+                      catchThrowable(connection::close)));
+            }));
 
     assertThat(refusals.get()).hasOnlyElementsOfType(IllegalStateException.class);
     session.close();
@@ -181,20 +218,21 @@ final class ListenerTest extends InMemoryFixture {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     CompletableFuture<JMSException> reported = new CompletableFuture<>();
     connection.setExceptionListener(reported::complete);
-    ServerSession server = new ServerSession() {
-      @Override
-      public Session getSession() {
-        return pooled;
-      }
+    ServerSession server =
+        new ServerSession() {
+          @Override
+          public Session getSession() {
+            return pooled;
+          }
 
-      @Override
-      public void start() throws JMSException {
-        if (isFirst.getAndSet(false)) {
-          throw new JMSException("no thread");
-        }
-        pooled.run();
-      }
-    };
+          @Override
+          public void start() throws JMSException {
+            if (isFirst.getAndSet(false)) {
+              throw new JMSException("no thread");
+            }
+            pooled.run();
+          }
+        };
 
     ConnectionConsumer consumer = connection.createConnectionConsumer(queue, null, () -> server, 1);
     awaitSeen(30);

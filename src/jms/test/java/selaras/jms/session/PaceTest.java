@@ -1,6 +1,7 @@
 package selaras.jms.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
 
 final class PaceTest {

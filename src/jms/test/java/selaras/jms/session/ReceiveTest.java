@@ -2,26 +2,27 @@ package selaras.jms.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import jakarta.jms.Connection;
-import jakarta.jms.JMSException;
-import jakarta.jms.JMSContext;
+import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
-import jakarta.jms.Session;
-import jakarta.jms.IllegalStateException;
 import jakarta.jms.MessageFormatRuntimeException;
 import jakarta.jms.QueueBrowser;
-import java.util.List;
+import jakarta.jms.Session;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Enumeration;
-import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
-import selaras.client.Selaras;
 import selaras.client.Options;
-import selaras.testing.Eventually;
+import selaras.client.Selaras;
 import selaras.jms.SelarasConnectionFactory;
+import selaras.testing.Eventually;
 
 /** Tests receiving, the modes of acknowledgement, and the order of messages. */
 final class ReceiveTest extends InMemoryFixture {
@@ -97,7 +98,8 @@ final class ReceiveTest extends InMemoryFixture {
   }
 
   @Test
-  void recoverAndRollback_withMessagesFetchedAhead_keepTheOrderAndCountOnlyWhatWasSeen() throws JMSException {
+  void recoverAndRollback_withMessagesFetchedAhead_keepTheOrderAndCountOnlyWhatWasSeen()
+      throws JMSException {
     fill(1_200);
     int from = 0;
     for (int mode : List.of(Session.CLIENT_ACKNOWLEDGE, Session.SESSION_TRANSACTED)) {
@@ -142,7 +144,8 @@ final class ReceiveTest extends InMemoryFixture {
   @Test
   void acknowledge_afterTheConsumerIsClosed_coversAllMessagesOfTheSession() throws JMSException {
     fill(3);
-    MessageConsumer consumer = connection.createSession(Session.CLIENT_ACKNOWLEDGE).createConsumer(queue);
+    MessageConsumer consumer =
+        connection.createSession(Session.CLIENT_ACKNOWLEDGE).createConsumer(queue);
     Message first = consumer.receive(WAIT_MS);
     receive(consumer, 2);
     consumer.close();
@@ -155,10 +158,15 @@ final class ReceiveTest extends InMemoryFixture {
   @Test
   void acknowledge_afterAnotherConsumerHasGotTheMessage_fails() throws JMSException {
     fill(1);
-    Selaras dying = cluster.connect(Options.defaults().withLease(Duration.ofMillis(500)).withTimeout(Duration.ofMillis(500)));
+    Selaras dying =
+        cluster.connect(
+            Options.defaults()
+                .withLease(Duration.ofMillis(500))
+                .withTimeout(Duration.ofMillis(500)));
     try (Connection other = new SelarasConnectionFactory(dying).createConnection()) {
       other.start();
-      Message first = other.createSession(Session.CLIENT_ACKNOWLEDGE).createConsumer(queue).receive(WAIT_MS);
+      Message first =
+          other.createSession(Session.CLIENT_ACKNOWLEDGE).createConsumer(queue).receive(WAIT_MS);
       dying.close();
 
       assertThat(counted(consumer().receive(WAIT_MS))).isEqualTo("0/2");
@@ -172,7 +180,8 @@ final class ReceiveTest extends InMemoryFixture {
     try (JMSContext context = factory.createContext()) {
       JMSConsumer consumer = context.createConsumer(queue);
 
-      assertThatThrownBy(() -> consumer.receiveBody(byte[].class, WAIT_MS)).isInstanceOf(MessageFormatRuntimeException.class);
+      assertThatThrownBy(() -> consumer.receiveBody(byte[].class, WAIT_MS))
+          .isInstanceOf(MessageFormatRuntimeException.class);
 
       assertThat(counted(consumer.receiveNoWait())).isEqualTo("0/1");
     }
@@ -215,7 +224,8 @@ final class ReceiveTest extends InMemoryFixture {
     Thread.currentThread().interrupt();
     try {
       assertThatThrownBy(consumer::receive).hasCauseInstanceOf(InterruptedException.class);
-      assertThatThrownBy(() -> session.createProducer(queue).send(session.createMessage())).hasCauseInstanceOf(InterruptedException.class);
+      assertThatThrownBy(() -> session.createProducer(queue).send(session.createMessage()))
+          .hasCauseInstanceOf(InterruptedException.class);
       session.close();
     } finally {
       assertThat(Thread.interrupted()).isTrue();

@@ -3,24 +3,24 @@ package selaras.jms.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+
 import jakarta.jms.CompletionListener;
+import jakarta.jms.DeliveryMode;
+import jakarta.jms.Destination;
+import jakarta.jms.IllegalStateException;
+import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
-import jakarta.jms.IllegalStateException;
-import jakarta.jms.ResourceAllocationException;
-import jakarta.jms.InvalidDestinationException;
-import jakarta.jms.Destination;
-import jakarta.jms.DeliveryMode;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Future;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Tests sending, with and without a completion listener. */
 final class SendTest extends InMemoryFixture {
@@ -72,14 +72,17 @@ final class SendTest extends InMemoryFixture {
     assertThatThrownBy(() -> producer.send(message, 3, 4, 0)).hasMessageContaining("DeliveryMode");
     assertThatThrownBy(() -> producer.send(message, 2, 10, 0)).hasMessageContaining("priority");
     assertThatThrownBy(() -> producer.send(message, 2, 4, -1)).hasMessageContaining("time to live");
-    assertThatThrownBy(() -> producer.send(queue, message)).isInstanceOf(UnsupportedOperationException.class);
-    assertThatThrownBy(() -> session.createProducer(null).send((Destination) null, message)).isInstanceOf(InvalidDestinationException.class);
+    assertThatThrownBy(() -> producer.send(queue, message))
+        .isInstanceOf(UnsupportedOperationException.class);
+    assertThatThrownBy(() -> session.createProducer(null).send((Destination) null, message))
+        .isInstanceOf(InvalidDestinationException.class);
   }
 
   @Test
   void asynchronousAndOtherSends_keepTheirOrder_andSoDoTheListeners() throws JMSException {
     Thread sender = Thread.currentThread();
-    CompletionListener listener = completion(message -> outcomes.add(Thread.currentThread() == sender ? "" : text(message)));
+    CompletionListener listener =
+        completion(message -> outcomes.add(Thread.currentThread() == sender ? "" : text(message)));
     List<String> asynchronous = new ArrayList<>();
     for (String text : numbers(0, 1_500)) {
       if (text.endsWith("300")) {
@@ -97,30 +100,20 @@ final class SendTest extends InMemoryFixture {
   }
 
   @Test
-  void fullQueue_refusesOnlyTheMessagesThatDoNotFit() throws JMSException {
-    cluster.defineQueue("orders", "{\"depth_max\":3}");
-    for (String text : numbers(0, 5)) {
-      producer.send(session.createTextMessage(text), completion(it -> outcomes.add(text(it))));
-    }
-
-    assertThatThrownBy(() -> producer.send(session.createMessage()))
-        .isInstanceOfSatisfying(ResourceAllocationException.class, e -> assertThat(e.getErrorCode()).isEqualTo("queue-full"));
-    session.close();
-    assertThat(outcomes).containsExactly("0", "1", "2", "ResourceAllocationException", "ResourceAllocationException");
-  }
-
-  @Test
   void commit_waitsForCompletionListeners_whichMustNotEndAnything() throws JMSException {
     Session transacted = connection.createSession(Session.SESSION_TRANSACTED);
     MessageProducer own = transacted.createProducer(queue);
     List<Throwable> refusals = new CopyOnWriteArrayList<>();
-    own.send(transacted.createTextMessage("a"), completion(message -> {
-      refusals.add(catchThrowable(transacted::commit));
-      refusals.add(catchThrowable(transacted::rollback));
-      refusals.add(catchThrowable(own::close));
-      refusals.add(catchThrowable(transacted::close));
-      refusals.add(catchThrowable(connection::close));
-    }));
+    own.send(
+        transacted.createTextMessage("a"),
+        completion(
+            message -> {
+              refusals.add(catchThrowable(transacted::commit));
+              refusals.add(catchThrowable(transacted::rollback));
+              refusals.add(catchThrowable(own::close));
+              refusals.add(catchThrowable(transacted::close));
+              refusals.add(catchThrowable(connection::close));
+            }));
 
     transacted.commit();
 
@@ -133,12 +126,14 @@ final class SendTest extends InMemoryFixture {
     List<Future<Object>> senders = new ArrayList<>();
     for (String name : numbers(0, 8)) {
       Session own = connection.createSession();
-      senders.add(blocked(() -> {
-        for (String text : numbers(0, 50)) {
-          own.createProducer(queue).send(own.createTextMessage(name + ":" + text));
-        }
-        return null;
-      }));
+      senders.add(
+          blocked(
+              () -> {
+                for (String text : numbers(0, 50)) {
+                  own.createProducer(queue).send(own.createTextMessage(name + ":" + text));
+                }
+                return null;
+              }));
     }
     for (Future<Object> sender : senders) {
       sender.get();
@@ -146,7 +141,10 @@ final class SendTest extends InMemoryFixture {
 
     Map<Character, List<String>> bySender =
         receive(consumer(), 400).stream()
-            .collect(Collectors.groupingBy(it -> it.charAt(0), Collectors.mapping(it -> it.substring(2), Collectors.toList())));
+            .collect(
+                Collectors.groupingBy(
+                    it -> it.charAt(0),
+                    Collectors.mapping(it -> it.substring(2), Collectors.toList())));
     assertThat(bySender.values()).hasSize(8).containsOnly(numbers(0, 50));
   }
 }
