@@ -13,15 +13,20 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.Session;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import selaras.jms.destination.SelarasQueue;
+import selaras.testing.Eventually;
 import selaras.testing.SingleNode;
+import selaras.testing.TestCluster;
 
 /** Tests what sessions leave to real nodes: TLS, limits, leases and failover. */
 @Timeout(180)
@@ -40,7 +45,8 @@ final class JmsSessionsIT {
   }
 
   /** Returns the failures. */
-private List<Exception> sendAsynchronously(Connection connection, List<String> texts) throws JMSException {
+  private List<Exception> sendAsynchronously(Connection connection, List<String> texts)
+      throws JMSException {
     List<Exception> failures = new CopyOnWriteArrayList<>();
     CompletionListener listener =
         new CompletionListener() {
@@ -99,13 +105,17 @@ private List<Exception> sendAsynchronously(Connection connection, List<String> t
 
   @Test
   void fullQueue_refusesOnlyTheMessagesThatDoNotFit() throws JMSException {
-    SingleNode.api().put(1, "/queue/" + name, "{\"depth_max\":3}").ok();
+    SingleNode.api().send("PUT", 1, "/queue/" + name, "application/json", "{\"depth_max\":3}").ok();
     try (Connection connection = singleNode().createConnection()) {
-      assertThat(sendAsynchronously(connection, numbers(5))).hasSize(2).hasOnlyElementsOfType(ResourceAllocationException.class);
+      assertThat(sendAsynchronously(connection, numbers(5)))
+          .hasSize(2)
+          .hasOnlyElementsOfType(ResourceAllocationException.class);
 
       Session session = connection.createSession();
       assertThatThrownBy(() -> session.createProducer(queue).send(session.createMessage()))
-          .isInstanceOfSatisfying(ResourceAllocationException.class, e -> assertThat(e.getErrorCode()).isEqualTo("queue-full"));
+          .isInstanceOfSatisfying(
+              ResourceAllocationException.class,
+              e -> assertThat(e.getErrorCode()).isEqualTo("queue-full"));
       connection.start();
       receiveAll(session.createConsumer(queue), numbers(3), 1);
     }
@@ -115,20 +125,39 @@ private List<Exception> sendAsynchronously(Connection connection, List<String> t
   @Tag("long")
   void nodeDies_producerAndListenerGoOn_andEachMessageArrivesOnce() throws JMSException {
     TestCluster cluster = TestCluster.shared();
-    SelarasConnectionFactory factory = new SelarasConnectionFactory(cluster.addresses());
+    SelarasConnectionFactory factory =
+        new SelarasConnectionFactory(
+            "http://localhost:%d,http://localhost:%d"
+                .formatted(cluster.httpPort(1), cluster.httpPort(2)));
     factory.setTimeoutMillis(WAIT_MS);
     List<Message> received = new CopyOnWriteArrayList<>();
     List<JMSException> reported = new CopyOnWriteArrayList<>();
+    cluster.pause(2); // so that the client uses the node that will die
     try (Connection connection = factory.createConnection()) {
+      cluster.resume(2);
       connection.setExceptionListener(reported::add);
       connection.createSession().createConsumer(queue).setMessageListener(received::add);
       connection.start();
       Session session = connection.createSession();
       MessageProducer producer = session.createProducer(queue);
-      // the client may prefer any node, so two die in turn
-      for (int node : List.of(1, 2)) {
-        CompletableFuture<Void> death = CompletableFuture.runAsync(() -> cluster.kill(node));
+
+      CompletableFuture<Void> death = CompletableFuture.runAsync(() -> cluster.kill(1));
+      int sent = 0;
+      for (int afterwards = 0; afterwards < 50; afterwards += death.isDone() ? 1 : 0) {
+        producer.send(session.createTextMessage("" + sent++));
       }
+      death.join();
+
+      int all = sent;
+      Eventually.holds("all has arrived", Duration.ofMillis(WAIT_MS), () -> received.size() >= all);
+      List<String> texts = new ArrayList<>();
+      for (Message message : received) {
+        texts.add(message.getBody(String.class));
+      }
+      assertThat(texts).containsExactlyInAnyOrderElementsOf(numbers(all));
+      assertThat(reported).isEmpty();
+    } finally {
+      cluster.resume(2);
     }
   }
 

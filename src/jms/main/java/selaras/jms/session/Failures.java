@@ -51,8 +51,12 @@ final class Failures {
 
   /** Returns the exception for an interrupted wait, and sets the interrupt status again. */
   static JMSException interrupted(InterruptedException cause) {
+    return interrupted(cause, null);
+  }
+
+  static JMSException interrupted(InterruptedException cause, String code) {
     Thread.currentThread().interrupt();
-    return caused(new JMSException("the thread was interrupted"), cause);
+    return caused(new JMSException("the thread was interrupted", code), cause);
   }
 
   static IllegalStateException closed(String what) {

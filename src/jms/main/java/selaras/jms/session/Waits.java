@@ -23,7 +23,7 @@ final class Waits {
     } catch (ExecutionException | CancellationException e) {
       throw Failures.of(e);
     } catch (InterruptedException e) {
-      throw Failures.interrupted(e);
+      throw Failures.interrupted(e, Failures.OUTCOME_UNKNOWN);
     }
   }
 
