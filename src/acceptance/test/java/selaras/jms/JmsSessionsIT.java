@@ -70,7 +70,7 @@ final class JmsSessionsIT {
   @Test
   void connectionForEachReceive_overTls_getsEachMessageOnceAndInOrder() throws JMSException {
     SelarasConnectionFactory factory =
-        new SelarasConnectionFactory("https://localhost:" + SingleNode.httpsPort());
+        new SelarasConnectionFactory("https://127.0.0.1:" + SingleNode.httpsPort());
     factory.setAuthority(SingleNode.certificate().pem().toString());
     try (Connection connection = factory.createConnection()) {
       sendAsynchronously(connection, numbers(20));
