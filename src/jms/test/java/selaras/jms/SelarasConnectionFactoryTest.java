@@ -126,6 +126,8 @@ final class SelarasConnectionFactoryTest {
     first.close();
     assertThat(newThreads("selaras-client-timer")).hasSize(1);
     second.close();
+    assertThatThrownBy(() -> second.createSession(Session.SESSION_TRANSACTED))
+        .isInstanceOf(jakarta.jms.IllegalStateException.class);
     awaitNoThread();
   }
 

@@ -23,10 +23,12 @@ import java.util.function.Function;
 import selaras.client.messaging.Messaging;
 import selaras.jms.destination.Subscriptions;
 import selaras.jms.transaction.SessionTransaction;
+import selaras.jms.transaction.SessionTransactions;
 
 /** A connection, which is a group of sessions that start and stop together. Thread-safe. */
 public class SelarasConnection implements QueueConnection, TopicConnection {
   private final SharedClient client;
+  private final SessionTransactions transactions;
   private final Domain domain;
   private final ConnectionParts parts;
 
@@ -44,6 +46,7 @@ public class SelarasConnection implements QueueConnection, TopicConnection {
   public SelarasConnection(SharedClient client, ConnectionSettings settings, Domain domain)
       throws JMSException {
     this.client = client;
+    this.transactions = client.transactions();
     this.domain = domain;
     Messaging messaging = client.get().messaging();
     ExceptionReports exceptions =
@@ -109,12 +112,11 @@ public class SelarasConnection implements QueueConnection, TopicConnection {
 
   private SelarasSession session(Domain its, int mode) throws JMSException {
     boolean isTransacted = mode == Session.SESSION_TRANSACTED;
-    return new SelarasSession(
-        open(mode, isTransacted ? client.transactions()::local : null), its, mode);
+    return new SelarasSession(open(mode, isTransacted ? transactions::local : null), its, mode);
   }
 
-  final SharedClient client() {
-    return client;
+  final SessionTransactions transactions() {
+    return transactions;
   }
 
   final synchronized SessionParts open(

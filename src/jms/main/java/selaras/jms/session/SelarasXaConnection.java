@@ -33,7 +33,6 @@ public final class SelarasXaConnection extends SelarasConnection
   }
 
   private SelarasXaSession xaSession(Domain domain) throws JMSException {
-    return new SelarasXaSession(
-        open(Session.AUTO_ACKNOWLEDGE, client().transactions()::xa), domain);
+    return new SelarasXaSession(open(Session.AUTO_ACKNOWLEDGE, transactions()::xa), domain);
   }
 }
