@@ -36,8 +36,12 @@ record ActivationSettings(
 
   /** Validates the properties. The exception names the first invalid one. */
   static ActivationSettings of(QueueActivationSpec spec) throws InvalidPropertyException {
+    return of(spec, Property.queue("queue", spec.getQueue()));
+  }
+
+  static ActivationSettings of(BeanProperties spec, String queue) throws InvalidPropertyException {
     return new ActivationSettings(
-        Property.queue("queue", spec.getQueue()),
+        queue,
         Property.addresses("nodes", spec.nodesOrDefault()),
         Property.integer("maxConcurrency", spec.getMaxConcurrency(), 1, 1000),
         Property.millis("visibility", spec.getVisibility(), 1000, TWELVE_HOURS),

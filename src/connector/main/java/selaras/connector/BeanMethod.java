@@ -1,5 +1,6 @@
 package selaras.connector;
 
+import selaras.client.messaging.MessageLease;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
@@ -9,14 +10,19 @@ import java.lang.reflect.TypeVariable;
 import java.util.stream.Stream;
 import selaras.client.json.StrictJson;
 
-/** The method by which a bean takes messages, as JSON text or as objects. Thread-safe. */
-abstract class BeanMethod {
+/**
+ * The method by which a bean takes messages, as JSON text or as objects. Thread-safe.
+ *
+ * @hidden This class is internal. It is public for the container and for the package of JMS.
+ */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+public abstract class BeanMethod {
   private static final String NAME = "onMessage";
 
   private final Class<?> listener;
   private final Method method;
 
-  private BeanMethod(Class<?> listener, Class<?>... parameters) {
+  protected BeanMethod(Class<?> listener, Class<?>... parameters) {
     this.listener = listener;
     try {
       this.method = listener.getMethod(NAME, parameters);
@@ -64,7 +70,7 @@ abstract class BeanMethod {
     }
   }
 
-  abstract void call(MessageEndpoint endpoint, QueueMessage message);
+  protected abstract void call(MessageEndpoint endpoint, QueueMessage message, MessageLease lease);
 
   private static final class Plain extends BeanMethod {
     Plain() {
@@ -72,7 +78,7 @@ abstract class BeanMethod {
     }
 
     @Override
-    void call(MessageEndpoint endpoint, QueueMessage message) {
+    protected void call(MessageEndpoint endpoint, QueueMessage message, MessageLease lease) {
       ((QueueListener) endpoint).onMessage(message);
     }
   }
@@ -90,7 +96,7 @@ abstract class BeanMethod {
 
     @Override
     @SuppressWarnings("unchecked") // the content has the type that the bean names
-    void call(MessageEndpoint endpoint, QueueMessage message) {
+    protected void call(MessageEndpoint endpoint, QueueMessage message, MessageLease lease) {
       ((TypedQueueListener<Object>) endpoint).onMessage(converted(message), message);
     }
 

@@ -11,7 +11,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import selaras.client.Options;
+import selaras.client.Selaras;
 import selaras.client.http.Authority;
 import selaras.client.http.DelayedTasks;
 import selaras.client.http.HttpTransport;
@@ -36,6 +41,8 @@ final class ClusterConnections implements AutoCloseable {
   private final LongSupplier clock = new SleepAwareClock();
   private final DelayedTasks delayedTasks = new DelayedTasks(Optional.of(threads()));
   private final Map<Cluster, HttpTransport> transports = new ConcurrentHashMap<>();
+
+  private final Map<Cluster, Selaras> clients = new ConcurrentHashMap<>();
 
   /** Those whose transactions the container completes after a crash. */
   private final Set<Cluster> recovered = ConcurrentHashMap.newKeySet();
@@ -101,6 +108,19 @@ final class ClusterConnections implements AutoCloseable {
         () -> recovered.stream().anyMatch(cluster::sharesTransactions));
   }
 
+  /** Returns the client of a cluster, on which the provider of JMS is built. */
+  Selaras client(List<URI> nodes, Optional<String> token, Optional<Path> authority) {
+    return shared(clients, new Cluster(nodes, token, authority), this::newClient, Selaras::close);
+  }
+
+  private Selaras newClient(Cluster cluster) {
+    Options options = Options.defaults().withExecutor(threads());
+    options = cluster.token().map(options::withToken).orElse(options);
+    options = cluster.authority().map(options::withAuthority).orElse(options);
+    String nodes = cluster.nodes().stream().map(URI::toString).collect(Collectors.joining(","));
+    return Selaras.connect(nodes, options);
+  }
+
   /** Takes over from the connections of an instance that the same container has stopped. */
   void replace(ClusterConnections stopped) {
     recovered.addAll(stopped.recovered);
@@ -108,17 +128,22 @@ final class ClusterConnections implements AutoCloseable {
 
   /** Returns the transport to the cluster with these nodes, which are called in this order. */
   private Transport to(List<URI> nodes, Optional<String> token, Optional<Path> authority) {
-    Cluster cluster = new Cluster(nodes, token, authority);
-    HttpTransport transport = transports.get(cluster);
-    if (transport == null) {
+    return shared(
+        transports, new Cluster(nodes, token, authority), this::connect, HttpTransport::close);
+  }
+
+  private <T> T shared(
+      Map<Cluster, T> known, Cluster cluster, Function<Cluster, T> open, Consumer<T> close) {
+    T shared = known.get(cluster);
+    if (shared == null) {
       // not in computeIfAbsent, where reading the authority would pin a virtual thread
-      HttpTransport made = connect(cluster);
-      transport = transports.merge(cluster, made, (first, second) -> first);
-      if (transport != made || closed) {
-        made.close();
+      T made = open.apply(cluster);
+      shared = known.merge(cluster, made, (first, second) -> first);
+      if (shared != made || closed) {
+        close.accept(made);
       }
     }
-    return transport;
+    return shared;
   }
 
   private HttpTransport connect(Cluster cluster) {
@@ -142,6 +167,7 @@ final class ClusterConnections implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    clients.values().forEach(Selaras::close);
     transports.values().forEach(HttpTransport::close);
     delayedTasks.close();
     delayedTasks.threads().awaitEnd(LONGEST_CLOSE);

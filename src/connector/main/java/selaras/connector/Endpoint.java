@@ -69,7 +69,7 @@ final class Endpoint implements AutoCloseable {
     try {
       endpoint.beforeDelivery(method.method());
       called = true;
-      boolean returned = call(message);
+      boolean returned = call(message, lease);
       endpoint.afterDelivery();
       usable = returned;
       return transaction == null ? returned : transaction.isCommitted() && !transaction.isHeld();
@@ -81,12 +81,12 @@ final class Endpoint implements AutoCloseable {
     }
   }
 
-  private boolean call(QueueMessage message) {
+  private boolean call(QueueMessage message, MessageLease lease) {
     try {
       if (transaction != null) {
         transaction.hasBegun();
       }
-      method.call(endpoint, message);
+      method.call(endpoint, message, lease);
       return true;
     } catch (Exception | Error e) {
       failure = e; // the transaction still has to be ended

@@ -31,11 +31,12 @@ final class Endpoints {
    */
   Endpoints(
       MessageEndpointFactory factory,
+      BeanMethod method,
       int maxConcurrency,
       Supplier<DeliveryTransaction> transactions) {
     this.factory = factory;
     this.transactions = transactions;
-    this.method = BeanMethod.of(factory);
+    this.method = method;
     this.max = maxConcurrency;
   }
 

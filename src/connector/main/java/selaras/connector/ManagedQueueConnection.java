@@ -19,6 +19,7 @@ import javax.security.auth.Subject;
 import javax.transaction.xa.XAResource;
 import selaras.client.http.Answer;
 import selaras.client.http.NoAnswerException;
+import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
 import selaras.client.xa.Branch;
 import selaras.client.xa.TransactedCalls;
@@ -29,6 +30,7 @@ import selaras.client.xa.TransactedCalls;
  */
 final class ManagedQueueConnection implements ManagedConnection {
   private final Supplier<TransactedCalls> calls;
+  private final ConcurrentMap<String, Branch> branches;
   private final ThreadTransaction caller;
   private final SendingTransaction transaction;
   private final LocalSendingTransaction local;
@@ -45,6 +47,7 @@ final class ManagedQueueConnection implements ManagedConnection {
       ConcurrentMap<String, Branch> branches,
       Supplier<TransactedCalls> calls,
       ThreadTransaction caller) {
+    this.branches = branches;
     this.calls = calls;
     this.caller = caller;
     this.transaction = new SendingTransaction(branches, calls, caller, this::isInLocalTransaction);
@@ -55,12 +58,47 @@ final class ManagedQueueConnection implements ManagedConnection {
     return local.isActive();
   }
 
-  void send(Outgoing message) throws ResourceException {
+  /** Returns whether this connection belongs to the resource manager with these branches. */
+  boolean shares(ConcurrentMap<String, Branch> others) {
+    return branches == others;
+  }
+
+  /** Adds a message to the transaction of this connection. Returns false if it has none. */
+  boolean add(Outgoing message) throws ResourceException {
     if (transaction.add(message) || local.add(message)) {
-      return;
+      return true;
     }
+    requireNotRolledBack();
+    return false;
+  }
+
+  /**
+   * Adds a received message to the transaction of this connection. Returns false if it has none.
+   *
+   * @throws ResourceException after the message was given back
+   */
+  boolean add(MessageLease message) throws ResourceException {
+    if (transaction.add(message) || local.add(message)) {
+      return true;
+    }
+    try {
+      requireNotRolledBack();
+    } catch (ResourceException e) {
+      message.giveBackUntried();
+      throw e;
+    }
+    return false;
+  }
+
+  private void requireNotRolledBack() throws ResourceException {
     if (caller.isRollingBack() || (transaction.hasFailed() && caller.isRolledBack())) {
       throw new ResourceException("the transaction is rolled back");
+    }
+  }
+
+  void send(Outgoing message) throws ResourceException {
+    if (add(message)) {
+      return;
     }
     try {
       Answer answer = calls.get().send(message);

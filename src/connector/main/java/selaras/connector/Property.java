@@ -15,11 +15,14 @@ import selaras.client.http.ServiceNodes;
 
 /**
  * Validates the properties of beans and connection pools. The exceptions name the invalid property.
+ *
+ * @hidden This class is internal. It is public for the container and for the package of JMS.
  */
-final class Property {
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+public final class Property {
   private Property() {}
 
-  static String text(String name, String value) throws InvalidPropertyException {
+  public static String text(String name, String value) throws InvalidPropertyException {
     if (value == null || value.isBlank()) {
       throw invalid(name, "is required");
     }
@@ -57,7 +60,7 @@ final class Property {
     }
   }
 
-  static int integer(String name, String value, int min, int max) throws InvalidPropertyException {
+  public static int integer(String name, String value, int min, int max) throws InvalidPropertyException {
     try {
       int number = Integer.parseInt(text(name, value));
       if (number >= min && number <= max) {
@@ -92,11 +95,11 @@ final class Property {
     }
   }
 
-  private static InvalidPropertyException invalid(String name, String why) {
+  public static InvalidPropertyException invalid(String name, String why) {
     var exception = new InvalidPropertyException("property " + name + " " + why);
     try {
       exception.setInvalidPropertyDescriptors(
-          new PropertyDescriptor[] {new PropertyDescriptor(name, QueueActivationSpec.class)});
+          new PropertyDescriptor[] {new PropertyDescriptor(name, null, null)});
     } catch (IntrospectionException e) {
       throw new IllegalStateException(e);
     }

@@ -1,79 +1,25 @@
 package selaras.connector;
 
 import jakarta.resource.spi.Activation;
-import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.InvalidPropertyException;
-import jakarta.resource.spi.ResourceAdapter;
-import java.io.Serializable;
-import java.util.Optional;
-import java.util.function.Function;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 
-/**
- * The activation properties of a message-driven bean. All of them are strings, so that {@link
- * #validate} can report which one is invalid and why. Not thread-safe: the container sets the
- * properties before it passes the object on.
- */
+/** The activation properties of a {@link QueueListener} or a {@link TypedQueueListener}. */
 @Activation(messageListeners = {QueueListener.class, TypedQueueListener.class})
-public final class QueueActivationSpec implements ActivationSpec, Serializable {
-  private transient ResourceAdapter resourceAdapter;
+public final class QueueActivationSpec extends BeanProperties {
   private String queue;
-  private String nodes;
-  private String token;
-  private String authority;
-  private String maxConcurrency = "10";
-  private String visibility = "30000";
-  private String maxDeliveries = "2147483647";
-  private String redeliveryDelay = "1000";
-  private String pollWait = "2000";
-  private String requestTimeout = "3000";
-  private String stopTimeout = "10000";
 
   @Override
   public void validate() throws InvalidPropertyException {
     ActivationSettings.of(this);
-    if (tokenOrDefault().isPresent()) {
-      Property.text("token", tokenOrDefault().get());
-    }
-    if (authorityOrDefault().isPresent()) {
-      Property.authority("authority", authorityOrDefault().get());
-    }
-  }
-
-  /** Returns the nodes of the bean, or else those of the adapter. */
-  String nodesOrDefault() {
-    return nodes == null && resourceAdapter instanceof QueueResourceAdapter adapter
-        ? adapter.getNodes()
-        : nodes;
-  }
-
-  /** Returns the token of the bean, or else that of the adapter. */
-  Optional<String> tokenOrDefault() {
-    return ownOrDefault(token, QueueResourceAdapter::getToken);
-  }
-
-  /** Returns the authority of the bean, or else that of the adapter. */
-  Optional<String> authorityOrDefault() {
-    return ownOrDefault(authority, QueueResourceAdapter::getAuthority);
-  }
-
-  private Optional<String> ownOrDefault(
-      String own, Function<QueueResourceAdapter, String> ofAdapter) {
-    return Optional.ofNullable(
-            own == null && resourceAdapter instanceof QueueResourceAdapter adapter
-                ? ofAdapter.apply(adapter)
-                : own)
-        .map(String::strip)
-        .filter(text -> !text.isEmpty());
+    super.validate();
   }
 
   @Override
-  public ResourceAdapter getResourceAdapter() {
-    return resourceAdapter;
-  }
-
-  @Override
-  public void setResourceAdapter(ResourceAdapter adapter) {
-    resourceAdapter = adapter;
+  protected Feed feed(MessageEndpointFactory factory) throws InvalidPropertyException {
+    Feed.Open open =
+        new Feed.Open(Property.queue("queue", queue), null, BeanMethod.of(factory), () -> {});
+    return (client, onLoss) -> open;
   }
 
   public String getQueue() {
@@ -85,117 +31,4 @@ public final class QueueActivationSpec implements ActivationSpec, Serializable {
     queue = value;
   }
 
-  public String getNodes() {
-    return nodes;
-  }
-
-  /**
-   * Sets the addresses of the HTTP API, as {@code http://host:port,...}. The default is the value
-   * of the adapter.
-   */
-  public void setNodes(String value) {
-    nodes = value;
-  }
-
-  public String getToken() {
-    return token;
-  }
-
-  /**
-   * Sets the bearer token for nodes that require one. Its principal needs the role {@code client}.
-   * The default is the value of the adapter.
-   */
-  public void setToken(String value) {
-    token = value;
-  }
-
-  public String getAuthority() {
-    return authority;
-  }
-
-  /**
-   * Sets the PEM file with the certificate authority of nodes with {@code https://} addresses. The
-   * default is the value of the adapter, or else the authorities that the Java platform trusts.
-   */
-  public void setAuthority(String value) {
-    authority = value;
-  }
-
-  public String getMaxConcurrency() {
-    return maxConcurrency;
-  }
-
-  /**
-   * Sets the maximum number of messages that beans handle at the same time on this server; 1 to
-   * 1000.
-   */
-  public void setMaxConcurrency(String value) {
-    maxConcurrency = value;
-  }
-
-  public String getVisibility() {
-    return visibility;
-  }
-
-  /**
-   * Sets the lease time of a message in milliseconds; 1000 to 12 hours. The lease is extended while
-   * the bean works.
-   */
-  public void setVisibility(String value) {
-    visibility = value;
-  }
-
-  public String getMaxDeliveries() {
-    return maxDeliveries;
-  }
-
-  /**
-   * Sets the number of deliveries after which a failed message becomes a dead letter. The limit of
-   * the queue applies too.
-   */
-  public void setMaxDeliveries(String value) {
-    maxDeliveries = value;
-  }
-
-  public String getRedeliveryDelay() {
-    return redeliveryDelay;
-  }
-
-  /**
-   * Sets the time in milliseconds before a message is delivered again that the bean did not accept;
-   * 0 to 12 hours.
-   */
-  public void setRedeliveryDelay(String value) {
-    redeliveryDelay = value;
-  }
-
-  public String getPollWait() {
-    return pollWait;
-  }
-
-  /** Sets how long a request for messages waits at the server, in milliseconds; 0 to 60000. */
-  public void setPollWait(String value) {
-    pollWait = value;
-  }
-
-  public String getRequestTimeout() {
-    return requestTimeout;
-  }
-
-  /**
-   * Sets how long a node may take to respond, before the next one is called too; 100 to 60000
-   * milliseconds.
-   */
-  public void setRequestTimeout(String value) {
-    requestTimeout = value;
-  }
-
-  public String getStopTimeout() {
-    return stopTimeout;
-  }
-
-  /** Sets how long a deactivation waits for running beans, in milliseconds; 0 to 10 minutes. */
-  public void setStopTimeout(String value) {
-    stopTimeout = value;
-  }
 }

@@ -29,6 +29,7 @@ final class QueueConsumer {
   QueueConsumer(
       BootstrapContext context,
       MessageEndpointFactory factory,
+      BeanMethod method,
       MessageSource queue,
       TransactedCalls calls,
       ActivationSettings settings) {
@@ -37,7 +38,7 @@ final class QueueConsumer {
     ThreadTransaction caller = new ThreadTransaction(context, false);
     this.endpoints =
         new Endpoints(
-            factory, settings.maxConcurrency(), () -> new DeliveryTransaction(calls, caller));
+            factory, method, settings.maxConcurrency(), () -> new DeliveryTransaction(calls, caller));
     this.loop = new Receiver(name, queue, settings, endpoints, context.getWorkManager()).loop();
   }
 

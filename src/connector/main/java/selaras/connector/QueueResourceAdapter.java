@@ -1,5 +1,7 @@
 package selaras.connector;
 
+import java.util.Optional;
+import selaras.connector.payara.PayaraMessaging;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.BootstrapContext;
@@ -22,7 +24,7 @@ import selaras.client.xa.TransactedCalls;
 import selaras.connector.recovery.PayaraRecovery;
 
 /**
- * The resource adapter that the container starts. It has one {@link QueueConsumer} for each
+ * The resource adapter that the container starts. It has one {@link ActiveBean} for each
  * message-driven bean, and all of them share the same {@link ClusterConnections}. Safe for use by
  * many threads.
  */
@@ -54,10 +56,15 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
   @ConfigProperty(description = "PEM file with the certificate authority of the nodes")
   private String authority;
 
+  @ConfigProperty(
+      description = "Classes that an ObjectMessage may contain besides the application's own")
+  private String allowedClasses;
+
   private transient BootstrapContext context;
   private transient ClusterConnections connections;
   private transient ThreadTransaction caller;
-  private transient Map<MessageEndpointFactory, QueueConsumer> consumers;
+  private transient Map<MessageEndpointFactory, ActiveBean> beans;
+  private transient Optional<PayaraMessaging> payara;
 
   /** The instance that the container has started after it had stopped this one. */
   private transient volatile QueueResourceAdapter successor;
@@ -95,13 +102,23 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
     authority = value;
   }
 
+  public String getAllowedClasses() {
+    return allowedClasses;
+  }
+
+  /** Sets the classes that an {@code ObjectMessage} may contain besides the application's own. */
+  public void setAllowedClasses(String value) {
+    allowedClasses = value;
+  }
+
   @Override
   public void start(BootstrapContext bootstrap) {
     context = bootstrap;
-    consumers = new ConcurrentHashMap<>();
+    beans = new ConcurrentHashMap<>();
     connections = new ClusterConnections();
     caller = new ThreadTransaction(bootstrap, PayaraRecovery.isPayara());
     PayaraRecovery.start(connections::after, () -> !connections.isClosed());
+    payara = PayaraRecovery.isPayara() ? PayaraMessaging.start(this) : Optional.empty();
     if (PayaraRestart.started(this)) {
       moveBeans(RESTART_ATTEMPTS);
     }
@@ -156,30 +173,25 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
   @Override
   public void endpointActivation(MessageEndpointFactory factory, ActivationSpec spec)
       throws ResourceException {
-    QueueActivationSpec properties = (QueueActivationSpec) spec;
-    ActivationSettings settings = ActivationSettings.of(properties);
-    MessageSource queue =
-        connections.queue(
-            settings, properties.tokenOrDefault(), properties.authorityOrDefault().map(Path::of));
-    QueueConsumer consumer =
-        new QueueConsumer(context, factory, queue, transactions(properties), settings);
-    consumers.put(factory, consumer);
-    consumer.start();
+    ActiveBean bean = new ActiveBean(this, factory, (BeanProperties) spec);
+    bean.start();
+    beans.put(factory, bean);
   }
 
   @Override
   public void endpointDeactivation(MessageEndpointFactory factory, ActivationSpec spec) {
-    QueueConsumer consumer = consumers.remove(factory);
-    if (consumer != null) {
-      consumer.stop();
+    ActiveBean bean = beans.remove(factory);
+    if (bean != null) {
+      bean.stop();
     }
   }
 
   @Override
   public void stop() {
     PayaraRestart.stopped(this);
-    consumers.values().forEach(QueueConsumer::stop);
-    consumers.clear();
+    beans.values().forEach(ActiveBean::stop);
+    beans.clear();
+    payara.ifPresent(PayaraMessaging::close);
     connections.close();
   }
 
@@ -191,7 +203,7 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
   public XAResource[] getXAResources(ActivationSpec[] specs) throws ResourceException {
     Map<List<?>, XAResource> byCluster = new LinkedHashMap<>();
     for (ActivationSpec spec : specs) {
-      QueueActivationSpec bean = (QueueActivationSpec) spec;
+      BeanProperties bean = (BeanProperties) spec;
       byCluster.putIfAbsent(
           List.of(
               Property.addresses("nodes", bean.nodesOrDefault()),
@@ -203,7 +215,7 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
   }
 
   /** Returns the calls of transactions to the nodes of a bean. */
-  private TransactedCalls transactions(QueueActivationSpec bean) throws ResourceException {
+  TransactedCalls transactions(BeanProperties bean) throws ResourceException {
     return running()
         .connections
         .transactions(
@@ -218,7 +230,8 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
     return other instanceof QueueResourceAdapter that
         && Objects.equals(nodes, that.nodes)
         && Objects.equals(token, that.token)
-        && Objects.equals(authority, that.authority);
+        && Objects.equals(authority, that.authority)
+        && Objects.equals(allowedClasses, that.allowedClasses);
   }
 
   @Override

@@ -34,6 +34,11 @@ final class ThreadTransaction {
     return Optional.ofNullable(known);
   }
 
+  /** Returns whether this thread has a transaction, in any state. */
+  boolean exists() {
+    return status() != Status.STATUS_NO_TRANSACTION;
+  }
+
   /** Returns whether this thread has a transaction that can be committed. */
   boolean isActive() {
     return status() == Status.STATUS_ACTIVE;

@@ -112,7 +112,7 @@ class EndpointTest {
                   return null;
                 },
                 MessageEndpointFactory.class);
-    Endpoints endpoints = new Endpoints(container, 3, null);
+    Endpoints endpoints = new Endpoints(container, BeanMethod.of(container), 3, null);
     Thread receiver = Thread.ofPlatform().daemon().start(() -> fill(endpoints));
     asked.await();
 

@@ -57,7 +57,7 @@ class LateAnswerTest {
   private final TransactedCalls calls = new TransactionsInMemory().calls(delayedTasks, () -> true);
 
   private final QueueConsumer consumer =
-      new QueueConsumer(container, container, source, calls, settings);
+      new QueueConsumer(container, container, BeanMethod.of(container), source, calls, settings);
 
   LateAnswerTest() {
     nothingGoesWrong.end();
@@ -73,8 +73,7 @@ class LateAnswerTest {
     queue.produce(7);
     queue.waits(wait);
     Endpoints endpoints =
-        new Endpoints(
-            container,
+        new Endpoints(container, BeanMethod.of(container),
             1,
             () -> new DeliveryTransaction(calls, new ThreadTransaction(container, false)));
     endpoints.fill(1);

@@ -95,9 +95,7 @@ class OutageTest {
             Duration.ofSeconds(5),
             STOP);
     QueueConsumer consumer =
-        new QueueConsumer(
-            container,
-            container,
+        new QueueConsumer(container, container, BeanMethod.of(container),
             connections.queue(settings, Optional.empty(), Optional.empty()),
             connections.transactions(
                 settings.nodes(), Optional.empty(), Optional.empty(), settings.requestTimeout()),
