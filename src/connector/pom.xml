@@ -24,6 +24,23 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>selaras</groupId>
+      <artifactId>selaras-jms</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <!-- the adapter has the classes of the client -->
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.jms</groupId>
+      <artifactId>jakarta.jms-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>jakarta.resource</groupId>
       <artifactId>jakarta.resource-api</artifactId>
       <version>2.1.0</version>
@@ -58,6 +75,11 @@
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
+          <artifactSet>
+            <includes combine.children="append">
+              <include>selaras:selaras-jms</include>
+            </includes>
+          </artifactSet>
           <filters combine.children="append">
             <!-- a server shows the adapter to all applications, which must not find a second client there -->
             <filter>
@@ -66,6 +88,16 @@
                 <exclude>selaras/client/cdi/**</exclude>
                 <exclude>selaras/client/micrometer/**</exclude>
                 <exclude>selaras/client/shedlock/**</exclude>
+              </excludes>
+            </filter>
+            <filter>
+              <artifact>selaras:selaras-jms</artifact>
+              <includes>
+                <include>selaras/jms/*/**</include>
+              </includes>
+              <excludes>
+                <exclude>selaras/jms/*.class</exclude>
+                <exclude>selaras/jms/jndi/**</exclude>
               </excludes>
             </filter>
           </filters>
@@ -77,6 +109,10 @@
             <relocation>
               <pattern>selaras.client</pattern>
               <shadedPattern>selaras.connector.client</shadedPattern>
+            </relocation>
+            <relocation>
+              <pattern>selaras.jms</pattern>
+              <shadedPattern>selaras.connector.provider</shadedPattern>
             </relocation>
           </relocations>
         </configuration>
@@ -93,7 +129,10 @@
             <configuration>
               <target>
                 <zip destfile="${finished}/selaras.rar" basedir="${finished}" includes="selaras-connector.jar"
-                     modificationtime="01/01/2026 12:00 AM"/>
+                     modificationtime="01/01/2026 12:00 AM">
+                  <!-- for a server without JMS, which could not load the adapter; others use their own -->
+                  <zipfileset file="${jakarta.jms:jakarta.jms-api:jar}" fullpath="jakarta.jms-api.jar"/>
+                </zip>
                 <attachartifact file="${finished}/selaras.rar" type="rar"/>
               </target>
             </configuration>
@@ -106,7 +145,7 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <excludePackageNames>selaras.connector.recovery</excludePackageNames>
+          <excludePackageNames>selaras.connector.recovery:selaras.connector.payara:selaras.connector.jms</excludePackageNames>
         </configuration>
       </plugin>
       <plugin>

@@ -19,7 +19,6 @@ import java.util.zip.ZipEntry;
 import selaras.connector.sample.Orders;
 import selaras.testing.Directories;
 import selaras.testing.Eventually;
-import selaras.testing.Ports;
 import selaras.testing.Processes;
 import selaras.testing.ServerProcess;
 
@@ -52,10 +51,6 @@ final class BeanServer implements AutoCloseable {
   private final List<String> others;
   private Process process;
   private int orders;
-
-  BeanServer(Map<String, String> environment) throws IOException {
-    this(Ports.free(1), environment, "target/selaras.rar");
-  }
 
   /**
    * @param deployed the archives to deploy before the sample application

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import selaras.connector.Overseer.Report;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
+import selaras.testing.Ports;
 import selaras.testing.TestCluster;
 
 /**
@@ -45,6 +46,7 @@ class MessageDrivenBeanIT {
     overseer = new Overseer();
     server =
         new BeanServer(
+            Ports.free(1),
             Map.of(
                 "SELARAS_NODES",
                 cluster.addresses(),
@@ -53,7 +55,9 @@ class MessageDrivenBeanIT {
                 "ONE_BY_ONE",
                 ONE_BY_ONE,
                 "OVERSEER",
-                overseer.address()));
+                overseer.address()),
+            "target/selaras.rar",
+            BeanServer.pack("desk.war", DeskApplication.classes()));
   }
 
   @AfterEach
@@ -68,6 +72,11 @@ class MessageDrivenBeanIT {
   static void end() {
     server.close();
     overseer.close();
+  }
+
+  @Test
+  void applicationOfJms_withoutAnyConfiguration_works() {
+    new DeskApplication(cluster.api()).carriesOutAllCommands();
   }
 
   @Test

@@ -36,7 +36,8 @@ final class ActiveBean {
   /** Counts the attempts to open the feed, so that a late report of a loss has no effect. */
   private long attempt;
 
-  ActiveBean(QueueResourceAdapter adapter, MessageEndpointFactory factory, BeanProperties properties)
+  ActiveBean(
+      QueueResourceAdapter adapter, MessageEndpointFactory factory, BeanProperties properties)
       throws ResourceException {
     this.adapter = adapter;
     this.factory = factory;

@@ -1,6 +1,5 @@
 package selaras.connector;
 
-import selaras.client.messaging.MessageLease;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
@@ -9,6 +8,7 @@ import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.stream.Stream;
 import selaras.client.json.StrictJson;
+import selaras.client.messaging.MessageLease;
 
 /**
  * The method by which a bean takes messages, as JSON text or as objects. Thread-safe.

@@ -60,7 +60,8 @@ public final class Property {
     }
   }
 
-  public static int integer(String name, String value, int min, int max) throws InvalidPropertyException {
+  public static int integer(String name, String value, int min, int max)
+      throws InvalidPropertyException {
     try {
       int number = Integer.parseInt(text(name, value));
       if (number >= min && number <= max) {

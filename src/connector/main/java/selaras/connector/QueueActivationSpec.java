@@ -30,5 +30,4 @@ public final class QueueActivationSpec extends BeanProperties {
   public void setQueue(String value) {
     queue = value;
   }
-
 }

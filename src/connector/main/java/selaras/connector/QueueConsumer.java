@@ -38,7 +38,10 @@ final class QueueConsumer {
     ThreadTransaction caller = new ThreadTransaction(context, false);
     this.endpoints =
         new Endpoints(
-            factory, method, settings.maxConcurrency(), () -> new DeliveryTransaction(calls, caller));
+            factory,
+            method,
+            settings.maxConcurrency(),
+            () -> new DeliveryTransaction(calls, caller));
     this.loop = new Receiver(name, queue, settings, endpoints, context.getWorkManager()).loop();
   }
 

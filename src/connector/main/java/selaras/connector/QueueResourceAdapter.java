@@ -1,7 +1,5 @@
 package selaras.connector;
 
-import java.util.Optional;
-import selaras.connector.payara.PayaraMessaging;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.BootstrapContext;
@@ -17,10 +15,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.transaction.xa.XAResource;
-import selaras.client.messaging.MessageSource;
 import selaras.client.xa.TransactedCalls;
+import selaras.connector.payara.PayaraMessaging;
 import selaras.connector.recovery.PayaraRecovery;
 
 /**

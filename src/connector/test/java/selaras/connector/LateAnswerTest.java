@@ -73,7 +73,9 @@ class LateAnswerTest {
     queue.produce(7);
     queue.waits(wait);
     Endpoints endpoints =
-        new Endpoints(container, BeanMethod.of(container),
+        new Endpoints(
+            container,
+            BeanMethod.of(container),
             1,
             () -> new DeliveryTransaction(calls, new ThreadTransaction(container, false)));
     endpoints.fill(1);

@@ -95,7 +95,10 @@ class OutageTest {
             Duration.ofSeconds(5),
             STOP);
     QueueConsumer consumer =
-        new QueueConsumer(container, container, BeanMethod.of(container),
+        new QueueConsumer(
+            container,
+            container,
+            BeanMethod.of(container),
             connections.queue(settings, Optional.empty(), Optional.empty()),
             connections.transactions(
                 settings.nodes(), Optional.empty(), Optional.empty(), settings.requestTimeout()),

@@ -36,7 +36,10 @@ class QueueConsumerTest {
       new QueueInMemory(time, VISIBILITY, chance, this::asked, container.committed::contains);
   private final DelayedTasks delayedTasks = new DelayedTasks(Optional.empty());
   private final QueueConsumer consumer =
-      new QueueConsumer(container, container, BeanMethod.of(container),
+      new QueueConsumer(
+          container,
+          container,
+          BeanMethod.of(container),
           queue.source(delayedTasks),
           new TransactionsInMemory().calls(delayedTasks, () -> true),
           new ActivationSettings(

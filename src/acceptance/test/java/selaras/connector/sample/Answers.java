@@ -30,7 +30,9 @@ public class Answers implements TypedQueueListener<Answers.Question> {
 
   @Override
   public void onMessage(Question question, QueueMessage message) {
-    queues.send("answers", "\"%s %d\"".formatted(question.text(), message.deliveries()));
+    String answer = "\"%s %d\"".formatted(question.text(), message.deliveries());
+    queues.send("answers", answer);
+    queues.publish("answered", answer);
     if (message.deliveries() <= question.failures()) {
       throw new IllegalStateException("the question demands it");
     }

@@ -34,11 +34,10 @@ record ApplicationDescriptors(PayaraObject application, Supplier<String> adapter
 
   /** Returns the application, its modules and its beans, which all can define resources. */
   private List<PayaraObject> environments() {
-    List<PayaraObject> all =
-        new ArrayList<>(application.call("getJndiNameEnvironments").elements());
+    List<PayaraObject> all = new ArrayList<>(application.call("getEjbDescriptors").elements());
+    all.add(application);
     for (PayaraObject module : application.call("getBundleDescriptors").elements()) {
       all.add(module);
-      all.addAll(module.call("getExtensionsDescriptors").elements());
       all.addAll(module.call("getManagedBeans").elements());
     }
     return all.stream().filter(each -> each.isA(DEPLOYMENT + "JndiNameEnvironment")).toList();

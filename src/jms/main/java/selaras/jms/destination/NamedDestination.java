@@ -14,10 +14,19 @@ public abstract class NamedDestination implements Destination, Serializable, Ref
   static final String TOPIC = "topic://";
   private static final long serialVersionUID = 1;
 
-  final String name;
+  volatile String name;
 
-  NamedDestination(String name) {
+  protected NamedDestination(String name) {
     this.name = Objects.requireNonNull(name, "name");
+  }
+
+  protected final String name() {
+    return name;
+  }
+
+  /** Sets the name of a destination that an application server configures after creating it. */
+  protected final void rename(String other) {
+    name = Objects.requireNonNull(other, "name");
   }
 
   @Override

@@ -107,7 +107,8 @@ final class OwnClasses {
 
   /** Returns whether the URL of a code source names a folder. */
   static boolean isFolder(String location) {
-    if (location.matches(".*[/!](WEB|BOOT)-INF/classes[/!]*")) {
+    // Payara names the file of the class, and other servers its folder
+    if (location.matches(".*[/!](WEB|BOOT)-INF/classes([/!]*|/[^!]*\\.class)")) {
       return true;
     }
     try {

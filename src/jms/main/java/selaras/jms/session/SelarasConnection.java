@@ -149,6 +149,11 @@ public class SelarasConnection implements QueueConnection, TopicConnection {
     parts.subscriptions().setClientId(id);
   }
 
+  /** Sets the client id of a pool of the resource adapter, which all its connections have. */
+  public void setSharedClientId(String id) throws JMSException {
+    parts.subscriptions().setSharedClientId(id);
+  }
+
   @Override
   public ConnectionMetaData getMetaData() throws JMSException {
     checkOpen();

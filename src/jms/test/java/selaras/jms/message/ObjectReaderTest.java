@@ -190,6 +190,7 @@ final class ObjectReaderTest {
   @ParameterizedTest
   @CsvSource({
     "file:/content/shop.war/WEB-INF/classes, true",
+    "file:/applications/shop/WEB-INF/classes/com/acme/Order.class, true",
     "jar:nested:/shop.jar/!BOOT-INF/classes/!/, true",
     "jar:nested:/shop.jar/!BOOT-INF/lib/commons.jar!/, false",
     "file:/content/shop.war/WEB-INF/lib/commons.jar, false"

@@ -1,0 +1,7 @@
+package selaras.connector.desk;
+
+import java.io.Serializable;
+import java.util.List;
+
+/** The content of an {@code ObjectMessage}. */
+public record Parcel(String label, List<Integer> items) implements Serializable {}
