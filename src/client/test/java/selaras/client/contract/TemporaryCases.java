@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import selaras.client.Options;
 import selaras.client.Selaras;
 import selaras.client.exceptions.RefusedException;
+import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.temporary.NamedSubscription;
@@ -59,9 +61,10 @@ interface TemporaryCases extends ContractCluster {
     Temporary removed = client.temporaryQueue();
     CountDownLatch loss = new CountDownLatch(1);
     removed.onLost(loss::countDown);
-    call("/temporaries/delete", "{\"names\":[\"" + removed.name() + "\"]}");
+    call("POST", "/temporaries/delete", "{\"names\":[\"" + removed.name() + "\"]}");
     String abandoned =
-        call("/temporaries", "{\"kind\":\"queue\",\"ttl_ms\":" + lease().toMillis() + "}");
+        call("POST", "/temporaries", "{\"kind\":\"queue\",\"ttl_ms\":" + lease().toMillis() + "}")
+            .string("name");
     two().send(abandoned, "for nobody");
 
     assertThat(loss.await(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
@@ -70,16 +73,30 @@ interface TemporaryCases extends ContractCluster {
     assertThat(kept.isLost()).isFalse();
   }
 
-  /** Makes a call that the client has no method for, and returns the name in its response. */
-  private String call(String path, String json) {
-    var body =
-        two()
-            .messaging()
-            .transport()
-            .send(new ApiCall("POST", path, json), CallTimeouts.of(WAIT))
-            .join();
-    assertThat(body.isSuccess()).isTrue();
-    return body.body().has("name") ? body.string("name") : "";
+  /** Makes a call that the client has no method for, and returns its success. */
+  private Answer call(String method, String path, String json) {
+    var call = new ApiCall(method, path, json.replace('\'', '"'));
+    Answer answer = two().messaging().transport().send(call, CallTimeouts.of(WAIT)).join();
+    assertThat(answer.isSuccess()).as(answer.body().toString()).isTrue();
+    return answer;
+  }
+
+  @Test
+  default void temporaryQueue_thatHasEnded_failsNoAcknowledgementOrTransaction() {
+    Temporary queue = one().temporaryQueue();
+    one().send(queue.name(), "request");
+    String receipt = call("GET", "/queue/consume/" + queue.name(), "").string("receipt");
+    queue.close();
+
+    call("POST", "/queue/ack/" + queue.name(), "{'receipt':'" + receipt + "'}");
+    String done = "{'queue':'" + name("done") + "','message':1}";
+    String receipts = "'receipts':[{'queue':'" + queue.name() + "','receipt':'" + receipt + "'}]";
+    String reply = "{'queue':'" + queue.name() + "','message':1}";
+    for (String entries : List.of("[" + done + "]," + receipts, "[" + reply + "," + done + "]")) {
+      call("POST", "/transactions/" + UUID.randomUUID(), "{'messages':" + entries + "}");
+    }
+    assertThat(one().queue(name("done")).statistics().depth()).isEqualTo(2);
+    refused(404, () -> one().send(queue.name(), "late"));
   }
 
   @Test

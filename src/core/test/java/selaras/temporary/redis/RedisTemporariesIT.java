@@ -10,14 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import selaras.access.Capacity;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
 import selaras.async.Futures;
+import selaras.queue.MessageCountLimit;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
+import selaras.queue.redis.MessageCounter;
 import selaras.queue.redis.TopicNode;
 import selaras.store.UpgradePendingException;
 import selaras.store.redis.RedisSettings;
@@ -153,6 +156,19 @@ final class RedisTemporariesIT {
     temporaries.delete(List.of(other));
     temporaries.sweep(LONG);
     assertThat(lastingKeys()).isEmpty();
+  }
+
+  @Test
+  void messages_countTowardsTheLimitOfAllQueues() {
+    send(node, create(TemporaryName.QUEUE, LONG));
+    var limit = new MessageCountLimit(1, PrincipalShare.WHOLE);
+    try (var timer = Executors.newSingleThreadScheduledExecutor()) {
+      new MessageCounter(node.store, List::of, any -> true, limit).start(SHORT, timer);
+      Eventually.holds(
+          "it is counted",
+          Duration.ofSeconds(30),
+          () -> limit.refusal("any", Owner.NOBODY).isPresent());
+    }
   }
 
   @Test
