@@ -62,10 +62,10 @@ public final class MessageCounter {
       store.call(redis -> redis.hset(DEPTHS, mine));
     }
     Map<String, String> depths = store.call(redis -> redis.hgetAll(DEPTHS));
-    Map<String, String> creators = store.call(redis -> redis.hgetAll(RedisQueueCatalog.CREATORS));
+    Map<String, String> creators = new HashMap<>(temporary);
+    creators.putAll(store.call(redis -> redis.hgetAll(RedisQueueCatalog.CREATORS)));
     Set<String> queues = new HashSet<>(temporary.keySet());
     queues.addAll(store.call(redis -> redis.hkeys(RedisQueueCatalog.DEFINITIONS)));
-    creators.putAll(temporary);
     creators.values().removeIf(String::isEmpty);
     Map<String, Long> messages = new HashMap<>();
     queues.forEach(queue -> messages.put(queue, 0L));
