@@ -1,23 +1,18 @@
 package selaras.jms.message;
 
 import jakarta.jms.MessageFormatException;
-import java.util.Locale;
-import java.util.Set;
 
 /** The names and values that an application may give to properties. */
 public final class PropertyRules {
   /** The start of the names of the provider's own properties, which applications do not see. */
   public static final String HIDDEN = "JMS_Selaras";
 
-  private static final Set<String> SELECTOR_WORDS =
-      Set.of("NULL", "TRUE", "FALSE", "NOT", "AND", "OR", "BETWEEN", "LIKE", "IN", "IS", "ESCAPE");
-
   private PropertyRules() {}
 
   /**
-   * Checks a property.
+   * Checks a property. Words of selectors, such as {@code true}, pass, since programs use them.
    *
-   * @throws IllegalArgumentException if a selector could not name it, or if its name is reserved
+   * @throws IllegalArgumentException if its name is no Java identifier, or is reserved
    * @throws MessageFormatException if no property can have the value
    */
   public static void check(String name, Object value) throws MessageFormatException {
@@ -28,7 +23,7 @@ public final class PropertyRules {
       throw new IllegalArgumentException(
           "the name of a property must be a Java identifier, which '" + name + "' is not");
     }
-    if (isReserved(name) || SELECTOR_WORDS.contains(name.toUpperCase(Locale.ROOT))) {
+    if (isReserved(name)) {
       throw new IllegalArgumentException("the name " + name + " is reserved; choose another one");
     }
     checkValue(name, value);
