@@ -493,7 +493,7 @@ paths:
     get:
       tags: [queue]
       operationId: consume
-      summary: Consume the oldest messages under a lease
+      summary: Consume the next messages under a lease
       description: >-
         For the role client.
         A message that is not acknowledged within its lease is delivered again. With wait_ms the call waits for a

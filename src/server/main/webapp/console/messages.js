@@ -24,7 +24,7 @@ let list = document.getElementById('messages-list');
 document.getElementById('messages-close').addEventListener('click', () => dialog.close());
 
 export function openMessages(queue) {
-  openDialog(`The oldest messages of ${queue}`, 'There is none available.');
+  openDialog(`The next messages of ${queue}`, 'There is none available.');
   all.hidden = true;
   load(async (shown) => {
     const { messages } = await call('GET', `/queue/peek/${segment(queue)}?max=${PEEK_SIZE}`);

@@ -8,7 +8,7 @@ import selaras.queue.consumer.Settlements;
 import selaras.queue.selector.Selector;
 
 /**
- * A command that consumes the oldest messages of a queue.
+ * A command that consumes the next messages of a queue.
  *
  * @param max the maximum number of messages, from 1 to {@link QueueLimits#batchMax}
  * @param visibility the visibility timeout, that is how long the messages stay leased, up to {@link

@@ -29,7 +29,7 @@ public interface WorkQueue {
   CompletableFuture<List<ProduceOutcome>> produce(String queue, Produce command);
 
   /**
-   * Returns the oldest messages that are ready, in order; an empty list if there are none. Fails
+   * Returns the first messages that are ready, in order; an empty list if there are none. Fails
    * with {@link QueueBusyException} if there are messages but the maximum number of messages is
    * leased.
    */

@@ -1,4 +1,4 @@
--- The common beginning of consume.lua and consume-remembered.lua, which lease the oldest messages, or remove them at
+-- The common beginning of consume.lua and consume-remembered.lua, which lease the next messages, or remove them at
 -- once. Both answer repeated calls from memory, let deliver.lua answer the others, and then remember the new answers.
 -- Uses    queue/prelude, queue/clock, queue/message, queue/meta
 -- ARGV    of each call (together.lua): the token of its deliveries
