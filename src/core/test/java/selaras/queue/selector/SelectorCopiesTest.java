@@ -19,12 +19,16 @@ final class SelectorCopiesTest {
         .isEqualTo(sources("core", "selaras.queue.selector"));
   }
 
+  /** Returns the sources without what differs: package, prefix of the names and line breaks. */
   private static Map<String, String> sources(String module, String name) throws IOException {
     Map<String, String> sources = new HashMap<>();
     try (Stream<Path> files =
         Files.list(Path.of("src", module, "main", "java", name.replace('.', '/')))) {
       for (Path file : files.filter(it -> !it.endsWith("package-info.java")).toList()) {
-        sources.put(file.getFileName().toString(), Files.readString(file).replace(name, ""));
+        String text = Files.readString(file).replace(name, "").replace("LocalTerm", "Term");
+        sources.put(
+            file.getFileName().toString().replace("Local", ""),
+            text.replace("LocalSelector", "Selector").replaceAll("\\s", ""));
       }
     }
     return sources;

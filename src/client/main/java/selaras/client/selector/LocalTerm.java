@@ -7,7 +7,7 @@ import java.util.function.Function;
  *
  * @param kind what its value is, as far as the text tells
  */
-record Term(Kind kind, Function<Function<String, Object>, Object> value) {
+record LocalTerm(Kind kind, Function<Function<String, Object>, Object> value) {
   /** The kinds of values. A property can have any of them. */
   enum Kind {
     CONDITION,

@@ -1,24 +1,24 @@
 package selaras.client.selector;
 
-import static selaras.client.selector.SelectorTokens.require;
-import static selaras.client.selector.SelectorValues.and;
-import static selaras.client.selector.SelectorValues.compare;
-import static selaras.client.selector.SelectorValues.compute;
-import static selaras.client.selector.SelectorValues.not;
-import static selaras.client.selector.SelectorValues.or;
+import static selaras.client.selector.LocalSelectorTokens.require;
+import static selaras.client.selector.LocalSelectorValues.and;
+import static selaras.client.selector.LocalSelectorValues.compare;
+import static selaras.client.selector.LocalSelectorValues.compute;
+import static selaras.client.selector.LocalSelectorValues.not;
+import static selaras.client.selector.LocalSelectorValues.or;
 
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import selaras.client.selector.Term.Kind;
+import selaras.client.selector.LocalTerm.Kind;
 
 /**
  * Parses a selector, with one method for each level of precedence. It refuses operands whose kind
  * is wrong whatever the properties are, as in {@code a > 'b'} or {@code TRUE = 0}.
  */
-final class SelectorParser {
+final class LocalSelectorParser {
   /** The maximum number of parentheses that are open at once. */
   private static final int MAX_DEPTH = 16;
 
@@ -26,60 +26,62 @@ final class SelectorParser {
       Set.of("NULL", "NOT", "AND", "OR", "BETWEEN", "LIKE", "ESCAPE", "IN", "IS");
   private static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=");
 
-  private final SelectorTokens tokens;
+  private final LocalSelectorTokens tokens;
   private int depth;
 
-  private SelectorParser(String text) {
-    this.tokens = new SelectorTokens(text);
+  private LocalSelectorParser(String text) {
+    this.tokens = new LocalSelectorTokens(text);
   }
 
-  static Term parse(String text) {
-    SelectorParser parser = new SelectorParser(text);
-    Term whole = parser.disjunction();
+  static LocalTerm parse(String text) {
+    LocalSelectorParser parser = new LocalSelectorParser(text);
+    LocalTerm whole = parser.disjunction();
     require(parser.tokens.peek().isEmpty(), parser.tokens.peek() + " follows its end");
     return condition(whole);
   }
 
-  private static Term condition(Term term) {
+  private static LocalTerm condition(LocalTerm term) {
     require(term.canBe(Kind.CONDITION), "a condition is missing");
     return term;
   }
 
-  private static Term number(Term term, String operator) {
+  private static LocalTerm number(LocalTerm term, String operator) {
     require(term.canBe(Kind.NUMBER), operator + " takes only numbers");
     return term;
   }
 
-  private static Term property(Term term, String operator) {
+  private static LocalTerm property(LocalTerm term, String operator) {
     require(term.kind() == Kind.PROPERTY, operator + " must follow the name of a property");
     return term;
   }
 
-  private Term disjunction() {
+  private LocalTerm disjunction() {
     return joined(
-        "OR", () -> joined("AND", this::negation, SelectorValues::and), SelectorValues::or);
+        "OR",
+        () -> joined("AND", this::negation, LocalSelectorValues::and),
+        LocalSelectorValues::or);
   }
 
-  private Term joined(String word, Supplier<Term> part, BinaryOperator<Object> operator) {
-    Term all = part.get();
+  private LocalTerm joined(String word, Supplier<LocalTerm> part, BinaryOperator<Object> operator) {
+    LocalTerm all = part.get();
     while (tokens.takes(word)) {
-      Term left = condition(all);
-      Term right = condition(part.get());
-      all = new Term(Kind.CONDITION, it -> operator.apply(left.of(it), right.of(it)));
+      LocalTerm left = condition(all);
+      LocalTerm right = condition(part.get());
+      all = new LocalTerm(Kind.CONDITION, it -> operator.apply(left.of(it), right.of(it)));
     }
     return all;
   }
 
-  private Term negation() {
+  private LocalTerm negation() {
     if (tokens.takes("NOT")) {
-      Term negated = condition(negation());
-      return new Term(Kind.CONDITION, it -> not(negated.of(it)));
+      LocalTerm negated = condition(negation());
+      return new LocalTerm(Kind.CONDITION, it -> not(negated.of(it)));
     }
     return test(sum());
   }
 
   /** Reads a test of a value. Returns the value itself if none follows. */
-  private Term test(Term value) {
+  private LocalTerm test(LocalTerm value) {
     if (COMPARISONS.contains(tokens.peek())) {
       return comparison(value, tokens.take(), sum());
     }
@@ -87,7 +89,7 @@ final class SelectorParser {
       property(value, "IS");
       boolean isNegated = tokens.takes("NOT");
       tokens.expect("NULL");
-      return new Term(Kind.CONDITION, it -> (value.of(it) == null) != isNegated);
+      return new LocalTerm(Kind.CONDITION, it -> (value.of(it) == null) != isNegated);
     }
     boolean isNegated = tokens.takes("NOT");
     if (tokens.takes("BETWEEN")) {
@@ -101,21 +103,21 @@ final class SelectorParser {
     return value;
   }
 
-  private static Term comparison(Term left, String operator, Term right) {
+  private static LocalTerm comparison(LocalTerm left, String operator, LocalTerm right) {
     if (operator.equals("=") || operator.equals("<>")) {
       require(left.canBe(right.kind()), operator + " compares values of unlike types");
     } else {
       number(left, operator);
       number(right, operator);
     }
-    return new Term(Kind.CONDITION, it -> compare(left.of(it), operator, right.of(it)));
+    return new LocalTerm(Kind.CONDITION, it -> compare(left.of(it), operator, right.of(it)));
   }
 
-  private Term between(Term value, boolean isNegated) {
-    Term low = number(sum(), "BETWEEN");
+  private LocalTerm between(LocalTerm value, boolean isNegated) {
+    LocalTerm low = number(sum(), "BETWEEN");
     tokens.expect("AND");
-    Term high = number(sum(), "BETWEEN");
-    return new Term(
+    LocalTerm high = number(sum(), "BETWEEN");
+    return new LocalTerm(
         Kind.CONDITION,
         it -> {
           Object tested = value.of(it);
@@ -126,8 +128,9 @@ final class SelectorParser {
   }
 
   /** Returns a test that is false for a value that is no text, even if it is negated. */
-  private static Term testOfText(Term property, Predicate<String> test, boolean isNegated) {
-    return new Term(
+  private static LocalTerm testOfText(
+      LocalTerm property, Predicate<String> test, boolean isNegated) {
+    return new LocalTerm(
         Kind.CONDITION,
         it -> {
           Object value = property.of(it);
@@ -150,67 +153,67 @@ final class SelectorParser {
   private Predicate<String> pattern() {
     String pattern = tokens.takeText();
     if (!tokens.takes("ESCAPE")) {
-      return SelectorValues.like(pattern, "");
+      return LocalSelectorValues.like(pattern, "");
     }
     String escape = tokens.takeText();
     require(escape.codePoints().count() == 1, "ESCAPE takes one character");
-    return SelectorValues.like(pattern, escape);
+    return LocalSelectorValues.like(pattern, escape);
   }
 
-  private Term sum() {
+  private LocalTerm sum() {
     return calculation(Set.of("+", "-"), () -> calculation(Set.of("*", "/"), this::signed));
   }
 
-  private Term calculation(Set<String> operators, Supplier<Term> part) {
-    Term all = part.get();
+  private LocalTerm calculation(Set<String> operators, Supplier<LocalTerm> part) {
+    LocalTerm all = part.get();
     while (operators.contains(tokens.peek())) {
       String operator = tokens.take();
-      Term left = number(all, operator);
-      Term right = number(part.get(), operator);
-      all = new Term(Kind.NUMBER, it -> compute(left.of(it), operator, right.of(it)));
+      LocalTerm left = number(all, operator);
+      LocalTerm right = number(part.get(), operator);
+      all = new LocalTerm(Kind.NUMBER, it -> compute(left.of(it), operator, right.of(it)));
     }
     return all;
   }
 
-  private Term signed() {
+  private LocalTerm signed() {
     boolean isNegative = tokens.takes("-");
     if (tokens.hasNumberNext()) {
       return constant(Kind.NUMBER, tokens.takeNumber(isNegative));
     }
     if (isNegative || tokens.takes("+")) {
-      Term value = number(signed(), "a sign");
-      return new Term(Kind.NUMBER, it -> compute(isNegative ? -1 : 1, "*", value.of(it)));
+      LocalTerm value = number(signed(), "a sign");
+      return new LocalTerm(Kind.NUMBER, it -> compute(isNegative ? -1 : 1, "*", value.of(it)));
     }
     return tokens.takes("(") ? inParentheses() : value();
   }
 
-  private Term inParentheses() {
+  private LocalTerm inParentheses() {
     require(++depth <= MAX_DEPTH, "it is nested deeper than " + MAX_DEPTH + " levels");
-    Term inner = disjunction();
+    LocalTerm inner = disjunction();
     tokens.expect(")");
     depth--;
     return inner;
   }
 
-  private Term value() {
+  private LocalTerm value() {
     String token = tokens.take();
-    String word = SelectorTokens.word(token);
+    String word = LocalSelectorTokens.word(token);
     if (word.equals("TRUE") || word.equals("FALSE")) {
       return constant(Kind.CONDITION, Boolean.valueOf(word));
     }
     if (token.startsWith("'")) {
-      return constant(Kind.TEXT, SelectorTokens.unquoted(token));
+      return constant(Kind.TEXT, LocalSelectorTokens.unquoted(token));
     }
     boolean isQuoted = token.startsWith("\"");
     require(
         isQuoted
             || (Character.isJavaIdentifierStart(token.codePointAt(0)) && !WORDS.contains(word)),
         token + " is not expected");
-    String name = isQuoted ? SelectorTokens.unquoted(token) : token;
-    return new Term(Kind.PROPERTY, it -> it.apply(name));
+    String name = isQuoted ? LocalSelectorTokens.unquoted(token) : token;
+    return new LocalTerm(Kind.PROPERTY, it -> it.apply(name));
   }
 
-  private static Term constant(Kind kind, Object value) {
-    return new Term(kind, it -> value);
+  private static LocalTerm constant(Kind kind, Object value) {
+    return new LocalTerm(kind, it -> value);
   }
 }

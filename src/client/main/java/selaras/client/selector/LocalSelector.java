@@ -6,13 +6,13 @@ import java.util.function.Function;
  * A selector as section 3.8 of Jakarta Messaging defines it, such as {@code country <> 'ID' AND
  * amount > 100}. Beyond that, a name in double quotes may have any characters. Immutable.
  */
-public final class Selector {
+public final class LocalSelector {
   private final String text;
-  private final Term whole;
+  private final LocalTerm whole;
 
-  private Selector(String text) {
+  private LocalSelector(String text) {
     this.text = text;
-    this.whole = SelectorParser.parse(text);
+    this.whole = LocalSelectorParser.parse(text);
   }
 
   /**
@@ -20,8 +20,8 @@ public final class Selector {
    *
    * @throws IllegalArgumentException with the reason, if the text is no selector or over a limit
    */
-  public static Selector of(String text) {
-    return new Selector(text);
+  public static LocalSelector of(String text) {
+    return new LocalSelector(text);
   }
 
   /**
@@ -42,7 +42,7 @@ public final class Selector {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Selector selector && text.equals(selector.text);
+    return other instanceof LocalSelector selector && text.equals(selector.text);
   }
 
   @Override

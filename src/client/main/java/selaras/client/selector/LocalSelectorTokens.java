@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The words, literals and signs of a selector. Numbers are written as in Java. */
-final class SelectorTokens {
+final class LocalSelectorTokens {
   private static final int MAX_CHARS = 4096;
 
   /** Bounds chains such as {@code NOT NOT}, since parsing and evaluating are recursive. */
@@ -34,7 +34,7 @@ final class SelectorTokens {
 
   private final Deque<String> tokens = new ArrayDeque<>();
 
-  SelectorTokens(String text) {
+  LocalSelectorTokens(String text) {
     require(text.length() <= MAX_CHARS, "it is longer than " + MAX_CHARS + " characters");
     Matcher token = TOKEN.matcher(text);
     int end = 0;

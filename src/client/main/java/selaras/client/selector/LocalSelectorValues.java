@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
  * The operators of a selector. Null stands for a missing value and an unknown result. Two numbers
  * are promoted to a common type as in Java.
  */
-final class SelectorValues {
-  private SelectorValues() {}
+final class LocalSelectorValues {
+  private LocalSelectorValues() {}
 
   static Boolean not(Object value) {
     return value instanceof Boolean flag ? Boolean.valueOf(!flag) : null;
