@@ -17,9 +17,8 @@ import selaras.store.redis.RedisStore;
 
 /**
  * Counts the messages of all queues for {@link MessageCountLimit}, at an interval. Each node counts
- *
- * @param isOwnedHere whether it counts the partition of a temporary queue the messages in the
- *     partitions that it owns, and writes the numbers to a hash in Redis, which every node reads.
+ * the messages in the partitions that it owns, and writes the numbers to a hash in Redis, which
+ * every node reads.
  */
 public final class MessageCounter {
   /** The hash from the text of a partition to the number of its messages. */
@@ -32,6 +31,7 @@ public final class MessageCounter {
 
   /**
    * @param owned the partitions that this node counts
+   * @param isOwnedHere whether it counts the partition of a temporary queue
    */
   public MessageCounter(
       RedisStore store,
