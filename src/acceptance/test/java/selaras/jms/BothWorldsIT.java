@@ -97,7 +97,7 @@ final class BothWorldsIT {
     assertThat(message.getObjectProperty("amount")).isEqualTo(12);
     assertThat(message.getStringProperty("JMSXGroupID")).isEqualTo("ann");
     assertThat(message.getJMSMessageID()).startsWith("ID:");
-    assertThat(message.getJMSTimestamp()).isPositive();
+    assertThat(message.getJMSTimestamp()).as("a delivery has no time of sending").isZero();
   }
 
   @Test

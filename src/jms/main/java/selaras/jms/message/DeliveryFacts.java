@@ -9,7 +9,6 @@ import jakarta.jms.JMSException;
  * @param id the id in the queue, from which a message without a {@code JMSMessageID} gets one
  * @param key the key in the queue, or null
  * @param deliveries 1 for the first delivery; 0 for a message that a browser shows before that
- * @param sentAt when the queue got the message, in milliseconds since 1970
  * @param expiresAt when the queue drops the message, in milliseconds since 1970; 0 for never
  */
 public record DeliveryFacts(
@@ -18,7 +17,6 @@ public record DeliveryFacts(
     String key,
     int deliveries,
     int priority,
-    long sentAt,
     long expiresAt,
     Acknowledger acknowledger) {
 

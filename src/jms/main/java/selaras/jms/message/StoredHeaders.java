@@ -71,7 +71,7 @@ final class StoredHeaders {
   /** Sets all headers. Another producer may have given any value, so an unusable one is skipped. */
   static void read(Map<String, Object> stored, DeliveryFacts facts, SelarasMessage message) {
     message.setJMSMessageID(stored.get(MESSAGE_ID) instanceof String id ? id : "ID:" + facts.id());
-    message.setJMSTimestamp(time(stored.get(TIMESTAMP), facts.sentAt()));
+    message.setJMSTimestamp(time(stored.get(TIMESTAMP), 0));
     message.setJMSExpiration(time(stored.get(EXPIRATION), facts.expiresAt()));
     message.setJMSDeliveryTime(time(stored.get(DELIVERY_TIME), message.getJMSTimestamp()));
     message.setJMSType(text(stored.get(TYPE)));

@@ -30,7 +30,6 @@ public final class ReceivedMessages {
             message.key().orElse(null),
             message.deliveries(),
             message.priority(),
-            0,
             message.expiresAt().map(Instant::toEpochMilli).orElse(0L),
             acknowledger);
     return codec.decode(message.json(), message.properties(), facts);
@@ -44,7 +43,6 @@ public final class ReceivedMessages {
             message.key().orElse(null),
             message.deliveries(),
             message.priority(),
-            0,
             message.expiresAt().map(Instant::toEpochMilli).orElse(0L),
             Acknowledger.NONE);
     return codec.decode(message.json(), message.properties(), facts);

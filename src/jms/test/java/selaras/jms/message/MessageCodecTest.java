@@ -150,14 +150,14 @@ final class MessageCodecTest {
     AtomicInteger acknowledged = new AtomicInteger();
     var facts =
         new DeliveryFacts(
-            "0-1-x", new SelarasQueue("q"), "ann", 3, 9, 10, 20, acknowledged::incrementAndGet);
+            "0-1-x", new SelarasQueue("q"), "ann", 3, 9, 20, acknowledged::incrementAndGet);
     Map<String, Object> properties =
         Map.of("content-type", new byte[] {1, 2}, "JMSTimestamp", "soon", "JMSReplyTo", "answers");
     Message message = MessageCodec.DEFAULT.decode("\"hi\"", properties, facts);
     message.acknowledge();
     assertThat(acknowledged).hasValue(1);
     assertThat(message.getJMSMessageID()).isEqualTo("ID:0-1-x");
-    assertThat(message.getJMSTimestamp()).isEqualTo(10);
+    assertThat(message.getJMSTimestamp()).isZero();
     assertThat(message.getJMSExpiration()).isEqualTo(20);
     assertThat(message.getJMSPriority()).isEqualTo(9);
     assertThat(message.getJMSRedelivered()).isTrue();

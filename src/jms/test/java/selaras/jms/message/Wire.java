@@ -12,7 +12,7 @@ import selaras.jms.message.DeliveryFacts.Acknowledger;
 /** Takes a message through its stored form, with the losses of UTF-8. */
 final class Wire {
   static final DeliveryFacts FACTS =
-      new DeliveryFacts("0-7-a", new SelarasQueue("q"), null, 1, 4, 1000, 0, Acknowledger.NONE);
+      new DeliveryFacts("0-7-a", new SelarasQueue("q"), null, 1, 4, 0, Acknowledger.NONE);
 
   private Wire() {}
 
