@@ -43,7 +43,12 @@ final class LocalCopiesTest {
               context.getBean(MeterBinder.class).bindTo(meters);
               Prices prices = context.getBean(Prices.class);
 
-              Eventually.holds("a shared copy", () -> prices.of("tea") == prices.of("tea"));
+              Eventually.holds(
+                  "a shared copy",
+                  () -> {
+                    Price first = prices.of("tea");
+                    return first == prices.of("tea");
+                  });
 
               assertThat(gets("hit")).isPositive();
               assertThat(gets("miss")).isPositive();

@@ -72,7 +72,13 @@ interface LocalCacheCases extends ContractCluster {
     Supplier<Town> town = () -> client.cached(name("town"), LIFE, Town.class, () -> null);
     Supplier<Route> route = () -> client.cached(name("route"), LIFE, Route.class, () -> null);
 
-    Eventually.holds("shared", WAIT, () -> hit(client, town) == hit(client, town));
+    Eventually.holds(
+        "shared",
+        WAIT,
+        () -> {
+          Town first = hit(client, town);
+          return first == hit(client, town);
+        });
     for (int i = 0; i < 3; i++) {
       List<String> towns = hit(client, route).towns();
       assertThat(towns).containsExactly("Bern");
