@@ -1,4 +1,6 @@
 import com.sun.management.OperatingSystemMXBean;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -10,9 +12,9 @@ import selaras.client.HeldLock;
 import selaras.client.Selaras;
 
 /**
- * Uses a Java client as fast as its threads allow. The arguments are an address, a load, a number
- * of threads, a number of seconds, and how many seconds the same load runs before with more
- * threads, so that the code is compiled. The address is that of a node, or of a Redis for Redisson.
+ * Uses a Java client as fast as its threads allow. The argument is the address of a node, or of a
+ * Redis for Redisson. Each line of the input has a load, a number of threads and a number of
+ * seconds, and gets one line of output.
  *
  * <p>The load is {@code lock} (lock and unlock of free locks), {@code send}, {@code send10} (ten
  * messages with a call), {@code work} (a worker whose handlers do nothing; the queue {@code bulk}
@@ -21,7 +23,7 @@ import selaras.client.Selaras;
  * hold} the locks that are still held, and the processor time in thousandths of a core.
  */
 final class ClientSpeed {
-  /** The threads that compile the code, or acquire the locks which are then held. */
+  /** The threads that acquire the locks which are then held. */
   private static final int MANY = 50;
 
   private static final String TEXT = "x".repeat(100);
@@ -35,26 +37,25 @@ final class ClientSpeed {
 
   public static void main(String[] arguments) throws Exception {
     String address = arguments[0];
-    int threads = Integer.parseInt(arguments[2]);
-    long nanos = TimeUnit.SECONDS.toNanos(Long.parseLong(arguments[3]));
-    if (arguments[1].equals("hold")) {
-      try (Selaras selaras = Selaras.connect(address)) {
-        hold(selaras, threads, nanos);
-      }
-      return;
-    }
+    BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
     try (MeasuredClient client =
         address.startsWith("redis:")
             ? new RedissonClient(address)
             : new SelarasClient(Selaras.connect(address))) {
-      long warmUp = TimeUnit.SECONDS.toNanos(Long.parseLong(arguments[4]));
-      new ClientSpeed(client).measure(arguments[1], threads, nanos, warmUp);
+      for (String line; (line = input.readLine()) != null; ) {
+        String[] words = line.split(" ");
+        int threads = Integer.parseInt(words[1]);
+        long nanos = TimeUnit.SECONDS.toNanos(Long.parseLong(words[2]));
+        if (words[0].equals("hold")) {
+          hold(((SelarasClient) client).selaras(), threads, nanos);
+        } else {
+          new ClientSpeed(client).measure(words[0], threads, nanos);
+        }
+      }
     }
   }
 
-  private void measure(String load, int threads, long nanos, long warmUp) throws Exception {
-    run(load, MANY, warmUp);
-    done.reset();
+  private void measure(String load, int threads, long nanos) throws Exception {
     long processor = processorNanos();
     long begun = System.nanoTime();
     run(load, threads, nanos);

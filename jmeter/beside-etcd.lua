@@ -1,13 +1,13 @@
 -- Lock and unlock of free locks as fast as the connections allow, of Selaras or of etcd, for wrk:
 --
---   wrk -t1 -c50 -d10 -s jmeter/beside-etcd.lua http://127.0.0.1:8001 -- selaras 50
+--   LUA_PATH='jmeter/?.lua' wrk -t1 -c50 -d10 -s jmeter/beside-etcd.lua http://127.0.0.1:8001 -- selaras 50
 --
 -- Locks 500 resources, then unlocks them, and so on with new names: far more than there are
 -- connections, so that no unlock overtakes its lock. Prints: calls/s, p50 and p99 in ms, failures.
 -- etcd needs a lease for each lock: those with the ids 1, 2, ... up to the number of connections
 -- have to be there, and no call but these two is made for etcd.
+local calls = require("calls")
 local RUN = 500
-local HEADERS = {["Content-Type"] = "application/json"}
 local LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
 local holder = "wrk-" .. os.time()
 local sent = -1 -- wrk makes one request at its start that it does not send
@@ -28,7 +28,7 @@ end
 
 local function selaras(locks, index, resource)
   local path = locks and "/lock" or "/unlock"
-  return path, '{"resource_id":"' .. resource .. '","holder_id":"' .. holder .. '"}'
+  return path, ('{"resource_id":"%s","holder_id":"%s","request_id":"%s"}'):format(resource, holder, calls.id())
 end
 
 -- The key of an etcd lock is its name and its lease, which is a hexadecimal number there.
@@ -52,13 +52,9 @@ function request()
   local locks = sent % (2 * RUN) < RUN
   sent = sent + 1
   local path, body = system(locks, index, holder .. "-" .. round .. "-" .. index)
-  return wrk.format("POST", path, HEADERS, body)
+  return calls.post(path, body)
 end
 
 function done(summary, latency)
-  local errors = summary.errors
-  io.write(string.format("%.0f %.2f %.2f %d\n",
-    summary.requests / summary.duration * 1e6, latency:percentile(50) / 1e3,
-    latency:percentile(99) / 1e3,
-    errors.status + errors.connect + errors.read + errors.write + errors.timeout))
+  calls.report(summary, latency)
 end

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Measures the locks of Selaras beside those of etcd: three nodes of each on this machine, one after
-# the other (etcd, Selaras, etcd), the same load from the same clients. The table is on stdout.
+# Measures the locks of Selaras beside those of etcd: three nodes of each on this machine, in short turns
+# that alternate, with the same load from the same clients. Each call to Selaras has a request id. A second cluster of
+# Selaras, with TLS for callers and between its nodes and with tokens, shows what these cost. The table is on stdout.
 #
 # Selaras is an HTTP/JSON API, so etcd is called through its JSON gateway: the comparison is between two
 # HTTP clients. The gateway is a gRPC client inside etcd, whose cost a gRPC caller would not have; it is not
@@ -15,29 +16,56 @@ set -euo pipefail
 usage() {
   cat <<EOF
 usage: jmeter/beside-etcd.sh >table.md
-needs wrk, etcd (Debian: apt install wrk etcd-server), curl, a JDK >= 21, and what payara/cluster.sh needs
+needs wrk, etcd (Debian: apt install wrk etcd-server), curl, openssl, a JDK >= 21, and what payara/cluster.sh needs
 environment (default)
   QUICK=1     two minutes instead of fifteen, to see that it works; the figures mean little
+  TURNS (7)  SECONDS_EACH (3)  of each load; TURNS=100 loads each for longer than a request id is remembered
+  CONNECTIONS ('50 10 1')  PLACES ('leader follower')  to which node the calls go
   ROUNDS (5)  how often the leader is killed, paused and stopped
-  PARTS (throughput hand_over fail_overs)  what to measure
-  HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399)  ETCD_PORT (23791): the first of each
+  PARTS (throughput protection switches hand_over fail_overs)  what to measure
+  HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399)  ETCD_PORT (23791): the first of each; the
+              second cluster uses the ports from ten higher, and HTTPS from twenty higher
 EOF
 }
 
 . "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
 ETCD_PORT=${ETCD_PORT:-23791}     # the members talk to each other ten ports higher
 if [ -z "${QUICK:-}" ]; then
-  ROUNDS=${ROUNDS:-5} MEASURE=8 WARM_UPS=20 CHAINS=20
+  ROUNDS=${ROUNDS:-5} TURNS=${TURNS:-7} MEASURE=${SECONDS_EACH:-3} WARM_UPS=10 CHAINS=20
 else
-  ROUNDS=${ROUNDS:-1} MEASURE=2 WARM_UPS=2 CHAINS=2
+  ROUNDS=${ROUNDS:-1} TURNS=2 MEASURE=1 WARM_UPS=1 CHAINS=2
 fi
 CALLERS=51                        # BesideEtcd: 50 waiters and a holder
-CONNECTIONS='50 10 1'
-PARTS=${PARTS:-throughput hand_over fail_overs}
+CONNECTIONS=${CONNECTIONS:-50 10 1} PLACES=${PLACES:-leader follower}
+WARM_UP_SECONDS=6
+PARTS=${PARTS:-throughput protection switches hand_over fail_overs}
 
-# --- the two systems: up, down, url N, leads N, pid N, start N --------------------------------------
+# --- the systems: up, down, url N, leads N, pid N, start N --------------------------------------
 
 selaras_start() { selaras start "$1"; }
+
+protected() { # COMMAND...: a function of Selaras, for the second cluster
+  local home=$HOME_DIR/protected
+  SELARAS_HOME=$home HTTP_PORT=$((HTTP_PORT + 10)) RAFT_PORT=$((RAFT_PORT + 10)) REDIS_PORT=$((REDIS_PORT + 10)) "$@"
+}
+protected_up() {
+  local dir=$HOME_DIR/tls key='-x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2'
+  need openssl openssl
+  mkdir "$dir"
+  # shellcheck disable=SC2086 # several options
+  (cd "$dir" && openssl req $key -subj /CN=selaras -keyout ca.key -out ca.crt &&
+    openssl req $key -CA ca.crt -CAkey ca.key -subj /CN=127.0.0.1 -addext subjectAltName=IP:127.0.0.1 \
+      -addext basicConstraints=CA:FALSE -keyout node.key -out node.crt) 2>/dev/null
+  PROTECTED_TOKEN=$(openssl rand -hex 32)
+  export PROTECTED_TOKEN
+  echo "wrk client $(printf %s "$PROTECTED_TOKEN" | openssl sha256 -r | cut -d' ' -f1)" >"$dir/tokens"
+  SECURITY_MODE=token SECURITY_TOKENS_FILE=$dir/tokens SELARAS_TOKEN=$PROTECTED_TOKEN \
+    API_TLS_KEY=$dir/node.key API_TLS_CERTIFICATE=$dir/node.crt API_TLS_PORT=$((HTTP_PORT + 20)) \
+    RAFT_TLS_KEY=$dir/node.key RAFT_TLS_CERTIFICATE=$dir/node.crt RAFT_TLS_AUTHORITY=$dir/ca.crt protected selaras_up
+}
+protected_down() { protected selaras_down; }
+protected_url() { echo "https://127.0.0.1:$((HTTP_PORT + $1 + 19))"; }
+protected_leads() { TOKEN=$PROTECTED_TOKEN protected selaras_leads "$1"; }
 
 etcd_pids=()
 etcd_up() {
@@ -52,7 +80,6 @@ etcd_up() {
 etcd_down() {
   [ ${#etcd_pids[@]} = 0 ] || kill -9 "${etcd_pids[@]}" 2>/dev/null || true   # their data goes too
   etcd_pids=()
-  rm -rf "$HOME_DIR/etcd"         # the next pass begins with nothing
 }
 etcd_url() { echo "http://127.0.0.1:$((ETCD_PORT + $1 - 1))"; }
 etcd_leads() {
@@ -80,52 +107,75 @@ etcd_await() {
   done
 }
 
-# --- what is measured, of the system named by the first word ----------------------------------------
+# --- what is measured -------------------------------------------------------------------------------
 
 locks() { # SYSTEM NODE CONNECTIONS SECONDS: calls/s, p50 ms, p99 ms
-  load "$HERE/beside-etcd.lua" "$("$1_url" "$2")" "$3" "$4" "$1" "$3"
+  load "$HERE/beside-etcd.lua" "$("$1_url" "$2")" "$3" "$4" "${1/protected/selaras}" "$3"
+}
+
+node_at() { # PLACE SYSTEM
+  local lead
+  lead=$(leader "$2")
+  if [ "$1" = leader ]; then echo "$lead"; else echo $((lead % 3 + 1)); fi
+}
+
+locks_at() { locks "$3" "$(node_at "$1" "$3")" "$2" "$MEASURE"; }       # PLACE CONNECTIONS SYSTEM
+
+warm() { # SYSTEM PLACE; the first calls of a node can take longer than wrk waits
+  MAY_FAIL=100 warm_up $WARM_UP_SECONDS $WARM_UPS "$1: $2" locks "$1" "$(node_at "$2" "$1")" 50 $WARM_UP_SECONDS
 }
 
 throughput() {
-  local where c lead node
-  for where in leader follower; do
-    for c in $CONNECTIONS; do
-      lead=$(leader "$1") node=$lead
-      [ $where = leader ] || node=$((lead % 3 + 1))
-      say "$1: $where, connections: $c"
-      locks "$1" "$node" "$c" "$MEASURE" >>"$RESULTS/$1-$where-$c"
-      [ "$(leader "$1")" = "$lead" ] || say "note: $1 changed its leader meanwhile"
-    done
+  local place c
+  for place in $PLACES; do
+    for c in $CONNECTIONS; do in_turns "$TURNS" "$place-$c" 'selaras etcd' locks_at "$place" "$c"; done
   done
 }
 
-hand_over() {
-  say "$1: hand-over"
-  "$JAVA" "$HERE/BesideEtcd.java" hand-over "$1" $CHAINS \
-    "$("$1_url" 1)" "$("$1_url" 2)" "$("$1_url" 3)" >>"$RESULTS/$1-hand-over"
+protection() {
+  protected_up
+  warm protected leader
+  in_turns "$TURNS" protection 'protected selaras' locks_at leader 50
+  protected_down
 }
 
-fail_over() { # SYSTEM SIGNAL ROUNDS: what the signal does to the leader; one that was stopped goes on after 5 s
-  local round lead
-  for round in $(seq "$3"); do
-    lead=$(leader "$1")
-    say "$1: fail-over $round of $3, kill -$2 of node $lead"
-    "$JAVA" "$HERE/BesideEtcd.java" fail-over "$1" "$("$1_pid" "$lead")" "$2" \
-      "$("$1_url" $((lead % 3 + 1)))" >>"$RESULTS/$1-$2"
-    if [ "$1" = selaras ] && [ "$(tail -1 "$RESULTS/$1-$2" | cut -d. -f1)" -ge 3000 ]; then
-      keep_logs "$2-$round"
-    fi
-    [ "$2" = STOP ] || "$1_start" "$lead"
-    locks "$1" "$lead" 10 $((MEASURE / 2)) >/dev/null     # warms it up, since it may be the next leader
-  done
+sleeps() { # PID: how often its threads have gone to sleep, each of which another thread or the disk has to end
+  cat /proc/"$1"/task/*/status 2>/dev/null | awk '/^voluntary_ctxt_switches/ { all += $2 } END { print all }'
 }
 
-fail_overs() { # SYSTEM ROUNDS
+sleeps_in_a_call() { # SYSTEM: on the leader and on a follower, for one connection; needs Linux
+  local lead other before figures
+  lead=$("$1_pid" "$(node_at leader "$1")") other=$("$1_pid" "$(node_at follower "$1")")
+  before="$(sleeps "$lead") $(sleeps "$other")"
+  figures=$(locks_at leader 1 "$1")
+  echo "$before $(sleeps "$lead") $(sleeps "$other") ${figures%% *}" |
+    awk -v seconds="$MEASURE" '{ print ($3 - $1) / $5 / seconds, ($4 - $2) / $5 / seconds }'
+}
+
+switches() { in_turns "$TURNS" switches 'selaras etcd' sleeps_in_a_call; }
+
+chains() { # SYSTEM
+  "$JAVA" "$HERE/BesideEtcd.java" hand-over "$1" $CHAINS "$("$1_url" 1)" "$("$1_url" 2)" "$("$1_url" 3)"
+}
+
+hand_over() { in_turns 2 hand-over 'selaras etcd' chains; }
+
+fail_over() { # SIGNAL SYSTEM: what the signal does to the leader; one that was stopped goes on after 5 s
+  local lead pause
+  lead=$(leader "$2")
+  pause=$("$JAVA" "$HERE/BesideEtcd.java" fail-over "$2" "$("$2_pid" "$lead")" "$1" "$("$2_url" $((lead % 3 + 1)))")
+  if [ "$2" = selaras ] && [ "${pause%.*}" -ge 3000 ]; then keep_logs "$1-$SECONDS"; fi
+  [ "$1" = STOP ] || "$2_start" "$lead"
+  MAY_FAIL=100 locks "$2" "$lead" 10 4 >/dev/null     # warms it up, since it may be the next leader
+  echo "$pause"
+}
+
+fail_overs() {
   local signal
-  for signal in KILL STOP TERM; do fail_over "$1" $signal "$2"; done
+  for signal in KILL STOP TERM; do in_turns "$ROUNDS" $signal 'selaras etcd' fail_over $signal; done
 }
 
-keep_logs() { # SIGNAL-ROUND: keeps the logs of a slow fail-over, since the rest is removed at the end
+keep_logs() { # NAME: keeps the logs of a slow fail-over, since the rest is removed at the end
   local dir=$HERE/../target/slow-fail-over-$1 n
   for n in $NODES; do
     mkdir -p "$dir/node-$n"
@@ -134,50 +184,51 @@ keep_logs() { # SIGNAL-ROUND: keeps the logs of a slow fail-over, since the rest
   say "that was slow; the nodes' logs are in $dir"
 }
 
-pass() { # SYSTEM, how often its leader fails in each way
-  say "$1: start and warm-up"
-  local n part
-  "$1_up"
-  for n in $NODES; do warm_up $MEASURE $WARM_UPS "$1: node $n" locks "$1" "$n" 50 $MEASURE; done
-  for part in $PARTS; do "$part" "$1" "$2"; done
-  "$1_down"
-}
-
 # --- the table --------------------------------------------------------------------------------------
 
-row() { printf '| %s | %s | %s |\n' "$1" "$2" "$3"; }
+row() { printf '| %s | %s | %s | %s |\n' "$1" "$2" "$3" "$4"; }
 
 spread_row() { # WHAT RESULT P: see spread
-  [ ! -e "$RESULTS/selaras-$2" ] ||
-    row "$1" "$(spread "$RESULTS/selaras-$2" "$3")" "$(spread "$RESULTS/etcd-$2" "$3")"
+  [ ! -e "$RESULTS/$2-selaras" ] ||
+    row "$1" "$(spread "$RESULTS/$2-selaras" "$3")" "$(spread "$RESULTS/$2-etcd" "$3")" –
 }
 
 table() {
-  local where c worst="longest time without a grant, median and max of $ROUNDS"
-  echo "$(machine), etcd $(etcd --version | sed -n 's/^etcd Version: //p'), fsync on; three nodes and the clients on one machine;" \
-    "Selaras and etcd in turn, etcd before and after, the mean of both."
+  local place c system worst="longest time without a grant, median and max of $ROUNDS"
+  echo "$(machine), etcd $(etcd --version | sed -n 's/^etcd Version: //p'), fsync on; all nodes and the clients on one" \
+    "machine; $TURNS turns of $MEASURE s. $SPREAD"
   echo
-  echo '| | Selaras calls/s | p50 ms | p99 ms | etcd calls/s | p50 ms | p99 ms |'
-  echo '|---|---|---|---|---|---|---|'
-  for where in leader follower; do
-    for c in 1 10 50; do
-      [ ! -e "$RESULTS/selaras-$where-$c" ] ||
-        row "lock and unlock on the $where, connections: $c" \
-          "$(mean "$RESULTS/selaras-$where-$c")" "$(mean "$RESULTS/etcd-$where-$c")"
+  echo '| | Selaras calls/s | p50 ms | p99 ms | etcd calls/s | p50 ms | p99 ms | Selaras / etcd |'
+  echo '|---|---|---|---|---|---|---|---|'
+  for place in $PLACES; do
+    for c in $CONNECTIONS; do
+      [ ! -e "$RESULTS/$place-$c-selaras" ] ||
+        row "lock and unlock on the $place, connections: $c" "$(figures "$place-$c-selaras")" \
+          "$(figures "$place-$c-etcd")" "$(ratio "$place-$c-selaras" "$place-$c-etcd")"
     done
   done
+  [ ! -e "$RESULTS/protection-selaras" ] ||
+    row 'with TLS and tokens, on the leader, connections: 50' "$(figures protection-protected)" '– | – | –' \
+      "of the rate without them: $(ratio protection-protected protection-selaras)"
   spread_row 'release to next grant, 50 waiters on three nodes' hand-over 99
   spread_row "leader killed: $worst" KILL 100
   spread_row "leader paused for 5 s: $worst" STOP 100
   spread_row "leader stopped cleanly: $worst" TERM 100
+  [ -e "$RESULTS/switches-selaras" ] || return 0
+  printf '\n| threads that sleep and wake for a lone call | on the leader | on a follower |\n|---|---|---|\n'
+  for system in selaras etcd; do
+    echo "| $system | $(figure switches-$system 1 %.1f) | $(figure switches-$system 2 %.1f) |"
+  done
 }
 
 # --- the run ----------------------------------------------------------------------------------------
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 need etcd etcd-server
-prepare beside-etcd etcd selaras
-pass etcd $(((ROUNDS + 1) / 2))
-pass selaras "$ROUNDS"
-pass etcd $((ROUNDS / 2))
+prepare beside-etcd etcd selaras protected
+etcd_up
+selaras_up
+locks_at leader 50 etcd >/dev/null
+for place in $PLACES; do warm selaras "$place"; done
+for part in $PARTS; do "$part"; done
 table

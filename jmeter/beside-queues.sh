@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Measures the queue of Selaras beside an empty JAX-RS call on the same server (the ceiling), Redis
 # over HTTP (webdis, the limit of what is on Redis) and ElasticMQ (the SQS protocol on the JVM, its
-# messages on disk), one after the other, the same load from the same clients. The table is on stdout.
+# messages on disk), in short turns that alternate, with the same load from the same clients. Each call to the API of
+# Selaras has a request id. The queues are emptied after each turn. The table is on stdout.
 #
 # All calls to Selaras go to one node of three, which all share the machine. The same node answers the empty
 # call, and webdis uses the same Redis (append-only file, appendfsync everysec).
@@ -16,8 +17,9 @@ needs wrk, webdis, redis-server (Debian: apt install wrk webdis redis-server), c
 payara/cluster.sh needs; the Redis that comes with the build is slower
 environment (default)
   QUICK=1     three minutes instead of fifteen, to see that it works; the figures mean little
-  SECONDS_EACH (8)  of each load
-  VERBS ('produce consume produce10 consume10'); a consume needs the produce of its kind before it
+  TURNS (5)  SECONDS_EACH (3)  of each load; TURNS=100 loads each for longer than a request id is remembered
+  BATCHES ('1 10')  messages in a call      CONNECTIONS ('50 1')      WAKES (300)  0 leaves the last row out
+  COMPARED ('empty webdis elasticmq sqs')   what is measured beside Selaras
   MAY_FAIL    percent of the calls that may fail (0, to other systems 1); a busy machine needs more
   HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399)  OTHER_PORT (8191): the first of each
 EOF
@@ -25,43 +27,55 @@ EOF
 
 . "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
 OTHER_PORT=${OTHER_PORT:-8191}
-if [ -z "${QUICK:-}" ]; then MEASURE=${SECONDS_EACH:-8} WARM_UPS=12 WAKES=300; else MEASURE=2 WARM_UPS=2 WAKES=20; fi
-VERBS=${VERBS:-produce consume produce10 consume10} CONNECTIONS='50 1'
+if [ -z "${QUICK:-}" ]; then
+  TURNS=${TURNS:-5} MEASURE=${SECONDS_EACH:-3} WARM_UPS=8 WAKES=${WAKES:-300}
+else
+  TURNS=2 MEASURE=1 WARM_UPS=1 WAKES=20
+fi
+BATCHES=${BATCHES:-1 10} CONNECTIONS=${CONNECTIONS:-50 1} ALL="${COMPARED:-empty webdis elasticmq sqs} selaras"
 export QUEUE_DEPTH_MAX=10000000 QUEUE_IN_FLIGHT_MAX=10000000
 
 # --- the systems: up, down, url -----------------------------------------------------------------------
 
-other_url() { echo "http://127.0.0.1:$OTHER_PORT"; }
-
-launch() { # NAME COMMAND...: in the background; ends when its port answers
-  local log=$HOME_DIR/$1.log name=$1 tries=600
+launch() { # SYSTEM COMMAND...: in the background; ends when its port answers
+  local name=$1 tries=600
   shift
-  "$@" >"$log" 2>&1 &
-  OTHER=$!
-  disown $OTHER
-  until curl -s -m 2 -o /dev/null "$(other_url)/"; do
-    kill -0 $OTHER 2>/dev/null || fail "$name ended: $(tail -1 "$log")"
+  "$@" >"$HOME_DIR/$name.log" 2>&1 &
+  echo $! >"$HOME_DIR/$name.pid"
+  disown $!
+  until curl -s -m 2 -o /dev/null "$("${name}_url")/"; do
+    kill -0 "$(cat "$HOME_DIR/$name.pid")" 2>/dev/null || fail "$name ended: $(tail -1 "$HOME_DIR/$name.log")"
     ((tries-- > 0)) || fail "$name does not answer"
     sleep 0.1
   done
 }
-end_other() { [ -z "${OTHER:-}" ] || kill -9 "$OTHER" 2>/dev/null || true; OTHER=''; }
+end() { [ ! -s "$HOME_DIR/$1.pid" ] || kill -9 "$(cat "$HOME_DIR/$1.pid")" 2>/dev/null || true; }   # SYSTEM
+
+selaras_purge() { purge "$(selaras_url 1)" bulk; }
 
 webdis_up() {                    # in front of the Redis of Selaras, whose nodes are idle meanwhile
   cat >"$HOME_DIR/webdis.json" <<EOF
-{"redis_host": "127.0.0.1", "redis_port": $REDIS_PORT, "http_host": "127.0.0.1", "http_port": $OTHER_PORT,
+{"redis_host": "127.0.0.1", "redis_port": $REDIS_PORT, "http_host": "127.0.0.1", "http_port": $((OTHER_PORT + 1)),
  "threads": 2, "pool_size": 10, "daemonize": false, "verbosity": 0, "logfile": "$HOME_DIR/webdis.out"}
 EOF
+  need webdis webdis
   launch webdis webdis "$HOME_DIR/webdis.json"
 }
-webdis_down() { end_other; }
-webdis_url() { other_url; }
+webdis_down() { end webdis; }
+webdis_url() { echo "http://127.0.0.1:$((OTHER_PORT + 1))"; }
+webdis_purge() { curl -s -m 60 -o /dev/null "$(webdis_url)/DEL/bulk"; }
 
+empty_up() { :; }
 empty_url() { selaras_url "$1"; }
-sqs_url() { selaras_url "$1"; }                  # the same queue by the protocol of Amazon SQS
+empty_purge() { :; }
+
+sqs_up() { :; }                                  # the same queue by the protocol of Amazon SQS
+sqs_url() { selaras_url "$1"; }
+sqs_purge() { selaras_purge; }
 
 elasticmq_up() {
   local dir=$HOME_DIR/elasticmq
+  need mvn maven
   mkdir -p "$dir"
   mvn -q -f "$HERE/elasticmq/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$dir/classpath" >&2
   cat >"$dir/elasticmq.conf" <<EOF
@@ -77,8 +91,9 @@ EOF
   launch elasticmq "$JAVA" -Xmx1536m "-Dconfig.file=$dir/elasticmq.conf" -cp "$(cat "$dir/classpath")" \
     org.elasticmq.server.Main
 }
-elasticmq_down() { end_other; }
-elasticmq_url() { other_url; }
+elasticmq_down() { end elasticmq; }
+elasticmq_url() { echo "http://127.0.0.1:$OTHER_PORT"; }
+elasticmq_purge() { curl -s -m 120 -o /dev/null -d Action=PurgeQueue "$(elasticmq_url)/000000000000/bulk"; }
 
 # --- what is measured ---------------------------------------------------------------------------------
 
@@ -88,69 +103,75 @@ calls() { # SYSTEM VERB CONNECTIONS SECONDS: calls/s, p50 ms, p99 ms
   load "$HERE/beside-queues.lua" "$("$1_url" 1)" "$3" "$4" "$1" "$2"
 }
 
-# Each verb is warmed up, then measured. Before a consume the queue gets enough messages for all of it, so that no
-# consumer finds the queue empty.
-throughput() { # SYSTEM
-  local verb c
-  for verb in $VERBS; do
-    case $verb in consume*) fill "$1" "${verb/consume/produce}" ;; esac
-    warm_up "$MEASURE" $WARM_UPS "$1: $verb" calls "$1" "$verb" 50 "$MEASURE"
-    for c in $CONNECTIONS; do
-      say "$1: $verb, connections: $c"
-      calls "$1" "$verb" "$c" "$MEASURE" >"$RESULTS/$1-$verb-$c"
+# Produces, and then consumes and acknowledges. In between the queue gets more messages, so that no consumer finds it
+# empty.
+turn() { # BATCH CONNECTIONS SYSTEM: the figures of the produce, then those of the consume
+  local produced consumed
+  produced=$(calls "$3" "produce$1" "$2" "$MEASURE") || exit
+  [ "$3" = empty ] || calls "$3" produce10 50 1 >/dev/null || exit
+  consumed=$(calls "$3" "consume$1" "$2" "$MEASURE") || exit
+  "$3_purge"
+  echo "$produced $consumed"
+}
+
+throughput() { # BATCH
+  local system c
+  for system in $ALL; do      # the first calls can take longer than wrk waits
+    MAY_FAIL=100 warm_up $((2 * MEASURE + 1)) $WARM_UPS "$system: batches of $1" turn "$1" 50 "$system"
+  done
+  for c in $CONNECTIONS; do
+    in_turns "$TURNS" "$1-$c" "$ALL" turn "$1" "$c"
+    for system in $ALL; do
+      cut -d' ' -f1-3 "$RESULTS/$1-$c-$system" >"$RESULTS/produce-$1-$c-$system"
+      cut -d' ' -f4-6 "$RESULTS/$1-$c-$system" >"$RESULTS/consume-$1-$c-$system"
     done
   done
 }
 
-# Produces for half as long as the consuming can take, since a message then takes two calls: consume, acknowledge.
-fill() { # SYSTEM VERB
-  [ "$1" = empty ] || calls "$1" "$2" 50 $((MEASURE * (WARM_UPS + 2) / 2)) >/dev/null
-}
-
 wake_up() { # SYSTEM
-  say "$1: wake-up"
-  "$JAVA" "$HERE/BesideQueues.java" "$1" $WAKES "$("$1_url" 1)" "$("$1_url" 2)" >"$RESULTS/$1-wake"
-}
-
-measure() { # SYSTEM, which is up
-  throughput "$1"
-  [ "$1" = empty ] || wake_up "$1"
+  case $1 in empty | sqs) return ;; esac
+  "$JAVA" "$HERE/BesideQueues.java" "$1" "$WAKES" "$("$1_url" 1)" "$("$1_url" 2)"
 }
 
 # --- the table ----------------------------------------------------------------------------------------
 
 title() {
   case $1 in
-    produce) echo 'produce' ;;
-    consume) echo 'consume, then acknowledge' ;;
-    produce10) echo 'produce 10 at once' ;;
-    consume10) echo 'consume 10, then acknowledge 10' ;;
+    empty) echo 'empty call' ;;
+    webdis) echo webdis ;;
+    elasticmq) echo ElasticMQ ;;
+    sqs) echo 'Selaras by SQS' ;;
+    selaras) echo Selaras ;;
+    produce-1) echo 'produce' ;;
+    consume-1) echo 'consume, then acknowledge' ;;
+    produce-*) echo "produce ${1#*-} at once" ;;
+    consume-*) echo "consume ${1#*-}, then acknowledge ${1#*-}" ;;
   esac
 }
 
-cell() { awk '{ printf "%.0f (%.1f, %.1f)", $1, $2, $3 }' "$RESULTS/$1"; }
-share() { # VERB-CONNECTIONS: what part of the empty calls
-  awk 'NR == 1 { mine = $1 } NR == 2 { printf "%.2f", mine / $1 }' "$RESULTS/selaras-$1" "$RESULTS/empty-$1"
+row() { # VERB-BATCH CONNECTIONS
+  local system
+  printf '| %s, connections: %s |' "$(title "$1")" "$2"
+  for system in $ALL; do printf ' %s |' "$(figures "$1-$2-$system" | sed 's/ | /; /; s/ | /, /')"; done
+  echo " $(ratio "$1-$2-selaras" "$1-$2-${ALL%% *}") |"
 }
 
 table() {
-  local verb c system
+  local batch verb c system head='| |' line='|---|'
   echo "$(machine), ElasticMQ $(sed -n 's/.*<elasticmq.version>\(.*\)<.*/\1/p' "$HERE/elasticmq/pom.xml");" \
-    "messages of 100 characters; calls/s, and in brackets p50 and p99 in ms."
-  echo
-  echo '| | empty call | webdis | ElasticMQ | Selaras by SQS | Selaras | of the empty call |'
-  echo '|---|---|---|---|---|---|---|'
-  for verb in $VERBS; do
-    for c in 1 50; do
-      printf '| %s, connections: %s |' "$(title "$verb")" "$c"
-      for system in empty webdis elasticmq sqs selaras; do printf ' %s |' "$(cell $system-"$verb-$c")"; done
-      printf ' %s |\n' "$(share "$verb-$c")"
+    "messages of 100 characters; $TURNS turns of $MEASURE s; calls/s, then p50 and p99 in ms. $SPREAD"
+  for system in $ALL; do head+=" $(title "$system") |" line+='---|'; done
+  printf '\n%s Selaras / %s |\n%s---|\n' "$head" "$(title "${ALL%% *}")" "$line"
+  for batch in $BATCHES; do
+    for verb in produce consume; do
+      for c in $CONNECTIONS; do row "$verb-$batch" "$c"; done
     done
   done
-  printf '| produced elsewhere until the waiting consumer has it: p50, p99 in ms | – |'
-  for system in webdis elasticmq sqs selaras; do
-    if [ $system = sqs ]; then printf ' – |'; continue; fi
-    printf ' %s |' "$(spread "$RESULTS/$system-wake" 99 | sed 's/^– | //; s/ | /, /')"
+  [ "$WAKES" != 0 ] || return 0
+  printf '| produced elsewhere until the waiting consumer has it: p50, p99 in ms |'
+  for system in $ALL; do
+    if [ ! -s "$RESULTS/wake-$system" ]; then printf ' – |'; continue; fi
+    printf ' %s |' "$(spread "$RESULTS/wake-$system" 99 | sed 's/^– | //; s/ | /, /')"
   done
   echo ' – |'
 }
@@ -158,23 +179,11 @@ table() {
 # --- the run ------------------------------------------------------------------------------------------
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
-need webdis webdis
 need redis-server redis-server
-need mvn maven
 prepare beside-queues webdis elasticmq selaras
 with_empty_calls
-say 'elasticmq: start'
-elasticmq_up
-MAY_FAIL=100 calls elasticmq produce 50 "$MEASURE" >/dev/null    # its first calls can take longer than wrk waits
-measure elasticmq
-elasticmq_down
-say 'selaras: start'
 selaras_up
-measure empty
-webdis_up
-measure webdis
-webdis_down
-measure selaras
-throughput sqs
-selaras_down
+for system in ${ALL% selaras}; do "${system}_up"; done
+for batch in $BATCHES; do throughput "$batch"; done
+[ "$WAKES" = 0 ] || in_turns 2 wake "$ALL" wake_up
 table

@@ -5,6 +5,7 @@
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 NODES='1 2 3'
 export HTTP_PORT=${HTTP_PORT:-8101} RAFT_PORT=${RAFT_PORT:-9101} REDIS_PORT=${REDIS_PORT:-6399}
+export LUA_PATH="$HERE/?.lua"
 
 say() { printf '%s\n' "$*" >&2; }
 fail() { say "error: $*"; exit 1; }
@@ -20,10 +21,29 @@ selaras_up() { selaras up; }
 selaras_down() { [ ! -d "$SELARAS_HOME" ] || selaras clean; }
 selaras_url() { echo "http://127.0.0.1:$((HTTP_PORT + $1 - 1))"; }
 selaras_leads() {                 # the first role in the answer is the node's own
-  [[ $(curl -s -m 5 "$(selaras_url "$1")/status") =~ \"role\"\ *:\ *\"([a-z]*) ]] &&
+  [[ $(curl -s -m 5 ${TOKEN:+--oauth2-bearer "$TOKEN"} "$(selaras_url "$1")/status") =~ \"role\"\ *:\ *\"([a-z]*) ]] &&
     [ "${BASH_REMATCH[1]}" = leader ]
 }
 selaras_pid() { cat "$SELARAS_HOME/node-$1/pid"; }
+
+live_heap() { # NODE: bytes after a collection
+  local pid
+  pid=$(selaras_pid "$1")
+  "$JAVA_HOME/bin/jcmd" "$pid" GC.run >/dev/null
+  "$JAVA_HOME/bin/jcmd" "$pid" GC.heap_info | sed -n 's/.* used \([0-9]*\)K.*/\1/p' | head -1 |
+    awk '{ print $1 * 1024 }'
+}
+
+redis_memory() { # in bytes
+  exec 3<>"/dev/tcp/127.0.0.1/$REDIS_PORT"
+  printf 'INFO memory\r\n' >&3
+  sed -n '/^used_memory:/{s/[^0-9]//g;p;q}' <&3
+  exec 3>&-
+}
+
+purge() { # URL QUEUE
+  curl -sf -m 60 -o /dev/null -H 'Content-Type: application/json' -d '{}' "$1/queue/purge/$2" || true
+}
 
 # Adds a second application to each node, at /empty. Its calls do nothing, so no call can be faster.
 with_empty_calls() {
@@ -51,7 +71,7 @@ leader() { # SYSTEM: its node that leads
 load() { # SCRIPT URL CONNECTIONS SECONDS ARGUMENT...: calls/s, p50 ms, p99 ms
   local script=$1 url=$2 connections=$3 seconds=$4 figures failed
   shift 4
-  sleep 1       # until the last calls of the load before have ended
+  sleep 0.3     # until the last calls of the load before have ended
   figures=$(wrk -t1 "-c$connections" "-d$seconds" -s "$script" "$url" -- "$@" | tail -1)
   failed=${figures##* }
   [ "$failed" = 0 ] || say "$url: calls failed: $figures"
@@ -75,8 +95,38 @@ warm_up() { # SECONDS of a pass, PASSES at most, NAME, COMMAND... as load
 
 # --- figures ----------------------------------------------------------------------------------------
 
-mean() { # of the passes: calls/s, p50, p99
-  awk '{ r += $1; a += $2; b += $3 } END { printf "%.0f | %.1f | %.1f", r / NR, a / NR, b / NR }' "$1"
+# Measures each thing once in each turn, so that a change of the machine's speed hits all of them. The order is reversed
+# in every other turn. The output of COMMAND THING is added to the file PREFIX-THING of the results.
+in_turns() { # TURNS PREFIX 'THING...' COMMAND...
+  local turns=$1 prefix=$2 things turn at
+  read -ra things <<<"$3"
+  shift 3
+  for ((turn = 1; turn <= turns; turn++)); do
+    say "$prefix: turn $turn of $turns"
+    for at in "${!things[@]}"; do
+      ((turn % 2)) || at=$((${#things[@]} - 1 - at))
+      "$@" "${things[at]}" >>"$RESULTS/$prefix-${things[at]}"
+    done
+  done
+}
+
+export SPREAD='Each figure is the median of the turns, with the lowest and the highest in brackets.'
+
+median() { # FORMAT: of the numbers on stdin, with their range unless FORMAT ends with a !
+  sort -g | awk -v format="$1" '
+    { value[NR] = $1 }
+    END {
+      is_short = sub(/!$/, "", format)
+      printf format, (value[int((NR + 1) / 2)] + value[int(NR / 2) + 1]) / 2
+      if (!is_short) printf " (" format " to " format ")", value[1], value[NR]
+    }'
+}
+
+figure() { cut -d' ' -f"${2:-1}" "$RESULTS/$1" | median "${3:-%.0f}"; }      # RESULT [COLUMN [FORMAT]]
+figures() { echo "$(figure "$1") | $(figure "$1" 2 '%.1f!') | $(figure "$1" 3 '%.1f!')"; }   # of load: calls/s, p50, p99
+
+ratio() { # RESULT RESULT: of their first columns, turn by turn
+  paste -d' ' <(cut -d' ' -f1 "$RESULTS/$1") <(cut -d' ' -f1 "$RESULTS/$2") | awk '{ print $1 / $2 }' | median %.2f
 }
 
 spread() { # FILE P: median, and the smallest time that P of 100 do not exceed

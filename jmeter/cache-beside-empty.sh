@@ -11,13 +11,14 @@ usage() {
 usage: jmeter/cache-beside-empty.sh >table.md
 needs wrk (Debian: apt install wrk), a JDK >= 21, and what payara/cluster.sh needs
 environment (default)
-  ROUNDS (3)        CONNECTIONS (50)    SECONDS_EACH (8)
+  TURNS (7)         CONNECTIONS (50)    SECONDS_EACH (3)
+  READS ('hit miss')  what is measured beside the empty call
   HTTP_PORT (8101)  RAFT_PORT (9101)    REDIS_PORT (6399): the first of each
 EOF
 }
 
 . "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
-ROUNDS=${ROUNDS:-3} CONNECTIONS=${CONNECTIONS:-50} EACH=${SECONDS_EACH:-8} WARM_UPS=12
+TURNS=${TURNS:-7} CONNECTIONS=${CONNECTIONS:-50} EACH=${SECONDS_EACH:-3} READS=${READS:-hit miss} WARM_UPS=15
 HITS=50 MISSES=5000          # of a cache of 100 entries
 
 calls() { # SECONDS VERB PREFIX KEYS: calls/s, p50 ms, p99 ms
@@ -27,11 +28,12 @@ empty() { calls "$1" get /empty/cache/ $HITS; }
 hit() { calls "$1" get /cache/ $HITS; }
 miss() { calls "$1" get /cache/ $MISSES; }
 
-rate() { awk '{ r += $1 } END { print r / NR }' "$1"; }
-row() {
-  printf '| %s | %s | %s |\n' "$1" "$(mean "$RESULTS/$2")" \
-    "$(awk -v a="$(rate "$RESULTS/$2")" -v b="$(rate "$RESULTS/empty")" 'BEGIN { printf "%.2f", a / b }')"
+turn() { # WHAT
+  [ "$1" != hit ] || [ "$READS" = hit ] || hit 1 >/dev/null     # the misses before have evicted the keys
+  "$1" "$EACH"
 }
+
+row() { echo "| $1 | $(figures "read-$2") | $(ratio "read-$2" read-empty) |"; }
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 prepare cache-beside-empty selaras
@@ -39,19 +41,12 @@ with_empty_calls
 selaras_up
 say 'warm-up'
 # long enough to begin again with the first key, since wrk does not send the first request that it creates
-calls 20 put /cache $MISSES >/dev/null
-for what in empty hit miss; do warm_up "$EACH" $WARM_UPS $what $what "$EACH"; done
-for round in $(seq "$ROUNDS"); do
-  for what in empty hit miss; do
-    say "round $round of $ROUNDS: $what"
-    [ $what != hit ] || hit 1 >/dev/null     # the misses before have evicted the keys
-    $what "$EACH" >>"$RESULTS/$what"
-  done
-done
-echo "$(machine), connections: $CONNECTIONS; nodes, Redis and client on one machine."
+MAY_FAIL=100 calls 10 put /cache $MISSES >/dev/null
+for what in empty $READS; do warm_up "$EACH" $WARM_UPS "$what" "$what" "$EACH"; done
+in_turns "$TURNS" read "empty $READS" turn
+echo "$(machine), connections: $CONNECTIONS; nodes, Redis and client on one machine; $TURNS turns of $EACH s. $SPREAD"
 echo
 echo '| | calls/s | p50 ms | p99 ms | of the empty call |'
 echo '|---|---|---|---|---|'
 row 'empty JAX-RS call' empty
-row 'GET /cache/{key}, hit' hit
-row 'GET /cache/{key}, miss' miss
+for what in $READS; do row "GET /cache/{key}, $what" "$what"; done

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Measures the Java client beside plain connections that make the same calls: three nodes on this machine, the same
-# number of threads and connections, in turn. Redisson makes such calls too, to a Redis that writes nothing to disk.
-# Last, a message-driven bean on a Payara Micro of its own. The table is on stdout.
+# number of threads and connections, in short turns that alternate. Redisson makes such calls too, to a Redis that
+# writes nothing to disk. Last, a message-driven bean on a Payara Micro of its own.
+# The table is on stdout.
 #
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
@@ -11,9 +12,9 @@ usage() {
 usage: jmeter/client-speed.sh >table.md
 needs wrk, curl, a JDK >= 21, and what payara/cluster.sh needs
 environment (default)
-  SECONDS_EACH (8)  how long each load lasts
+  SECONDS_EACH (3)  how long each load lasts
   WARM_UP (30)      how many seconds each client runs before, since its code has to be compiled
-  ROUNDS (3)        how often each is measured; the table has the medians
+  TURNS (5)         how often each is measured
   HELD (10000)      how many locks one process holds
   URL               a node that runs already, best the leader; else three nodes are started for the run
   HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399): the first of each; Redisson uses the port after the last
@@ -21,15 +22,15 @@ EOF
 }
 
 . "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
-if [ -n "${QUICK:-}" ]; then SECONDS_EACH=1 WARM_UP=1 ROUNDS=1 HELD=100; fi
-SECONDS_EACH=${SECONDS_EACH:-8} WARM_UP=${WARM_UP:-30} ROUNDS=${ROUNDS:-3} HELD=${HELD:-10000}
+if [ -n "${QUICK:-}" ]; then SECONDS_EACH=1 WARM_UP=1 TURNS=2 HELD=100; fi
+SECONDS_EACH=${SECONDS_EACH:-3} WARM_UP=${WARM_UP:-30} TURNS=${TURNS:-5} HELD=${HELD:-10000}
 export QUEUE_DEPTH_MAX=10000000
 
 wire() { # LOAD CONNECTIONS: calls/s
   case $1 in
     lock) load "$HERE/beside-etcd.lua" "$URL" "$2" "$SECONDS_EACH" selaras "$2" ;;
-    send) load "$HERE/beside-queues.lua" "$URL" "$2" "$SECONDS_EACH" once produce ;;
-    send10) load "$HERE/beside-queues.lua" "$URL" "$2" "$SECONDS_EACH" once produce10 ;;
+    send) load "$HERE/beside-queues.lua" "$URL" "$2" "$SECONDS_EACH" selaras produce ;;
+    send10) load "$HERE/beside-queues.lua" "$URL" "$2" "$SECONDS_EACH" selaras produce10 ;;
     work) load "$HERE/beside-queues.lua" "$URL" "$2" "$SECONDS_EACH" selaras consume ;;
   esac | cut -d' ' -f1
 }
@@ -88,7 +89,7 @@ processor_ticks() { # of the server with the bean, in hundredths of a second
 
 bean_speed() { # messages/s, processor time of the server for each in µs
   local before after ticks
-  prepare_queue work
+  prepare_queue work $((SECONDS_EACH + WARM_UP))
   before=$(acknowledged)
   bean_up
   until [ "$(acknowledged)" -gt "$before" ]; do sleep 1; done
@@ -99,35 +100,38 @@ bean_speed() { # messages/s, processor time of the server for each in µs
   echo "$(((after - before) / SECONDS_EACH)) $((ticks * 10000 / (after - before)))"
 }
 
-client() { # ADDRESS LOAD THREADS: calls/s, processor time of a call in µs
-  "$JAVA" ClientSpeed "$1" "$2" "$3" "$SECONDS_EACH" "$WARM_UP"
+# Both clients run for the whole time, so that their code stays compiled. They end with their input.
+start_clients() {
+  mkfifo "$HOME_DIR"/{client,redisson}.{in,out}
+  "$JAVA" ClientSpeed "$URL" <"$HOME_DIR/client.in" >"$HOME_DIR/client.out" &
+  "$JAVA" ClientSpeed "redis://127.0.0.1:$OTHER" <"$HOME_DIR/redisson.in" >"$HOME_DIR/redisson.out" &
+  exec 4>"$HOME_DIR/client.in" 5<"$HOME_DIR/client.out" 6>"$HOME_DIR/redisson.in" 7<"$HOME_DIR/redisson.out"
 }
 
 # A queue has a limit, and a worker must never find it empty.
-prepare_queue() { # LOAD
-  case $1 in
-    send*) curl -s -m 60 -X POST -H 'Content-Type: application/json' -d '{}' "$URL/queue/purge/bulk" >&2 ;;
-    work) load "$HERE/beside-queues.lua" "$URL" 50 $(((SECONDS_EACH + WARM_UP) / 2)) selaras produce10 >&2 ;;
-  esac
+prepare_queue() { # LOAD SECONDS
+  purge "$URL" bulk
+  [ "$1" != work ] || load "$HERE/beside-queues.lua" "$URL" 50 $(($2 / 2 + 1)) selaras produce10 >/dev/null
 }
 
-median() { sort -n | awk '{ value[NR] = $1 } END { print value[int((NR + 1) / 2)] }'; }
+turn() { # LOAD THREADS SECONDS wire|client|redisson: calls/s; of a client also the processor time of a call in µs
+  local figures
+  [ "$4" = redisson ] || prepare_queue "$1" "$3"
+  case $4 in
+    wire) figures=$(wire "$1" "$2") ;;
+    client) echo "$1 $2 $3" >&4 && read -r figures <&5 ;;
+    redisson) echo "$1 $2 $3" >&6 && read -r figures <&7 ;;
+  esac
+  echo "${figures:?$4 has ended}"
+}
 
-row() { # WHAT LOAD CONNECTIONS
-  local round file=$RESULTS/$2-$3 on_wire by_client
-  for round in $(seq "$ROUNDS"); do
-    say "$1: round $round of $ROUNDS"
-    prepare_queue "$2"
-    wire "$2" "$3" >>"$file-wire"
-    prepare_queue "$2"
-    client "$URL" "$2" "$3" >>"$file-client"
-    client "redis://127.0.0.1:$OTHER" "$2" "$3" >>"$file-redisson"
-  done
-  on_wire=$(median <"$file-wire") by_client=$(cut -d' ' -f1 "$file-client" | median)
-  printf '| %s | %s | %s | %s | %s | %s | %s |\n' "$1" "$on_wire" "$by_client" \
-    "$(awk -v a="$by_client" -v b="$on_wire" 'BEGIN { printf "%.2f", a / b }')" \
-    "$(cut -d' ' -f2 "$file-client" | median)" \
-    "$(cut -d' ' -f1 "$file-redisson" | median)" "$(cut -d' ' -f2 "$file-redisson" | median)"
+row() { # WHAT LOAD THREADS
+  local result=$2-$3
+  [ -e "$RESULTS/warm-$2-client" ] || in_turns 1 "warm-$2" 'client redisson' turn "$2" 50 "$WARM_UP"
+  in_turns "$TURNS" "$result" 'wire client redisson' turn "$2" "$3" "$SECONDS_EACH"
+  printf '| %s | %s | %s | %s | %s | %s | %s |\n' "$1" "$(figure "$result-wire")" "$(figure "$result-client")" \
+    "$(ratio "$result-client" "$result-wire")" "$(figure "$result-client" 2 '%.0f!')" \
+    "$(figure "$result-redisson")" "$(figure "$result-redisson" 2 '%.0f!')"
 }
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
@@ -139,11 +143,12 @@ if [ -z "${URL:-}" ]; then
   URL=$(selaras_url "$(leader selaras)")
 fi
 export MAY_FAIL=100         # the first calls of a node can take longer than wrk waits
-warm_up "$SECONDS_EACH" 20 locks load "$HERE/beside-etcd.lua" "$URL" 50 "$SECONDS_EACH" selaras 50
-warm_up "$SECONDS_EACH" 5 queue load "$HERE/beside-queues.lua" "$URL" 8 "$SECONDS_EACH" selaras produce10
+warm_up "$SECONDS_EACH" 40 locks load "$HERE/beside-etcd.lua" "$URL" 50 "$SECONDS_EACH" selaras 50
+warm_up "$SECONDS_EACH" 10 queue load "$HERE/beside-queues.lua" "$URL" 8 "$SECONDS_EACH" selaras produce10
 export MAY_FAIL=0
+start_clients
 
-echo "$(machine); three nodes and the clients on one machine; medians of $ROUNDS rounds."
+echo "$(machine); three nodes and the clients on one machine; $TURNS turns of $SECONDS_EACH s. $SPREAD"
 echo
 echo '| | plain connections: calls/s | Java client: calls/s | of them | µs of the client for a call | Redisson: calls/s | its µs |'
 echo '|---|---|---|---|---|---|---|'
@@ -153,7 +158,7 @@ row 'send, 8 threads' send 8
 row 'send ten messages, 8 threads' send10 8
 row 'a worker with 8 handlers: messages/s; on the wire consume and ack: calls/s' work 8
 echo
-SECONDS_EACH=$((6 * SECONDS_EACH)) client "$URL" hold "$HELD" | { # a lock is renewed every ten seconds
+echo "hold $HELD $((10 * SECONDS_EACH))" | "$JAVA" ClientSpeed "$URL" | { # a lock is renewed every ten seconds
   read -r held thousandths
   echo "A process that holds $HELD locks still has $held after a while, and needs $thousandths thousandths of a core."
 }

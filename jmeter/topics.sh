@@ -50,14 +50,14 @@ copies() { # copies per second into three queues
   echo $((3 * rate * MEASURE * 1000 / (MEASURE * 1000 + $(millis) - end)))
 }
 
-turn() { # calls/s of produce and of publish, and copies/s
-  local produced published copied queue
-  produced=$(send /queue/produce/direct)
-  published=$(send /topic/publish/one)
-  forwarded one
-  copied=$(copies)
-  for queue in direct only first second third; do call POST "/queue/purge/$queue" '{}' >/dev/null; done
-  echo "$produced $published $copied"
+turn() { # WHAT: calls/s of produce or of publish, or copies/s
+  local queue
+  case $1 in
+    produce) send /queue/produce/direct ;;
+    publish) send /topic/publish/one && forwarded one ;;
+    copies) copies ;;
+  esac
+  for queue in direct only first second third; do purge "$URL" $queue; done
 }
 
 [ $# = 0 ] || { usage; exit; }
@@ -67,16 +67,16 @@ URL=$(selaras_url 1)
 for subscription in one/only three/first three/second three/third wake/woken; do
   call PUT "/topic/${subscription%/*}/subscriptions/${subscription#*/}" '{}' >/dev/null
 done
-for ((i = 0; i < WARM_UPS; i++)); do turn >/dev/null; done
-for ((i = 0; i < TURNS; i++)); do turn; done >"$RESULTS/turns"
+MAY_FAIL=100 in_turns $WARM_UPS warm-up 'produce publish copies' turn
+in_turns "$TURNS" rate 'produce publish copies' turn
 "$JAVA" "$HERE/TopicWakes.java" "$URL" woken wake $WAKES >"$RESULTS/wakes"
 
-machine
+row() { echo "| $1 | $(figure rate-produce) | $(figure "rate-$2") | $(ratio "rate-$2" rate-produce) |"; }
+
+echo "$(machine); $TURNS turns of $MEASURE s. $SPREAD"
 echo
 echo '| | queue | topic | topic / queue |'
 echo '|---|---|---|---|'
-awk '{ a += $1; b += $2; c += $3 } END {
-  printf "| calls/s, with one subscription | %.0f | %.0f | %.2f |\n", a / NR, b / NR, b / a
-  printf "| messages/s into queues, with three subscriptions | %.0f | %.0f | %.2f |\n", a / NR, c / NR, c / a
-}' "$RESULTS/turns"
+row 'calls/s, with one subscription' publish
+row 'messages/s into queues, with three subscriptions' copies
 awk '{ printf "| ms until a waiting consumer has it, median | %.2f | %.2f | %.2f |\n", $1, $2, $2 / $1 }' "$RESULTS/wakes"

@@ -112,6 +112,7 @@ final class MillionMessages {
     System.out.printf(
         "  consume and ack, one client: %.0f/s with %d, %.0f/s with %,d; ratio %.2f%n",
         fewRate, FEW, manyRate, MANY, manyRate / fewRate);
+    System.out.printf("    in single turns: %s and %s%n", range(few), range(many));
     double fewMicros = median(few, Turn::scriptMicros);
     double manyMicros = median(many, Turn::scriptMicros);
     System.out.printf(
@@ -150,6 +151,11 @@ final class MillionMessages {
 
   private static double median(List<Turn> turns, ToDoubleFunction<Turn> what) {
     return turns.stream().skip(1).mapToDouble(what).sorted().toArray()[(turns.size() - 1) / 2];
+  }
+
+  private static String range(List<Turn> turns) {
+    var rates = turns.stream().skip(1).mapToDouble(Turn::perSecond).summaryStatistics();
+    return "%.0f to %.0f/s".formatted(rates.getMin(), rates.getMax());
   }
 
   private void awaitNoAnswers() {
