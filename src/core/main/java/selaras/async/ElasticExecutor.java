@@ -91,18 +91,30 @@ public final class ElasticExecutor extends ThreadPoolExecutor {
       } else {
         command.run();
       }
+      checkWaitingTasks();
     }
-    checkWaitingTasks();
+    checkIfNoneIsFree();
   }
 
   @Override
   protected void beforeExecute(Thread thread, Runnable task) {
     busySince.put(thread, System.nanoTime());
+    checkIfNoneIsFree();
   }
 
   @Override
   protected void afterExecute(Runnable task, Throwable failure) {
     busySince.remove(Thread.currentThread());
+  }
+
+  /**
+   * A task that a free thread is about to take needs no check, which would wake the timer twice.
+   * Added threads are checked anyway, so that they end.
+   */
+  private void checkIfNoneIsFree() {
+    if (busySince.size() >= MIN_THREADS || getCorePoolSize() > MIN_THREADS) {
+      checkWaitingTasks();
+    }
   }
 
   private void checkWaitingTasks() {

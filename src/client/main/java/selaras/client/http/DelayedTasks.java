@@ -7,12 +7,20 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Runs tasks after a delay. A single thread waits for the time and passes each task to the
  * executor, so that no task delays another one.
  */
 public final class DelayedTasks implements AutoCloseable {
+  /**
+   * The delay of a task that does nothing but stay ahead of the others. A task that is due before
+   * all others wakes the timer's thread, and otherwise the timeout of each call would be one.
+   */
+  private static final Duration PACE = Duration.ofMillis(200);
+
+  private final AtomicBoolean isPaced = new AtomicBoolean();
   private final ClientThreads threads = new ClientThreads();
   private final ScheduledExecutorService timer = threads.timer();
   private final Executor executor;
@@ -51,6 +59,9 @@ public final class DelayedTasks implements AutoCloseable {
    * executor.
    */
   public Future<?> after(Duration time, Runnable step) {
+    if (time.compareTo(PACE) > 0 && !isPaced.get() && isPaced.compareAndSet(false, true)) {
+      timer.schedule(() -> isPaced.set(false), PACE.toNanos(), TimeUnit.NANOSECONDS);
+    }
     return timer.schedule(
         () -> executor.execute(step), Math.max(0, time.toNanos()), TimeUnit.NANOSECONDS);
   }
