@@ -26,6 +26,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.util.ReflectionUtils;
 import selaras.consensus.ratis.workaround.DurableReplies;
 import selaras.consensus.ratis.workaround.LeadershipProof;
+import selaras.consensus.ratis.workaround.RepliesInPlace;
 import selaras.consensus.ratis.workaround.RetryingLogAppender;
 
 /**
@@ -64,6 +65,7 @@ public final class RatisTransport implements RpcType {
       Supplier<LeaderWatch> listener,
       ServerServiceDefinition... besides) {
     Parameters parameters = parameters(tls);
+    RepliesInPlace.install();
     LeaderSignals signals = new LeaderSignals(listener);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,

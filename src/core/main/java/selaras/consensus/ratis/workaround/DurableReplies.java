@@ -19,6 +19,9 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 
@@ -54,6 +57,11 @@ public final class DurableReplies {
   /** The replies that have not been sent to the leader yet. */
   private final Set<CompletableFuture<?>> pendingReplies = ConcurrentHashMap.newKeySet();
 
+  /** Whether the latest append began when all before it had ended. */
+  private volatile boolean isLone;
+
+  private boolean hasLoneAppends;
+
   private DurableReplies(RaftServer server, RaftGroupId group) {
     this.server = server;
     this.group = group;
@@ -76,6 +84,10 @@ public final class DurableReplies {
           && method.getName().equals("appendEntriesAsync")) {
         return append(limitCommit(append));
       }
+      if (arguments[0] instanceof RaftClientRequest request
+          && method.getName().equals("submitClientRequestAsync")) {
+        return submit(request);
+      }
       if (arguments[0] instanceof InstallSnapshotRequestProto snapshot) {
         return install(snapshot);
       }
@@ -84,6 +96,16 @@ public final class DurableReplies {
       return method.invoke(server, arguments);
     } catch (InvocationTargetException e) {
       throw e.getCause();
+    }
+  }
+
+  /** The server would let another thread pass on a forwarded batch, and block until it has. */
+  private CompletableFuture<RaftClientReply> submit(RaftClientRequest request) {
+    try {
+      var node = (RaftClientAsynchronousProtocol) server.getDivision(request.getRaftGroupId());
+      return node.submitClientRequestAsync(request);
+    } catch (IOException | RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
     }
   }
 
@@ -111,7 +133,12 @@ public final class DurableReplies {
     CompletableFuture<AppendEntriesReplyProto> appended;
     // Ratis fails an append that runs at the same time as one from another connection
     synchronized (this) {
+      if (!hasLoneAppends) {
+        hasLoneAppends = true;
+        LoneAppends.install(server.getDivision(group), () -> isLone);
+      }
       before = written;
+      isLone = before.isDone();
       appended = appends.append(request);
       written = CompletableFuture.allOf(before, appended.handle((reply, failure) -> null));
     }
