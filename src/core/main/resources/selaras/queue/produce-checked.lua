@@ -60,8 +60,10 @@ end
 local known = recall_answers(ANSWERS + 1, DEDUPS)
 local out = {}
 for call = 1, calls do
+  -- produce-numbered.lua keeps all results of a call under the key of its first message
+  local is_known_as_whole = known[call] and (known[call] == 'superseded' or string.find(known[call], ',', 1, true))
   local answers = {}
-  for i = call, messages, calls do
+  for i = call, is_known_as_whole and call or messages, calls do
     answers[#answers + 1] = known[i] or store(i)
   end
   out[call] = table.concat(answers, ',')

@@ -1,4 +1,4 @@
--- The common part of produce.lua and produce-checked.lua, which append messages to a partition. Each message is stored
+-- The common part of produce.lua and its variants, which append messages to a partition. Each message is stored
 -- or refused on its own.
 -- Uses    queue/together, queue/append, queue/message, queue/start-life
 local each = tonumber(ARGV[1]) -- the number of messages of a call

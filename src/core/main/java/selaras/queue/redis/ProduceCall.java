@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import selaras.queue.HiddenQueue;
 import selaras.queue.NewMessage;
@@ -17,12 +18,16 @@ import selaras.queue.ProduceOutcome;
 import selaras.queue.ProduceOutcome.AlreadyRefused;
 import selaras.queue.ProduceOutcome.TooLarge;
 import selaras.queue.QueueDefinition;
+import selaras.store.RequestSupersededException;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
 
 /** One produce call, which stores the messages for each partition with one script. */
 final class ProduceCall {
+  /** A size below the limits that queues have in practice, even if their definition changes. */
+  private static final int SURELY_ACCEPTED_BYTES = 1 << 10;
+
   private final String queue;
   private final Produce command;
   private final QueueDefinition definition;
@@ -139,9 +144,51 @@ final class ProduceCall {
   }
 
   private CompletableFuture<Void> send(Partition partition, List<Integer> indexes, int depthMax) {
-    return call(partition, indexes, depthMax)
-        .thenCompose(call -> partitions.run(partition, call))
-        .thenAccept(reply -> read(partition, indexes, ((String) reply).split(",")));
+    Supplier<CompletableFuture<String[]>> usual =
+        () -> call(partition, indexes, depthMax).thenCompose(call -> run(partition, call));
+    return numberedCall(partition, indexes, depthMax)
+        .map(
+            call ->
+                run(partition, call)
+                    .thenCompose(
+                        answers ->
+                            answers.length < indexes.size() // an earlier attempt was a usual one
+                                ? usual.get()
+                                : CompletableFuture.completedFuture(answers)))
+        .orElseGet(usual)
+        .thenAccept(answers -> read(partition, indexes, answers));
+  }
+
+  private CompletableFuture<String[]> run(Partition partition, ScriptCall call) {
+    return partitions.run(partition, call).thenApply(reply -> ((String) reply).split(","));
+  }
+
+  /**
+   * Builds the call of the script that remembers one answer for all messages, if it can be used.
+   * Its key is that of the first message, which therefore must be accepted in every attempt.
+   */
+  private Optional<ScriptCall> numberedCall(
+      Partition partition, List<Integer> indexes, int depthMax) {
+    if (!request.sent()
+        || indexes.getFirst() != 0
+        || message(0).bytes() > SURELY_ACCEPTED_BYTES
+        || !needsNoChecks(indexes)) {
+      return Optional.empty();
+    }
+    String key = partitions.answerKey(partition, "produce", request, 0);
+    if (!RememberedAnswers.isKeptInSeries(key)) {
+      return Optional.empty();
+    }
+    boolean isByKey = definition.ordering() == Ordering.KEY;
+    return Optional.of(
+        new ScriptCall(
+            HiddenQueue.isOne(queue)
+                ? QueueScripts.PUBLISH_NUMBERED
+                : QueueScripts.PRODUCE_NUMBERED,
+            partitions.commonKeys(partition),
+            List.of(indexes.size(), depthMax, isByKey, request.rememberMillis()),
+            List.of(key),
+            args(indexes)));
   }
 
   /** Builds the call of the script. Most calls are plain, and take the shorter script. */
@@ -151,7 +198,7 @@ final class ProduceCall {
     boolean isByKey = definition.ordering() == Ordering.KEY;
     List<Object> args = args(indexes);
     boolean isTopic = HiddenQueue.isOne(queue);
-    if (isPlain(indexes)) {
+    if (!request.sent() && needsNoChecks(indexes)) {
       List<?> common = List.of(indexes.size(), depthMax, isByKey);
       return CompletableFuture.completedFuture(
           new ScriptCall(
@@ -178,9 +225,8 @@ final class ProduceCall {
         .thenApply(call -> call.with(keys(partition, indexes), args));
   }
 
-  private boolean isPlain(List<Integer> indexes) {
-    return !request.sent()
-        && command.fence().isEmpty()
+  private boolean needsNoChecks(List<Integer> indexes) {
+    return command.fence().isEmpty()
         && indexes.stream()
             .map(this::message)
             .allMatch(message -> message.delay().isZero() && message.dedupId().isEmpty());
@@ -217,6 +263,9 @@ final class ProduceCall {
   }
 
   private void read(Partition partition, List<Integer> indexes, String[] answers) {
+    if (answers.length != indexes.size()) {
+      throw new RequestSupersededException(); // or its id was used for another batch before
+    }
     for (int i = 0; i < answers.length; i++) {
       RememberedAnswers.checkNotSuperseded(answers[i]);
       outcomes[indexes.get(i)] = outcome(partition, answers[i].split(" "));

@@ -12,6 +12,8 @@ final class QueueScripts {
 
   static final LuaScript PRODUCE = LuaScript.load("queue/produce");
   static final LuaScript PRODUCE_CHECKED = LuaScript.load("queue/produce-checked");
+  static final LuaScript PRODUCE_NUMBERED = LuaScript.load("queue/produce-numbered");
+  static final LuaScript PUBLISH_NUMBERED = LuaScript.load("topic/publish-numbered");
   static final LuaScript PUBLISH = LuaScript.load("topic/publish");
   static final LuaScript PUBLISH_CHECKED = LuaScript.load("topic/publish-checked");
   static final LuaScript TOPIC_ROOM = LuaScript.load("transaction/topic-room").alsoWhenFull();

@@ -58,6 +58,11 @@ public final class RememberedAnswers {
     return areAllUpgraded.getAsBoolean() ? 's' : 'p';
   }
 
+  /** Returns whether a result is stored in its series, given what {@link #reference} returned. */
+  public static boolean isKeptInSeries(String key) {
+    return key.indexOf(SEPARATOR) >= 0 && key.endsWith("s");
+  }
+
   /** Returns a key, or the part of a reference that all requests of its series have in common. */
   static String sharedPart(String reference) {
     int end = reference.indexOf(SEPARATOR);

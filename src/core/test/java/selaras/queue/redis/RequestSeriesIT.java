@@ -14,6 +14,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
@@ -155,6 +157,20 @@ class RequestSeriesIT {
 
     assertThat(answerKeys())
         .containsExactly("selaras:q:{letters/0}:answer:produce:c:" + id(0, 7).orElseThrow());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, true", "true, true"})
+  void batch_repeatedAtANodeThatSeesTheUpgradeOtherwise_isStoredOnce(boolean first, boolean then) {
+    var message = RedisQueues.message("1", "key");
+    Produce command = new Produce(List.of(message, message, message), id(0, 1), Optional.empty());
+    queues.areAllUpgraded = first;
+    var stored = queues.queue.produce(QUEUE, command);
+    queues.areAllUpgraded = then;
+
+    assertThat(queues.queue.produce(QUEUE, command)).isEqualTo(stored);
+    assertThat(queues.admin.stats(QUEUE).depth()).isEqualTo(3);
+    assertThat(answerKeys()).hasSize(first ? 1 : 3);
   }
 
   @Test

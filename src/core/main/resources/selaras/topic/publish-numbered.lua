@@ -1,0 +1,2 @@
+-- produce-numbered.lua for a topic.
+-- Uses    topic/publishing, queue/produce-numbered
