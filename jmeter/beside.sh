@@ -17,7 +17,12 @@ need() { # COMMAND, PACKAGE of Debian
 # --- this system ------------------------------------------------------------------------------------
 
 selaras() { "$HERE/../payara/cluster.sh" "$@" >&2; }
-selaras_up() { selaras up; }
+selaras_up() {                    # the unpacked server is kept for the next run, since its class archive takes a minute
+  SELARAS_HOME=$HERE/../target/measured selaras install
+  mkdir -p "$SELARAS_HOME"
+  ln -sfn "$HERE/../target/measured/app" "$SELARAS_HOME/app"
+  selaras up
+}
 selaras_down() { [ ! -d "$SELARAS_HOME" ] || selaras clean; }
 selaras_url() { echo "http://127.0.0.1:$((HTTP_PORT + $1 - 1))"; }
 selaras_leads() {                 # the first role in the answer is the node's own
