@@ -48,7 +48,7 @@ final class BothWorldsIT {
   void close() {
     jms.close();
     client.close();
-    cluster.api().send("DELETE", 1, "/queue/" + name, null, null);
+    cluster.api().send("DELETE", 1, "/queue/" + name, "application/json", "");
   }
 
   private void sendText() {
@@ -146,7 +146,7 @@ final class BothWorldsIT {
       assertThat(received.get(0)).isEqualTo("\"Grüße \\\"Ann\\\"\"");
       assertThat(received.get(1).split("&")).contains("country=ID", "amount=12", "JMSType=bill");
     } finally {
-      cluster.api().send("DELETE", 1, path, null, null);
+      cluster.api().send("DELETE", 1, path, "application/json", "");
       server.stop(0);
     }
   }

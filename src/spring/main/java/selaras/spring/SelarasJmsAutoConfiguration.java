@@ -16,7 +16,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jms.XAConnectionFactoryWrapper;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.jms.annotation.EnableJms;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
@@ -31,6 +30,9 @@ import selaras.jms.message.AllowedClasses;
 /**
  * Gives an application with {@code spring-jms} a connection factory on its client, unless it has
  * one. It runs after the configurations of all other providers, so that their factories win.
+ *
+ * <p>The nested classes have no {@code @Configuration}, since a component scan would then find them
+ * without the conditions of this class.
  */
 @AutoConfiguration(
     after = SelarasAutoConfiguration.class,
@@ -62,7 +64,6 @@ public class SelarasJmsAutoConfiguration {
   }
 
   /** For applications with the JMS module of Spring Boot, which defines all other beans. */
-  @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(XAConnectionFactoryWrapper.class)
   static class WithBootModule {
     /** The starter of a JTA transaction manager defines the wrapper, which enlists sessions. */
@@ -80,7 +81,6 @@ public class SelarasJmsAutoConfiguration {
   }
 
   /** For applications with {@code spring-jms} alone: the beans that the module would define. */
-  @Configuration(proxyBeanMethods = false)
   @ConditionalOnMissingClass("org.springframework.boot.jms.XAConnectionFactoryWrapper")
   @EnableJms
   static class WithoutBootModule {

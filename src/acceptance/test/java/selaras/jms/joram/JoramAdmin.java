@@ -53,12 +53,12 @@ public final class JoramAdmin implements Admin {
 
   @Override
   public void deleteQueue(String name) {
-    SingleNode.api().send("DELETE", 1, "/queue/" + prefix + name, null, null);
+    SingleNode.api().send("DELETE", 1, "/queue/" + prefix + name, "application/json", "");
   }
 
   @Override
   public void deleteTopic(String name) {
-    SingleNode.api().send("DELETE", 1, "/topic/" + prefix + name, null, null);
+    SingleNode.api().send("DELETE", 1, "/topic/" + prefix + name, "application/json", "");
   }
 
   @Override
