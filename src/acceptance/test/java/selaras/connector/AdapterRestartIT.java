@@ -48,16 +48,20 @@ class AdapterRestartIT {
   @Test
   void adapterIsRestarted_beansGoOnAndSend() throws IOException {
     String forwarder = BeanServer.pack("forwarder.war", Forwarder.class, Forwarder.Letter.class);
+    String desk = BeanServer.pack("desk.war", DeskApplication.classes());
     try (Overseer overseer = new Overseer();
         BeanServer server =
-            new BeanServer(Ports.free(1), settings(overseer), "target/selaras.rar", forwarder)) {
+            new BeanServer(
+                Ports.free(1), settings(overseer), "target/selaras.rar", forwarder, desk)) {
       awaitForwarded("before the restart");
+      awaitAnswerOfJms();
       server.undeploy();
       BeanServer.packApplication(
           Map.of("WEB-INF/glassfish-resources.xml", CONFIGURATION.formatted(cluster.addresses())));
 
       server.deploy();
       awaitForwarded("configured");
+      awaitAnswerOfJms();
       produce(orders, "\"first\"");
       awaitDone(overseer, "first");
 
@@ -70,6 +74,11 @@ class AdapterRestartIT {
       awaitForwarded("configured again");
       awaitDone(overseer, "second");
     }
+  }
+
+  private void awaitAnswerOfJms() {
+    assertThat(new DeskApplication(api).answersTo(1, "injected"))
+        .containsExactly("injected 2 true");
   }
 
   private Map<String, String> settings(Overseer overseer) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
@@ -17,7 +18,7 @@ import selaras.testing.Processes;
 
 /**
  * The files and the process of an application server other than Payara, which runs the bean {@link
- * Answers}. A test configures it as docs/jakarta-ee.md describes.
+ * Answers} and the {@link DeskApplication}. A test configures it as docs/jakarta-ee.md describes.
  */
 final class AnswerServer implements AutoCloseable {
   private static final ManualPage MANUAL = ManualPage.of(Path.of("docs", "jakarta-ee.md"));
@@ -28,7 +29,7 @@ final class AnswerServer implements AutoCloseable {
         <res-ref-name>queues</res-ref-name>
         <res-type>selaras.connector.QueueConnectionFactory</res-type>
         <lookup-name>%s</lookup-name>
-      </resource-ref></web-app>\
+      </resource-ref>%s</web-app>\
       """;
 
   private final Path installation;
@@ -69,7 +70,7 @@ final class AnswerServer implements AutoCloseable {
     Files.writeString(file, fromManual(comment));
   }
 
-  private static String fromManual(String comment) {
+  static String fromManual(String comment) {
     return MANUAL.code(comment + "\n").replace(comment + "\n", "");
   }
 
@@ -86,8 +87,10 @@ final class AnswerServer implements AutoCloseable {
       if (!manifest.isEmpty()) {
         add(war, "META-INF/MANIFEST.MF", "Manifest-Version: 1.0\n" + fromManual(manifest));
       }
-      add(war, "WEB-INF/web.xml", WEB_XML.formatted(queues));
-      for (Class<?> type : List.of(Answers.class, Answers.Question.class)) {
+      add(war, "WEB-INF/web.xml", WEB_XML.formatted(queues, definitions()));
+      List<Class<?>> types = new ArrayList<>(List.of(DeskApplication.classes()));
+      types.addAll(List.of(Answers.class, Answers.Question.class));
+      for (Class<?> type : types) {
         String file = type.getName().replace('.', '/') + ".class";
         war.putNextEntry(new ZipEntry("WEB-INF/classes/" + file));
         try (InputStream bytes = AnswerServer.class.getResourceAsStream("/" + file)) {
@@ -95,6 +98,24 @@ final class AnswerServer implements AutoCloseable {
         }
       }
     }
+  }
+
+  /** Returns the entries of the manual for each resource that the application defines. */
+  private static String definitions() {
+    String[] entries =
+        fromManual("<!-- in WEB-INF/web.xml -->").split("(?=<jms-connection-factory>)");
+    String queue = entries[0];
+    String factory = entries[1];
+    return queue.replace("invoices", "desk")
+        + queue
+            .replace("/invoices", "/news")
+            .replace("invoices", "desk-news")
+            .replace("Queue", "Topic")
+        + factory.replace("billing", "plain").replace("true", "false")
+        + factory
+            .replace("/billing", "/classic")
+            .replace("billing", "desk")
+            .replace("jms.Connection", "jms.QueueConnection");
   }
 
   private static void add(JarOutputStream war, String file, String text) throws IOException {

@@ -35,7 +35,7 @@ record DeskApplication(Api node) {
   void carriesOutAllCommands() {
     node.post(1, "/queue/produce/desk", "{\"message\":\"not selected\"}").ok();
     node.post(1, "/queue/produce/desk-shelf", "{\"message\":\"book\"}").ok();
-    awaitSubscriptions(2);
+    awaitSubscriptions();
 
     assertThat(
             answersTo(
@@ -57,14 +57,12 @@ record DeskApplication(Api node) {
         .isEqualTo("not selected");
   }
 
-  /** Waits until the topic of the application has this many subscriptions. */
-  void awaitSubscriptions(int count) {
+  /** Waits for both beans of the topic. Servers of earlier tests may have left subscriptions. */
+  private void awaitSubscriptions() {
     Eventually.holds(
-        () -> count + " subscriptions, and not " + topic().text(),
+        () -> "two subscriptions, and not " + topic().text(),
         START,
-        () ->
-            topic().status() == 200
-                && topic().json().getJsonArray("subscriptions").size() == count);
+        () -> topic().status() == 200 && topic().json().getJsonArray("subscriptions").size() >= 2);
   }
 
   private Answer topic() {

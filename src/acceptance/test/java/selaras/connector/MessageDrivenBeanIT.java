@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import selaras.connector.Overseer.Report;
+import selaras.connector.desk.Mapped;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
 import selaras.testing.Ports;
@@ -57,7 +58,8 @@ class MessageDrivenBeanIT {
                 "OVERSEER",
                 overseer.address()),
             "target/selaras.rar",
-            BeanServer.pack("desk.war", DeskApplication.classes()));
+            BeanServer.pack("desk.war", DeskApplication.classes()),
+            BeanServer.pack("old.war", Mapped.class));
   }
 
   @AfterEach
@@ -77,6 +79,16 @@ class MessageDrivenBeanIT {
   @Test
   void applicationOfJms_withoutAnyConfiguration_works() {
     new DeskApplication(cluster.api()).carriesOutAllCommands();
+  }
+
+  @Test
+  void beanOfGlassFish_namesItsQueueInMappedName_getsItsMessages() {
+    cluster.api().post(1, "/queue/produce/old.jms.mapped", "{\"message\":\"hello\"}").ok();
+
+    Eventually.holds(
+        "the message is sent on",
+        BOUND,
+        () -> Questions.take(cluster.api(), "desk-mapped").equals(List.of("hello")));
   }
 
   @Test

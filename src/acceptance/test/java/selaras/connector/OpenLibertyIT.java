@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.testing.OwnNode;
@@ -24,7 +26,7 @@ class OpenLibertyIT {
       Path directory = server.home().resolve("servers").resolve("defaultServer");
       Path overrides = directory.resolve("configDropins").resolve("overrides");
       server.pack(directory, "queue/shop", "");
-      AnswerServer.writeFromManual("<!-- server.xml -->", directory.resolve("server.xml"));
+      Files.writeString(directory.resolve("server.xml"), configuration());
       Files.createDirectories(overrides);
       Files.writeString(overrides.resolve("ports.xml"), PORTS.formatted(Ports.free(1)));
 
@@ -32,6 +34,25 @@ class OpenLibertyIT {
       server.start("env", "WLP_USER_DIR=" + server.home(), program.toString(), "run");
 
       new Questions(node.api()).areAnsweredByCommittedTransactions();
+      new DeskApplication(node.api()).carriesOutAllCommands();
     }
+  }
+
+  /** Returns the manual's file, with its entries for each bean of JMS and its destination. */
+  private static String configuration() {
+    String file = AnswerServer.fromManual("<!-- server.xml -->");
+    String bean = element("jmsActivationSpec", file);
+    String queue = element("jmsQueue", file);
+    String beans =
+        Stream.of("Desk", "Echo", "Archive", "Display")
+            .map(name -> bean.replace("Invoices", name))
+            .collect(Collectors.joining());
+    String topic = queue.replace("invoices", "desk-news").replace("Queue", "Topic");
+    return file.replace(bean, beans).replace(queue, queue.replace("invoices", "desk-echo") + topic);
+  }
+
+  private static String element(String name, String file) {
+    String end = "</" + name + ">";
+    return file.substring(file.indexOf("<" + name + " "), file.indexOf(end) + end.length());
   }
 }

@@ -87,6 +87,19 @@ class SendInTransactionIT {
   }
 
   @Test
+  void publish_inATransaction_reachesTheSubscriberOnlyIfItCommits() {
+    NODE.send("PUT", 1, "/topic/transferred/subscriptions/audit", "application/json", "{}").ok();
+
+    assertThat(send("/transfers/published?id=dropped&end=rollback").status()).isEqualTo(500);
+    send("/transfers/published?id=published&end=commit").ok();
+
+    assertThat(NODE.get(1, "/queue/consume/audit?ack=auto&wait_ms=20000").ok().string("message"))
+        .isEqualTo("published");
+    assertThat(Questions.take(NODE, "audit")).isEmpty();
+    assertThat(rows()).contains("published").doesNotContain("dropped");
+  }
+
+  @Test
   void server_killedInTheCommit_rowAndMessageAreThereOnce_orNone() {
     for (int round = 0; round < ROUNDS; round++) {
       List<String> transfers = new ArrayList<>();

@@ -42,6 +42,7 @@ class WildFlyIT {
           "-Djboss.management.http.port=" + (port + 2));
 
       new Questions(node.api()).areAnsweredByCommittedTransactions();
+      new DeskApplication(node.api()).carriesOutAllCommands();
     }
   }
 

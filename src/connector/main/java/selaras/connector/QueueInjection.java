@@ -63,7 +63,11 @@ public class QueueInjection implements Extension {
   }
 
   private static Optional<String> name() {
-    return ConfigProvider.getConfig().getOptionalValue(PROPERTY, String.class);
+    try {
+      return ConfigProvider.getConfig().getOptionalValue(PROPERTY, String.class);
+    } catch (NoClassDefFoundError serverHasNoConfig) {
+      return Optional.empty();
+    }
   }
 
   @SuppressWarnings("BanJNDI") // the name is configured by the operator of the application

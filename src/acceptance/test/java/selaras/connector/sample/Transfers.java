@@ -92,6 +92,19 @@ public class Transfers {
     send(ownQueues, id);
   }
 
+  /** Makes a transfer and publishes it to a topic. */
+  @POST
+  @Path("published")
+  @Transactional
+  public void published(@QueryParam("id") String id, @QueryParam("end") String end)
+      throws SQLException {
+    write(id);
+    queues.publish("transferred", "\"" + id + "\"");
+    if (!end.equals("commit")) {
+      throw new IllegalStateException("told to");
+    }
+  }
+
   /** Sends a message in a transaction that is part of a trace. */
   @POST
   @Path("traced")

@@ -66,7 +66,12 @@ final class OwnClasses {
         @Override
         protected Boolean computeValue(Class<?> type) {
           CodeSource source = type.getProtectionDomain().getCodeSource();
-          return source != null && isFolder(String.valueOf(source.getLocation()));
+          String location = source == null ? "" : String.valueOf(source.getLocation());
+          if (location.endsWith(".war")) { // Open Liberty does not say where in the archive
+            String file = "/" + type.getName().replace('.', '/') + ".class";
+            return isFolder(String.valueOf(type.getResource(file)));
+          }
+          return isFolder(location);
         }
       };
 
