@@ -18,7 +18,8 @@ import selaras.testing.Pause;
 
 /**
  * Takes orders while PostgreSQL, Redis, a node and the shop are each stopped and killed. In the end
- * every order has one row and one booking.
+ * every order has one row and one booking. Every second order goes through Jakarta Messaging, and
+ * plain programs with transacted sessions suffer the same outages.
  */
 @Tag("long")
 class OrdersDuringOutagesIT {
@@ -56,6 +57,7 @@ class OrdersDuringOutagesIT {
   @Test
   void everyPartGoesAway_eachOrderHasOneRowAndOneBooking() throws IOException {
     try (ShopOnPostgres shop = new ShopOnPostgres()) {
+      TransactedRelays relays = new TransactedRelays(shop.cluster);
       try (ExecutorService customers = Executors.newVirtualThreadPerTaskExecutor()) {
         for (int i = 0; i < CUSTOMERS; i++) {
           customers.execute(() -> orderUntilOver(shop));
@@ -64,13 +66,16 @@ class OrdersDuringOutagesIT {
           causeOutages(shop);
         } finally {
           isOver = true;
+          relays.stop();
         }
       }
       shop.assertConsistent();
       assertThat(shop.orders()).containsAll(confirmed);
+      assertThat(confirmed).anyMatch(id -> id > ShopOnPostgres.byJms(0));
+      relays.assertEachTokenIsThereOnce();
       System.out.printf(
-          "%d orders were tried, %d confirmed, %d stored%n",
-          ids.get(), confirmed.size(), shop.orders().size());
+          "%d orders were tried, %d confirmed, %d stored; %d local commits%n",
+          ids.get(), confirmed.size(), shop.orders().size(), relays.commits());
     }
   }
 
@@ -99,7 +104,8 @@ class OrdersDuringOutagesIT {
 
   private void orderUntilOver(ShopOnPostgres shop) {
     while (!isOver) {
-      long id = ids.incrementAndGet();
+      long number = ids.incrementAndGet();
+      long id = number % 2 == 0 ? number : ShopOnPostgres.byJms(number);
       if (isConfirmed(shop, id)) {
         confirmed.add(id);
         Pause.of(Duration.ofMillis(100));

@@ -2,21 +2,28 @@ package selaras.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static selaras.connector.ShopOnPostgres.SETTLED;
+import static selaras.connector.ShopOnPostgres.byJms;
 import static selaras.connector.ShopOnPostgres.order;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.connector.shop.Bookings;
+import selaras.connector.shop.JmsBookings;
 import selaras.testing.Answer;
 import selaras.testing.Eventually;
 
-/** Tests commits during which PostgreSQL, a connection to it, or the server goes away. */
+/**
+ * Tests commits during which PostgreSQL, a connection to it, or the server goes away. Each failure
+ * hits an order through the API of the adapter, and one through Jakarta Messaging.
+ */
 @Tag("long")
 class PostgresIT {
   private static ShopOnPostgres shop;
@@ -56,12 +63,26 @@ class PostgresIT {
     assertThat(shop.database.number(sql)).isPositive();
   }
 
+  /** Begins an order in both forms of the shop, and returns when both wait at their gates. */
+  private static List<CompletableFuture<Answer>> holdBothAt(String gate, long id) {
+    return Stream.of(id, byJms(id)).map(its -> holdAt(gate.formatted(its), order(its))).toList();
+  }
+
+  private static void openBoth(String gate, long id) {
+    open(gate.formatted(id));
+    open(gate.formatted(byJms(id)));
+  }
+
+  private static void assertFailed(List<CompletableFuture<Answer>> calls) {
+    assertThat(calls).allSatisfy(call -> assertThat(call.join().status()).isEqualTo(500));
+  }
+
   /** Stops the database between the prepare and the commit of an order. */
   private static void failCommit(long id) {
-    var call = holdAt("order-" + id + ".prepared", order(id));
+    var calls = holdBothAt("order-%d.prepared", id);
     shop.database.stop();
-    open("order-" + id + ".prepared");
-    assertThat(call.join().status()).isEqualTo(500);
+    openBoth("order-%d.prepared", id);
+    assertFailed(calls);
   }
 
   /** Waits until the recovery has missed the database, and checks that the order is hidden. */
@@ -71,8 +92,10 @@ class PostgresIT {
         SETTLED,
         () -> shop.server.log().indexOf("1 of the XA databases cannot be reached", logged) > 0);
     assertThat(shop.openTransactions())
-        .anyMatch(
-            each -> each.getString("state").equals("decided") && each.getInt("messages") == 1);
+        .filteredOn(
+            each -> each.getString("state").equals("decided") && each.getInt("messages") == 1)
+        .extracting(each -> each.getJsonArray("queues").getString(0))
+        .contains(Bookings.QUEUE, JmsBookings.QUEUE);
   }
 
   @Test
@@ -80,12 +103,12 @@ class PostgresIT {
     int logged = shop.server.log().length();
     failCommit(1);
     assertWaitsForDatabase(logged);
-    assertThat(shop.messages(Bookings.QUEUE)).isZero();
+    assertThat(shop.orderMessages()).isZero();
 
     shop.database.start();
     shop.call("POST", order(2)).ok(); // the pool has dropped its dead connections
     shop.assertConsistent();
-    assertThat(shop.orders()).contains(1L, 2L);
+    assertThat(shop.orders()).contains(1L, 2L, byJms(1));
   }
 
   @Test
@@ -95,14 +118,14 @@ class PostgresIT {
     shop.database.start();
     shop.server.start();
     shop.assertConsistent();
-    assertThat(shop.orders()).contains(11L);
+    assertThat(shop.orders()).contains(11L, byJms(11));
   }
 
   @Test
   void serverStarts_beforeTheDatabase_decisionsAreKept() {
-    holdAt("booking-21.decided", order(21));
-    holdAt("order-22.decided", order(22));
-    holdAt("order-23.prepared", order(23));
+    holdBothAt("booking-%d.decided", 21);
+    holdBothAt("order-%d.decided", 22);
+    holdBothAt("order-%d.prepared", 23);
     shop.server.kill();
     shop.database.stop();
     int logged = shop.server.log().length();
@@ -113,16 +136,18 @@ class PostgresIT {
     shop.database.start();
     shop.server.start();
     shop.assertConsistent();
-    assertThat(shop.orders()).contains(21L, 22L).doesNotContain(23L);
+    assertThat(shop.orders())
+        .contains(21L, 22L, byJms(21), byJms(22))
+        .doesNotContain(23L, byJms(23));
   }
 
   @Test
   void connectionBreaks_beforeTheCommit_messageFollowsItsRow() {
-    holdAt("order-31.prepared", order(31));
+    holdBothAt("order-%d.prepared", 31);
     breakPreparedConnections();
-    open("order-31.prepared");
+    openBoth("order-%d.prepared", 31);
     shop.assertConsistent();
-    assertThat(shop.orders()).contains(31L);
+    assertThat(shop.orders()).contains(31L, byJms(31));
   }
 
   @Test
@@ -138,12 +163,12 @@ class PostgresIT {
 
   @Test
   void connectionBreaks_beforeARollback_rowsAreReleased() {
-    var call = holdAt("order-41.refused", order(41));
+    var calls = holdBothAt("order-%d.refused", 41);
     breakPreparedConnections();
-    open("order-41.refused");
-    assertThat(call.join().status()).isEqualTo(500);
+    openBoth("order-%d.refused", 41);
+    assertFailed(calls);
     shop.assertConsistent();
-    assertThat(shop.orders()).doesNotContain(41L);
+    assertThat(shop.orders()).doesNotContain(41L, byJms(41));
   }
 
   @Test
@@ -155,7 +180,9 @@ class PostgresIT {
         .contains("RollbackException", "queue full", queue);
     assertThat(shop.call("POST", "orders/" + queue + "/51").text())
         .contains("RollbackException", "queue full", queue);
-    assertThat(shop.orders()).doesNotContain(51L);
+    assertThat(shop.call("POST", "jms-orders/" + queue + "/52").text())
+        .contains("RollbackException", "queue full", queue);
+    assertThat(shop.orders()).doesNotContain(51L, 52L);
     assertThat(shop.messages(queue)).isEqualTo(1);
   }
 

@@ -13,6 +13,8 @@ import selaras.connector.shop.Balances;
 import selaras.connector.shop.Bookings;
 import selaras.connector.shop.Checkout;
 import selaras.connector.shop.CommitGate;
+import selaras.connector.shop.JmsBookings;
+import selaras.connector.shop.Ledger;
 import selaras.connector.shop.ShopApi;
 import selaras.connector.shop.Tables;
 import selaras.testing.Answer;
@@ -25,6 +27,13 @@ import selaras.testing.TestCluster;
 final class ShopOnPostgres implements AutoCloseable {
   static final Duration SETTLED = Duration.ofMinutes(3);
 
+  /**
+   * The orders from this id on go through Jakarta Messaging, and all others through the adapter's
+   * API.
+   */
+  private static final long JMS_IDS = 1_000_010;
+
+  private static final List<String> QUEUES = List.of(Bookings.QUEUE, JmsBookings.QUEUE);
   private static final String JSON = "application/json";
 
   final RealPostgres database = new RealPostgres();
@@ -35,7 +44,9 @@ final class ShopOnPostgres implements AutoCloseable {
   ShopOnPostgres() throws IOException {
     database.numbers(Tables.SCHEMA);
     // as the manual advises, the deliveries outlast an outage of the database
-    nodes.send("PUT", 1, "/queue/" + Bookings.QUEUE, JSON, "{\"max_deliveries\":1000}").ok();
+    for (String queue : QUEUES) {
+      nodes.send("PUT", 1, "/queue/" + queue, JSON, "{\"max_deliveries\":1000}").ok();
+    }
     List<Class<?>> classes =
         List.of(
             ShopApi.class,
@@ -43,7 +54,9 @@ final class ShopOnPostgres implements AutoCloseable {
             Tables.class,
             Checkout.class,
             Balances.class,
+            Ledger.class,
             Bookings.class,
+            JmsBookings.class,
             CommitGate.class);
     String driver =
         org.postgresql.Driver.class.getProtectionDomain().getCodeSource().getLocation().getPath();
@@ -79,8 +92,17 @@ final class ShopOnPostgres implements AutoCloseable {
     return CompletableFuture.supplyAsync(() -> call("POST", path), Thread::startVirtualThread);
   }
 
+  /**
+   * Returns the id of the same order through Jakarta Messaging. It is booked to another account.
+   */
+  static long byJms(long id) {
+    return JMS_IDS + id;
+  }
+
   static String order(long id) {
-    return "orders/" + Bookings.QUEUE + "/" + id;
+    return (id < JMS_IDS ? "orders/" + Bookings.QUEUE : "jms-orders/" + JmsBookings.QUEUE)
+        + "/"
+        + id;
   }
 
   /** Returns the open transactions of the service that involve the orders. */
@@ -105,6 +127,10 @@ final class ShopOnPostgres implements AutoCloseable {
         + stats.number("dead");
   }
 
+  long orderMessages() {
+    return QUEUES.stream().mapToLong(this::messages).sum();
+  }
+
   long preparedInDatabase() {
     return database.number("select count(*) from pg_prepared_xacts");
   }
@@ -114,12 +140,9 @@ final class ShopOnPostgres implements AutoCloseable {
     Eventually.holds(
         () ->
             "all is done, but there are %s, %d messages and %d prepared rows"
-                .formatted(openTransactions(), messages(Bookings.QUEUE), preparedInDatabase()),
+                .formatted(openTransactions(), orderMessages(), preparedInDatabase()),
         SETTLED,
-        () ->
-            openTransactions().isEmpty()
-                && messages(Bookings.QUEUE) == 0
-                && preparedInDatabase() == 0);
+        () -> openTransactions().isEmpty() && orderMessages() == 0 && preparedInDatabase() == 0);
     List<Long> orders = orders();
     assertThat(orders).doesNotHaveDuplicates();
     assertThat(database.numbers("select id from bookings order by id")).isEqualTo(orders);
@@ -138,6 +161,6 @@ final class ShopOnPostgres implements AutoCloseable {
   public void close() {
     server.close();
     database.close();
-    nodes.post(1, "/queue/purge/" + Bookings.QUEUE, "{\"what\":\"all\"}");
+    QUEUES.forEach(queue -> nodes.post(1, "/queue/purge/" + queue, "{\"what\":\"all\"}"));
   }
 }

@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import selaras.connector.QueueListener;
 import selaras.connector.QueueMessage;
 
-/** Books each order, and notes whether its row was there. */
+/** Books the orders that were sent with the API of the adapter. */
 @MessageDriven(
     activationConfig = {
       @ActivationConfigProperty(propertyName = "queue", propertyValue = Bookings.QUEUE),
@@ -15,17 +15,10 @@ import selaras.connector.QueueMessage;
 public class Bookings implements QueueListener {
   public static final String QUEUE = "shop-orders";
 
-  @Inject private Tables tables;
-  @Inject private Balances balances;
+  @Inject private Ledger ledger;
 
   @Override
   public void onMessage(QueueMessage message) {
-    long id = Long.parseLong(message.json());
-    CommitGate.around(
-        "booking-" + id,
-        () -> {
-          tables.run("insert into bookings select %d, count(*) from orders where id = %<d", id);
-          balances.deposit(1 + id % 20, 1);
-        });
+    ledger.book(Long.parseLong(message.json()));
   }
 }

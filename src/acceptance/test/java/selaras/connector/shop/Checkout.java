@@ -3,6 +3,9 @@ package selaras.connector.shop;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.jms.JMSConnectionFactory;
+import jakarta.jms.JMSConnectionFactoryDefinition;
+import jakarta.jms.JMSContext;
 import jakarta.resource.ConnectionFactoryDefinition;
 import jakarta.resource.spi.TransactionSupport.TransactionSupportLevel;
 import jakarta.transaction.Transactional;
@@ -14,6 +17,7 @@ import selaras.connector.QueueConnectionFactory;
     interfaceName = "selaras.connector.QueueConnectionFactory",
     resourceAdapter = "selaras",
     transactionSupport = TransactionSupportLevel.LocalTransaction)
+@JMSConnectionFactoryDefinition(name = "java:app/jms/shop")
 @ApplicationScoped
 @Transactional
 public class Checkout {
@@ -24,6 +28,19 @@ public class Checkout {
 
   @Resource(lookup = "java:app/local-queues")
   private QueueConnectionFactory localQueues;
+
+  @Inject
+  @JMSConnectionFactory("java:app/jms/shop")
+  private JMSContext jms;
+
+  public void orderByJms(String queue, long id) {
+    CommitGate.around(
+        "order-" + id,
+        () -> {
+          tables.run("insert into orders values (%d)", id);
+          jms.createProducer().send(jms.createQueue(queue), id);
+        });
+  }
 
   public void order(String queue, long id) {
     CommitGate.around(

@@ -36,6 +36,12 @@ public class ShopApi {
   }
 
   @POST
+  @Path("jms-orders/{queue}/{id}")
+  public Response orderByJms(@PathParam("queue") String queue, @PathParam("id") long id) {
+    return answer(() -> checkout.orderByJms(queue, id));
+  }
+
+  @POST
   @Path("local-orders/{queue}/{id}")
   public Response orderLocally(@PathParam("queue") String queue, @PathParam("id") long id) {
     return answer(() -> checkout.orderLocally(queue, id));
