@@ -12,7 +12,7 @@
  * <p>Applications send messages through a connection factory: {@code PooledConnectionFactory ->
  * ConnectionHandle -> ManagedQueueConnection}. In a transaction, the {@code SendingTransaction} of
  * the connection keeps the messages until the container prepares the transaction, and {@code
- * TransactedCalls} turns the responses into XA outcomes. {@code selaras.connector.recovery}
+ * selaras.client.xa} turns the responses into XA outcomes. {@code selaras.connector.recovery}
  * finishes the transactions that Payara gives up.
  */
 package selaras.connector;

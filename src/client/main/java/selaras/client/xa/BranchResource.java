@@ -128,11 +128,18 @@ public class BranchResource implements QueueXaResource {
     container.onFirstWork(branch);
   }
 
-  /** Shows the messages, which consumers must not receive before all resources have committed. */
+  /**
+   * Shows the messages, which consumers must not receive before all resources have committed. Ends
+   * the leases of a branch that the container has dropped.
+   */
   private void ended(Branch branch) {
     branches.remove(branch.id(), branch);
     if (branch.isDecided()) {
       calls.get().show(branch.id());
+    } else if (branch.isStored()) {
+      branch.leaveToService();
+    } else {
+      branch.giveBack();
     }
   }
 
@@ -258,7 +265,9 @@ public class BranchResource implements QueueXaResource {
       rollback(xid);
       throw branch.failure();
     }
-    branches.remove(branch.id());
+    if (!branches.remove(branch.id(), branch)) {
+      throw branch.failure(); // another thread has just rolled it back
+    }
     return branch;
   }
 
