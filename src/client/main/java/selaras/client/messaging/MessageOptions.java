@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The options with which a message is sent. The public options of the client and of the adapter are
@@ -15,6 +16,8 @@ import java.util.Optional;
  * @param trace the trace context; if it is empty, that of the thread that creates the options
  * @param priority from 0 to 9
  * @param timeToLive the time after which the message is no longer delivered; zero for no limit
+ * @param countedFrom the {@link System#nanoTime} from which the delay and the time to live count;
+ *     if it is empty, they count from the arrival at a node
  */
 public record MessageOptions(
     Optional<String> key,
@@ -23,7 +26,8 @@ public record MessageOptions(
     Map<String, String> trace,
     Map<String, Object> properties,
     int priority,
-    Duration timeToLive) {
+    Duration timeToLive,
+    OptionalLong countedFrom) {
   public static final int DEFAULT_PRIORITY = 4;
   public static final int MAX_PRIORITY = 9;
 
@@ -34,6 +38,18 @@ public record MessageOptions(
   public MessageOptions {
     trace = CurrentTrace.givenOrCurrent(trace);
     check(priority, timeToLive);
+  }
+
+  /** Creates options whose times count from the arrival at a node. */
+  public MessageOptions(
+      Optional<String> key,
+      Duration delay,
+      Optional<String> dedupId,
+      Map<String, String> trace,
+      Map<String, Object> properties,
+      int priority,
+      Duration timeToLive) {
+    this(key, delay, dedupId, trace, properties, priority, timeToLive, OptionalLong.empty());
   }
 
   /** Creates options with the default priority and without a time to live. */
@@ -70,17 +86,26 @@ public record MessageOptions(
     TypedProperties.addTo(message, properties);
     key.ifPresent(its -> message.addProperty("key", its));
     dedupId.ifPresent(its -> message.addProperty("dedup_id", its));
-    if (!delay.isZero()) {
-      message.addProperty("delay_ms", delay.toMillis());
-    }
     if (priority != DEFAULT_PRIORITY) {
       message.addProperty("priority", priority);
     }
-    if (!timeToLive.isZero()) {
-      Duration bounded = PollTimeouts.shorter(timeToLive, MAX_TIME_TO_LIVE);
-      message.addProperty("ttl_ms", Math.max(1, bounded.toMillis()));
-    }
+    addTimes(message);
     return message;
+  }
+
+  private void addTimes(JsonObject message) {
+    long age =
+        countedFrom.isEmpty() ? 0 : (System.nanoTime() - countedFrom.getAsLong()) / 1_000_000;
+    if (!delay.isZero() && (age == 0 || delay.toMillis() > age)) {
+      message.addProperty("delay_ms", delay.toMillis() - age);
+    }
+    if (!timeToLive.isZero()) {
+      long left = PollTimeouts.shorter(timeToLive, MAX_TIME_TO_LIVE).toMillis() - age;
+      message.addProperty("ttl_ms", Math.max(1, left));
+      if (age > 0 && left <= 0) {
+        message.addProperty("delay_ms", 2); // outlasts the shortest ttl_ms, so nobody gets it
+      }
+    }
   }
 
   /** Returns the priority of a message as the API takes or shows it. */

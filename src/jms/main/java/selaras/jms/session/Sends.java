@@ -7,8 +7,10 @@ import jakarta.jms.MessageFormatException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import selaras.client.http.Names;
 import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
 import selaras.jms.destination.Destinations;
@@ -80,13 +82,14 @@ final class Sends {
     }
     MessageOptions options =
         new MessageOptions(
-            Optional.ofNullable(encoded.key()),
+            Optional.ofNullable(encoded.key()).map(group -> Names.accepted("", group)),
             Duration.ofMillis(terms.delay()),
             Optional.empty(),
             Map.of(),
             encoded.properties(),
             terms.priority(),
-            Duration.ofMillis(terms.timeToLive()));
+            Duration.ofMillis(terms.timeToLive()),
+            OptionalLong.of(System.nanoTime()));
     return new Outgoing(destination.name(), destination.isTopic(), encoded.json(), options);
   }
 
@@ -98,7 +101,11 @@ final class Sends {
     message.setJMSMessageID(idPrefix + sent.incrementAndGet());
     message.setJMSTimestamp(now);
     message.setJMSExpiration(terms.timeToLive() == 0 ? 0 : later(now, terms.timeToLive()));
-    message.setJMSDeliveryTime(later(now, terms.delay()));
+    try {
+      message.setJMSDeliveryTime(later(now, terms.delay()));
+    } catch (AbstractMethodError | UnsupportedOperationException writtenForJms1) {
+      // such a message of another provider has no delivery time; the delay applies all the same
+    }
   }
 
   private static long later(long now, long millis) {

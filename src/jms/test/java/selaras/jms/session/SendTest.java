@@ -13,6 +13,9 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import jakarta.jms.TextMessage;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +66,38 @@ final class SendTest extends InMemoryFixture {
       assertThat(message.getJMSExpiration()).isEqualTo(sent.getJMSTimestamp() + 600_000);
       assertThat(message.getJMSDeliveryTime()).isEqualTo(sent.getJMSTimestamp() + 20);
     }
+  }
+
+  @Test
+  void send_withAGroupThatCannotBeAKey_keepsTheGroup() throws JMSException {
+    String group = "g\t".repeat(200);
+    Session session = connection.createSession();
+    Message message = session.createMessage();
+    message.setStringProperty("JMSXGroupID", group);
+
+    session.createProducer(queue).send(message);
+
+    assertThat(consumer().receive(WAIT_MS).getStringProperty("JMSXGroupID")).isEqualTo(group);
+  }
+
+  @Test
+  void send_ofAForeignMessageWithoutADeliveryTime_succeeds() throws JMSException {
+    Session session = connection.createSession();
+    TextMessage content = session.createTextMessage("old");
+    InvocationHandler old =
+        (proxy, method, arguments) -> {
+          if (method.getName().endsWith("JMSDeliveryTime")) {
+            throw new UnsupportedOperationException();
+          }
+          return method.invoke(content, arguments);
+        };
+    Class<?>[] types = {TextMessage.class};
+
+    session
+        .createProducer(queue)
+        .send((Message) Proxy.newProxyInstance(getClass().getClassLoader(), types, old));
+
+    assertThat(receive(consumer(), 1)).containsExactly("old");
   }
 
   @Test
