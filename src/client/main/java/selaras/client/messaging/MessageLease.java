@@ -192,6 +192,14 @@ public final class MessageLease {
     if (!lease.left().isZero()) { // otherwise the handler was interrupted, and may have given up
       source.processed.add(id);
     }
+    acknowledgeOrRedeliver();
+  }
+
+  /**
+   * Acknowledges the message for a caller that reports a failure to the application. If the message
+   * then comes back, it is handled again, and not only acknowledged as after {@link #acknowledge}.
+   */
+  public void acknowledgeOrRedeliver() {
     settle("ack", source.acknowledgements::send);
   }
 

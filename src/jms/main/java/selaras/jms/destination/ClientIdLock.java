@@ -4,7 +4,6 @@ import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.JMSException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import selaras.client.HeldLock;
 import selaras.client.LockSpec;
@@ -84,11 +83,7 @@ final class ClientIdLock {
   }
 
   private void acquireAgain(HeldLock lost, Duration pause) {
-    try {
-      client.messaging().delayedTasks().after(pause, () -> replace(lost));
-    } catch (RejectedExecutionException clientIsClosed) {
-      close();
-    }
+    client.messaging().delayedTasks().after(pause, () -> replace(lost));
   }
 
   private void replace(HeldLock lost) {

@@ -1,5 +1,6 @@
 package selaras.jms.destination;
 
+import jakarta.jms.JMSException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import selaras.client.Topic;
 import selaras.client.exceptions.SelarasException;
@@ -9,13 +10,20 @@ public final class ConsumedQueue implements AutoCloseable {
   private final String name;
   private final String selector;
   private final Topic topic;
+  private final Check check;
   private final Runnable release;
   private final AtomicBoolean isClosed = new AtomicBoolean();
+
+  /** Throws if the connection has lost something that the consumer needs. */
+  interface Check {
+    void run() throws JMSException;
+  }
 
   /**
    * @param topic the topic that the queue is subscribed to, or null
    */
-  ConsumedQueue(String name, String selector, Topic topic, Runnable release) {
+  ConsumedQueue(String name, String selector, Topic topic, Check check, Runnable release) {
+    this.check = check;
     this.name = name;
     this.selector = selector;
     this.topic = topic;
@@ -30,6 +38,14 @@ public final class ConsumedQueue implements AutoCloseable {
   /** Returns the selector for consume calls. It is null for a topic, which filters by itself. */
   public String selector() {
     return selector;
+  }
+
+  /**
+   * Throws if the consumer has lost its subscription, its temporary destination or the client id
+   * that its subscription belongs to. Makes no call.
+   */
+  public void checkNotLost() throws JMSException {
+    check.run();
   }
 
   /**

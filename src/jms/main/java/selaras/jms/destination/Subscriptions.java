@@ -128,11 +128,12 @@ public final class Subscriptions implements AutoCloseable {
       close();
       throw closed();
     }
-    lease.onLost(
-        () ->
-            onLoss.accept(
-                new InvalidDestinationException(
-                    what + " has ended: its lease was not renewed in time, or it was deleted")));
+    lease.onLost(() -> onLoss.accept(ended(what)));
+  }
+
+  private static JMSException ended(String what) {
+    return new InvalidDestinationException(
+        what + " has ended: its lease was not renewed in time, or it was deleted");
   }
 
   /** Returns the native name of a queue that this connection may browse. */
@@ -150,9 +151,14 @@ public final class Subscriptions implements AutoCloseable {
     String checked = checked(selector);
     if (!from.isTopic()) {
       Runnable release = temporaries.addConsumer(from);
-      return new ConsumedQueue(from.name(), checked.isEmpty() ? null : checked, null, release);
+      return new ConsumedQueue(
+          from.name(),
+          checked.isEmpty() ? null : checked,
+          null,
+          () -> temporaries.checkReadable(from),
+          release);
     }
-    return subscribe(from, () -> subscribeAlone(from.name(), filter(checked, noLocal)));
+    return subscribe(from, false, () -> subscribeAlone(from.name(), filter(checked, noLocal)));
   }
 
   private SubscriptionConsumer subscribeAlone(String topic, String filter) {
@@ -198,20 +204,36 @@ public final class Subscriptions implements AutoCloseable {
     if (terms.durable() && TemporaryDestinations.isTemporary(from)) {
       throw new InvalidDestinationException("a temporary topic has no durable subscriptions");
     }
-    return subscribe(from, () -> client.subscription(nativeName).join(terms));
+    return subscribe(from, true, () -> client.subscription(nativeName).join(terms));
   }
 
-  private ConsumedQueue subscribe(NativeDestination topic, Supplier<SubscriptionConsumer> call)
+  /**
+   * @param isNamed whether the subscription has a name, and so belongs to the client id
+   */
+  private ConsumedQueue subscribe(
+      NativeDestination topic, boolean isNamed, Supplier<SubscriptionConsumer> call)
       throws JMSException {
     Runnable release = temporaries.addConsumer(topic);
     try {
       SubscriptionConsumer consumer = DestinationCalls.call(call);
       leases.add(consumer.lease());
-      watch(consumer.lease(), "a consumer of the topic " + topic.name());
+      String what = "a consumer of the topic " + topic.name();
+      watch(consumer.lease(), what);
+      ConsumedQueue.Check check =
+          () -> {
+            if (isNamed && lock != null) {
+              lock.check();
+            }
+            if (consumer.lease().isLost()) {
+              throw ended(what);
+            }
+            temporaries.checkReadable(topic);
+          };
       return new ConsumedQueue(
           consumer.queue(),
           null,
           client.topic(topic.name()),
+          check,
           () -> {
             consumer.close();
             leases.remove(consumer.lease());

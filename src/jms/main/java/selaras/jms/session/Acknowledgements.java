@@ -156,7 +156,7 @@ final class Acknowledgements {
       return;
     }
     List<MessageLease> all = forgetAll();
-    all.forEach(MessageLease::acknowledge);
+    all.forEach(MessageLease::acknowledgeOrRedeliver);
     Waits.end(Waits.allSettled(all), messaging.timeout());
     for (MessageLease message : all) {
       if (!message.settled().isDone()) {

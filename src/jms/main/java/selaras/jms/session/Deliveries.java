@@ -88,16 +88,17 @@ final class Deliveries {
     long grace = nanos == 0 ? responseNanos : GRACE_NANOS;
     try {
       while (!isClosed && inboxes.contains(inbox)) {
+        inbox.checkNotLost();
         Delivery delivery = take(inbox, false);
         if (delivery != null) {
           return delivery;
         }
         long left = end - System.nanoTime();
         if (isStarted && !inbox.isWanted()) {
-          inbox.want(Math.max(0, left));
+          inbox.want(Math.max(0, left), nanos == 0 ? Inbox.Thrown.ALL : Inbox.Thrown.REFUSALS);
         }
-        if (isStarted && (inbox.isRefused() || (nanos == 0 && inbox.failure() != null))) {
-          throw inbox.failure();
+        if (isStarted) {
+          inbox.checkPolls();
         }
         if (left <= 0 && (!isStarted || inbox.hasLooked())) {
           return null;
@@ -113,6 +114,16 @@ final class Deliveries {
     } finally {
       inbox.wantNothing();
     }
+  }
+
+  /** Returns whether the latest receive has found the queue empty, and another may follow. */
+  synchronized boolean hasSeenEmpty(Inbox inbox) {
+    return isDelivering() && inboxes.contains(inbox) && inbox.hasSeenQueue();
+  }
+
+  /** Ends a receive that waits for this inbox, and all later ones, with an exception. */
+  synchronized void lose(Inbox inbox, JMSException why) {
+    inbox.lose(why);
   }
 
   /** A receive that does not wait must not report an empty queue that it has not seen. */

@@ -3,6 +3,7 @@ package selaras.jms.session;
 import jakarta.jms.JMSException;
 import java.lang.System.Logger;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -74,6 +75,12 @@ final class Inbox implements Recipient {
   private long trustedUntil = System.nanoTime();
   private JMSException failure;
   private boolean isFailureLasting;
+  private boolean isFailureReported;
+  private Thrown thrown = Thrown.NOTHING;
+  private JMSException loss;
+
+  /** When the latest poll was sent, in milliseconds since 1970. */
+  private long polledAt;
 
   /** The number of reasons for which no poll may be sent now. */
   private int holds;
@@ -82,7 +89,23 @@ final class Inbox implements Recipient {
   private long patienceNanos = FIRST_PATIENCE_NANOS;
   private boolean isCheckScheduled;
 
-  private record Fetched(Handover handover, long arrived) {}
+  /** Which failures of polls the application gets as exceptions of its own call. */
+  enum Thrown {
+    NOTHING,
+    REFUSALS,
+    ALL
+  }
+
+  private record Fetched(Handover handover, long arrived, long polledAt) {
+    /**
+     * Only the cluster removes a message, since the clock of this process may be wrong. So one that
+     * seemed expired even before its poll does not count, or it would be returned again and again.
+     */
+    boolean hasExpiredMeanwhile() {
+      long expiry = handover.message().expiresAt().map(Instant::toEpochMilli).orElse(0L);
+      return expiry > polledAt && expiry <= System.currentTimeMillis();
+    }
+  }
 
   private enum PollState {
     NONE,
@@ -95,7 +118,8 @@ final class Inbox implements Recipient {
   }
 
   /**
-   * @param onFailure is told when polls begin to fail for a reason that does not pass by itself
+   * @param onFailure is told when polls begin to fail for a reason that does not pass by itself,
+   *     unless a receive throws that failure
    */
   Inbox(
       Object monitor,
@@ -112,7 +136,8 @@ final class Inbox implements Recipient {
   }
 
   /** Notes that the application waits for a message, until it takes one or the time is over. */
-  void want(long nanos) {
+  void want(long nanos, Thrown itsThrown) {
+    thrown = itsThrown;
     long now = System.nanoTime();
     pace.asked(now);
     isWanted = true;
@@ -141,23 +166,41 @@ final class Inbox implements Recipient {
     return hasLooked && poll == PollState.NONE;
   }
 
-  /** Returns why the latest poll of the present demand has failed, or null. */
-  JMSException failure() {
-    return hasLooked ? failure : null;
+  /** Returns whether that poll has also succeeded. */
+  boolean hasSeenQueue() {
+    return hasLooked() && failure == null;
   }
 
-  /** Returns whether that failure is a refusal which another poll would get too. */
-  boolean isRefused() {
-    return failure() != null && isFailureLasting;
+  /** Throws the failure of the latest poll, if the present demand is to get it. */
+  void checkPolls() throws JMSException {
+    if (hasLooked && failure != null && isFailureThrown()) {
+      throw failure;
+    }
   }
 
-  /** Takes the next message. Returns null if there is none, or if its lease is lost. */
+  private boolean isFailureThrown() {
+    return thrown == Thrown.ALL || (thrown == Thrown.REFUSALS && isFailureLasting);
+  }
+
+  /** Notes that the consumer has lost what it reads, which ends a receive that waits. */
+  void lose(JMSException why) {
+    loss = why;
+    monitor.notifyAll();
+  }
+
+  void checkNotLost() throws JMSException {
+    if (loss != null) {
+      throw loss;
+    }
+  }
+
+  /** Takes the next message. Returns null if there is none, or if it is expired or lost. */
   MessageLease take() {
     if (fetched.isEmpty()) {
       return null;
     }
     Handover next = fetched.peek().handover();
-    if (!next.claim()) {
+    if (fetched.peek().hasExpiredMeanwhile() || !next.claim()) {
       returnAll();
       return null;
     }
@@ -256,6 +299,7 @@ final class Inbox implements Recipient {
       if (needed > 0) {
         poll = PollState.CURRENT;
         pollSize = needed;
+        polledAt = System.currentTimeMillis();
       }
       return needed;
     }
@@ -299,14 +343,15 @@ final class Inbox implements Recipient {
   private void noteOutcome(Answer answer, Throwable why) {
     if (answer != null && answer.isSuccess()) {
       failure = null;
+      isFailureReported = false;
       trustedUntil = System.nanoTime() + TRUST_NANOS;
       return;
     }
-    boolean isFirst = failure == null;
     failure = answer == null ? Failures.of(why) : Failures.of(answer);
     isFailureLasting = answer != null && !Failures.isPassing(answer);
     trustedUntil = System.nanoTime();
-    if (isFirst && (answer == null || isFailureLasting)) {
+    if (!isFailureReported && !isFailureThrown() && (answer == null || isFailureLasting)) {
+      isFailureReported = true;
       onFailure.accept(failure);
     }
   }
@@ -321,7 +366,7 @@ final class Inbox implements Recipient {
     }
     hasLooked |= ended == PollState.CURRENT && !isCancelled;
     long now = System.nanoTime();
-    arrived.forEach(handover -> fetched.add(new Fetched(handover, now)));
+    arrived.forEach(handover -> fetched.add(new Fetched(handover, now, polledAt)));
     scheduleCheck();
   }
 

@@ -111,7 +111,7 @@ final class ListenerThread {
         work = new Work(listener.handler(), delivery);
         turn = place + 1;
       } else if (!listener.inbox().isWanted()) {
-        listener.inbox().want(Inbox.FOREVER);
+        listener.inbox().want(Inbox.FOREVER, Inbox.Thrown.NOTHING);
       }
     }
     return work;

@@ -51,7 +51,7 @@ public class SelarasConnection implements QueueConnection, TopicConnection {
     Messaging messaging = client.get().messaging();
     ExceptionReports exceptions =
         new ExceptionReports(messaging.delayedTasks().threads().handlers());
-    Subscriptions subscriptions = new Subscriptions(client.get(), exceptions::report);
+    Subscriptions subscriptions = new Subscriptions(client.get(), why -> lost(why, exceptions));
     this.parts = new ConnectionParts(messaging, settings, subscriptions, exceptions);
     try {
       client.checkAccess();
@@ -62,6 +62,11 @@ public class SelarasConnection implements QueueConnection, TopicConnection {
       client.release();
       throw e;
     }
+  }
+
+  private void lost(JMSException why, ExceptionReports exceptions) {
+    sessions.forEach(session -> session.consumers().forEach(SelarasConsumer::noticeLoss));
+    exceptions.report(why);
   }
 
   @Override
@@ -216,7 +221,7 @@ public class SelarasConnection implements QueueConnection, TopicConnection {
   private void release() {
     parts.exceptions().close();
     List<SessionParts> all = List.copyOf(sessions);
-    all.forEach(SessionParts::close);
+    Waits.sideBySide(all, SessionParts::close, parts.messaging());
     parts.subscriptions().close();
     CompletableFuture<Void> ended = Waits.all(all.stream().map(SessionParts::ended).toList());
     if (ended.isDone()) {

@@ -2,6 +2,7 @@ package selaras.jms.session;
 
 import jakarta.jms.Destination;
 import jakarta.jms.IllegalStateException;
+import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
@@ -83,6 +84,9 @@ final class SelarasConsumer implements QueueReceiver, TopicSubscriber, CheckingC
   @Override
   public void setMessageListener(MessageListener its) throws JMSException {
     checkOpen();
+    if (its != null) {
+      queue.checkNotLost();
+    }
     listener = its;
     setHandler(
         its == null ? null : delivery -> session.deliver(delivery, terms.destination(), its));
@@ -113,6 +117,7 @@ final class SelarasConsumer implements QueueReceiver, TopicSubscriber, CheckingC
     if (listener != null) {
       throw new IllegalStateException("a consumer with a message listener cannot receive");
     }
+    queue.checkNotLost();
     long nanos = TimeUnit.MILLISECONDS.toNanos(Math.max(0, timeoutMs));
     Delivery delivery = await(timeoutMs == 0 ? Inbox.FOREVER : Math.min(nanos, Inbox.FOREVER));
     if (delivery == null) {
@@ -130,7 +135,7 @@ final class SelarasConsumer implements QueueReceiver, TopicSubscriber, CheckingC
     long responseNanos = session.messaging().timeout().toNanos();
     Delivery delivery = deliveries.receive(inbox, nanos, responseNanos);
     boolean mayBeEarly = delivery == null && nanos < SHORT_WAIT_NANOS;
-    if (mayBeEarly && !isClosed && deliveries.isDelivering() && queue.awaitCopies()) {
+    if (mayBeEarly && deliveries.hasSeenEmpty(inbox) && queue.awaitCopies()) {
       return deliveries.receive(inbox, Math.min(nanos, 1), responseNanos);
     }
     return delivery;
@@ -153,6 +158,22 @@ final class SelarasConsumer implements QueueReceiver, TopicSubscriber, CheckingC
       acknowledgements.processed(delivery);
     }
     return message;
+  }
+
+  /**
+   * Checks whether a loss of the connection concerns this consumer. Its receives then fail, so that
+   * a framework creates a new one. A listener goes on, since a durable or shared subscription may
+   * still exist, unless that now belongs to another connection. Does not block.
+   */
+  void noticeLoss() {
+    try {
+      queue.checkNotLost();
+    } catch (JMSException e) {
+      session.deliveries().lose(inbox, e);
+      if (e instanceof InvalidClientIDException) {
+        setHandler(null);
+      }
+    }
   }
 
   /** Its unacknowledged messages stay with the session. */

@@ -7,6 +7,7 @@ import jakarta.jms.MessageListener;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -177,7 +178,7 @@ final class SessionParts {
     try {
       acknowledgements.close().whenComplete((done, failure) -> ended.complete(null));
     } finally {
-      consumers.forEach(SelarasConsumer::endClose);
+      Waits.sideBySide(List.copyOf(consumers), SelarasConsumer::endClose, messaging());
     }
   }
 }
