@@ -44,7 +44,7 @@ rows() { # from the lines of Endurance
 }
 
 worst_of_best() { # COLUMN
-  cut -d' ' -f"$1" "$RESULTS/minutes" | sort -n | awk 'NR == 1 { worst = $1 } END { printf "%.2f", worst / $1 }'
+  cut -d' ' -f"$1" "$RESULTS/minutes" | sort -n | awk 'NR == 1 { worst = $1 } END { printf "%.2f", $1 ? worst / $1 : 0 }'
 }
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac

@@ -204,12 +204,12 @@ final class LeaderCalls implements AutoCloseable {
     CompletableFuture<RaftClientReply> sent = forwarding.sendRequestAsyncUnordered(request);
     // After an error the stream is unusable, and the next request opens a new one. Closing the old
     // stream can take a while, and the caller of this attempt need not wait for it.
-    sent.exceptionallyAsync(
-        failure -> {
-          forwarding.handleException(leader, failure, true);
-          return null;
-        },
-        background);
+    sent.whenComplete(
+        (reply, failure) -> {
+          if (failure != null) {
+            background.execute(() -> forwarding.handleException(leader, failure, true));
+          }
+        });
     return sent;
   }
 
