@@ -343,6 +343,8 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- It does not declare that it is thread-safe, but it writes its one file for this POM, before the modules are
+           built side by side. So .mvn/jvm.config silences the warning that each module would get. -->
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.3.0</version>
