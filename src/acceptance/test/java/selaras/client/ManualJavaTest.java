@@ -35,11 +35,13 @@ final class ManualJavaTest {
       import static selaras.client.LockSpec.exclusive;
       import java.time.Duration;
       import java.util.List;
+      import java.util.Map;
       import java.util.Optional;
       import java.util.concurrent.Executors;
       import java.util.logging.Logger;
       import selaras.client.*;
       import selaras.client.exceptions.*;
+      import selaras.client.value.*;
       import selaras.localnode.LocalNode;
 
       abstract class Example%s {
