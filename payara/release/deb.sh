@@ -40,9 +40,11 @@ changelog | gzip -9n >$root/usr/share/doc/selaras/changelog.gz
 mkdir -p $root/usr/share/bash-completion/completions
 "$release/bin/selaras" completion | sed 1d >$root/usr/share/bash-completion/completions/selaras
 rm -r $root/usr/share/selaras/conf $root/usr/share/selaras/systemd
+ln -s /etc/selaras $root/usr/share/selaras/conf     # where the command looks for the settings outside the service
 ln -s ../share/selaras/bin/selaras $root/usr/bin/selaras
 cp payara/release/debian/* $root/DEBIAN/
-sed -i "s/^Version:.*/Version: $version/" $root/DEBIAN/control
+sed -i "s/^Version:.*/Version: $version\nInstalled-Size: $(du -sk $root | cut -f1)/" $root/DEBIAN/control
+(cd $root && find lib usr -type f -exec md5sum {} + >DEBIAN/md5sums)    # for dpkg --verify
 chmod 755 $root/DEBIAN/p*
 chmod 640 $root/etc/selaras/selaras.conf
 # fast compression, since nearly all of it is compressed already

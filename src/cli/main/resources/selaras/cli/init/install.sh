@@ -68,6 +68,17 @@ install_node() {
   [ -z "$NODE_UNIT" ] || [ -e $UNITS/selaras.service ] || install -m 644 "$NODE_UNIT" $UNITS
 }
 
+# systemd calls a service started as soon as it has a process, even if that ends at once.
+check_services() {
+  sleep 5
+  for unit in $SERVICES; do
+    if ! systemctl --quiet is-active "$unit" || [ "$(systemctl show --value -p NRestarts "$unit")" != 0 ]; then
+      journalctl --no-pager -n 10 -u "$unit" >&2 || true
+      fail "the files are installed, but $unit does not stay up. Mend the cause; systemd starts it again by itself"
+    fi
+  done
+}
+
 NODE_FILES='tokens ca.crt node.crt node.key redis.password sentinel.password' SERVICES=selaras
 umask 022
 find_selaras
@@ -77,5 +88,6 @@ check_machine
 install_node
 systemctl daemon-reload
 for unit in $SERVICES; do systemctl enable --now "$unit"; done
+check_services
 echo 'Started. The cluster begins when all its machines run; "selaras wait-ready" waits for that.'
 echo 'You can delete this folder now.'

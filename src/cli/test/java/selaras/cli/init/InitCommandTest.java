@@ -38,7 +38,9 @@ final class InitCommandTest {
       id() { [ "$1" = -u ] && echo 0; }
       ip() { case $* in *10.0.0.12) echo found ;; esac; }
       useradd() { :; }
-      systemctl() { echo "systemctl $*"; }
+      systemctl() { case $* in show*sentinel) cat $ROOT/restarts ;; show*) echo 0 ;; *) echo "systemctl $*" ;; esac; }
+      journalctl() { echo "journalctl $*"; }
+      sleep() { :; }
       install() { command install $(echo " $*" | sed 's/ -o [^ ]*//'); }
       """;
 
@@ -193,19 +195,36 @@ final class InitCommandTest {
     assertThat(out).doesNotExist();
   }
 
-  @Test
-  void install_putsTheFilesInPlaceOnce_andOnlyOnItsMachine() throws Exception {
+  /** Makes the directory of the test a machine with the release and Redis. */
+  private void prepareMachine(int restartsOfSentinel) throws IOException {
     Path conf = Files.createDirectories(directory.resolve("opt/selaras/conf"));
     Files.copy(Path.of("payara/release/selaras.conf"), conf.resolve("selaras.conf"));
     program("opt/selaras/bin/selaras", "");
     program("opt/selaras/systemd/selaras.service", "");
     program("bin/redis-server", "echo Redis server v=7.0.15");
-    Path units = Files.createDirectories(directory.resolve("etc/systemd/system"));
+    Files.createDirectories(directory.resolve("etc/systemd/system"));
+    Files.writeString(directory.resolve("restarts"), restartsOfSentinel + "\n");
+  }
+
+  @Test
+  void install_ofAServiceThatDoesNotStayUp_failsWithItsLog() throws Exception {
+    prepareMachine(2);
+    assertThat(install("node-2"))
+        .contains("-u selaras-sentinel\n", "selaras-sentinel does not stay up")
+        .doesNotContain("Started");
+  }
+
+  @Test
+  void install_putsTheFilesInPlaceOnce_andOnlyOnItsMachine() throws Exception {
+    prepareMachine(0);
+    Path conf = directory.resolve("opt/selaras/conf");
+    Path units = directory.resolve("etc/systemd/system");
 
     assertThat(install("node-1")).contains("not an address of this machine");
     assertThat(units).isEmptyDirectory();
     assertThat(install("node-2"))
-        .contains("--now selaras-redis\n", "--now selaras-sentinel\n", "--now selaras\n");
+        .contains(
+            "--now selaras-redis\n", "--now selaras-sentinel\n", "--now selaras\n", "Started");
 
     assertThat(conf.resolve("selaras.conf")).hasContent(read("node-2/selaras.conf"));
     assertThat(conf.toFile().list())
