@@ -39,17 +39,23 @@ final class ClusterSurvey {
    * Asks the nodes.
    *
    * @param timeout how long to wait at most
-   * @param afterFirst how long to wait for the others when one node has answered
+   * @param afterFirst how long to wait for silent nodes when the others have told all that they
+   *     know. A node that has told its health is not silent, and its status has the whole timeout.
    */
   static ClusterSurvey take(
       ConnectionOptions options, String healthPath, Duration timeout, Duration afterFirst) {
     ClusterSurvey survey = new ClusterSurvey(new NodeCalls(options, timeout), healthPath);
     options.nodes().forEach(address -> survey.ask(address, ""));
     long begun = System.nanoTime();
-    long limit = timeout.toNanos();
-    while (System.nanoTime() - begun < limit && !survey.isComplete()) {
-      if (survey.reports.stream().anyMatch(NodeReport::hasAnswered)) {
-        limit = Math.min(limit, System.nanoTime() - begun + afterFirst.toNanos());
+    long lastBusy = begun;
+    while (System.nanoTime() - begun < timeout.toNanos()) {
+      boolean isBusy = !survey.awaitsOnlySilentNodes();
+      if (survey.isComplete()) {
+        break;
+      } else if (isBusy) {
+        lastBusy = System.nanoTime();
+      } else if (System.nanoTime() - lastBusy >= afterFirst.toNanos()) {
+        break;
       }
       ClusterCalls.pause(LOOK_AGAIN);
     }
@@ -62,6 +68,11 @@ final class ClusterSurvey {
     Thread thread = new Thread(() -> report.collect(calls, healthPath), "selaras-survey");
     thread.setDaemon(true);
     thread.start();
+  }
+
+  private boolean awaitsOnlySilentNodes() {
+    List<NodeReport> answered = reports.stream().filter(NodeReport::hasAnswered).toList();
+    return !answered.isEmpty() && answered.stream().allMatch(NodeReport::isComplete);
   }
 
   /** Asks the members that have become known, and returns whether no more is to be expected. */

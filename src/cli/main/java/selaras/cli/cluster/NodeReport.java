@@ -22,6 +22,7 @@ final class NodeReport {
   private volatile CommandFailure refusal;
   private volatile String silence = "no answer in time";
   private volatile boolean complete;
+  private volatile boolean statusMissing;
 
   NodeReport(URI address, String knownAs) {
     this.address = address;
@@ -35,14 +36,16 @@ final class NodeReport {
       if (!checks.body().has("checks")) {
         throw new IOException(checks.asFailure().getMessage());
       }
+      statusMissing = calls.mayAuthenticateAt(address);
       health = checks.body();
-      if (calls.mayAuthenticateAt(address)) {
+      if (statusMissing) {
         NodeCalls.NodeResponse answer = calls.get(address, "/status");
         if (answer.status() == 200) {
           status = answer.body();
         } else if (answer.status() == 401 || answer.status() == 403) {
           refusal = answer.asFailure();
         }
+        statusMissing = answer.status() != 200 && refusal == null;
       }
     } catch (UnknownHostException e) {
       silence = "unknown host";
@@ -55,6 +58,11 @@ final class NodeReport {
 
   boolean isComplete() {
     return complete;
+  }
+
+  /** Returns whether the node was asked for its status, and has neither told nor refused it. */
+  boolean isStatusMissing() {
+    return statusMissing;
   }
 
   boolean hasAnswered() {

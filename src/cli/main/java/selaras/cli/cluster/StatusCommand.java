@@ -52,14 +52,14 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private static JsonObject describe(NodeReport report) {
-    boolean isLate = report.hasAnswered() && !report.isComplete();
+    boolean isLate = report.isStatusMissing();
     Optional<String> problem =
         report
             .problem()
             .or(
                 () ->
                     isLate
-                        ? Optional.of("serves locks; no word on Redis in time")
+                        ? Optional.of("serves locks, but has not told its status")
                         : Optional.empty());
     JsonObject node =
         JsonFields.of(
