@@ -8,7 +8,7 @@ CLI_JAR=$HOME_DIR/bin/selaras-cli.jar
 # with their secrets, must not get into the environment of a command that runs under a lock.
 local_settings() (
   local name CONF=${SELARAS_CONF:-$HOME_DIR/conf/selaras.conf}
-  [ ! -e "$CONF" ] || [ -r "$CONF" ] || exit 0
+  if [ -e "$CONF" ] && [ ! -r "$CONF" ]; then say "-Dselaras.local.UNREADABLE=$CONF" && exit 0; fi
   load_settings
   for name in CONF CLUSTER_NODES NODE_PORT SECURITY_MODE SECURITY_OPEN_REMOTE SECURITY_TOKENS_FILE \
     API_BIND_HOST API_TLS_CERTIFICATE API_TLS_PORT RAFT_TLS_AUTHORITY; do
@@ -31,7 +31,7 @@ needs_local_settings() {
 run_cli() {
   local line settings='' home=${JAVA_HOME:-}
   local options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -XX:+DisplayVMOutputToStderr -Xss1m
-    "-Dselaras.local.SCRIPT=$SELF")
+    -Xlog:disable -Xlog:all=warning:stderr "-Dselaras.local.SCRIPT=$SELF")
   [ -e "$CLI_JAR" ] || fail "the command line is not built; run: mvn -Dquick -pl :selaras-cli -am package"
   if needs_local_settings "$@"; then
     settings=$(local_settings) || fail 'correct the settings, or name the nodes with --nodes or SELARAS_NODES'
@@ -41,9 +41,9 @@ run_cli() {
   done <<<"$settings"
   JAVA_HOME=$home find_java
   # without a locale, as under cron, Java reads only ASCII from its arguments
-  case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
-    C | POSIX) options+=("-Dselaras.LC_ALL=${LC_ALL:-}") && export LC_ALL=C.UTF-8 ;;
-  esac
+  if lacks_locale; then options+=("-Dselaras.LC_ALL=${LC_ALL:-}") && export LC_ALL=C.UTF-8; fi
+  # Java would take the first file that it opens for an input that is closed
+  { true 3<&0; } 2>/dev/null || exec </dev/null
   export HOSTNAME       # the client names the holder of a lock by it
   exec "$JAVA" "${options[@]}" -jar "$CLI_JAR" "$@"
 }

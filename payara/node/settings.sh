@@ -15,7 +15,13 @@ load_settings() {
   [ -n "${NODE_PORT:-}" ] || NODE_PORT=$(own_port)
   case ${LOG_FORMAT:-text} in text | json) ;; *) refuse LOG_FORMAT "log.format must be text or json: $LOG_FORMAT" ;; esac
   # without a locale, as under systemd, Java reads only ASCII from its environment
-  case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) is_ascii "$(env)" || export LC_ALL=C.UTF-8 ;; esac
+  if lacks_locale && ! is_ascii "$(env)"; then export LC_ALL=C.UTF-8; fi
+}
+
+# lacks_locale: whether none is set, or one that this machine does not have, as ssh brings it along
+lacks_locale() {
+  case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) return 0 ;; esac
+  [ -n "$(locale 2>&1 >/dev/null)" ]
 }
 
 is_ascii() {

@@ -8,6 +8,7 @@ import com.google.gson.JsonParser;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -288,6 +289,24 @@ final class CommandsIT {
       assertThat(status.out()).contains("leader");
       assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(4));
     }
+  }
+
+  @Test
+  void backup_thatTheDiskRefuses_namesTheFile_andLeavesNothing() throws Exception {
+    String script = "(ulimit -f 0; selaras backup save copy; echo $?) 2>&1 | cat; ls -A";
+    assertThat(Shell.run(directory, script))
+        .containsExactly("error: cannot write copy: File too large", "1", "selaras");
+  }
+
+  @Test
+  void settingsThatMayNotBeRead_areNamedWhenNoNodeAnswers() {
+    Properties local = new Properties();
+    local.setProperty("selaras.local.UNREADABLE", "/etc/selaras/selaras.conf");
+    local.setProperty("selaras.local.NODE_PORT", "" + Ports.free(1));
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    Terminal terminal = new Terminal(InputStream.nullInputStream(), text, text, () -> false);
+    new SelarasCommand(terminal, Map.of(), new LocalSettings(local)).run("status");
+    assertThat(text.toString(UTF_8)).contains("You may not read /etc/selaras/selaras.conf");
   }
 
   @Test

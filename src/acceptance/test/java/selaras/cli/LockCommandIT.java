@@ -49,6 +49,32 @@ final class LockCommandIT {
   }
 
   @Test
+  void command_runsWithAMissingLocaleAndAClosedInput_andItsOwnFailureEndsNoChild()
+      throws Exception {
+    String script =
+        """
+        LANG=xx_YY.UTF-8 selaras lock $N -- sh -c 'echo $1; head -c 9 | wc -c
+          sleep 170 >/dev/null 2>&1 & echo $! >child; exit 255' - $'\\xc3\\xa4' <&-
+        echo $?; runs child && kill $(cat child) && echo left
+        """;
+    assertThat(run(script)).containsExactly("\u00e4", "0", "255", "left");
+  }
+
+  /** A terminal stops the whole job in this way if it reads in the background. */
+  @Test
+  void stoppedJob_isEndedBeforeTheNextHolder() throws Exception {
+    String script =
+        """
+        selaras lock $N --lease 3s --kill-after 1s -- bash job 2>/dev/null & holder=$!
+        await test -s started
+        kill -TTIN -- -$holder
+        selaras lock $N --wait 2m -- bash -c 'any_runs; echo next'
+        kill -KILL -- -$holder
+        """;
+    assertThat(run(STUBBORN + script)).containsExactly("next");
+  }
+
+  @Test
   void lock_isRenewed_keepsOthersOut_andPassesSignalsOn() throws Exception {
     String script =
         """
@@ -58,7 +84,7 @@ final class LockCommandIT {
         selaras lock $N --shared -- echo wrong 2>/dev/null; echo $?
         selaras lock $N --wait forever -- echo wrong & waiter=$!
         await sh -c 'selaras locks show $N | grep waits'
-        kill $waiter; wait $waiter; echo $?
+        kill -USR1 $waiter; kill $waiter; wait $waiter; echo $?
         for s in HUP INT USR1; do kill -$s $holder; await test -e $s; done
         kill $holder; wait $holder; echo $?
         selaras lock $N -- echo free

@@ -34,13 +34,27 @@ final class ReceiveCommandIT {
         selaras queue define $N --max-deliveries 1 >/dev/null
         printf 'bad\\nslow\\nlater\\n' | selaras queue send $N >/dev/null
         selaras queue receive $N -- sh -c 'read m; [ $m = slow ] || { echo no good >&2; exit 4; }
-          touch started; until [ -e go ]; do sleep 0.1; done; echo done $m' 2>errors & worker=$!
+          trap "touch usr1" USR1; touch started; until [ -e go ]; do sleep 0.1; done; echo done $m' 2>errors & worker=$!
         await test -e started
+        kill -USR1 $worker; await test -e usr1
         kill $worker; await grep 'second signal' errors; touch go; wait $worker; echo $?
         selaras queue dead $N --json | grep -c '"error":"exit status 4: no good"'
         selaras queue receive $N --wait 0 --workers 2 -- cat
         """;
     assertThat(Shell.run(directory, script)).containsExactly("done slow", "143", "1", "later");
+  }
+
+  @Test
+  void receive_endsAtASignal_whileNobodyReadsItsOutput() throws Exception {
+    String script =
+        """
+        printf '%0200000d' 0 | selaras queue send $N >/dev/null
+        mkfifo pipe; exec 3<>pipe
+        selaras queue receive $N >pipe & echo $! >receiver
+        read -r -n 1 <&3
+        kill $!; await ended receiver; wait $!; echo $?
+        """;
+    assertThat(Shell.run(directory, script)).containsExactly("143");
   }
 
   @Test

@@ -155,6 +155,13 @@ public final class SelarasCommand {
     if (failure.status() != ExitStatus.OUTPUT_CLOSED) {
       terminal.error(failure.getMessage());
     }
+    if (failure.status() == ExitStatus.UNAVAILABLE || failure.status() == ExitStatus.NOT_ALLOWED) {
+      local
+          .unreadableFile()
+          .ifPresent(
+              file ->
+                  terminal.note("You may not read " + file + ", so it was not used. Try sudo."));
+    }
     return failure.status();
   }
 }

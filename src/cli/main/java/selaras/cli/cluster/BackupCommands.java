@@ -3,14 +3,12 @@ package selaras.cli.cluster;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.gson.JsonObject;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import picocli.CommandLine.Command;
@@ -110,20 +108,11 @@ public final class BackupCommands {
     if (Files.exists(file) && !Files.isRegularFile(file)) {
       throw CommandFailure.usage(file + " is not a regular file");
     }
-    Path part;
-    try {
-      part = Files.createTempFile(file.toAbsolutePath().getParent(), ".selaras-", ".part");
-    } catch (IOException e) {
-      throw CommandFailure.ofFile(file, "write", e);
-    }
-    try (FileOutputStream out = new FileOutputStream(part.toFile())) {
+    try (AtomicFile out = new AtomicFile(file)) {
       out.write(firstLine.getBytes(US_ASCII));
       JsonObject facts = BackupFormat.copy(backup, out, source);
-      out.getFD().sync();
-      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+      out.complete();
       return facts;
-    } finally {
-      Files.deleteIfExists(part);
     }
   }
 }

@@ -36,6 +36,11 @@ public final class LocalSettings {
     return get("SCRIPT");
   }
 
+  /** Returns the file of the settings, if it was needed and this user may not read it. */
+  public Optional<String> unreadableFile() {
+    return get("UNREADABLE");
+  }
+
   /** Returns the file with the digests of the tokens that the node accepts. */
   public Optional<Path> digestsFile() {
     return get("SECURITY_TOKENS_FILE").map(Path::of);

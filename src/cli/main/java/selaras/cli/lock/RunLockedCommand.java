@@ -88,6 +88,7 @@ public final class RunLockedCommand implements Callable<Integer> {
           "--at-least goes with neither --wait nor --shared, which would run the job twice");
     }
     Signals.onEnding(this::onEndingSignal);
+    Signals.on("USR1", this::passOn);
     try (Selaras client = cluster.connect(options.lease())) {
       long asked = System.nanoTime();
       Optional<HeldLock> granted = acquire(client);
@@ -154,7 +155,6 @@ public final class RunLockedCommand implements Callable<Integer> {
       }
       started = program = new GuardedProgram(builder, lock::timeLeft, options.grace());
     }
-    Signals.on("USR1", started::signal);
     lock.onLost(reason -> started.expire());
     watchForRevocation(client, lock, started);
     int status = started.await();
@@ -190,6 +190,12 @@ public final class RunLockedCommand implements Callable<Integer> {
 
   private synchronized String endingSignal() {
     return endingSignal;
+  }
+
+  private synchronized void passOn(String signal) {
+    if (program != null) {
+      program.signal(signal);
+    }
   }
 
   private synchronized void onEndingSignal(String signal) {

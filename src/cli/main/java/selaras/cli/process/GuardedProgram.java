@@ -136,7 +136,7 @@ public final class GuardedProgram {
     } while (!program.waitFor(REPORT_MILLIS, TimeUnit.MILLISECONDS));
     expired |= lease.get().isZero();
     int status = program.exitValue();
-    tell(expired || toldToEnd || status > ExitStatus.SIGNALLED ? "end" : "leave");
+    tell(expired || toldToEnd || ExitStatus.isOfSignal(status) ? "end" : "leave");
     watchdog.waitFor();
     return status;
   }

@@ -70,7 +70,7 @@ final class MessageProgram {
     try {
       int status = program.await();
       copier.join(ERROR_MILLIS);
-      if (status > ExitStatus.SIGNALLED && stopping.getAsBoolean()) {
+      if (ExitStatus.isOfSignal(status) && stopping.getAsBoolean()) {
         message.giveBackUntried();
         return false;
       }

@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
@@ -48,6 +49,7 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
   private static final int MAX_WORKERS = 100;
   private static final int MAX_BATCH = 100;
   private static final Duration MAX_POLL = Duration.ofSeconds(5);
+  private static final Duration MAX_LAST_WRITE = Duration.ofSeconds(3);
 
   private final Terminal terminal;
   private final ClusterCalls cluster;
@@ -105,16 +107,26 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
             settings,
             this);
     Signals.onEnding(this::onSignal);
+    Signals.on("USR1", program::signal);
     lastWork = System.nanoTime();
     loop.wake();
     try {
       end.join();
     } finally {
       loop.stop();
-      loop.allSettled().join();
+      awaitEnd(loop.allSettled());
       threads.shutdown();
     }
     return exitStatus();
+  }
+
+  /** Waits for all commands, but only briefly for an output that nobody reads. */
+  private void awaitEnd(CompletableFuture<?> settled) {
+    if (command.isEmpty() && signal != null) {
+      settled.completeOnTimeout(null, MAX_LAST_WRITE.toMillis(), TimeUnit.MILLISECONDS).join();
+    } else {
+      settled.join();
+    }
   }
 
   private void checkOptions() {

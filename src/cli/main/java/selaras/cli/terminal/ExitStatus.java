@@ -21,5 +21,12 @@ public final class ExitStatus {
   /** The status of a program that SIGPIPE has ended, since its reader has gone. */
   public static final int OUTPUT_CLOSED = SIGNALLED + 13;
 
+  private static final int LAST_SIGNAL = 64;
+
   private ExitStatus() {}
+
+  /** Returns whether a signal may have caused a status. The 255 of ssh, for example, is its own. */
+  public static boolean isOfSignal(int status) {
+    return status > SIGNALLED && status <= SIGNALLED + LAST_SIGNAL;
+  }
 }

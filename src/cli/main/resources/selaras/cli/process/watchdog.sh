@@ -12,7 +12,7 @@
 #   end              end the program and its processes
 #   leave            the program has ended by itself; what it has left in the background stays
 
-trap '' HUP INT QUIT TERM TSTP USR1 PIPE
+trap '' HUP INT QUIT TERM TSTP TTIN TTOU USR1 USR2 PIPE
 marker=$1 grace=$2 program='' seconds=60
 known=' '       # PID:START of each process of the program; the time of its start tells it from a later one with its pid
 
