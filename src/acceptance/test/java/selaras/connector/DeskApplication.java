@@ -37,13 +37,9 @@ record DeskApplication(Api node) {
     node.post(1, "/queue/produce/desk-shelf", "{\"message\":\"book\"}").ok();
     awaitSubscriptions();
 
-    assertThat(
-            answersTo(
-                11, "injected", "plain", "guest", "kept", "classic", "receive", "ask", "publish"))
+    assertThat(answersTo(9, "injected", "guest", "kept", "classic", "receive", "ask", "publish"))
         .containsExactlyInAnyOrder(
             "injected 2 true",
-            "plain 1",
-            "plain 2",
             "guest 2",
             "kept 2",
             "classic 2 desk",
@@ -55,6 +51,11 @@ record DeskApplication(Api node) {
     Eventually.holds("the book is acknowledged", () -> messagesIn("desk-shelf") == 0);
     assertThat(node.get(1, "/queue/consume/desk?ack=auto").ok().string("message"))
         .isEqualTo("not selected");
+  }
+
+  /** Asserts that a factory without transactions also sends in one that is rolled back. */
+  void sendsOutsideOfTransactions() {
+    assertThat(answersTo(2, "plain")).containsExactly("plain 1", "plain 2");
   }
 
   /** Waits for both beans of the topic. Servers of earlier tests may have left subscriptions. */

@@ -79,6 +79,7 @@ class MessageDrivenBeanIT {
   @Test
   void applicationOfJms_withoutAnyConfiguration_works() {
     new DeskApplication(cluster.api()).carriesOutAllCommands();
+    new DeskApplication(cluster.api()).sendsOutsideOfTransactions();
   }
 
   @Test

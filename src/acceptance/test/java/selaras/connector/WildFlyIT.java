@@ -43,6 +43,7 @@ class WildFlyIT {
 
       new Questions(node.api()).areAnsweredByCommittedTransactions();
       new DeskApplication(node.api()).carriesOutAllCommands();
+      new DeskApplication(node.api()).sendsOutsideOfTransactions();
     }
   }
 
