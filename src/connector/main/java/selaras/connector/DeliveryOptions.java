@@ -18,13 +18,17 @@ import selaras.client.messaging.TypedProperties;
  * @param trace the trace context with the members {@code traceparent} and {@code tracestate}; if it
  *     is empty, the message gets that of the sending thread, as OpenTelemetry knows it
  * @param properties the typed properties, which filters of topics read and the consumer gets
+ * @param priority from 0 to 9; a message overtakes all waiting ones with a lower priority
+ * @param timeToLive the time after which the message is no longer delivered; zero for no limit
  */
 public record DeliveryOptions(
     Optional<String> key,
     Duration delay,
     Optional<String> dedupId,
     Map<String, String> trace,
-    Map<String, Object> properties) {
+    Map<String, Object> properties,
+    int priority,
+    Duration timeToLive) {
   private static final DeliveryOptions DEFAULTS =
       new DeliveryOptions(Optional.empty(), Duration.ZERO, Optional.empty());
 
@@ -34,15 +38,16 @@ public record DeliveryOptions(
     Objects.requireNonNull(dedupId, "dedupId");
     trace = Map.copyOf(trace);
     properties = TypedProperties.copyOf(properties);
+    MessageOptions.check(priority, timeToLive);
     if (delay.isNegative()) {
       throw new IllegalArgumentException("delay: " + delay + "; must not be negative");
     }
   }
 
-  /** Creates options without properties. */
+  /** Creates options without properties and a time to live, and with the default priority. */
   public DeliveryOptions(
       Optional<String> key, Duration delay, Optional<String> dedupId, Map<String, String> trace) {
-    this(key, delay, dedupId, trace, Map.of());
+    this(key, delay, dedupId, trace, Map.of(), MessageOptions.DEFAULT_PRIORITY, Duration.ZERO);
   }
 
   /** Creates options without a trace context. */
@@ -57,17 +62,19 @@ public record DeliveryOptions(
 
   /** Returns a copy with a key. */
   public DeliveryOptions withKey(String key) {
-    return new DeliveryOptions(Optional.of(key), delay, dedupId, trace, properties);
+    return new DeliveryOptions(
+        Optional.of(key), delay, dedupId, trace, properties, priority, timeToLive);
   }
 
   /** Returns a copy with a delay. */
   public DeliveryOptions withDelay(Duration delay) {
-    return new DeliveryOptions(key, delay, dedupId, trace, properties);
+    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
   }
 
   /** Returns a copy with a deduplication id. */
   public DeliveryOptions withDedupId(String dedupId) {
-    return new DeliveryOptions(key, delay, Optional.of(dedupId), trace, properties);
+    return new DeliveryOptions(
+        key, delay, Optional.of(dedupId), trace, properties, priority, timeToLive);
   }
 
   /**
@@ -75,7 +82,7 @@ public record DeliveryOptions(
    * the message gets the context of the sending thread.
    */
   public DeliveryOptions withTrace(Map<String, String> trace) {
-    return new DeliveryOptions(key, delay, dedupId, trace, properties);
+    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
   }
 
   /**
@@ -91,10 +98,29 @@ public record DeliveryOptions(
   /** Returns a copy with more properties; see {@link #withProperty}. */
   public DeliveryOptions withProperties(Map<String, ?> more) {
     return new DeliveryOptions(
-        key, delay, dedupId, trace, TypedProperties.merged(properties, more));
+        key, delay, dedupId, trace, TypedProperties.merged(properties, more), priority, timeToLive);
+  }
+
+  /**
+   * Returns a copy with a priority. The default is 4, and 9 is the most urgent.
+   *
+   * @throws IllegalArgumentException if it is not from 0 to 9
+   */
+  public DeliveryOptions withPriority(int priority) {
+    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
+  }
+
+  /**
+   * Returns a copy with a time to live, after which the message is removed unless a consumer has
+   * it. Zero means no limit.
+   *
+   * @throws IllegalArgumentException if it is negative
+   */
+  public DeliveryOptions withTimeToLive(Duration timeToLive) {
+    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
   }
 
   MessageOptions toMessageOptions() {
-    return new MessageOptions(key, delay, dedupId, trace, properties);
+    return new MessageOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
   }
 }
