@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import selaras.connector.Overseer.Report;
+import selaras.connector.desk.Edges;
 import selaras.connector.desk.Mapped;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
@@ -59,6 +63,7 @@ class MessageDrivenBeanIT {
                 overseer.address()),
             "target/selaras.rar",
             BeanServer.pack("desk.war", DeskApplication.classes()),
+            BeanServer.pack("edges.war", Edges.class, Edges.Ending.class, Edges.Apart.class),
             BeanServer.pack("old.war", Mapped.class));
   }
 
@@ -80,6 +85,29 @@ class MessageDrivenBeanIT {
   void applicationOfJms_withoutAnyConfiguration_works() {
     new DeskApplication(cluster.api()).carriesOutAllCommands();
     new DeskApplication(cluster.api()).sendsOutsideOfTransactions();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "failed, 1 outside;1 refused;2 outside;2 inside",
+    "ending, 2 before;2 after",
+    "suspended, 1 new;1 none;2 new;2 none;2 before;2 after",
+    "unshareable, 2"
+  })
+  void applicationOfJms_sendsAtTheEdgesOfATransaction_onlyItsOwnPartIsRolledBack(
+      String command, String answers) {
+    List<String> expected = Stream.of(answers.split(";")).map(it -> command + " " + it).toList();
+    cluster.api().post(1, "/queue/produce/edges", "{\"message\":\"%s\"}".formatted(command)).ok();
+
+    List<String> got = new ArrayList<>();
+    Eventually.holds(
+        () -> "the answers are " + expected + ", and not " + got,
+        BOUND,
+        () -> {
+          got.addAll(Questions.take(cluster.api(), Edges.ANSWERS));
+          return got.containsAll(expected);
+        });
+    assertThat(got).containsExactlyInAnyOrderElementsOf(expected);
   }
 
   @Test

@@ -57,6 +57,9 @@ final class ActiveBean {
       open();
     } catch (RetryableUnavailableException e) {
       retry(e);
+    } catch (ResourceException | RuntimeException e) {
+      stop(); // the container does not deactivate a bean whose activation has failed
+      throw e;
     } finally {
       lock.unlock();
     }

@@ -3,6 +3,7 @@ package selaras.connector;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.lang.System.Logger.Level;
 import java.util.function.Supplier;
 import selaras.client.messaging.MessageLease;
 
@@ -11,6 +12,7 @@ import selaras.client.messaging.MessageLease;
  * different threads may use it one after the other.
  */
 final class Endpoint implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(Endpoint.class.getName());
   private static final long CREATION_MILLIS = 10_000;
 
   private final MessageEndpoint endpoint;
@@ -124,8 +126,13 @@ final class Endpoint implements AutoCloseable {
     return usable;
   }
 
+  /** Does not throw, so that the other endpoints and the subscription of the bean end too. */
   @Override
   public void close() {
-    endpoint.release();
+    try {
+      endpoint.release();
+    } catch (RuntimeException e) {
+      LOG.log(Level.WARNING, "the container has failed to release an endpoint", e);
+    }
   }
 }

@@ -37,6 +37,11 @@ final class LocalSendingTransaction implements LocalTransaction {
     return current != null;
   }
 
+  /** Returns the branch of the transaction, or null if none has begun. */
+  Branch branch() {
+    return current;
+  }
+
   /** Returns whether this transaction belongs to one that is not the caller's. */
   boolean isOfAnotherTransaction() {
     return isActive() && caller.hasLeft(begunBy);

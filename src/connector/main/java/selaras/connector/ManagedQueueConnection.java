@@ -20,6 +20,7 @@ import javax.transaction.xa.XAResource;
 import selaras.client.http.Answer;
 import selaras.client.http.NoAnswerException;
 import selaras.client.messaging.MessageLease;
+import selaras.client.messaging.TransactionalQueues;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
 import selaras.client.xa.Branch;
 import selaras.client.xa.TransactedCalls;
@@ -36,6 +37,7 @@ final class ManagedQueueConnection implements ManagedConnection {
   private final LocalSendingTransaction local;
   private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
   private final Set<ConnectionHandle> handles = ConcurrentHashMap.newKeySet();
+  private volatile boolean isTransactional;
   private volatile boolean isDestroyed;
   private PrintWriter log;
 
@@ -61,6 +63,23 @@ final class ManagedQueueConnection implements ManagedConnection {
   /** Returns whether this connection belongs to the resource manager with these branches. */
   boolean shares(ConcurrentMap<String, Branch> others) {
     return branches == others;
+  }
+
+  /**
+   * The transaction of a connection. It takes further work even after the connection was closed.
+   */
+  record Joined(Branch branch, TransactionalQueues queues) {}
+
+  /** Returns the transaction in which the container has enlisted this connection, or null. */
+  Joined joined() {
+    Branch global = transaction.branch();
+    Branch branch = global == null ? local.branch() : global;
+    return branch == null ? null : new Joined(branch, calls.get().queues());
+  }
+
+  /** Returns false if the container has never asked for a way to enlist this connection. */
+  boolean isTransactional() {
+    return isTransactional;
   }
 
   /** Adds a message to the transaction of this connection. Returns false if it has none. */
@@ -194,11 +213,13 @@ final class ManagedQueueConnection implements ManagedConnection {
 
   @Override
   public XAResource getXAResource() {
+    isTransactional = true;
     return transaction;
   }
 
   @Override
   public LocalTransaction getLocalTransaction() {
+    isTransactional = true;
     return local;
   }
 

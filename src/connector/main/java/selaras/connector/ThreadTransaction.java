@@ -34,9 +34,25 @@ final class ThreadTransaction {
     return Optional.ofNullable(known);
   }
 
-  /** Returns whether this thread has a transaction, in any state. */
+  /**
+   * Returns whether the work of this thread belongs to a transaction. A committed one does not
+   * count: the thread still has it while the container tells its listeners, which may send.
+   */
   boolean exists() {
-    return status() != Status.STATUS_NO_TRANSACTION;
+    int status = status();
+    return status != Status.STATUS_NO_TRANSACTION && status != Status.STATUS_COMMITTED;
+  }
+
+  /** Keeps a value until the transaction ends, if it is active. */
+  void keep(Object key, Object value) {
+    if (isActive()) {
+      known.putResource(key, value);
+    }
+  }
+
+  /** Returns what was kept in the transaction, or null. Nothing is found unless it is active. */
+  Object kept(Object key) {
+    return isActive() ? known.getResource(key) : null;
   }
 
   /** Returns whether this thread has a transaction that can be committed. */

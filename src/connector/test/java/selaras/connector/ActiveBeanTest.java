@@ -13,8 +13,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import selaras.testing.Eventually;
 
 /** Tests that a bean keeps its subscription open. Its node never responds. */
 class ActiveBeanTest {
@@ -68,6 +70,43 @@ class ActiveBeanTest {
 
     adapter.endpointDeactivation(container, bean);
     assertThat(closed).hasValue(2);
+  }
+
+  private BeanProperties subscribing(Consumer<BeanProperties> afterwards) {
+    BeanProperties bean =
+        new BeanProperties() {
+          @Override
+          protected Feed feed(MessageEndpointFactory factory) {
+            return (client, onLoss) -> {
+              afterwards.accept(this);
+              return new Feed.Open("own", null, BeanMethod.of(factory), closed::incrementAndGet);
+            };
+          }
+        };
+    bean.setResourceAdapter(adapter);
+    return bean;
+  }
+
+  @Test
+  void activation_failsAfterTheSubscription_endsIt() {
+    BeanProperties bean = subscribing(its -> its.setMaxConcurrency("none"));
+
+    assertThatThrownBy(() -> adapter.endpointActivation(container, bean))
+        .hasMessageContaining("maxConcurrency");
+    assertThat(closed).hasValue(1);
+  }
+
+  @Test
+  void deactivation_containerFailsToReleaseEndpoints_endsAll() throws ResourceException {
+    BeanProperties bean = subscribing(its -> {});
+    container.throwsOnRelease = true;
+    adapter.endpointActivation(container, bean);
+    Eventually.holds("it has endpoints", () -> container.endpoints.get() > 1);
+
+    adapter.endpointDeactivation(container, bean);
+
+    assertThat(closed).hasValue(1);
+    assertThat(container.endpoints).hasValue(0);
   }
 
   @Test

@@ -39,6 +39,9 @@ final class ContainerInMemory implements BootstrapContext, WorkManager, MessageE
    */
   volatile boolean throwsWhenDone;
 
+  /** Whether an endpoint throws after it was released. */
+  volatile boolean throwsOnRelease;
+
   /** The transaction of all threads. */
   final TransactionInMemory transaction = new TransactionInMemory();
 
@@ -110,6 +113,9 @@ final class ContainerInMemory implements BootstrapContext, WorkManager, MessageE
     @Override
     public void release() {
       endpoints.decrementAndGet();
+      if (throwsOnRelease) {
+        throw new IllegalStateException("the application has stopped");
+      }
     }
   }
 

@@ -98,7 +98,7 @@ public final class Branch {
   }
 
   /** Adds a task that runs before the received messages are given back, once. */
-  synchronized void beforeRedelivery(Runnable task) {
+  public synchronized void beforeRedelivery(Runnable task) {
     beforeRedelivery.add(task);
   }
 

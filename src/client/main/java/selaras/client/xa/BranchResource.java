@@ -63,6 +63,11 @@ public class BranchResource implements QueueXaResource {
     return current != null;
   }
 
+  /** Returns the branch in which the connection works now, or null. */
+  public Branch branch() {
+    return current;
+  }
+
   /** Returns whether the latest branch of this connection has failed or was rolled back. */
   public boolean hasFailed() {
     Branch branch = latest;

@@ -8,8 +8,13 @@ import selaras.client.messaging.TransactionalQueues.Outgoing;
 import selaras.connector.Enlistment;
 import selaras.jms.transaction.SessionTransaction;
 
-/** Has a session work in the transaction that the calling thread has in the container, if any. */
-record CallerTransaction(Enlistment enlistment) implements SessionTransaction {
+/**
+ * Has a session work in the transaction that the calling thread has in the container, if any.
+ *
+ * @param beforeRedelivery has the session give back what it has fetched ahead
+ */
+record CallerTransaction(Enlistment enlistment, Runnable beforeRedelivery)
+    implements SessionTransaction {
   @Override
   public boolean send(Outgoing message) throws JMSException {
     try {
@@ -22,7 +27,7 @@ record CallerTransaction(Enlistment enlistment) implements SessionTransaction {
   @Override
   public boolean receive(MessageLease message) throws JMSException {
     try {
-      return enlistment.receive(message);
+      return enlistment.receive(message, beforeRedelivery);
     } catch (ResourceException e) {
       throw converted(e);
     }

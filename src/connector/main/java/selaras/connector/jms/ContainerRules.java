@@ -13,6 +13,8 @@ import jakarta.jms.QueueReceiver;
 import jakarta.jms.QueueSender;
 import jakarta.jms.QueueSession;
 import jakarta.jms.Session;
+import jakarta.jms.TemporaryQueue;
+import jakarta.jms.TemporaryTopic;
 import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicPublisher;
 import jakarta.jms.TopicSession;
@@ -22,6 +24,7 @@ import jakarta.jms.XAQueueConnection;
 import jakarta.jms.XAQueueSession;
 import jakarta.jms.XATopicConnection;
 import jakarta.jms.XATopicSession;
+import java.lang.ref.Reference;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -45,6 +48,7 @@ final class ContainerRules implements InvocationHandler {
           "createSharedConnectionConsumer",
           "createDurableConnectionConsumer",
           "createSharedDurableConnectionConsumer",
+          "createContext",
           "setClientID",
           "stop",
           "setExceptionListener",
@@ -70,7 +74,7 @@ final class ContainerRules implements InvocationHandler {
   private final OnlySession sessions;
 
   /**
-   * @param sessions null unless the target is a connection or a session
+   * @param sessions null if the target is a context or its producer, which keep their connection
    */
   private ContainerRules(Object target, OnlySession sessions) {
     this.target = target;
@@ -93,9 +97,11 @@ final class ContainerRules implements InvocationHandler {
     return (XAJMSContext) proxy(context, null, JMSContext.class, XAJMSContext.class);
   }
 
-  private Object session() throws JMSException {
+  /** A container has only the modes that acknowledge automatically. */
+  private Object session(Object[] arguments) throws JMSException {
+    List<Object> asked = arguments == null ? List.of() : List.of(arguments);
     return proxy(
-        sessions.open(),
+        sessions.open(asked.contains(Session.DUPS_OK_ACKNOWLEDGE) && !asked.contains(true)),
         sessions,
         Session.class,
         QueueSession.class,
@@ -123,13 +129,21 @@ final class ContainerRules implements InvocationHandler {
       return proxy;
     }
     if (Session.class.isAssignableFrom(method.getReturnType())) {
-      return session();
+      return session(arguments);
     }
     Object result = call(method, arguments);
-    if (name.equals("close") && target instanceof Session closed) {
-      sessions.closed(closed);
+    if (sessions != null && name.equals("close")) {
+      sessions.closed(target);
+    } else if (target instanceof Session && isHeldInCluster(result)) {
+      sessions.closeWhenAbandoned();
     }
     return result == target ? proxy : guarded(result);
+  }
+
+  private static boolean isHeldInCluster(Object created) {
+    return created instanceof MessageConsumer
+        || created instanceof TemporaryQueue
+        || created instanceof TemporaryTopic;
   }
 
   private static boolean isAsynchronousSend(Method method, Object[] arguments) {
@@ -150,10 +164,12 @@ final class ContainerRules implements InvocationHandler {
       return method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
       throw e.getCause();
+    } finally {
+      Reference.reachabilityFence(this); // a connection with a blocked receive is not abandoned
     }
   }
 
-  private static Object guarded(Object result) {
+  private Object guarded(Object result) {
     boolean isGuarded =
         result instanceof MessageProducer
             || result instanceof MessageConsumer
@@ -161,7 +177,7 @@ final class ContainerRules implements InvocationHandler {
     return isGuarded
         ? proxy(
             result,
-            null,
+            sessions,
             GUARDED.stream().filter(type -> type.isInstance(result)).toArray(Class<?>[]::new))
         : result;
   }

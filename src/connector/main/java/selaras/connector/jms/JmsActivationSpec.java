@@ -1,5 +1,6 @@
 package selaras.connector.jms;
 
+import jakarta.jms.Destination;
 import jakarta.jms.MessageListener;
 import jakarta.resource.spi.Activation;
 import jakarta.resource.spi.InvalidPropertyException;
@@ -27,6 +28,14 @@ public final class JmsActivationSpec extends BeanProperties {
   private String password;
   private String allowedClasses;
 
+  /**
+   * What the first activation has found in JNDI. After a restart of the adapter, the bean is
+   * activated again on a thread that does not see the names of its application.
+   */
+  private transient Destination found;
+
+  private transient ManagedJmsFactory pool;
+
   /** Validates all that needs no JNDI, which containers offer only at the activation. */
   @Override
   public void validate() throws InvalidPropertyException {
@@ -39,8 +48,12 @@ public final class JmsActivationSpec extends BeanProperties {
     JmsSettings settings = JmsSettings.of(this);
     String id = clientId;
     String allowed = allowedClasses;
-    if (JmsSettings.isSet(connectionFactoryLookup)) {
-      ManagedJmsFactory pool = Lookups.pool(connectionFactoryLookup.strip());
+    if (found == null) {
+      boolean hasPool = JmsSettings.isSet(connectionFactoryLookup);
+      pool = hasPool ? Lookups.pool(connectionFactoryLookup.strip()) : null;
+      found = Lookups.destination(settings);
+    }
+    if (pool != null) {
       connectLike(pool);
       id = JmsSettings.firstSet(id, pool.getClientId());
       allowed = JmsSettings.firstSet(allowed, pool.getAllowedClasses());
@@ -50,7 +63,7 @@ public final class JmsActivationSpec extends BeanProperties {
     }
     return new JmsFeed(
         settings,
-        Lookups.destination(settings),
+        found,
         JmsSettings.firstSet(id, null),
         factory.getActivationName(),
         JmsSettings.codec(allowed));

@@ -59,8 +59,8 @@ public final class PooledJmsFactory
     Optional<String> login = Optional.ofNullable(JmsSettings.firstSet(password, null));
     try {
       SelarasConnection connection = factory.connect(login);
-      CallerTransaction transaction = new CallerTransaction(new Enlistment(factory, pool, login));
-      return ContainerRules.connection(connection, new OnlySession(connection, transaction));
+      Enlistment enlistment = new Enlistment(factory, pool, login);
+      return ContainerRules.connection(connection, new OnlySession(connection, enlistment));
     } catch (ResourceException e) {
       throw CallerTransaction.converted(e);
     }
@@ -143,10 +143,9 @@ public final class PooledJmsFactory
     return createXAContext(user, password);
   }
 
-  /** The container ignores the mode: without a transaction, a session acknowledges by itself. */
   @Override
   public JMSContext createContext(String user, String password, int sessionMode) {
-    return createXAContext(user, password);
+    return context(user, password, sessionMode);
   }
 
   @Override
@@ -156,9 +155,13 @@ public final class PooledJmsFactory
 
   @Override
   public XAJMSContext createXAContext(String user, String password) {
+    return context(user, password, JMSContext.AUTO_ACKNOWLEDGE);
+  }
+
+  private XAJMSContext context(String user, String password, int sessionMode) {
     try {
       return ContainerRules.context(
-          SelarasContext.open(createConnection(user, password), JMSContext.AUTO_ACKNOWLEDGE));
+          SelarasContext.open(createConnection(user, password), sessionMode));
     } catch (JMSException e) {
       throw RuntimeExceptions.of(e);
     }

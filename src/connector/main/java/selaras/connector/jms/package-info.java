@@ -7,7 +7,8 @@
  * {@code ListenerMethod} makes the messages.
  *
  * <p>An application's connection is one of the provider, behind {@code ContainerRules}. It holds
- * nothing of the container's pool. Instead, its session borrows a pooled connection for each
- * message of a transaction ({@code CallerTransaction}), which the container enlists.
+ * nothing of the container's pool. Instead, its session borrows a pooled connection in each
+ * transaction ({@code CallerTransaction}), which the container enlists. So the container does not
+ * know the connection, and {@code AbandonedConnection} closes one that the application has lost.
  */
 package selaras.connector.jms;

@@ -57,8 +57,8 @@ class ContainerRulesTest {
             SharedClient.borrowed(client).acquire(),
             new ConnectionSettings(null, MessageCodec.DEFAULT, false),
             Domain.BOTH);
-    var transaction = new CallerTransaction(new Enlistment(factory, null, Optional.empty()));
-    connection = (Connection) ContainerRules.connection(own, new OnlySession(own, transaction));
+    var enlistment = new Enlistment(factory, null, Optional.empty());
+    connection = (Connection) ContainerRules.connection(own, new OnlySession(own, enlistment));
   }
 
   @AfterEach

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.jms.Destination;
 import jakarta.resource.spi.InvalidPropertyException;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.lang.reflect.Proxy;
+import javax.naming.Context;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import selaras.client.InMemoryCluster;
 import selaras.client.Selaras;
 import selaras.connector.Feed;
+import selaras.jms.SelarasInitialContextFactory;
 import selaras.jms.destination.SelarasQueue;
 import selaras.jms.destination.SelarasTopic;
 import selaras.jms.message.MessageCodec;
@@ -80,6 +84,27 @@ class JmsActivationSpecTest {
     assertThatThrownBy(() -> destination(properties))
         .hasMessageStartingWith("property " + name + " ")
         .hasMessageContaining("not bound");
+  }
+
+  /** Payara restarts the adapter, whose threads do not see the JNDI names of applications. */
+  @Test
+  void destination_secondActivationWithoutJndi_staysTheSame() throws Exception {
+    JmsActivationSpec bean = bean("destination=dynamicTopics/news");
+    var container =
+        (MessageEndpointFactory)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {MessageEndpointFactory.class},
+                (proxy, method, arguments) -> "bean");
+    System.setProperty(
+        Context.INITIAL_CONTEXT_FACTORY, SelarasInitialContextFactory.class.getName());
+    try {
+      bean.feed(container);
+    } finally {
+      System.clearProperty(Context.INITIAL_CONTEXT_FACTORY);
+    }
+
+    assertThat(((JmsFeed) bean.feed(container)).destination()).isEqualTo(new SelarasTopic("news"));
   }
 
   @Test

@@ -1,0 +1,67 @@
+package selaras.connector.jms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import jakarta.jms.JMSContext;
+import jakarta.jms.Topic;
+import jakarta.resource.ResourceException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import selaras.client.InMemoryCluster;
+import selaras.client.Selaras;
+import selaras.connector.Feed;
+import selaras.jms.SelarasConnectionFactory;
+import selaras.jms.destination.SelarasTopic;
+import selaras.jms.message.MessageCodec;
+
+/** Tests the durable subscriptions of beans that have no name for them and no client id. */
+class JmsFeedTest {
+  private static final Topic TOPIC = new SelarasTopic("news");
+
+  private final Selaras client = new InMemoryCluster().connect();
+
+  @AfterEach
+  void close() {
+    client.close();
+  }
+
+  private Feed.Open deploy(String bean, String selector) throws ResourceException {
+    JmsActivationSpec spec = new JmsActivationSpec();
+    spec.setDestination("news");
+    spec.setSubscriptionDurability("Durable");
+    spec.setMessageSelector(selector);
+    return new JmsFeed(JmsSettings.of(spec), TOPIC, null, bean, MessageCodec.DEFAULT)
+        .open(() -> client, () -> {});
+  }
+
+  @Test
+  void subscription_isSharedByTheServersOfABeanButNotByOtherBeans() throws ResourceException {
+    assertThat(deploy("shop/Archive", null).queue())
+        .isEqualTo(deploy("shop/Archive", null).queue())
+        .isNotEqualTo(deploy("office/Archive", null).queue());
+  }
+
+  @Test
+  void redeployment_getsWhatWasPublishedMeanwhile() throws ResourceException {
+    deploy("shop/Archive", null).close().run();
+    try (JMSContext jms = new SelarasConnectionFactory(client).createContext()) {
+      jms.createProducer().send(TOPIC, "meanwhile");
+      String queue = deploy("shop/Archive", null).queue();
+
+      assertThat(jms.createConsumer(jms.createQueue(queue)).receiveBody(String.class, 30_000))
+          .isEqualTo("meanwhile");
+    }
+  }
+
+  @Test
+  void otherSelector_isRefusedWhileAServerHasTheOldOne() throws ResourceException {
+    Feed.Open old = deploy("shop/Archive", "region = 'north'");
+    assertThatThrownBy(() -> deploy("shop/Archive", "region = 'south'"))
+        .isExactlyInstanceOf(ResourceException.class)
+        .hasMessageContaining("shop/Archive");
+
+    old.close().run();
+    assertThat(deploy("shop/Archive", "region = 'south'").queue()).isNotEqualTo(old.queue());
+  }
+}
