@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
+import selaras.async.Futures;
 import selaras.queue.MessageId;
 import selaras.queue.TopicCopy;
 import selaras.topic.TopicLog.Pending;
 import selaras.topic.TopicLog.Progress;
+import selaras.topic.TopicLog.Shipment;
 
 /**
  * Forwards the messages of one topic, round by round. A subscription whose queue is full or away
@@ -28,6 +30,43 @@ public final class Forwarder {
   /** The maximum number of known rules. One more clears them, and with them the outdated ones. */
   private static final int RULES_MAX = 2_000;
 
+  /**
+   * The characters of copies after which they are sent, which bounds their memory. A copy counts
+   * for at least {@code MIN_COPY_CHARS}, since it may need a script of its own.
+   */
+  private static final int CHARS_AT_ONCE = 256 << 10;
+
+  private static final int MIN_COPY_CHARS = 1 << 10;
+
+  /** How many times as long as a round the forwarder gathers messages for the next, and at most. */
+  private static final int GATHERING_FACTOR = 8;
+
+  private static final Duration LONGEST_GATHERING = Duration.ofMillis(10);
+
+  /**
+   * The copies of the next messages of a subscription.
+   *
+   * @param places the place of each copy's message among them
+   */
+  private record Copies(Pending pending, Target target, List<TopicCopy> all, List<Integer> places) {
+    Shipment to(String queue) {
+      return new Shipment(target.queue, queue, all, pending.overflow());
+    }
+
+    long chars() {
+      return all.stream().mapToLong(it -> Math.max(it.message().bytes(), MIN_COPY_CHARS)).sum();
+    }
+
+    Progress after(int stored) {
+      List<PublishedMessage> messages = pending.messages();
+      int passed = stored == all.size() ? messages.size() : places.get(stored);
+      return new Progress(
+          pending.subscriptionId(),
+          passed == 0 ? Optional.empty() : Optional.of(messages.get(passed - 1)),
+          passed == messages.size() ? SubscriptionState.OK : SubscriptionState.FULL);
+    }
+  }
+
   private record Target(String queue, CopyRule rule) {}
 
   private record Pause(SubscriptionState reason, long nanos, long until) {}
@@ -39,6 +78,7 @@ public final class Forwarder {
   private final Map<String, Target> targets = new HashMap<>();
   private final Map<String, Pause> pauses = new HashMap<>();
   private final Map<String, Progress> unreported = new HashMap<>();
+  private Duration gathering = Duration.ZERO;
 
   public Forwarder(String topic, TopicLog log, CopyRule.Factory rules, LongSupplier nanos) {
     this.topic = topic;
@@ -61,12 +101,26 @@ public final class Forwarder {
       pauses.keySet().retainAll(unreported.keySet());
     }
     unreported.clear();
-    for (Pending each : pending) {
-      Progress progress = forwardOrFail(each);
-      unreported.put(each.subscriptionId(), progress);
-      updatePause(progress);
-    }
+    forward(pending);
+    gathering = gatheringAfter(pending, clock.getAsLong() - now);
     return !pending.isEmpty();
+  }
+
+  /**
+   * Returns how long to wait before the round that has to follow. While messages come faster than
+   * rounds, many small rounds would take Redis from their publishers, and each would cost every
+   * subscriber a call. A single message and a backlog do not wait.
+   */
+  public Duration gathering() {
+    return gathering;
+  }
+
+  private static Duration gatheringAfter(List<Pending> pending, long roundNanos) {
+    boolean isSteady =
+        pending.stream().allMatch(Pending::isLast)
+            && pending.stream().anyMatch(it -> it.messages().size() > 1);
+    long nanos = Math.min(GATHERING_FACTOR * roundNanos, LONGEST_GATHERING.toNanos());
+    return Duration.ofNanos(isSteady ? nanos : 0);
   }
 
   /** Returns the time until a subscription that pauses wants its next round, if there is one. */
@@ -77,7 +131,8 @@ public final class Forwarder {
         .min(Duration::compareTo);
   }
 
-  private void updatePause(Progress progress) {
+  private void note(Progress progress) {
+    unreported.put(progress.subscriptionId(), progress);
     Pause before = pauses.remove(progress.subscriptionId());
     if (progress.state() != SubscriptionState.OK) {
       long nanos =
@@ -89,18 +144,44 @@ public final class Forwarder {
     }
   }
 
-  private Progress forwardOrFail(Pending pending) {
+  private void forward(List<Pending> pending) {
+    List<Copies> unsent = new ArrayList<>();
+    long chars = 0;
+    for (Pending each : pending) {
+      Optional<Copies> copies = copiesToStore(each);
+      copies.ifPresent(unsent::add);
+      chars += copies.map(Copies::chars).orElse(0L);
+      if (chars >= CHARS_AT_ONCE) {
+        store(unsent);
+        unsent.clear();
+        chars = 0;
+      }
+    }
+    store(unsent);
+  }
+
+  /** Returns the copies for a subscription. If there are none, notes its progress. */
+  private Optional<Copies> copiesToStore(Pending pending) {
     String id = pending.subscriptionId();
     try {
-      return target(id)
-          .map(target -> forward(pending, target))
-          .orElseGet(() -> new Progress(id, Optional.empty(), SubscriptionState.OK));
+      Optional<Copies> copies = target(id).map(target -> copies(pending, target));
+      if (copies.isEmpty()) {
+        note(new Progress(id, Optional.empty(), SubscriptionState.OK));
+      } else if (copies.get().all.isEmpty()) {
+        note(copies.get().after(0));
+      }
+      return copies.filter(it -> !it.all.isEmpty());
     } catch (RuntimeException e) {
-      LOG.log(
-          pauses.containsKey(id) ? Level.DEBUG : Level.WARNING,
-          "copies of the topic " + topic + " were not stored, and will be retried: " + e);
-      return new Progress(id, Optional.empty(), SubscriptionState.FAILING);
+      failed(id, e);
+      return Optional.empty();
     }
+  }
+
+  private void failed(String id, RuntimeException why) {
+    LOG.log(
+        pauses.containsKey(id) ? Level.DEBUG : Level.WARNING,
+        "copies of the topic " + topic + " were not stored, and will be retried: " + why);
+    note(new Progress(id, Optional.empty(), SubscriptionState.FAILING));
   }
 
   private Optional<Target> target(String id) {
@@ -114,7 +195,7 @@ public final class Forwarder {
     return Optional.ofNullable(targets.get(id));
   }
 
-  private Progress forward(Pending pending, Target target) {
+  private static Copies copies(Pending pending, Target target) {
     List<PublishedMessage> messages = pending.messages();
     List<TopicCopy> copies = new ArrayList<>();
     List<Integer> places = new ArrayList<>();
@@ -125,12 +206,7 @@ public final class Forwarder {
         places.add(i);
       }
     }
-    int stored = copies.isEmpty() ? 0 : store(target, copies, pending.overflow());
-    int passed = stored == copies.size() ? messages.size() : places.get(stored);
-    return new Progress(
-        pending.subscriptionId(),
-        passed == 0 ? Optional.empty() : Optional.of(messages.get(passed - 1)),
-        passed == messages.size() ? SubscriptionState.OK : SubscriptionState.FULL);
+    return new Copies(pending, target, copies, places);
   }
 
   private static Optional<TopicCopy> copyOf(PublishedMessage published, CopyRule rule) {
@@ -140,13 +216,24 @@ public final class Forwarder {
         .map(copy -> new TopicCopy(ofCopy, published.publishedMillis(), copy));
   }
 
-  /** Returns how many copies are done with. Those for a queue that does not exist are dropped. */
-  private int store(Target target, List<TopicCopy> copies, int overflow) {
-    OptionalInt stored = log.store(topic, target.queue, target.queue, copies, overflow);
-    Optional<String> fallback = target.rule.fallbackQueue();
-    if (stored.isEmpty() && fallback.isPresent()) {
-      stored = log.store(topic, target.queue, fallback.get(), copies, overflow);
+  private void store(List<Copies> all) {
+    var results = log.store(topic, all.stream().map(it -> it.to(it.target.queue)).toList());
+    for (int i = 0; i < all.size(); i++) {
+      Copies copies = all.get(i);
+      try {
+        note(copies.after(doneWith(copies, Futures.await(results.get(i)))));
+      } catch (RuntimeException e) {
+        failed(copies.pending.subscriptionId(), e);
+      }
     }
-    return stored.orElse(copies.size());
+  }
+
+  /** Returns how many copies are done with. Those for a queue that does not exist are dropped. */
+  private int doneWith(Copies copies, OptionalInt stored) {
+    Optional<String> fallback = copies.target.rule.fallbackQueue();
+    if (stored.isEmpty() && fallback.isPresent()) {
+      stored = Futures.await(log.store(topic, List.of(copies.to(fallback.get()))).getFirst());
+    }
+    return stored.orElse(copies.all.size());
   }
 }

@@ -90,7 +90,9 @@ public final class Forwarders implements AutoCloseable {
     @Override
     public void run() {
       int answered = wishes.get();
-      if (round() || wishes.addAndGet(-answered) > 0) {
+      if (round()) {
+        schedule(this, forwarder.gathering());
+      } else if (wishes.addAndGet(-answered) > 0) {
         schedule(this, Duration.ZERO);
       }
     }

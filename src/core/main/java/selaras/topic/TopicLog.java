@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import selaras.queue.TopicCopy;
 
 /**
@@ -26,8 +27,17 @@ public interface TopicLog {
    *
    * @param overflow by how many messages its queue may exceed its maximum depth. It is zero unless
    *     the queue is no longer subscribed, and then the maximum depth of the topic
+   * @param isLast whether the topic has no later message
    */
-  record Pending(String subscriptionId, int overflow, List<PublishedMessage> messages) {}
+  record Pending(
+      String subscriptionId, int overflow, List<PublishedMessage> messages, boolean isLast) {}
+
+  /**
+   * Copies for one queue.
+   *
+   * @param subscriber the queue of the subscription, which is the target unless that is a fallback
+   */
+  record Shipment(String subscriber, String target, List<TopicCopy> copies, int overflow) {}
 
   /** Returns the names of all topics, including deleted ones that still have messages. */
   Set<String> names();
@@ -42,11 +52,10 @@ public interface TopicLog {
   Optional<SubscriptionDefinition> subscriptionById(String topic, String id);
 
   /**
-   * Stores copies in a queue, except those that it has got before.
+   * Stores copies in queues, except those that they have got before. The shipments share round
+   * trips, but each is a step of its own, and reports its failure by its future.
    *
-   * @param subscriber the queue of the subscription, which is the target unless that is a fallback
-   * @return how many of the first copies the queue has now; empty if it does not exist
+   * @return for each, how many of the first copies the queue has now; empty if it does not exist
    */
-  OptionalInt store(
-      String topic, String subscriber, String target, List<TopicCopy> copies, int overflow);
+  List<CompletableFuture<OptionalInt>> store(String topic, List<Shipment> shipments);
 }

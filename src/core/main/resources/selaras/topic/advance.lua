@@ -3,8 +3,9 @@
 -- Uses    topic/positions
 -- ARGV    after the common ones, for each subscription with news: its id, the sequence of the last message that it has
 --         passed, and its state. Unless that is 'ok', no messages are read for it
--- Returns 0 if nothing is left of the topic; else for each position a list of two lists: the id, the last number (or 0)
---         and the overflow of each subscription there, and the number and the text of each message that follows
+-- Returns 0 if nothing is left of the topic; else for each position a list of three: the id, the last number (or 0)
+--         and the overflow of each subscription there; the number and the text of each message that follows; and 1 if
+--         these end with the latest message, else 0
 local most = tonumber(ARGV[1]) -- the maximum number of messages for one position
 local bytes_max = tonumber(ARGV[2]) -- their maximum size, after which at most one more position is read
 local REPORTS = 2
@@ -85,7 +86,8 @@ for _, group in ipairs(groups) do
       members[#members + 1] = overflow(it)
     end
   end
-  out[#out + 1] = members[1] and {members, messages} or nil
+  local is_last = tonumber(messages[#messages - 1] or published) >= published
+  out[#out + 1] = members[1] and {members, messages, is_last and 1 or 0} or nil
 end
 if not out[1] then
   redis.call('HDEL', COUNTS, 'awake')

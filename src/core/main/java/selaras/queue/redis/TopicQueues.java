@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import selaras.access.Owner;
 import selaras.async.Futures;
 import selaras.queue.DefineOutcome;
@@ -109,23 +110,74 @@ public final class TopicQueues {
     return topic.length() + ":" + topic + ":" + subscriber;
   }
 
+  /** Returns a new collection of copies that are stored together. */
+  public Copying copying() {
+    return new Copying();
+  }
+
   /**
-   * Stores copies in a queue, except those that it has got before.
-   *
-   * @param source names the subscription; the copies of one source must come in order, without gaps
-   * @param overflow by how many messages a partition may exceed its maximum depth
-   * @return how many of the first copies the queue has now; empty if it does not exist
+   * Copies for several queues. Their scripts share a round trip, and so a write to the disk of
+   * Redis. For one thread.
    */
-  public OptionalInt store(String source, String queue, List<TopicCopy> copies, int overflow) {
-    Optional<QueueDefinition> known = catalog.definition(queue);
-    if (known.isEmpty()) {
-      return OptionalInt.empty();
+  public final class Copying {
+    private final List<ScriptCall> calls = new ArrayList<>();
+    private final CompletableFuture<List<CompletableFuture<Object>>> replies =
+        new CompletableFuture<>();
+
+    private Copying() {}
+
+    /**
+     * Adds copies for a queue, which skips those that it has got before.
+     *
+     * @param source names the subscription; the copies of one source must come in order, without
+     *     gaps
+     * @param overflow by how many messages a partition may exceed its maximum depth
+     * @return how many of the first copies the queue has after {@link #send}; empty if it does not
+     *     exist
+     */
+    public CompletableFuture<OptionalInt> add(
+        String source, String queue, List<TopicCopy> copies, int overflow) {
+      Optional<QueueDefinition> known = catalog.definition(queue);
+      if (known.isEmpty()) {
+        return CompletableFuture.completedFuture(OptionalInt.empty());
+      }
+      if (overflow == 0 && messageLimit.refusal(queue, Owner.NOBODY).isPresent()) {
+        return CompletableFuture.completedFuture(OptionalInt.of(0));
+      }
+      QueueDefinition definition = known.get();
+      int depthMax = (int) Math.min(Integer.MAX_VALUE, (long) definition.depthMax() + overflow);
+      List<CompletableFuture<Integer>> firstMissing = new ArrayList<>();
+      places(queue, definition, copies)
+          .forEach(
+              (partition, its) -> {
+                List<String> keys = PartitionKeys.of(partition, "copy", source);
+                List<TopicCopy> those = its.stream().map(copies::get).toList();
+                firstMissing.add(
+                    add(new ScriptCall(COPY, keys, args(definition, depthMax, those)))
+                        .thenApply(got -> got < its.size() ? its.get(got) : copies.size()));
+              });
+      return Futures.all(firstMissing)
+          .thenApply(all -> OptionalInt.of(all.stream().reduce(copies.size(), Math::min)));
     }
-    QueueDefinition definition = known.get();
-    int depthMax = (int) Math.min(Integer.MAX_VALUE, (long) definition.depthMax() + overflow);
-    if (overflow == 0 && messageLimit.refusal(queue, Owner.NOBODY).isPresent()) {
-      return OptionalInt.of(0);
+
+    private CompletableFuture<Integer> add(ScriptCall call) {
+      int place = calls.size();
+      calls.add(call);
+      return replies
+          .thenCompose(all -> all.get(place))
+          .exceptionallyCompose(failure -> whenFull(call, failure))
+          .thenApply(got -> ((Long) got).intValue());
     }
+
+    /** Sends the copies. May return before their results are there. */
+    public void send() {
+      replies.complete(scripts.runAll(calls));
+    }
+  }
+
+  /** Returns for each partition the places of its copies in the list. */
+  private static Map<Partition, List<Integer>> places(
+      String queue, QueueDefinition definition, List<TopicCopy> copies) {
     Map<Partition, List<Integer>> places = new LinkedHashMap<>();
     for (int i = 0; i < copies.size(); i++) {
       TopicCopy copy = copies.get(i);
@@ -134,18 +186,11 @@ public final class TopicQueues {
           .computeIfAbsent(definition.partitionFor(queue, routingKey), any -> new ArrayList<>())
           .add(i);
     }
-    int firstMissing = copies.size();
-    for (Map.Entry<Partition, List<Integer>> each : places.entrySet()) {
-      List<Integer> its = each.getValue();
-      List<String> keys = PartitionKeys.of(each.getKey(), "copy", source);
-      int got = store(keys, definition, depthMax, its.stream().map(copies::get).toList());
-      firstMissing = got < its.size() ? Math.min(firstMissing, its.get(got)) : firstMissing;
-    }
-    return OptionalInt.of(firstMissing);
+    return places;
   }
 
-  private int store(
-      List<String> keys, QueueDefinition definition, int depthMax, List<TopicCopy> copies) {
+  private static List<Object> args(
+      QueueDefinition definition, int depthMax, List<TopicCopy> copies) {
     boolean isByKey = definition.ordering() == Ordering.KEY;
     List<Object> args = new ArrayList<>(List.of(copies.size(), depthMax, isByKey));
     for (TopicCopy copy : copies) {
@@ -155,14 +200,16 @@ public final class TopicQueues {
       args.add(PackedMessage.content(message));
       args.add(message.delay().isZero() ? 0 : copy.publishedMillis() + message.delay().toMillis());
     }
-    try {
-      return ((Long) scripts.runAndWait(COPY, keys, args)).intValue();
-    } catch (StoreUnavailableException e) {
-      if (e.mayHaveHappened()) {
-        throw e;
-      }
-      args.set(1, Math.min(depthMax, DEPTH_WHEN_FULL));
-      return ((Long) scripts.runAndWait(COPY_WHEN_FULL, keys, args)).intValue();
+    return args;
+  }
+
+  /** Repeats a call that Redis may have refused for lack of memory. */
+  private CompletableFuture<Object> whenFull(ScriptCall call, Throwable failure) {
+    if (!(Futures.causeOf(failure) instanceof StoreUnavailableException e) || e.mayHaveHappened()) {
+      return CompletableFuture.failedFuture(failure);
     }
+    List<Object> args = new ArrayList<>(call.args());
+    args.set(1, Math.min((Integer) args.get(1), DEPTH_WHEN_FULL));
+    return scripts.run(new ScriptCall(COPY_WHEN_FULL, call.keys(), args));
   }
 }

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import selaras.async.Futures;
 import selaras.queue.Delivery;
 import selaras.queue.MessageId;
-import selaras.queue.TopicCopy;
 import selaras.queue.redis.TemporaryCatalog;
 import selaras.queue.redis.TopicQueues;
 import selaras.store.redis.LuaScript;
@@ -59,8 +60,9 @@ public final class RedisTopicLog implements TopicLog {
     for (Object position : positions) {
       List<?> subscriptions = (List<?>) ((List<?>) position).get(0);
       List<PublishedMessage> messages = messages(topic, (List<?>) ((List<?>) position).get(1));
+      boolean isLast = ((List<?>) position).get(2).equals(1L);
       for (int i = 0; i < subscriptions.size(); i += 3) {
-        pending.add(pending(subscriptions.subList(i, i + 3), messages));
+        pending.add(pending(subscriptions.subList(i, i + 3), messages, isLast));
       }
     }
     return pending;
@@ -70,16 +72,17 @@ public final class RedisTopicLog implements TopicLog {
     return MessageId.parse(published.message().id()).orElseThrow().sequence();
   }
 
-  private Pending pending(List<?> subscription, List<PublishedMessage> messages) {
+  private Pending pending(List<?> subscription, List<PublishedMessage> messages, boolean isLast) {
     String id = (String) subscription.get(0);
     long last = (Long) subscription.get(1);
     int overflow = ((Long) subscription.get(2)).intValue();
     return last == 0
-        ? new Pending(id, 0, messages)
+        ? new Pending(id, 0, messages, isLast)
         : new Pending(
             id,
             overflow < 0 ? queues.defaultDepthMax() : overflow,
-            messages.stream().filter(it -> it.number() <= last).toList());
+            messages.stream().filter(it -> it.number() <= last).toList(),
+            isLast);
   }
 
   private static List<PublishedMessage> messages(String topic, List<?> reply) {
@@ -102,8 +105,15 @@ public final class RedisTopicLog implements TopicLog {
   }
 
   @Override
-  public OptionalInt store(
-      String topic, String subscriber, String target, List<TopicCopy> copies, int overflow) {
-    return queues.store(TopicQueues.source(topic, subscriber), target, copies, overflow);
+  public List<CompletableFuture<OptionalInt>> store(String topic, List<Shipment> shipments) {
+    TopicQueues.Copying copying = queues.copying();
+    List<CompletableFuture<OptionalInt>> results = new ArrayList<>();
+    for (Shipment it : shipments) {
+      String source = TopicQueues.source(topic, it.subscriber());
+      results.add(
+          Futures.begun(() -> copying.add(source, it.target(), it.copies(), it.overflow())));
+    }
+    copying.send();
+    return results;
   }
 }

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import selaras.queue.TopicCopy;
+import selaras.async.Futures;
 import selaras.topic.Forwarder;
 import selaras.topic.SubscriptionDefinition;
 import selaras.topic.TopicLog;
@@ -69,8 +70,10 @@ final class InterruptedLog implements TopicLog {
   }
 
   @Override
-  public OptionalInt store(
-      String topic, String subscriber, String target, List<TopicCopy> copies, int overflow) {
-    return step(() -> log.store(topic, subscriber, target, copies, overflow));
+  public List<CompletableFuture<OptionalInt>> store(String topic, List<Shipment> shipments) {
+    return shipments.stream()
+        .map(one -> step(() -> Futures.await(log.store(topic, List.of(one)).getFirst())))
+        .map(CompletableFuture::completedFuture)
+        .toList();
   }
 }

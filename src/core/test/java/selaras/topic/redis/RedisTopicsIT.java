@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -223,6 +224,27 @@ final class RedisTopicsIT {
     forwarder.round();
     node.forward();
     assertThat(node.bodies("billing")).containsExactly("1", "2", "3", "4", "5");
+  }
+
+  @Test
+  void gathering_followsSeveralMessages_butNeitherASingleOneNorABacklog() {
+    node.topics.define(Owner.NOBODY, TOPIC, any -> new TopicDefinition(1_000, Map.of()));
+    node.defineQueue("billing", 1, 1_000);
+    node.subscribe("billing", "");
+    AtomicLong clock = new AtomicLong();
+    var forwarder =
+        new Forwarder(
+            TOPIC, node.log, CopyRule.Factory.BY_FILTER, () -> clock.addAndGet(5_000_000));
+    publish(1, 1);
+    forwarder.round();
+    assertThat(forwarder.gathering()).isZero();
+
+    publish(2, 300);
+    forwarder.round();
+    assertThat(forwarder.gathering()).isZero();
+    forwarder.round();
+    assertThat(forwarder.gathering()).isEqualTo(Duration.ofMillis(10));
+    assertThat(node.bodies("billing")).hasSize(300);
   }
 
   @Test
