@@ -23,12 +23,20 @@ public final class SharedCalls<T> {
   /** How long an entry waits for the call in flight, whose node may be silent. */
   private static final Duration LONGEST_WAIT = Duration.ofMillis(50);
 
+  /** How long an entry that is in no hurry waits for others. */
+  private static final Duration GATHERING = Duration.ofMillis(5);
+
   private final DelayedTasks delayedTasks;
   private final Function<List<T>, CompletableFuture<Answer>> call;
   private final ReentrantLock lock = new ReentrantLock();
   private final Deque<Entry<T>> waiting = new ArrayDeque<>();
   private int callsInFlight;
+
+  /** Set while an entry waits for the call in flight. */
   private Future<?> overdue;
+
+  /** Set while an entry waits for others. */
+  private Future<?> gathered;
 
   private record Entry<T>(T content, CompletableFuture<Answer> answer) {}
 
@@ -59,7 +67,27 @@ public final class SharedCalls<T> {
     return entry.answer();
   }
 
-  private void sendWaiting() {
+  /** Does the same after a few milliseconds, unless a call is sent before or is full. */
+  public CompletableFuture<Answer> sendSoon(T content) {
+    Entry<T> entry = new Entry<>(content, new CompletableFuture<>());
+    lock.lock();
+    try {
+      waiting.add(entry);
+      if (waiting.size() < LARGEST) {
+        if (gathered == null) {
+          gathered = delayedTasks.after(GATHERING, this::sendWaiting);
+        }
+        return entry.answer();
+      }
+    } finally {
+      lock.unlock();
+    }
+    sendWaiting();
+    return entry.answer();
+  }
+
+  /** Sends the entries that wait, if there are any. */
+  public void sendWaiting() {
     List<Entry<T>> batch = new ArrayList<>();
     lock.lock();
     try {
@@ -69,10 +97,8 @@ public final class SharedCalls<T> {
           batch.add(next);
         }
       }
-      if (overdue != null) {
-        overdue.cancel(false);
-        overdue = null;
-      }
+      overdue = cancelled(overdue);
+      gathered = cancelled(gathered);
       if (batch.isEmpty()) {
         return;
       }
@@ -83,10 +109,20 @@ public final class SharedCalls<T> {
     send(batch).whenComplete((answer, failure) -> sendNext());
   }
 
+  private static Future<?> cancelled(Future<?> task) {
+    if (task != null) {
+      task.cancel(false);
+    }
+    return null;
+  }
+
   private void sendNext() {
     lock.lock();
     try {
       callsInFlight--;
+      if (overdue == null) {
+        return;
+      }
     } finally {
       lock.unlock();
     }

@@ -2,7 +2,9 @@ package selaras.client.json;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonParseException;
+import com.google.gson.JsonPrimitive;
 import com.google.gson.Strictness;
 import com.google.gson.ToNumberPolicy;
 
@@ -26,6 +28,13 @@ public final class PlainJson {
     return value instanceof String text && needsNoEscape(text)
         ? '"' + text + '"'
         : GSON.toJson(value);
+  }
+
+  /** Returns the text of parsed JSON. Gson would take longer for a long string. */
+  public static String textOf(JsonElement json) {
+    return json instanceof JsonPrimitive it && it.isString() && needsNoEscape(it.getAsString())
+        ? '"' + it.getAsString() + '"'
+        : String.valueOf(json);
   }
 
   private static boolean needsNoEscape(String text) {

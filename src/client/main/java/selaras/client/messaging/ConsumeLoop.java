@@ -228,6 +228,7 @@ public final class ConsumeLoop {
     CompletableFuture<Void> ended = pollEnded;
     source.delayedTasks.after(LAST_POLL_TIMEOUT, () -> ended.complete(null));
     handovers.forEach(Handover::giveBackUnlessBegun);
+    source.acknowledgements.sendWaiting();
   }
 
   /** Cancels and withdraws the poll in flight, if there is one. Does not block. */

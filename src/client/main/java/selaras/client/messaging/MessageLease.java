@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import selaras.client.http.Answer;
 import selaras.client.http.CallTimeouts;
+import selaras.client.http.SharedCalls;
+import selaras.client.json.PlainJson;
 import selaras.client.lease.Lease;
 import selaras.client.lease.LossReason;
 import selaras.client.lease.Renewal;
@@ -62,7 +64,7 @@ public final class MessageLease {
         Optional.ofNullable(delivery.get("key"))
             .filter(JsonElement::isJsonPrimitive)
             .map(JsonElement::getAsString);
-    this.json = "" + delivery.get("message");
+    this.json = PlainJson.textOf(delivery.get("message"));
     this.deliveries = delivery.get("deliveries").getAsInt();
     this.trace = CurrentTrace.of(delivery);
     this.properties = TypedProperties.of(delivery);
@@ -189,10 +191,23 @@ public final class MessageLease {
 
   /** Acknowledges the message, which removes it from the queue. */
   public void acknowledge() {
+    acknowledge(source.acknowledgements::send);
+  }
+
+  /**
+   * Does the same within a few milliseconds, together with the messages that follow. A message with
+   * a key does not wait, since the next one with that key may wait for it.
+   */
+  public void acknowledgeSoon() {
+    SharedCalls<Receipt> calls = source.acknowledgements;
+    acknowledge(key.isPresent() ? calls::send : calls::sendSoon);
+  }
+
+  private void acknowledge(Function<Receipt, CompletableFuture<Answer>> call) {
     if (!lease.left().isZero()) { // otherwise the handler was interrupted, and may have given up
       source.processed.add(id);
     }
-    acknowledgeOrRedeliver();
+    settle("ack", call);
   }
 
   /**

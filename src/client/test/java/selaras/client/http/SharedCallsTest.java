@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import selaras.testing.Eventually;
 
 /** Entries that are sent while a call is in flight share the next one. */
 final class SharedCallsTest {
@@ -73,6 +74,22 @@ final class SharedCallsTest {
     assertThat(calls).containsExactly(List.of(1), List.of(2, 3, 4));
     answers.get(1).complete(results(3));
     assertThat(statuses(sent)).containsExactly(200, 200, 409, 409);
+  }
+
+  @Test
+  void entriesInNoHurry_waitForACallThatIsFullOrUrgent() {
+    delayedTasks.close();
+    IntStream.rangeClosed(1, 101).forEach(shared::sendSoon);
+    answers.get(0).complete(answer(200, new JsonObject()));
+    assertThat(calls).containsExactly(IntStream.rangeClosed(1, 100).boxed().toList());
+    shared.send(102);
+    assertThat(calls).last().isEqualTo(List.of(101, 102));
+  }
+
+  @Test
+  void entryInNoHurry_isSentWithoutOthers() {
+    shared.sendSoon(1);
+    Eventually.holds("it is sent", Duration.ofSeconds(30), () -> calls.equals(List.of(List.of(1))));
   }
 
   @Test

@@ -104,8 +104,10 @@ final class Acknowledgements {
     if (!forget(message)) {
       return;
     }
-    message.acknowledge();
-    if (alwaysWaits || !acknowledgesInBackground(delivery)) {
+    if (!alwaysWaits && acknowledgesInBackground(delivery)) {
+      message.acknowledgeSoon();
+    } else {
+      message.acknowledge();
       Waits.end(message.settled(), messaging.timeout());
     }
   }
