@@ -165,13 +165,14 @@ final class ProduceCall {
 
   /**
    * Builds the call of the script that remembers one answer for all messages, if it can be used.
-   * Its key is that of the first message, which therefore must be accepted in every attempt.
+   * Its key is that of the first message, which therefore must be accepted in every attempt that
+   * stores any.
    */
   private Optional<ScriptCall> numberedCall(
       Partition partition, List<Integer> indexes, int depthMax) {
     if (!request.sent()
         || indexes.getFirst() != 0
-        || message(0).bytes() > SURELY_ACCEPTED_BYTES
+        || mayBeRefusedAlone(message(0))
         || !needsNoChecks(indexes)) {
       return Optional.empty();
     }
@@ -189,6 +190,11 @@ final class ProduceCall {
             List.of(indexes.size(), depthMax, isByKey, request.rememberMillis()),
             List.of(key),
             args(indexes)));
+  }
+
+  /** Returns whether a lower limit of the size could refuse this message, and accept another. */
+  private boolean mayBeRefusedAlone(NewMessage message) {
+    return outcomes.length > 1 && message.bytes() > SURELY_ACCEPTED_BYTES;
   }
 
   /** Builds the call of the script. Most calls are plain, and take the shorter script. */

@@ -291,7 +291,24 @@ public final class Body extends Members {
     if (value == null) {
       throw invalid(member, "is required");
     }
-    return checkValue(prefix + member, value.toString(), mayBeLarger);
+    return checkValue(prefix + member, textOf(value), mayBeLarger);
+  }
+
+  /** Returns what {@code toString} does, which takes several times as long for a long string. */
+  private static String textOf(JsonValue value) {
+    return value instanceof JsonString string && needsNoEscape(string.getString())
+        ? '"' + string.getString() + '"'
+        : value.toString();
+  }
+
+  private static boolean needsNoEscape(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c < ' ' || c == '"' || c == '\\') {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns the member, or empty if it is missing or null. */

@@ -152,8 +152,9 @@ public abstract sealed class Members permits Body, Query {
 
   /** Rejects half of a surrogate pair, since encoding it in UTF-8 would change the text. */
   private static String requireUnicode(String member, String text) {
-    for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
-      if (Character.getType(text.codePointAt(i)) == Character.SURROGATE) {
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isSurrogate(text.charAt(i))
+          && !Character.isSupplementaryCodePoint(text.codePointAt(i++))) {
         throw Problem.badMember(member, "must not contain half of a surrogate pair");
       }
     }
