@@ -200,8 +200,9 @@
  * So its lease never outlives the proof, however late the response is. The node gives its notices
  * before it renews its proof, so the program has no copy that was outdated at the time of that
  * proof. A hit reads the clock and checks the lease before it looks up the copy. So a program that
- * is stopped or cut off, or whose node is, serves nothing older than the maximum silence. If no
- * node knows its watch any more, it drops all copies and opens another.
+ * is stopped or cut off, or whose node is, serves nothing older than the maximum silence. If its
+ * polls no longer reach the watch, it drops all copies, ends the watch at all nodes so that no
+ * write waits for it, and opens another.
  *
  * <p>A hit reads only the monotonic clock, which may stop while the machine is suspended. The Java
  * client compares it with the wall clock ten times a second, and drops all copies after a

@@ -1,5 +1,6 @@
 package selaras.spring;
 
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.beans.factory.ObjectProvider;
@@ -108,7 +109,10 @@ public class SelarasAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "selarasLocalCacheMetrics")
     MeterBinder selarasLocalCacheMetrics(ObjectProvider<Selaras> client) {
-      return registry -> client.ifUnique(its -> new LocalCacheMetrics(its).bindTo(registry));
+      // the keys that Spring Boot gives the meters of its caches, since Prometheus needs the same
+      Tags tags = Tags.of("cache.manager", "selaras", "name", "selaras");
+      return registry ->
+          client.ifUnique(its -> new LocalCacheMetrics(its, "selaras", tags).bindTo(registry));
     }
   }
 

@@ -3,14 +3,18 @@ package selaras.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.cache.annotation.Cacheable;
 import selaras.client.InMemoryCluster;
+import selaras.client.Options;
 import selaras.client.Selaras;
+import selaras.client.micrometer.LocalCacheMetrics;
 import selaras.testing.Eventually;
 
 /** Tests of an application that keeps copies of cached values in its own heap. */
@@ -30,7 +34,11 @@ final class LocalCopiesTest {
   }
 
   private double gets(String result) {
-    return meters.get("selaras.cache.local.gets").tag("result", result).functionCounter().count();
+    return meters
+        .get("cache.gets")
+        .tags("cache", "selaras", "result", result)
+        .functionCounter()
+        .count();
   }
 
   @Test
@@ -53,12 +61,33 @@ final class LocalCopiesTest {
               assertThat(gets("hit")).isPositive();
               assertThat(gets("miss")).isPositive();
               assertThat(meters.get("selaras.cache.local.age").gauge().value()).isBetween(0.0, 2.0);
+              assertThat(meters.get("cache.puts").functionCounter().count()).isPositive();
+              assertThat(meters.get("cache.size").gauge().getId().getTags())
+                  .extracting(Tag::getKey)
+                  .containsExactly("cache", "cache.manager", "name");
               Price before = prices.of("tea");
               try (Selaras other = cluster.connect()) {
                 other.cache("prices").evict("tea");
               }
               assertThat(prices.of("tea").cents()).isGreaterThan(before.cents());
             });
+  }
+
+  @Test
+  void twoClients_haveMetersOfTheirOwn() {
+    Options options = Options.defaults().withLocalCache(1);
+    try (Selaras one = cluster.connect(options);
+        Selaras other = cluster.connect(options)) {
+      new LocalCacheMetrics(one, "one", List.of()).bindTo(meters);
+      new LocalCacheMetrics(other).bindTo(meters);
+
+      other.values().get("tea", Price.class);
+
+      assertThat(gets("miss")).isEqualTo(1);
+      assertThat(meters.get("cache.gets").tag("cache", "one").functionCounters())
+          .extracting(counter -> counter.count())
+          .containsExactly(0.0, 0.0);
+    }
   }
 
   @Test

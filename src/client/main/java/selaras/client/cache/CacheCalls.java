@@ -51,12 +51,16 @@ public final class CacheCalls {
 
   /** Returns the copy of a key, or null if there is none, and counts a hit or a miss. */
   public StoredValue copyOf(String key) {
-    if (copies == null) {
-      return null;
-    }
-    StoredValue copy = copies.get(key);
-    (copy == null ? misses : hits).increment();
+    StoredValue copy = peek(key);
+    count(copy != null);
     return copy;
+  }
+
+  /** Counts a read that {@link #peek} has answered, or could not. */
+  void count(boolean isHit) {
+    if (copies != null) {
+      (isHit ? hits : misses).increment();
+    }
   }
 
   /** Returns the copy of a key, or null if there is none, without counting it. */
@@ -81,8 +85,20 @@ public final class CacheCalls {
       return transport.send(ApiCall.post("/cache/get", body), timeouts);
     }
     watch.start();
+    // the watch belongs to the principal that has opened it, and the token may have changed since
+    return readAndKeep(keys, body, true, timeouts)
+        .thenCompose(
+            answer ->
+                answer.isProblem("not-yours")
+                    ? readAndKeep(keys, body, false, timeouts)
+                    : CompletableFuture.completedFuture(answer));
+  }
+
+  private CompletableFuture<Answer> readAndKeep(
+      List<String> keys, JsonObject members, boolean namesWatch, CallTimeouts timeouts) {
     HeapCopies.Read read = copies.begin(keys);
-    read.watchId().ifPresent(id -> body.addProperty("watch_id", id));
+    JsonObject body = members.deepCopy();
+    read.watchId().filter(id -> namesWatch).ifPresent(id -> body.addProperty("watch_id", id));
     return after(
         transport.send(ApiCall.post("/cache/get", body), timeouts),
         answer -> copies.end(read, answer.map(StoredValue::allOf).orElse(Map.of())));
@@ -125,6 +141,7 @@ public final class CacheCalls {
                     its.size(),
                     hits.sum(),
                     misses.sum(),
+                    its.puts(),
                     its.evictions(),
                     its.invalidations(),
                     watch.age()));

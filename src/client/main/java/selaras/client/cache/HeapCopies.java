@@ -63,12 +63,17 @@ public final class HeapCopies {
   /** Stands for a version that no response has. */
   private static final long CHANGED = -2;
 
+  /** How many copies each response to a poll checks for the end of their time to live. */
+  private static final int SWEEP = 500;
+
   private final int capacity;
   private final LongSupplier nanos;
   private final Map<String, Copy> copies = new ConcurrentHashMap<>();
   private final Map<String, List<Read>> reads = new HashMap<>();
   private Iterator<Map.Entry<String, Copy>> hand = Collections.emptyIterator();
+  private Iterator<Map.Entry<String, Copy>> sweeper = Collections.emptyIterator();
   private String watchId;
+  private long puts;
   private long evictions;
   private long invalidations;
   private volatile long leaseEnd;
@@ -155,7 +160,23 @@ public final class HeapCopies {
     if (copies.size() >= capacity && !copies.containsKey(key)) {
       evictOne();
     }
-    copies.put(key, copy);
+    if (copies.put(key, copy) == null) {
+      puts++;
+    }
+  }
+
+  /** Frees some expired copies, which otherwise stay in the heap until their room is needed. */
+  private void sweep() {
+    long now = nanos.getAsLong();
+    if (!sweeper.hasNext()) {
+      sweeper = copies.entrySet().iterator();
+    }
+    for (int left = SWEEP; left > 0 && sweeper.hasNext(); left--) {
+      Map.Entry<String, Copy> next = sweeper.next();
+      if (now - next.getValue().expiresAt >= 0 && copies.remove(next.getKey(), next.getValue())) {
+        evictions++;
+      }
+    }
   }
 
   private void evictOne() {
@@ -184,6 +205,9 @@ public final class HeapCopies {
     reads.keySet().forEach(this::drop);
     invalidations += copies.size();
     copies.clear();
+    // an iterator keeps the copies that it was about to return
+    hand = Collections.emptyIterator();
+    sweeper = Collections.emptyIterator();
   }
 
   /**
@@ -213,6 +237,7 @@ public final class HeapCopies {
       dropAll();
     }
     keys.forEach(this::drop);
+    sweep();
     if (newLeaseEnd - leaseEnd > 0) {
       leaseEnd = newLeaseEnd;
     }
@@ -230,6 +255,10 @@ public final class HeapCopies {
 
   public int size() {
     return copies.size();
+  }
+
+  synchronized long puts() {
+    return puts;
   }
 
   synchronized long evictions() {

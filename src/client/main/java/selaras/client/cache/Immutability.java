@@ -10,6 +10,7 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -51,6 +52,18 @@ final class Immutability {
           .map(Object::getClass)
           .collect(Collectors.toUnmodifiableSet());
 
+  /** Includes the fields that a compiler adds, such as the delegate of a Kotlin class. */
+  private static final ClassValue<List<Field>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+          return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+              .flatMap(each -> Stream.of(each.getDeclaredFields()))
+              .filter(field -> !Modifier.isStatic(field.getModifiers()))
+              .toList();
+        }
+      };
+
   private int objects;
 
   private Immutability() {}
@@ -78,7 +91,7 @@ final class Immutability {
     if (ValueComparison.isOfPlatform(type) || type.isArray()) {
       return !type.isArray() && type.getPackageName().equals("java.time");
     }
-    return ValueComparison.fieldsOf(type).stream().allMatch(it -> isFixed(it, value, depth));
+    return FIELDS.get(type).stream().allMatch(it -> isFixed(it, value, depth));
   }
 
   private boolean holdsForAll(Collection<?> values, int depth) {

@@ -90,10 +90,12 @@ public final class NamedEntries {
   CompletableFuture<Found> read(String key, boolean isStrict) {
     if (!isStrict) {
       StoredValue generation = calls.peek(generationKey);
-      // without the generation this is a miss, whether or not the entry has a copy
-      StoredValue entry = calls.copyOf(generation == null ? generationKey : key);
-      if (generation != null && entry != null) {
-        return CompletableFuture.completedFuture(found(key, generation, entry));
+      StoredValue entry = generation == null ? null : calls.peek(key);
+      Found found = entry == null ? null : found(key, generation, entry);
+      // an entry of an earlier generation is a miss
+      calls.count(found != null && found.content().isPresent());
+      if (found != null) {
+        return CompletableFuture.completedFuture(found);
       }
     }
     return read(key, isStrict, isStrict ? patient : QUICK, 1);

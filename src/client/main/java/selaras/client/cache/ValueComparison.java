@@ -149,11 +149,6 @@ final class ValueComparison {
     return onlyInitializes ? type.getSuperclass() : type;
   }
 
-  /** Returns the instance fields of a class and of its parents. */
-  static List<Field> fieldsOf(Class<?> type) {
-    return FIELDS.get(type);
-  }
-
   static boolean isOfPlatform(Class<?> type) {
     ClassLoader loader = type.getClassLoader();
     return loader == null || loader == ClassLoader.getPlatformClassLoader();

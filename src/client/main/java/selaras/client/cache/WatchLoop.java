@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.Backoff;
@@ -35,7 +36,8 @@ final class WatchLoop {
   private static final CallTimeouts OPEN = CallTimeouts.of(Duration.ofSeconds(5));
   private static final CallTimeouts POLL =
       new CallTimeouts(Duration.ofSeconds(5), Duration.ofMillis(1_500), true, false, false);
-  private static final CallTimeouts CLOSE = CallTimeouts.of(Duration.ofSeconds(1));
+  private static final Duration CLOSE = Duration.ofSeconds(1);
+  private static final int TOO_MANY = 429;
   private static final Duration AFTER_FAILURE = Duration.ofMillis(200);
 
   /**
@@ -140,11 +142,11 @@ final class WatchLoop {
         answer -> {
           if (answer.isSuccess() && follow(its, answer, sent)) {
             poll(its, answer.number("position"));
-          } else if (answer.isSuccess() || answer.status() == 404) {
-            lost(its);
-          } else {
+          } else if (answer.status() == TOO_MANY) {
             warn("a node refuses to watch them: " + answer.description());
             delayedTasks.after(backoff.next(), again);
+          } else {
+            lost(its); // also if the token is now that of another principal
           }
         },
         again);
@@ -158,7 +160,11 @@ final class WatchLoop {
   }
 
   private void lost(Watch its) {
+    if (isClosed) {
+      return;
+    }
     copies.useWatch(null);
+    end(its);
     if (System.nanoTime() - its.openedAt > STEADY.toNanos()) {
       backoff.reset();
     }
@@ -167,6 +173,14 @@ final class WatchLoop {
     } else {
       openLater("the calls of this client keep changing their node, as behind a load balancer");
     }
+  }
+
+  /**
+   * Tells the node of a watch that no copies are served under it, so that no strict write waits for
+   * its lease. That may be any node, since the calls of this client can have moved to another.
+   */
+  private CompletableFuture<?> end(Watch its) {
+    return untilFound(() -> transport.sendToAll(ApiCall.delete(its.path()), CLOSE), MAX_ATTEMPTS);
   }
 
   private void openLater(String why) {
@@ -183,7 +197,7 @@ final class WatchLoop {
   /** Sends a call, and repeats it a little later if it has no usable response. */
   private void send(ApiCall call, CallTimeouts timeouts, Consumer<Answer> next, Runnable again) {
     if (!isClosed) {
-      sendToItsNode(call, timeouts, call.path().equals(PATH) ? 1 : MAX_ATTEMPTS)
+      untilFound(() -> transport.send(call, timeouts), call.path().equals(PATH) ? 1 : MAX_ATTEMPTS)
           .thenAccept(next)
           .exceptionally(
               failure -> {
@@ -194,14 +208,13 @@ final class WatchLoop {
     }
   }
 
-  private CompletableFuture<Answer> sendToItsNode(
-      ApiCall call, CallTimeouts timeouts, int attempts) {
-    return transport
-        .send(call, timeouts)
+  private static CompletableFuture<Answer> untilFound(
+      Supplier<CompletableFuture<Answer>> call, int attempts) {
+    return call.get()
         .thenCompose(
             answer ->
                 answer.status() == 404 && attempts > 1
-                    ? sendToItsNode(call, timeouts, attempts - 1)
+                    ? untilFound(call, attempts - 1)
                     : CompletableFuture.completedFuture(answer));
   }
 
@@ -217,8 +230,6 @@ final class WatchLoop {
       isClosed = true;
       copies.useWatch(null);
     }
-    return watch == null
-        ? CompletableFuture.completedFuture(null)
-        : sendToItsNode(ApiCall.delete(watch.path()), CLOSE, MAX_ATTEMPTS);
+    return watch == null ? CompletableFuture.completedFuture(null) : end(watch);
   }
 }

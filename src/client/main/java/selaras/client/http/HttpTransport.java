@@ -1,8 +1,10 @@
 package selaras.client.http;
 
 import java.net.ConnectException;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +17,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import selaras.client.http.wire.Exchange;
 import selaras.client.http.wire.Request;
+import selaras.client.http.wire.Response;
 import selaras.client.http.wire.WireClient;
 import selaras.client.http.wire.WireClient.Urgency;
 
@@ -88,6 +91,43 @@ public final class HttpTransport implements Transport {
       sending.fail("the client is closed");
     }
     return answer;
+  }
+
+  @Override
+  public CompletableFuture<Answer> sendToAll(ApiCall call, Duration timeout) {
+    CompletableFuture<Answer> result = new CompletableFuture<>();
+    List<CompletableFuture<Answer>> answers =
+        nodes.all().stream().map(node -> sendTo(node, call, timeout)).toList();
+    CompletableFuture.allOf(
+            answers.stream()
+                .map(each -> each.thenAccept(answer -> completeIfSuccess(result, answer)))
+                .toArray(CompletableFuture[]::new))
+        .whenComplete(
+            (all, failure) -> {
+              if (failure == null) {
+                result.complete(answers.get(0).join());
+              } else {
+                result.completeExceptionally(
+                    new NoAnswerException(call + ": " + failure.getCause(), true));
+              }
+            });
+    return result;
+  }
+
+  private static void completeIfSuccess(CompletableFuture<Answer> result, Answer answer) {
+    if (answer.isSuccess()) {
+      result.complete(answer);
+    }
+  }
+
+  /** Sends a call to one node, without a retry and without an effect on the order of the nodes. */
+  CompletableFuture<Answer> sendTo(ServiceNode node, ApiCall call, Duration timeout) {
+    long sent = nanos.getAsLong();
+    CompletableFuture<Response> asked = ask(node, call, CallKind.OTHER, true).response();
+    var bound = delayedTasks.after(timeout, () -> asked.cancel(true));
+    return asked
+        .whenComplete((response, failure) -> bound.cancel(false))
+        .thenApply(response -> Answer.of(call, response, sent, sent).orElseThrow());
   }
 
   Slots slots(CallKind kind) {

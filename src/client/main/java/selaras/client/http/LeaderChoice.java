@@ -1,11 +1,10 @@
 package selaras.client.http;
 
+import com.google.gson.JsonPrimitive;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import selaras.client.http.wire.Response;
 
 /**
  * Finds the leader, which serves a lock call without another node. A process with many calls at a
@@ -43,26 +42,20 @@ final class LeaderChoice {
   }
 
   private void look(ServiceNode node) {
-    CompletableFuture<Response> asked = transport.ask(node, ROLE, CallKind.OTHER, true).response();
-    var bound = transport.delayedTasks.after(LONGEST_ANSWER, () -> asked.cancel(true));
-    asked.whenComplete(
-        (response, failure) -> {
-          bound.cancel(false);
-          if (failure == null && isLeader(response)) {
-            leader = node;
-          } else if (leader == node) {
-            leader = null;
-          }
-        });
+    transport
+        .sendTo(node, ROLE, LONGEST_ANSWER)
+        .whenComplete(
+            (answer, failure) -> {
+              if (failure == null && isLeader(answer)) {
+                leader = node;
+              } else if (leader == node) {
+                leader = null;
+              }
+            });
   }
 
   /** Older nodes respond with 404. */
-  private static boolean isLeader(Response response) {
-    return response.status() == 200
-        && Answer.of(ROLE, response, 0, 0)
-            .map(Answer::body)
-            .map(body -> body.get("role"))
-            .filter(role -> role.isJsonPrimitive() && role.getAsString().equals("leader"))
-            .isPresent();
+  private static boolean isLeader(Answer answer) {
+    return answer.isSuccess() && new JsonPrimitive("leader").equals(answer.body().get("role"));
   }
 }

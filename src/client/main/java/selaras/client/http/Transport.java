@@ -1,5 +1,6 @@
 package selaras.client.http;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -13,6 +14,15 @@ public interface Transport extends AutoCloseable {
    *     callbacks must not block, since other responses may wait for them
    */
   CompletableFuture<Answer> send(ApiCall call, CallTimeouts timeouts);
+
+  /**
+   * Sends a call once to every node, since only one of them has its subject. Does not block.
+   *
+   * @return the first success, or else a refusal if all nodes refuse. Otherwise it fails
+   */
+  default CompletableFuture<Answer> sendToAll(ApiCall call, Duration timeout) {
+    return send(call, CallTimeouts.of(timeout));
+  }
 
   /**
    * Subscribes to a stream of events. Does not block.

@@ -9,8 +9,9 @@ import java.util.Optional;
  * @param capacity the highest number of copies
  * @param size the present number of copies
  * @param hits reads that a copy answered
- * @param misses reads that needed a call
- * @param evictions copies that made room for others
+ * @param misses reads that no copy answered
+ * @param puts copies that were added
+ * @param evictions copies that expired or made room for others
  * @param invalidations copies that were dropped since their values had or might have changed
  * @param age by how much a hit can be older than Redis now; empty while no copies are served
  */
@@ -19,6 +20,7 @@ public record LocalCacheStatistics(
     int size,
     long hits,
     long misses,
+    long puts,
     long evictions,
     long invalidations,
     Optional<Duration> age) {}

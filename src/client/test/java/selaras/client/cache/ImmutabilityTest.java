@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,16 @@ class ImmutabilityTest {
   static final class Loop {
     final Loop left = this;
     final Loop right = this;
+  }
+
+  /** Returns an object whose only field was added by the compiler. */
+  private static Iterable<String> capturing(List<String> list) {
+    return new Iterable<>() {
+      @Override
+      public Iterator<String> iterator() {
+        return list.iterator();
+      }
+    };
   }
 
   @Test
@@ -61,6 +72,7 @@ class ImmutabilityTest {
             new Settable(),
             new Child(),
             new Loop(),
+            capturing(new ArrayList<>()),
             new Box(new ArrayList<>()),
             Collections.unmodifiableList(new ArrayList<>()),
             List.of(new Settable()),

@@ -115,6 +115,7 @@ class WatchLoopTest implements Transport {
     }
 
     assertThat(copies.size()).isZero();
+    assertThat(next().call).isEqualTo(ApiCall.delete("/cache-watch/w"));
     assertThat(next().call.path()).isEqualTo("/cache-watch");
   }
 
@@ -138,7 +139,33 @@ class WatchLoopTest implements Transport {
     Eventually.holds("dropped", () -> copies.size() == 0);
     next().respond(200, LONG_LEASE);
     assertThat(loop.age()).isEmpty();
+    assertThat(next().call).isEqualTo(ApiCall.delete("/cache-watch/w"));
     assertThat(next().call.path()).isEqualTo("/cache-watch");
+  }
+
+  @Test
+  void notice_thatOvertakesTheResponseToARead_keepsItFromBeingStored() throws Exception {
+    Sent poll = open();
+    HeapCopies.Read read = copies.begin(List.of("a"));
+
+    poll.respond(200, "{position: 1, keys: [a], lease_ms: 600000}");
+    copies.end(read, Map.of("a", new StoredValue(new JsonPrimitive(1), 1, 600_000)));
+
+    assertThat(copies.size()).isZero();
+  }
+
+  @Test
+  void expiredCopies_leaveTheHeap_thoughNobodyReadsThem() throws Exception {
+    Sent poll = open();
+    keep("lasting");
+    var brief = Map.of("brief", new StoredValue(new JsonPrimitive(1), 1, 1));
+    copies.end(copies.begin(List.of("brief")), brief);
+    Pause.millis(2);
+
+    poll.respond(200, LONG_LEASE);
+
+    assertThat(copies.size()).isEqualTo(1);
+    assertThat(copies.get("lasting")).isNotNull();
   }
 
   @Test

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import selaras.client.CacheValues;
 import selaras.client.NamedCache;
 import selaras.client.Options;
 import selaras.client.Selaras;
 import selaras.client.value.LocalCacheStatistics;
+import selaras.client.value.Versioned;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
 
@@ -115,6 +117,69 @@ interface LocalCacheCases extends ContractCluster {
     one().cache(name("towns")).evictAll();
 
     assertThat(towns.lookUp("1", Town.class).value()).isEmpty();
+  }
+
+  @Test
+  default void localCopies_ofANamedCache_outliveTheClearingOfAnother() {
+    Selaras client = withCopies();
+    NamedCache towns = client.cache(name("kept"));
+    NamedCache others = client.cache(name("cleared"));
+    List.of(towns, others)
+        .forEach(its -> its.lookUp("1", Town.class).store(new Town("Bern"), LIFE));
+    // a slow machine can end the lease at any time
+    Eventually.holds(
+        "a hit after the clearing",
+        WAIT,
+        () -> {
+          hit(client, () -> towns.<Town>lookUp("1", Town.class).value());
+          others.evictAll();
+          long hits = statistics(client).hits();
+          return towns.lookUp("1", Town.class).value().isPresent()
+              && statistics(client).hits() > hits;
+        });
+  }
+
+  @Test
+  default void localCopy_fromBeforeAClearing_isNoHit() {
+    Selaras client = withCopies();
+    NamedCache towns = client.cache(name("counted"));
+    towns.lookUp("1", Town.class).store(new Town("Bern"), LIFE);
+    hit(client, () -> towns.<Town>lookUp("1", Town.class).value());
+    towns.evictAll();
+    long hits = statistics(client).hits();
+
+    for (int i = 0; i < 5; i++) {
+      assertThat(towns.lookUp("1", Town.class).value()).isEmpty();
+    }
+
+    assertThat(statistics(client).hits()).isEqualTo(hits);
+  }
+
+  @Test
+  default void localCopy_afterEachKindOfOwnWrite_isNotServed() {
+    Selaras client = withCopies();
+    CacheValues values = client.values();
+    String key = name("own");
+    Supplier<Versioned<Integer>> read = () -> values.get(key, Integer.class);
+    for (int i = 0; i < 10; i++) {
+      values.put(key, i, LIFE);
+      assertThat(read.get().value()).contains(i);
+      assertThat(values.putIfVersion(key, -i, LIFE, hit(client, read).version())).isTrue();
+      assertThat(values.getAll(List.of(key), Integer.class)).containsEntry(key, -i);
+      values.evict(key);
+      assertThat(read.get().value()).isEmpty();
+    }
+  }
+
+  @Test
+  default void localCopies_ofAClosedClient_leaveTheHeap() {
+    Selaras client = withCopies();
+    assertThat(statistics(client).age()).isEmpty();
+    hit(client, () -> client.cached(name("left"), LIFE, String.class, () -> "value"));
+
+    client.close();
+
+    assertThat(statistics(client).size()).isZero();
   }
 
   @Test
