@@ -138,15 +138,15 @@ public final class TableRoom {
                         .filter(any -> !copy.look(views -> views.areFree(command.wants()))));
   }
 
-  /** Checks the bytes in the table, and the remembered requests if this one has an id. */
+  /** Checks the bytes in the table, and the remembered requests if this one adds to them. */
   private Optional<LimitReached> overMemory(Owner owner, Usage has, String requestId) {
     return over(owner, "bytes in the lock table", has.bytes(), mostBytes)
         .or(
             () ->
                 requestId.isEmpty()
                     ? Optional.empty()
-                    : over(
-                        owner, LockOutcome.OverLimit.REQUESTS, has.requests(), limits.requests()));
+                    : over(owner, LockOutcome.OverLimit.REQUESTS, has.requests(), limits.requests())
+                        .filter(any -> !copy.look(views -> views.hasEntryFor(requestId))));
   }
 
   private Optional<LimitReached> over(Owner owner, String what, long has, long room) {

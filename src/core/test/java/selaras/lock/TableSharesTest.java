@@ -12,6 +12,8 @@ import selaras.access.Owner;
 import selaras.access.PrincipalShare;
 import selaras.cluster.NodeId;
 import selaras.lock.table.Claim;
+import selaras.lock.table.LockCodec;
+import selaras.lock.table.LockCommand;
 import selaras.lock.table.LockLimits;
 import selaras.lock.table.LockOutcome;
 import selaras.lock.table.LockOutcome.Granted;
@@ -107,6 +109,21 @@ final class TableSharesTest {
     assertThat(table.usageOf("alice").requests()).isEqualTo(3);
     assertThat(refusal(lock(ALICE, "new", "b", 0)).what()).isEqualTo("remembered requests");
     assertThat(((Granted) lock(ALICE, "r1", "a", 0).join()).lockId()).isEqualTo(held);
+  }
+
+  @Test
+  void acquire_principalHasItsShareOfRequestIds_goesOnInItsSeries() {
+    consensus.submit(LockCodec.encode(new LockCommand.StartSeries())).join();
+    String series = "series~0123456789abcdef~";
+    for (String id : List.of(series + 1, "plain-1", "plain-2", series + 2, series + 3)) {
+      LockOutcome outcome = lock(ALICE, id, "a", 0).join();
+      assertThat(outcome).as(id).isInstanceOf(Granted.class);
+      locks.release("", ((Granted) outcome).lockId()).join();
+    }
+
+    assertThat(table.usageOf("alice").requests()).isEqualTo(3);
+    assertThat(refusal(lock(ALICE, "series~fedcba9876543210~1", "a", 0)).what())
+        .isEqualTo("remembered requests");
   }
 
   @Test

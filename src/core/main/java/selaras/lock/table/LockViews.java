@@ -143,6 +143,11 @@ public final class LockViews {
         || givesBack(command);
   }
 
+  /** Returns whether a request has an entry for its outcome already, as one of a known series. */
+  public boolean hasEntryFor(String requestId) {
+    return state.requests.predecessor(state.requests.placeOf(requestId)) != null;
+  }
+
   /**
    * Returns whether a request wants exactly the resources of a lock that its holder already has.
    */
