@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class Utf8 {
   private static final char BYTE_ORDER_MARK = '\uFEFF';
+  private static final char REPLACEMENT = '\uFFFD';
 
   /**
    * The number of bytes to search for a zero. Text in UTF-16 or UTF-32 has one there if it begins
@@ -38,6 +39,14 @@ public final class Utf8 {
     if (isWide(bytes)) {
       throw new NotUtf8Exception("is UTF-16 or UTF-32, not UTF-8");
     }
+    String text = new String(bytes, StandardCharsets.UTF_8);
+    if (text.indexOf(REPLACEMENT) >= 0) { // it stands for a wrong byte, or for itself
+      check(bytes);
+    }
+    return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
+  }
+
+  private static void check(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     CharBuffer out = CharBuffer.allocate(bytes.length); // no byte becomes more than one character
     CoderResult result = StandardCharsets.UTF_8.newDecoder().decode(in, out, true);
@@ -47,8 +56,6 @@ public final class Utf8 {
           "is not UTF-8 but perhaps Windows-1252: see the byte %02X in line %d"
               .formatted(bytes[in.position()], out.chars().filter(c -> c == '\n').count() + 1));
     }
-    boolean isMarked = out.hasRemaining() && out.get(0) == BYTE_ORDER_MARK;
-    return out.subSequence(isMarked ? 1 : 0, out.remaining()).toString();
   }
 
   private static boolean isWide(byte[] bytes) {

@@ -20,10 +20,12 @@ public record MessageId(int partition, String sequence, String random) {
   /** Parses a message id. Returns empty for a text that cannot be one. */
   public static Optional<MessageId> parse(String text) {
     Matcher parts = PATTERN.matcher(text);
-    return parts.matches()
-        ? Optional.of(
-            new MessageId(Integer.parseInt(parts.group(1)), parts.group(2), parts.group(3)))
-        : Optional.empty();
+    return parts.matches() ? Optional.of(of(parts)) : Optional.empty();
+  }
+
+  /** Returns the id in a match that begins with {@link #TEXT}. */
+  static MessageId of(Matcher parts) {
+    return new MessageId(Integer.parseInt(parts.group(1)), parts.group(2), parts.group(3));
   }
 
   @Override

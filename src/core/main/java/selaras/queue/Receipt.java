@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 public record Receipt(MessageId messageId, int delivery, String token) {
   private static final Pattern TEXT =
-      Pattern.compile("(" + MessageId.TEXT + ")\\.([0-9]{1,9})\\.([0-9a-z]{1,64})");
+      Pattern.compile(MessageId.TEXT + "\\.([0-9]{1,9})\\.([0-9a-z]{1,64})");
 
   /** Returns the token of a text that may be a receipt. */
   public static String tokenOf(String text) {
@@ -28,8 +28,8 @@ public record Receipt(MessageId messageId, int delivery, String token) {
   public static Optional<Receipt> parse(String text) {
     Matcher parts = TEXT.matcher(text);
     return parts.matches()
-        ? MessageId.parse(parts.group(1))
-            .map(id -> new Receipt(id, Integer.parseInt(parts.group(5)), parts.group(6)))
+        ? Optional.of(
+            new Receipt(MessageId.of(parts), Integer.parseInt(parts.group(4)), parts.group(5)))
         : Optional.empty();
   }
 

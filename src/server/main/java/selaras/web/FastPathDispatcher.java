@@ -36,6 +36,7 @@ import selaras.web.http.WholeResponse;
 import selaras.web.lock.LockViewsResource;
 import selaras.web.lock.LocksResource;
 import selaras.web.queue.QueueResource;
+import selaras.web.queue.TransactionsResource;
 import selaras.web.temporary.TemporariesResource;
 import selaras.web.topic.TopicResource;
 
@@ -78,6 +79,7 @@ public class FastPathDispatcher {
       LocksResource locks,
       LockViewsResource views,
       QueueResource queues,
+      TransactionsResource transactions,
       TopicResource topics,
       TemporariesResource temporaries,
       CacheResource cache,
@@ -88,6 +90,7 @@ public class FastPathDispatcher {
     add(LocksResource.class, locks);
     add(LockViewsResource.class, views);
     add(QueueResource.class, queues);
+    add(TransactionsResource.class, transactions);
     add(TopicResource.class, topics);
     add(TemporariesResource.class, temporaries);
     add(CacheResource.class, cache);

@@ -25,7 +25,7 @@ final class FastPathDispatcherTest {
   private final FastPathDispatcher calls;
 
   FastPathDispatcherTest() throws NoSuchMethodException {
-    calls = new FastPathDispatcher(null, null, null, null, null, null, null, null, null);
+    calls = new FastPathDispatcher(null, null, null, null, null, null, null, null, null, null);
   }
 
   @Test

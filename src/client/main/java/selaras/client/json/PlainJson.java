@@ -47,15 +47,21 @@ public final class PlainJson {
     return true;
   }
 
+  /** Returns whether a text is one string of JSON without escapes. Control characters pass. */
+  public static boolean isStringWithoutEscapes(String json) {
+    return json.startsWith("\"")
+        && json.indexOf('"', 1) == json.length() - 1
+        && json.indexOf('\\') < 0;
+  }
+
   /**
    * Returns the value of a JSON text. The {@code toString} of a number gives its spelling there.
    *
    * @throws IllegalArgumentException if the text is no JSON
    */
   public static Object read(String json) {
-    int last = json.length() - 1;
-    if (json.startsWith("\"") && json.indexOf('"', 1) == last && json.indexOf('\\') < 0) {
-      return json.substring(1, last);
+    if (isStringWithoutEscapes(json)) {
+      return json.substring(1, json.length() - 1);
     }
     try {
       return GSON.fromJson(json, Object.class);

@@ -157,10 +157,10 @@ public final class MessageSource {
    * @param wait how long the node waits for a message if the queue is empty
    */
   CompletableFuture<Answer> consume(String poll, int max, Duration wait, CallTimeouts timeouts) {
-    String path = "/queue/consume/%s?max=%s&wait_ms=%s&visibility_ms=%s&poll_id=%s";
+    String query =
+        "?max=" + max + "&wait_ms=" + wait.toMillis() + "&visibility_ms=" + lease.toMillis();
     return transport.send(
-        ApiCall.get(
-            path.formatted(encoded(), max, wait.toMillis(), lease.toMillis(), poll) + selector),
+        ApiCall.get("/queue/consume/" + encoded() + query + "&poll_id=" + poll + selector),
         timeouts);
   }
 

@@ -20,6 +20,7 @@ import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.Transport;
+import selaras.client.json.PlainJson;
 
 /**
  * Sends messages to queues, either at once or in a transaction, which can also acknowledge
@@ -91,6 +92,9 @@ public final class TransactionalQueues {
         if (json.charAt(i) < ' ' || json.charAt(i) == '\ufeff') {
           return false; // the reader does not notice these when it skips
         }
+      }
+      if (PlainJson.isStringWithoutEscapes(json)) {
+        return true;
       }
       try (JsonReader reader = new JsonReader(new StringReader(json))) {
         reader.setStrictness(Strictness.STRICT);

@@ -3,9 +3,11 @@ package selaras.queue.property;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The types of properties: those of JMS, and the two more that Amazon SQS has. */
 public enum PropertyType {
@@ -26,8 +28,13 @@ public enum PropertyType {
   private static final Pattern DECIMAL =
       Pattern.compile("[+-]?([0-9]++\\.?[0-9]*+|\\.[0-9]++)([eE][+-]?[0-9]{1,9})?");
 
+  private static final Map<String, PropertyType> BY_WORD =
+      Arrays.stream(values()).collect(Collectors.toMap(PropertyType::word, type -> type));
+
   @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
   private final Function<String, Object> parser;
+
+  private final String word = name().toLowerCase(Locale.ROOT);
 
   PropertyType(Function<String, Object> parser) {
     this.parser = parser;
@@ -35,11 +42,11 @@ public enum PropertyType {
 
   /** Returns the name of the type in the API and in Redis. */
   public String word() {
-    return name().toLowerCase(Locale.ROOT);
+    return word;
   }
 
   public static Optional<PropertyType> named(String word) {
-    return Arrays.stream(values()).filter(type -> type.word().equals(word)).findFirst();
+    return Optional.ofNullable(BY_WORD.get(word));
   }
 
   /** Returns the value of a text, or throws an {@link IllegalArgumentException}. */

@@ -113,7 +113,9 @@ final class PackedMessage {
     }
 
     private static String unescaped(String text) {
-      return text.replace("%0A", "\n").replace("%3B", ";").replace("%3A", ":").replace("%25", "%");
+      return text.indexOf('%') < 0
+          ? text
+          : text.replace("%0A", "\n").replace("%3B", ";").replace("%3A", ":").replace("%25", "%");
     }
   }
 

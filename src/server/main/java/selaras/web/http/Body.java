@@ -94,25 +94,33 @@ public final class Body extends Members {
     int values = 0;
     int open = 0;
     int deepest = 0;
-    boolean quoted = false;
     for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (quoted) {
-        // a backslash escapes the next character, which may be a quotation mark
-        i += c == '\\' ? 1 : 0;
-        quoted = c != '"';
-      } else if (c == '"') {
-        quoted = true;
-      } else if (c == '[' || c == '{') {
-        deepest = Math.max(deepest, ++open);
-        values++;
-      } else if (c == ',') {
-        values++;
-      } else if (c == ']' || c == '}') {
-        open--;
+      switch (text.charAt(i)) {
+        case '"' -> i = endOfString(text, i);
+        case '[', '{' -> {
+          deepest = Math.max(deepest, ++open);
+          values++;
+        }
+        case ',' -> values++;
+        case ']', '}' -> open--;
+        default -> {}
       }
     }
     return new Shape(deepest, values);
+  }
+
+  /** Returns the place of the quotation mark that ends a string, or the end of the text. */
+  private static int endOfString(String text, int start) {
+    for (int at = text.indexOf('"', start + 1); at >= 0; at = text.indexOf('"', at + 1)) {
+      int backslashes = 0;
+      while (text.charAt(at - 1 - backslashes) == '\\') {
+        backslashes++;
+      }
+      if (backslashes % 2 == 0) {
+        return at;
+      }
+    }
+    return text.length();
   }
 
   @Override

@@ -4,15 +4,11 @@ import com.google.gson.FieldNamingPolicy;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.stream.JsonWriter;
-import java.io.BufferedWriter;
-import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +21,6 @@ import java.util.Map;
  * stored JSON text without parsing it.
  */
 public record JsonAnswer(Map<String, Object> members) {
-  /**
-   * The size of the buffer in characters. Most responses are shorter. The default buffer of 16 KB
-   * would be a seventh of the memory that a request allocates.
-   */
-  private static final int BUFFER_CHARS = 512;
-
   private static final Gson GSON =
       new GsonBuilder()
           .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
@@ -96,9 +86,7 @@ public record JsonAnswer(Map<String, Object> members) {
 
   /** Writes the object in pieces, so that the whole text of a long response is never in memory. */
   public void writeTo(OutputStream out) throws IOException {
-    Writer text =
-        new BufferedWriter(
-            new OutputStreamWriter(new Unflushed(out), StandardCharsets.UTF_8), BUFFER_CHARS);
+    Writer text = new Utf8Writer(out);
     write(members, GSON.newJsonWriter(text));
     text.flush(); // not after a failure, so that a short response can still become a 500
   }
@@ -126,23 +114,5 @@ public record JsonAnswer(Map<String, Object> members) {
       }
       default -> GSON.toJson(value, value.getClass(), out);
     }
-  }
-
-  /**
-   * A stream that ignores flushes. The server can send the Content-Length only if it has the whole
-   * response before it sends the first byte.
-   */
-  private static final class Unflushed extends FilterOutputStream {
-    Unflushed(OutputStream out) {
-      super(out);
-    }
-
-    @Override
-    public void write(byte[] bytes, int from, int count) throws IOException {
-      out.write(bytes, from, count);
-    }
-
-    @Override
-    public void flush() {}
   }
 }

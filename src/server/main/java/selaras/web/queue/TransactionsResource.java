@@ -36,6 +36,7 @@ import selaras.queue.transaction.Transactions;
 import selaras.store.UpgradeGate;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
+import selaras.web.http.FastPath;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.LargeResponses;
 import selaras.web.http.Problem;
@@ -81,6 +82,7 @@ public class TransactionsResource {
   /** Sends the messages and acknowledges the receipts, all of them or none. */
   @POST
   @Path("/{transaction_id}")
+  @FastPath
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.CLIENT)
   @Reads(body = WORK)
