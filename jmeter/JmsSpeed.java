@@ -45,14 +45,18 @@ final class JmsSpeed implements AutoCloseable {
   }
 
   public static void main(String[] arguments) throws Exception {
-    Object factory =
-        Class.forName(arguments[0]).getConstructor(String.class).newInstance(arguments[1]);
+    var factory =
+        (ConnectionFactory)
+            Class.forName(arguments[0]).getConstructor(String.class).newInstance(arguments[1]);
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
-    for (String line; (line = input.readLine()) != null; ) {
-      String[] words = line.split(" ");
-      long nanos = TimeUnit.SECONDS.toNanos(Long.parseLong(words[2]));
-      try (JmsSpeed turn = new JmsSpeed((ConnectionFactory) factory, nanos)) {
-        System.out.printf("%.0f%n", turn.rate(words[0], Integer.parseInt(words[1])));
+    JMSContext lasting = factory.createContext(); // so the provider keeps its threads and its server
+    try (lasting) {
+      for (String line; (line = input.readLine()) != null; ) {
+        String[] words = line.split(" ");
+        long nanos = TimeUnit.SECONDS.toNanos(Long.parseLong(words[2]));
+        try (JmsSpeed turn = new JmsSpeed(factory, nanos)) {
+          System.out.printf("%.0f%n", turn.rate(words[0], Integer.parseInt(words[1])));
+        }
       }
     }
   }

@@ -48,7 +48,8 @@ artemis_up() {
   mkdir "$dir"
   mvn -q -f "$HERE/artemis/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$dir/downloads" >&2
   tar xzf "$(downloaded tar.gz)" -C "$dir" --strip-components 1
-  [ "$SYNC" = yes ] || options=(--no-fsync)
+  # With libaio, Artemis would still wait for the disk. A mapped journal, like Redis, survives the end of its process.
+  [ "$SYNC" = yes ] || options=(--no-fsync --mapped)
   "$dir/bin/artemis" create "$dir/broker" --silent --user speed --password speed --allow-anonymous --host 127.0.0.1 \
     --default-port $ARTEMIS_PORT --no-web --no-{amqp,hornetq,mqtt,stomp}-acceptor "${options[@]}" >"$dir/log" 2>&1 ||
     fail "Artemis was not set up: $(tail -3 "$dir/log")"
