@@ -100,7 +100,7 @@ final class AnswerServer implements AutoCloseable {
     }
   }
 
-  /** Returns the entries of the manual for each resource that the application defines. */
+  /** Returns the entries of the manual for each definition that names no adapter. */
   private static String definitions() {
     String[] entries =
         fromManual("<!-- in WEB-INF/web.xml -->").split("(?=<jms-connection-factory>)");
@@ -111,7 +111,6 @@ final class AnswerServer implements AutoCloseable {
             .replace("/invoices", "/news")
             .replace("invoices", "desk-news")
             .replace("Queue", "Topic")
-        + factory.replace("billing", "plain").replace("true", "false")
         + factory
             .replace("/billing", "/classic")
             .replace("billing", "desk")

@@ -28,7 +28,7 @@ import jakarta.jms.Topic;
 import java.util.List;
 
 /**
- * A bean that carries out commands with JMS, and has nothing of Selaras or of one server. It rolls
+ * A bean that carries out commands with JMS, and has no class of Selaras or of one server. It rolls
  * the first delivery of each command back, after it has done the work.
  */
 @JMSDestinationDefinition(
@@ -39,7 +39,10 @@ import java.util.List;
     name = "java:app/jms/news",
     interfaceName = "jakarta.jms.Topic",
     destinationName = "desk-news")
-@JMSConnectionFactoryDefinition(name = "java:app/jms/plain", transactional = false)
+@JMSConnectionFactoryDefinition(
+    name = "java:app/jms/plain",
+    resourceAdapter = "selaras",
+    transactional = false)
 @JMSConnectionFactoryDefinition(
     name = "java:app/jms/classic",
     interfaceName = "jakarta.jms.QueueConnectionFactory",
