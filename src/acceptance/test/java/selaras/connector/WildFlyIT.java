@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import selaras.connector.desk.Archive;
 import selaras.testing.OwnNode;
 import selaras.testing.Ports;
 import selaras.testing.Processes;
@@ -44,6 +45,9 @@ class WildFlyIT {
       new Questions(node.api()).areAnsweredByCommittedTransactions();
       new DeskApplication(node.api()).carriesOutAllCommands();
       new DeskApplication(node.api()).sendsOutsideOfTransactions();
+      assertThat(node.api().get(1, "/subscriptions").ok().text())
+          .as("each bean has a name of its own")
+          .contains("shop.shop." + Archive.class.getName());
     }
   }
 

@@ -8,7 +8,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** A bean with a durable subscription of some messages of a topic. */
+/** A bean with a durable subscription of some messages of a topic, named after the bean. */
 @MessageDriven(
     activationConfig = {
       @ActivationConfigProperty(
@@ -18,7 +18,6 @@ import jakarta.jms.MessageListener;
           propertyName = "connectionFactoryLookup",
           propertyValue = "java:app/jms/classic"),
       @ActivationConfigProperty(propertyName = "subscriptionDurability", propertyValue = "Durable"),
-      @ActivationConfigProperty(propertyName = "subscriptionName", propertyValue = "archive"),
       @ActivationConfigProperty(
           propertyName = "messageSelector",
           propertyValue = "region = 'north'")

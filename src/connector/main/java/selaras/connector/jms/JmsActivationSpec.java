@@ -2,6 +2,7 @@ package selaras.connector.jms;
 
 import jakarta.jms.Destination;
 import jakarta.jms.MessageListener;
+import jakarta.jms.Topic;
 import jakarta.resource.spi.Activation;
 import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
@@ -35,6 +36,7 @@ public final class JmsActivationSpec extends BeanProperties {
   private transient Destination found;
 
   private transient ManagedJmsFactory pool;
+  private transient String bean;
 
   /** Validates all that needs no JNDI, which containers offer only at the activation. */
   @Override
@@ -51,7 +53,11 @@ public final class JmsActivationSpec extends BeanProperties {
     if (found == null) {
       boolean hasPool = JmsSettings.isSet(connectionFactoryLookup);
       pool = hasPool ? Lookups.pool(connectionFactoryLookup.strip()) : null;
-      found = Lookups.destination(settings);
+      Destination named = Lookups.destination(settings);
+      boolean namesSubscription =
+          named instanceof Topic && settings.isShared() && settings.subscription() == null;
+      bean = namesSubscription ? Lookups.beanName(factory) : factory.getActivationName();
+      found = named;
     }
     if (pool != null) {
       connectLike(pool);
@@ -62,11 +68,7 @@ public final class JmsActivationSpec extends BeanProperties {
       allowed = JmsSettings.firstSet(allowed, adapter.getAllowedClasses());
     }
     return new JmsFeed(
-        settings,
-        found,
-        JmsSettings.firstSet(id, null),
-        factory.getActivationName(),
-        JmsSettings.codec(allowed));
+        settings, found, JmsSettings.firstSet(id, null), bean, JmsSettings.codec(allowed));
   }
 
   @Override

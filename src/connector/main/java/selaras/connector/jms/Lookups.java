@@ -1,8 +1,10 @@
 package selaras.connector.jms;
 
 import jakarta.jms.Destination;
+import jakarta.jms.MessageListener;
 import jakarta.jms.Topic;
 import jakarta.resource.spi.InvalidPropertyException;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import selaras.connector.Property;
@@ -48,6 +50,25 @@ final class Lookups {
       throw notBound(property, name, e);
     }
     throw Property.invalid(property, "names " + name + ", which is no JMS factory of this adapter");
+  }
+
+  /**
+   * Returns a name that the bean has on all servers, and that no other bean has. WildFly gives all
+   * beans the same activation name, which is that of the adapter and the listener's interface.
+   */
+  static String beanName(MessageEndpointFactory bean) throws InvalidPropertyException {
+    if (!bean.getActivationName().endsWith(MessageListener.class.getName())) {
+      return bean.getActivationName();
+    }
+    try {
+      return "%s.%s.%s"
+          .formatted(
+              lookUp("java:app/AppName"),
+              lookUp("java:module/ModuleName"),
+              bean.getEndpointClass().getName());
+    } catch (NamingException e) {
+      throw Property.invalid("subscriptionName", "must be set, since the bean has no name: " + e);
+    }
   }
 
   @SuppressWarnings("BanJNDI") // the name is part of the deployed application
