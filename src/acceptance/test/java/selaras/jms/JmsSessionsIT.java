@@ -96,7 +96,7 @@ final class JmsSessionsIT {
       for (String text : texts) {
         assertThat(consumer.receive(WAIT_MS).getBody(String.class).equals(text)).isTrue();
       }
-      Message tooLarge = session.createTextMessage("x".repeat(1_200_000));
+      Message tooLarge = session.createTextMessage("?".repeat(1_100_000));
       assertThatThrownBy(() -> session.createProducer(queue).send(tooLarge))
           .isInstanceOf(JMSException.class)
           .hasMessageStartingWith("413");
