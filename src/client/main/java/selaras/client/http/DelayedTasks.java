@@ -2,6 +2,9 @@ package selaras.client.http;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -24,6 +27,7 @@ public final class DelayedTasks implements AutoCloseable {
   private final ClientThreads threads = new ClientThreads();
   private final ScheduledExecutorService timer = threads.timer();
   private final Executor executor;
+  private final Set<CompletableFuture<Void>> dueAtClose = ConcurrentHashMap.newKeySet();
 
   /**
    * Starts the timer.
@@ -66,10 +70,31 @@ public final class DelayedTasks implements AutoCloseable {
         () -> executor.execute(step), Math.max(0, time.toNanos()), TimeUnit.NANOSECONDS);
   }
 
+  /** Does the same for a task that somebody waits for: {@link #close} does not discard it. */
+  Future<?> afterOrAtClose(Duration time, Runnable step) {
+    CompletableFuture<Void> due = new CompletableFuture<>();
+    dueAtClose.add(due);
+    Future<?> timed =
+        timer.schedule(() -> due.complete(null), time.toNanos(), TimeUnit.NANOSECONDS);
+    due.whenComplete(
+        (done, cancelled) -> {
+          dueAtClose.remove(due);
+          timed.cancel(false);
+          if (cancelled == null) {
+            executor.execute(step);
+          }
+        });
+    if (timer.isShutdown()) {
+      due.complete(null);
+    }
+    return due;
+  }
+
   /** Stops the timer and the idle threads. Tasks whose delay has not passed are discarded. */
   @Override
   public void close() {
     timer.shutdownNow();
+    dueAtClose.forEach(due -> due.complete(null));
     threads.stop();
   }
 }

@@ -26,6 +26,10 @@ public final class SharedCalls<T> {
   /** How long an entry that is in no hurry waits for others. */
   private static final Duration GATHERING = Duration.ofMillis(5);
 
+  /** The longest wait for the callers of the previous call. */
+  private static final long MAX_RETURN_NANOS = 1_000_000;
+
+  private final boolean awaitsCallers;
   private final DelayedTasks delayedTasks;
   private final Function<List<T>, CompletableFuture<Answer>> call;
   private final ReentrantLock lock = new ReentrantLock();
@@ -35,7 +39,10 @@ public final class SharedCalls<T> {
   /** Set while an entry waits for the call in flight. */
   private Future<?> overdue;
 
-  /** Set while an entry waits for others. */
+  /** The number of entries at which the wait for the callers of the previous call ends, or zero. */
+  private int awaited;
+
+  /** Set while entries wait for others. */
   private Future<?> gathered;
 
   private record Entry<T>(T content, CompletableFuture<Answer> answer) {}
@@ -44,8 +51,26 @@ public final class SharedCalls<T> {
    * @param call sends entries. The response to several has their results in the same order
    */
   public SharedCalls(DelayedTasks delayedTasks, Function<List<T>, CompletableFuture<Answer>> call) {
+    this(delayedTasks, call, false);
+  }
+
+  private SharedCalls(
+      DelayedTasks delayedTasks,
+      Function<List<T>, CompletableFuture<Answer>> call,
+      boolean awaitsCallers) {
     this.delayedTasks = delayedTasks;
     this.call = call;
+    this.awaitsCallers = awaitsCallers;
+  }
+
+  /**
+   * Returns calls for threads that each wait for their response, and may then send again. These
+   * would split into two groups that take turns. So if there are several, a call waits for those of
+   * the previous one: half as long as that took, and a millisecond at most.
+   */
+  public static <T> SharedCalls<T> ofBlockedCallers(
+      DelayedTasks delayedTasks, Function<List<T>, CompletableFuture<Answer>> call) {
+    return new SharedCalls<>(delayedTasks, call, true);
   }
 
   /** Sends an entry, alone or with others, and returns the response for it. */
@@ -54,6 +79,9 @@ public final class SharedCalls<T> {
     lock.lock();
     try {
       waiting.add(entry);
+      if (waiting.size() < awaited) {
+        return entry.answer();
+      }
       if (callsInFlight > 0 && waiting.size() < LARGEST) {
         if (overdue == null) {
           overdue = delayedTasks.after(LONGEST_WAIT, this::sendWaiting);
@@ -99,6 +127,7 @@ public final class SharedCalls<T> {
       }
       overdue = cancelled(overdue);
       gathered = cancelled(gathered);
+      awaited = 0;
       if (batch.isEmpty()) {
         return;
       }
@@ -106,7 +135,16 @@ public final class SharedCalls<T> {
     } finally {
       lock.unlock();
     }
-    send(batch).whenComplete((answer, failure) -> sendNext());
+    long begun = System.nanoTime();
+    CompletableFuture<Answer> sent = call(batch);
+    sent.whenComplete(
+        (answer, failure) -> {
+          try {
+            sendNext(failure == null ? batch.size() : 0, System.nanoTime() - begun);
+          } finally {
+            answered(batch, answer, failure);
+          }
+        });
   }
 
   private static Future<?> cancelled(Future<?> task) {
@@ -116,10 +154,20 @@ public final class SharedCalls<T> {
     return null;
   }
 
-  private void sendNext() {
+  /**
+   * @param callers how many get the response to the call that has ended
+   */
+  private void sendNext(int callers, long callNanos) {
     lock.lock();
     try {
       callsInFlight--;
+      int all = Math.min(callers + waiting.size(), LARGEST);
+      if (awaitsCallers && callers > 0 && all > 1 && callsInFlight == 0 && gathered == null) {
+        awaited = all;
+        Duration atMost = Duration.ofNanos(Math.min(callNanos / 2, MAX_RETURN_NANOS));
+        gathered = delayedTasks.afterOrAtClose(atMost, this::sendWaiting);
+        return;
+      }
       if (overdue == null) {
         return;
       }
@@ -129,15 +177,18 @@ public final class SharedCalls<T> {
     sendWaiting();
   }
 
-  private CompletableFuture<Answer> send(List<Entry<T>> batch) {
-    CompletableFuture<Answer> sent = call.apply(batch.stream().map(Entry::content).toList());
-    sent.whenComplete((answer, failure) -> answered(batch, answer, failure));
-    return sent;
+  private CompletableFuture<Answer> call(List<Entry<T>> batch) {
+    return call.apply(batch.stream().map(Entry::content).toList());
+  }
+
+  private void sendAlone(Entry<T> entry) {
+    List<Entry<T>> alone = List.of(entry);
+    call(alone).whenComplete((answer, failure) -> answered(alone, answer, failure));
   }
 
   private void answered(List<Entry<T>> batch, Answer answer, Throwable failure) {
     if (batch.size() > 1 && failure == null && answer.refusesBatch()) {
-      batch.forEach(entry -> send(List.of(entry)));
+      batch.forEach(this::sendAlone);
       return;
     }
     for (int i = 0; i < batch.size(); i++) {

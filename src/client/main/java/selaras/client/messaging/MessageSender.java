@@ -24,19 +24,15 @@ public final class MessageSender {
   /** The characters of a message that shares a call. A hundred fit into the body of a request. */
   static final int MAX_SHARED_CHARS = 8 << 10;
 
+  /** The maximum number of known destinations. One more clears them. */
+  private static final int MAX_DESTINATIONS = 1_000;
+
   private final Transport transport;
   private final DelayedTasks delayedTasks;
   private final CallTimeouts timeouts;
 
-  /** The destinations to which a message is on its way, by their paths. */
-  private final Map<String, Busy> busy = new ConcurrentHashMap<>();
-
-  private record Busy(SharedCalls<String> calls, int messages) {
-    /** Returns null if no message is left. */
-    Busy plus(int more) {
-      return messages + more == 0 ? null : new Busy(calls, messages + more);
-    }
-  }
+  /** The calls of the latest destinations, by their paths. */
+  private final Map<String, SharedCalls<String>> shared = new ConcurrentHashMap<>();
 
   MessageSender(Transport transport, DelayedTasks delayedTasks, CallTimeouts timeouts) {
     this.transport = transport;
@@ -51,15 +47,14 @@ public final class MessageSender {
     if (entry.length() > MAX_SHARED_CHARS) {
       return send(path, List.of(entry)).thenApply(answer -> answer.part(0));
     }
-    Busy shared = busy.compute(path, (its, known) -> known == null ? first(its) : known.plus(1));
-    CompletableFuture<Answer> answer = shared.calls().send(entry);
-    answer.whenComplete(
-        (response, failure) -> busy.computeIfPresent(path, (its, known) -> known.plus(-1)));
-    return answer;
+    if (shared.size() > MAX_DESTINATIONS) {
+      shared.clear();
+    }
+    return shared.computeIfAbsent(path, this::callsTo).send(entry);
   }
 
-  private Busy first(String path) {
-    return new Busy(new SharedCalls<>(delayedTasks, entries -> send(path, entries)), 1);
+  private SharedCalls<String> callsTo(String path) {
+    return SharedCalls.ofBlockedCallers(delayedTasks, entries -> send(path, entries));
   }
 
   /** Returns a new sender whose messages are stored in the order in which it gets them. */

@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import selaras.testing.Eventually;
 
 /** Entries that are sent while a call is in flight share the next one. */
@@ -90,6 +92,42 @@ final class SharedCallsTest {
   void entryInNoHurry_isSentWithoutOthers() {
     shared.sendSoon(1);
     Eventually.holds("it is sent", Duration.ofSeconds(30), () -> calls.equals(List.of(List.of(1))));
+  }
+
+  @Test
+  void blockedCallers_thatSendAgain_shareACallWithThoseThatWaited() {
+    try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
+      var ofThreads = SharedCalls.ofBlockedCallers(frozen, this::call);
+      ofThreads.send(1).thenRun(() -> ofThreads.send(4));
+      ofThreads.send(2);
+      ofThreads.send(3);
+      answers.get(0).complete(answer(200, new JsonObject()));
+      assertThat(calls).containsExactly(List.of(1), List.of(2, 3, 4));
+    }
+  }
+
+  @Test
+  void blockedCaller_alone_neverWaits() {
+    try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
+      var ofThreads = SharedCalls.ofBlockedCallers(frozen, this::call);
+      ofThreads.send(1);
+      answers.get(0).complete(answer(200, new JsonObject()));
+      ofThreads.send(2);
+      assertThat(calls).containsExactly(List.of(1), List.of(2));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void blockedCaller_thatDoesNotSendAgain_holdsNobodyUp(boolean isClosed) {
+    var ofThreads = SharedCalls.ofBlockedCallers(delayedTasks, this::call);
+    ofThreads.send(1);
+    ofThreads.send(2);
+    if (isClosed) {
+      delayedTasks.close();
+    }
+    answers.get(0).complete(answer(200, new JsonObject()));
+    Eventually.holds("it is sent", Duration.ofSeconds(30), () -> calls.contains(List.of(2)));
   }
 
   @Test
