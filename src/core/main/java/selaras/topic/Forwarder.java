@@ -80,6 +80,9 @@ public final class Forwarder {
   private final Map<String, Progress> unreported = new HashMap<>();
   private Duration gathering = Duration.ZERO;
 
+  /** Whether the next round follows one with messages without a wait. */
+  private boolean followsAtOnce;
+
   public Forwarder(String topic, TopicLog log, CopyRule.Factory rules, LongSupplier nanos) {
     this.topic = topic;
     this.log = log;
@@ -102,7 +105,10 @@ public final class Forwarder {
     }
     unreported.clear();
     forward(pending);
-    gathering = gatheringAfter(pending, clock.getAsLong() - now);
+    long nanos =
+        Math.min(GATHERING_FACTOR * (clock.getAsLong() - now), LONGEST_GATHERING.toNanos());
+    gathering = Duration.ofNanos(isSteady(pending) ? nanos : 0);
+    followsAtOnce = !pending.isEmpty() && gathering.isZero();
     return !pending.isEmpty();
   }
 
@@ -115,12 +121,12 @@ public final class Forwarder {
     return gathering;
   }
 
-  private static Duration gatheringAfter(List<Pending> pending, long roundNanos) {
-    boolean isSteady =
-        pending.stream().allMatch(Pending::isLast)
-            && pending.stream().anyMatch(it -> it.messages().size() > 1);
-    long nanos = Math.min(GATHERING_FACTOR * roundNanos, LONGEST_GATHERING.toNanos());
-    return Duration.ofNanos(isSteady ? nanos : 0);
+  /**
+   * Returns whether these are all messages, and either several or ones that came during a round.
+   */
+  private boolean isSteady(List<Pending> pending) {
+    return pending.stream().allMatch(Pending::isLast)
+        && pending.stream().anyMatch(it -> followsAtOnce || it.messages().size() > 1);
   }
 
   /** Returns the time until a subscription that pauses wants its next round, if there is one. */

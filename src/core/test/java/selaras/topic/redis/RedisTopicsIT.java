@@ -239,7 +239,14 @@ final class RedisTopicsIT {
     forwarder.round();
     assertThat(forwarder.gathering()).isZero();
 
-    publish(2, 300);
+    publish(2, 2);
+    forwarder.round();
+    assertThat(forwarder.gathering()).as("it came during a round").isPositive();
+    publish(3, 3);
+    forwarder.round();
+    assertThat(forwarder.gathering()).as("the wait was in vain").isZero();
+
+    publish(4, 300);
     forwarder.round();
     assertThat(forwarder.gathering()).isZero();
     forwarder.round();
