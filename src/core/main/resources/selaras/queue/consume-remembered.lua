@@ -7,7 +7,7 @@
 local answer_ms = ARGV[10] -- how long the answers are remembered
 local is_waiting = ARGV[11] == '1' -- whether the consumers wait, so that they get no empty answer from memory
 local TOKENS, ANSWERS = 11, 13 -- the numbers of arguments and keys before those of the first call
-local calls = #ARGV - TOKENS
+local calls, may_split = #ARGV - TOKENS, false
 
 local known = recall_answers(ANSWERS + 1, #KEYS)
 for call = 1, calls do

@@ -3,7 +3,7 @@
 -- or else of the messages as they are shown.
 -- Uses    queue/consuming, queue/together
 local TOKENS = 9 -- the number of arguments before the first token
-local calls = #ARGV - TOKENS
+local calls, may_split = #ARGV - TOKENS, not auto
 
 local known = redis.call('HMGET', RECENT, 'begun', unpack(ARGV, TOKENS + 1))
 for call = 1, calls do
@@ -28,7 +28,7 @@ for call = 1, calls do
   if messages and messages[1] then
     local kept = auto and messages or {}
     for i = 1, auto and 0 or #messages do
-      kept[i] = head_of(messages[i])
+      kept[i] = head_of(type(messages[i]) == 'table' and messages[i][1] or messages[i])
     end
     new[#new + 1] = ARGV[TOKENS + call]
     new[#new + 1] = cmsgpack.pack(kept)

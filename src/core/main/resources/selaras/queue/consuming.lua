@@ -3,6 +3,7 @@
 -- Uses    queue/prelude, queue/clock, queue/message, queue/meta
 -- ARGV    of each call (together.lua): the token of its deliveries
 -- Returns for each call a list of its messages as message.lua shows them, or a single message alone, or '' for none.
+--         In a list, a message after the first one may be a list of two texts, which have to be joined.
 --         Three other answers are not remembered: 'too many in flight' if there are messages but the maximum number is
 --         leased; 'later' if the calls before it have received so much that this call has to be made again; and
 --         'call again' if it has met only expired messages, or selected ones that are gone, but there may be others.

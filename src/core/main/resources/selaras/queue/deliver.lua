@@ -1,12 +1,13 @@
 -- Answers the calls that have no answer yet with ready messages, and leaves these in the table given, by call. It is
--- the middle of consume.lua and consume-remembered.lua, which have set TOKENS and calls. It is no function, since one
--- that refers to so many variables would make the script a tenth slower.
+-- the middle of consume.lua and consume-remembered.lua, which have set TOKENS, calls and may_split. It is no function,
+-- since one that refers to so many variables would make the script a tenth slower.
 -- Uses    queue/consuming
 -- Calls   queue/next-of-keys, queue/give-back, queue/exhausted, queue/expire
 if answered == calls then
   return out
 end
 local DUE_AT_ONCE = 256 -- the minimum number of due messages to move
+local SPLIT_BYTES = 256 -- Lua reads each new text to hash it, so a longer message is not joined with its beginning
 local at_once = calls - answered
 
 -- EXISTS counts a key as often as it is named, so one command answers two questions.
@@ -49,7 +50,9 @@ for call = 1, calls do
         break
       end
       local _, _, key, text_at = unpack_message(packed)
-      messages[#messages + 1] = show_message(seq, delivery, token, first, extras, packed)
+      messages[#messages + 1] = may_split and messages[1] and #packed > SPLIT_BYTES
+        and {show_message(seq, delivery, token, first, extras, ''), packed}
+        or show_message(seq, delivery, token, first, extras, packed)
       delivered[#delivered + 1] = seq
       bytes = bytes + #packed - text_at + 1 + (extras and #extras or 0)
       if not auto then

@@ -1,5 +1,7 @@
 package selaras.client.json;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
@@ -7,6 +9,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.Strictness;
 import com.google.gson.ToNumberPolicy;
+import java.nio.ByteBuffer;
 
 /**
  * Converts between JSON text and maps, lists, strings, numbers, booleans and null. It serves the
@@ -20,6 +23,9 @@ public final class PlainJson {
           .setStrictness(Strictness.STRICT)
           .setObjectToNumberStrategy(ToNumberPolicy.LAZILY_PARSED_NUMBER)
           .create();
+
+  private static final long SPACES = 0x2020_2020_2020_2020L;
+  private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
 
   private PlainJson() {}
 
@@ -38,13 +44,22 @@ public final class PlainJson {
   }
 
   private static boolean needsNoEscape(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c < ' ' || c == '"' || c == '\\') {
-        return false;
-      }
+    return text.indexOf('"') < 0 && text.indexOf('\\') < 0 && !hasControlCharacter(text);
+  }
+
+  /** Returns whether a text has a character below the space. It looks at eight at a time. */
+  public static boolean hasControlCharacter(String text) {
+    ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(ISO_8859_1)); // others become question marks
+    long borrows = 0;
+    while (bytes.remaining() >= Long.BYTES) {
+      long eight = bytes.getLong();
+      borrows |= (eight - SPACES) & ~eight;
     }
-    return true;
+    while (bytes.hasRemaining()) {
+      long one = bytes.get() & 0xFF;
+      borrows |= (one - ' ') & ~one;
+    }
+    return (borrows & HIGH_BITS) != 0;
   }
 
   /** Returns whether a text is one string of JSON without escapes. Control characters pass. */

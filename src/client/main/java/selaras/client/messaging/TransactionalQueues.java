@@ -88,10 +88,8 @@ public final class TransactionalQueues {
     }
 
     private static boolean isStrict(String json) {
-      for (int i = 0; i < json.length(); i++) {
-        if (json.charAt(i) < ' ' || json.charAt(i) == '\ufeff') {
-          return false; // the reader does not notice these when it skips
-        }
+      if (PlainJson.hasControlCharacter(json) || json.indexOf('\ufeff') >= 0) {
+        return false; // the reader does not notice these when it skips
       }
       if (PlainJson.isStringWithoutEscapes(json)) {
         return true;

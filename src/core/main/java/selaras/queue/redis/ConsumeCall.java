@@ -226,9 +226,13 @@ final class ConsumeCall {
   /** Parses one message, a list of several, or an empty text for none. */
   static List<Delivery> deliveries(Partition partition, Object reply) {
     if (reply instanceof List<?> several) {
-      return several.stream().map(one -> PackedMessage.parse(partition, (String) one)).toList();
+      return several.stream().map(one -> PackedMessage.parse(partition, joined(one))).toList();
     }
     String one = (String) reply;
     return one.isEmpty() ? List.of() : List.of(PackedMessage.parse(partition, one));
+  }
+
+  private static String joined(Object shown) {
+    return shown instanceof List<?> parts ? parts.get(0) + (String) parts.get(1) : (String) shown;
   }
 }

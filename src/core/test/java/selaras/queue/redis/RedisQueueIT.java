@@ -323,6 +323,22 @@ class RedisQueueIT extends QueueOnOneNode {
     assertThat(ConsumeCall.deliveries(partition, left.get(0))).containsExactly(deliveries.get(1));
   }
 
+  @Test
+  void consume_longMessages_arriveWhole_alsoInTheNodesOwnRetry() {
+    List<String> bodies = List.of("1".repeat(300), "2".repeat(300), "3");
+    bodies.forEach(body -> queues.produce(orders, body));
+    Partition partition = new Partition(orders, 0);
+    List<String> keys = new PartitionScripts(null, 1).commonKeys(partition);
+    List<String> args = List.of("30000", "3", "1000", "3", "20", "1", "0", "3", "", "aa");
+
+    List<?> first = (List<?>) queues.store.scripts().runAndWait(QueueScripts.CONSUME, keys, args);
+    List<?> again = (List<?>) queues.store.scripts().runAndWait(QueueScripts.CONSUME, keys, args);
+
+    List<Delivery> deliveries = ConsumeCall.deliveries(partition, first.get(0));
+    assertThat(RedisQueues.bodies(deliveries)).isEqualTo(bodies);
+    assertThat(ConsumeCall.deliveries(partition, again.get(0))).isEqualTo(deliveries);
+  }
+
   /** Nodes of two releases share one Redis while the nodes are restarted one by one. */
   @Test
   void requestIds_answeredByAnotherRelease_sameAnswers() {

@@ -27,8 +27,15 @@ public final class Body extends Members {
 
   final JsonObject json;
 
-  private Body(JsonObject json, String prefix, Call call) {
+  /**
+   * Whether the text of the body has a backslash. Without one, no string in it needs an escape or
+   * has half of a surrogate pair, so long ones need not be searched for these.
+   */
+  private final boolean hasEscapes;
+
+  private Body(JsonObject json, boolean hasEscapes, String prefix, Call call) {
     super(prefix, call);
+    this.hasEscapes = hasEscapes;
     this.json = json;
   }
 
@@ -47,7 +54,7 @@ public final class Body extends Members {
           "too large",
           "body: has more than " + maxValues + " JSON values; send fewer messages");
     }
-    return new Body(parseObject(text), "", call);
+    return new Body(parseObject(text), text.indexOf('\\') >= 0, "", call);
   }
 
   private static JsonObject parseObject(String text) {
@@ -154,7 +161,7 @@ public final class Body extends Members {
 
   private Body object(String member, JsonValue value) {
     if (value instanceof JsonObject object) {
-      return new Body(object, prefix + member + ".", call);
+      return new Body(object, hasEscapes, prefix + member + ".", call);
     }
     throw invalid(member, "must be a JSON object");
   }
@@ -299,24 +306,9 @@ public final class Body extends Members {
     if (value == null) {
       throw invalid(member, "is required");
     }
-    return checkValue(prefix + member, textOf(value), mayBeLarger);
-  }
-
-  /** Returns what {@code toString} does, which takes several times as long for a long string. */
-  private static String textOf(JsonValue value) {
-    return value instanceof JsonString string && needsNoEscape(string.getString())
-        ? '"' + string.getString() + '"'
-        : value.toString();
-  }
-
-  private static boolean needsNoEscape(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c < ' ' || c == '"' || c == '\\') {
-        return false;
-      }
-    }
-    return true;
+    return value instanceof JsonString string && !hasEscapes
+        ? checkSize(prefix + member, '"' + string.getString() + '"', mayBeLarger)
+        : checkValue(prefix + member, value.toString(), mayBeLarger);
   }
 
   /** Returns the member, or empty if it is missing or null. */

@@ -143,7 +143,11 @@ public abstract sealed class Members permits Body, Query {
 
   /** Returns the JSON text of a message or cached value, or throws a 400 or 413. */
   String checkValue(String member, String json, Predicate<String> mayBeLarger) {
-    long bytes = requireUnicode(member, json).getBytes(StandardCharsets.UTF_8).length;
+    return checkSize(member, requireUnicode(member, json), mayBeLarger);
+  }
+
+  String checkSize(String member, String json, Predicate<String> mayBeLarger) {
+    long bytes = json.getBytes(StandardCharsets.UTF_8).length;
     if (bytes > call.limits().valueBytes() && !mayBeLarger.test(json)) {
       throw Problem.tooLarge(member, bytes, call.limits().valueBytes());
     }

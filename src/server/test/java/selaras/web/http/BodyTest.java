@@ -42,6 +42,23 @@ class BodyTest {
     assertThat(key(("\uFEFF" + JSON).getBytes(UTF_8), null)).isEqualTo("Zoë");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"\"Zoë 😀 /\"", "\"a\\\"b\\\\c\\n\"", "[\"\"]"})
+  void anyJson_withOrWithoutEscapes_isTheSameText(String json) {
+    assertThat(message(json)).isEqualTo(json);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"\\ud83d\"", "\"\\ude00\\ud83d\\ude00\"", "\"a\nb\""})
+  void anyJson_halfAPairOrABareLineBreak_refused(String json) {
+    assertThat(catchThrowableOfType(Problem.class, () -> message(json)).status()).isEqualTo(400);
+  }
+
+  private static String message(String json) {
+    byte[] body = ("{\"message\":" + json + "}").getBytes(UTF_8);
+    return new FakeRequest("POST", "/").json(body).call().body().anyJson("message");
+  }
+
   @Test
   void read_otherEncodings_named() {
     assertThat(refusal(JSON.getBytes(Charset.forName("UTF-16LE")), null))
