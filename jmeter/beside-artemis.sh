@@ -13,8 +13,8 @@ usage: jmeter/beside-artemis.sh >table.md
 needs wrk, curl, Maven, a JDK >= 21, and what payara/cluster.sh needs; Artemis uses libaio if it is installed
 environment (default)
   SYNC (yes)        no: neither side waits for the disk
-  SECONDS_EACH (2)  how long each load lasts
-  WARM_UP (3)       how many turns of all loads come before, since the code has to be compiled
+  SECONDS_EACH (1)  how long each load lasts
+  WARM_UP (5)       how many turns of all loads come before, since the code has to be compiled
   TURNS (5)         how often each is measured
   LOADS             some of: $ALL_LOADS
   HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399): the first of each; Artemis uses the port after Redis's
@@ -23,8 +23,8 @@ EOF
 
 . "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
 ALL_LOADS='send-1 send-16 transact-1 listen-1 listen-16 topic-3 request-1'
-if [ -n "${QUICK:-}" ]; then SECONDS_EACH=1 WARM_UP=1 TURNS=2; fi
-SYNC=${SYNC:-yes} SECONDS_EACH=${SECONDS_EACH:-2} WARM_UP=${WARM_UP:-3} TURNS=${TURNS:-5} LOADS=${LOADS:-$ALL_LOADS}
+if [ -n "${QUICK:-}" ]; then WARM_UP=1 TURNS=2; fi
+SYNC=${SYNC:-yes} SECONDS_EACH=${SECONDS_EACH:-1} WARM_UP=${WARM_UP:-5} TURNS=${TURNS:-5} LOADS=${LOADS:-$ALL_LOADS}
 ARTEMIS_PORT=$((REDIS_PORT + 1))
 export QUEUE_DEPTH_MAX=10000000
 
@@ -55,6 +55,7 @@ artemis_up() {
     fail "Artemis was not set up: $(tail -3 "$dir/log")"
   "$dir/broker/bin/artemis" run >>"$dir/log" 2>&1 &
   echo $! >"$dir/pid"
+  disown
   for _ in {1..240}; do
     if grep -q 'Server is now active' "$dir/log"; then return; fi
     sleep 0.5
@@ -66,7 +67,7 @@ artemis_down() { [ ! -s "$HOME_DIR/artemis/pid" ] || kill -9 "$(cat "$HOME_DIR/a
 journal() { sed -n "s/.*<journal-$1>\(.*\)<.*/\1/p" "$HOME_DIR/artemis/broker/etc/broker.xml"; } # SETTING
 
 # Both programs run for the whole time, so that their code stays compiled. They end with their input.
-start_programs() {
+programs_up() {
   local target=$HERE/../target api nodes
   api=$(downloaded 'jakarta.jms-api.*jar')
   nodes=$(selaras_url 1),$(selaras_url 2),$(selaras_url 3)
@@ -74,11 +75,12 @@ start_programs() {
   mkfifo "$HOME_DIR"/{selaras,artemis}.{in,out}
   "$JAVA" -cp "$HOME_DIR/program:$api:$target/selaras-jms.jar" JmsSpeed selaras.jms.SelarasConnectionFactory "$nodes" \
     <"$HOME_DIR/selaras.in" >"$HOME_DIR/selaras.out" &
-  "$JAVA" -cp "$HOME_DIR/program:$(downloaded jar)" JmsSpeed \
+  "$JAVA" --enable-native-access=ALL-UNNAMED -cp "$HOME_DIR/program:$(downloaded jar)" JmsSpeed \
     org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory "tcp://127.0.0.1:$ARTEMIS_PORT" \
     <"$HOME_DIR/artemis.in" >"$HOME_DIR/artemis.out" &
   exec 4>"$HOME_DIR/selaras.in" 5<"$HOME_DIR/selaras.out" 6>"$HOME_DIR/artemis.in" 7<"$HOME_DIR/artemis.out"
 }
+programs_down() { exec 4>&- 6>&-; }
 
 turn() { # LOAD selaras|artemis: messages/s
   local rate='' line="${1/-/ } $SECONDS_EACH"
@@ -97,10 +99,10 @@ case $SYNC in
 esac
 for load in $LOADS; do title "$load" >/dev/null; done
 [ -e "$HERE/../target/selaras-jms.jar" ] || fail 'build first: mvn -DskipTests package'
-prepare beside-artemis artemis selaras
+prepare beside-artemis programs artemis selaras
 artemis_up
 selaras_up
-start_programs
+programs_up
 for ((pass = 0; pass < WARM_UP; pass++)); do
   for load in $LOADS; do in_turns 1 "warm-$load" 'selaras artemis' turn "$load"; done
 done
