@@ -49,7 +49,8 @@ final class JmsSpeed implements AutoCloseable {
         (ConnectionFactory)
             Class.forName(arguments[0]).getConstructor(String.class).newInstance(arguments[1]);
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
-    JMSContext lasting = factory.createContext(); // so the provider keeps its threads and its server
+    // with a connection that stays open, the provider keeps its threads and its server
+    JMSContext lasting = factory.createContext();
     try (lasting) {
       for (String line; (line = input.readLine()) != null; ) {
         String[] words = line.split(" ");
