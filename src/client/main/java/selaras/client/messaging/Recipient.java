@@ -5,8 +5,8 @@ import selaras.client.http.Answer;
 
 /**
  * Receives the messages of a {@link ConsumeLoop}: the handlers of a worker, the instances of a
- * message-driven bean, or a consumer of Jakarta Messaging. The loop calls one method at a time. The recipient calls {@link
- * ConsumeLoop#wake} when it may have more room than before.
+ * message-driven bean, or a consumer of Jakarta Messaging. The loop calls one method at a time. The
+ * recipient calls {@link ConsumeLoop#wake} when it may have more room than before.
  */
 public interface Recipient {
   /**
