@@ -14,6 +14,7 @@
   <description>How all modules are built and tested</description>
 
   <modules>
+    <module>selector</module>
     <module>client</module>
     <module>client-jar</module>
     <module>jms</module>
@@ -239,12 +240,19 @@
             <artifactSet>
               <includes>
                 <include>selaras:selaras-client-classes</include>
+                <include>selaras:selaras-selector</include>
                 <include>com.google.code.gson:gson</include>
               </includes>
             </artifactSet>
             <filters>
               <filter>
                 <artifact>selaras:selaras-client-classes</artifact>
+                <includes>
+                  <include>selaras/**</include>
+                </includes>
+              </filter>
+              <filter>
+                <artifact>selaras:selaras-selector</artifact>
                 <includes>
                   <include>selaras/**</include>
                 </includes>

@@ -42,6 +42,10 @@
               <pattern>com.google.gson</pattern>
               <shadedPattern>selaras.client.gson</shadedPattern>
             </relocation>
+            <relocation>
+              <pattern>selaras.selector</pattern>
+              <shadedPattern>selaras.client.selector</shadedPattern>
+            </relocation>
           </relocations>
         </configuration>
       </plugin>

@@ -18,6 +18,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>selaras</groupId>
+      <artifactId>selaras-selector</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>

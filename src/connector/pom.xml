@@ -114,6 +114,10 @@
               <pattern>selaras.jms</pattern>
               <shadedPattern>selaras.connector.provider</shadedPattern>
             </relocation>
+            <relocation>
+              <pattern>selaras.selector</pattern>
+              <shadedPattern>selaras.connector.selector</shadedPattern>
+            </relocation>
           </relocations>
         </configuration>
       </plugin>

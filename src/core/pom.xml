@@ -20,6 +20,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>selaras</groupId>
+      <artifactId>selaras-selector</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
       <version>${ratis.version}</version>

@@ -105,7 +105,12 @@ final class PackageRuleTest {
   @Test
   void leaves_knowNothingElse() {
     for (String leaf :
-        List.of("selaras.cluster", "selaras.async", "selaras.input", "selaras.lifecycle")) {
+        List.of(
+            "selaras.cluster",
+            "selaras.async",
+            "selaras.input",
+            "selaras.lifecycle",
+            "selaras.selector")) {
       noClasses()
           .that()
           .resideInAPackage(leaf)
@@ -260,6 +265,7 @@ final class PackageRuleTest {
             "javax.net.ssl..",
             "javax.transaction.xa",
             "com.google.gson..",
+            "selaras.selector",
             "selaras.client..")
         .check(CLASSES);
   }

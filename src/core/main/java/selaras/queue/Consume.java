@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import selaras.access.Owner;
 import selaras.queue.consumer.Settlements;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 
 /**
  * A command that consumes the next messages of a queue.

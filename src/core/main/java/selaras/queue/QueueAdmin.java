@@ -2,7 +2,7 @@ package selaras.queue;
 
 import java.util.List;
 import java.util.Optional;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 
 /**
  * The operations for administrators of a queue: read its state, purge it, and redrive dead letters.

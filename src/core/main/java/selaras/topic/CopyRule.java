@@ -3,7 +3,7 @@ package selaras.topic;
 import java.util.Optional;
 import selaras.queue.NewMessage;
 import selaras.queue.property.MessageProperty;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 
 /**
  * Decides what the queue of one subscription gets for each message. It must decide alike on every

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import selaras.client.http.ApiCall;
-import selaras.client.selector.LocalSelector;
+import selaras.selector.Selector;
 
 /**
  * The arguments of a call: the segments of its path, and the members of its query or body. Names
@@ -94,7 +94,7 @@ record CallArguments(String method, List<String> path, JsonObject members) {
   }
 
   /** Returns the parameter {@code selector}, unless it is missing or blank. */
-  Optional<LocalSelector> selector() {
+  Optional<Selector> selector() {
     return Optional.ofNullable(members.get("selector"))
         .map(JsonElement::getAsString)
         .filter(text -> !text.isBlank())
@@ -102,9 +102,9 @@ record CallArguments(String method, List<String> path, JsonObject members) {
   }
 
   /** Parses the selector in a member or parameter, or throws a {@link Refusal}. */
-  static LocalSelector selector(String name, String text) {
+  static Selector selector(String name, String text) {
     try {
-      return LocalSelector.of(text);
+      return Selector.of(text);
     } catch (IllegalArgumentException e) {
       throw Refusal.badMember(name, e.getMessage());
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import selaras.client.messaging.MessageOptions;
-import selaras.client.selector.LocalSelector;
+import selaras.selector.Selector;
 
 /**
  * An in-memory queue: its messages in the order in which they were sent, its dead letters, and the
@@ -50,7 +50,7 @@ final class QueueBook {
       long lease,
       long waitsUntil,
       Optional<String> poll,
-      Optional<LocalSelector> selector) {}
+      Optional<Selector> selector) {}
 
   /** The message that was stored with a deduplication id. */
   private record Twin(String id, long until) {}
@@ -157,7 +157,7 @@ final class QueueBook {
    * Returns the first available messages after a rank, in the order of delivery. If the queue
    * orders by key, a message is only available when there is no earlier one with its key.
    */
-  List<StoredMessage> ready(Optional<LocalSelector> selector, long after, int most) {
+  List<StoredMessage> ready(Optional<Selector> selector, long after, int most) {
     List<StoredMessage> ready = new ArrayList<>();
     Set<String> keys = new HashSet<>();
     if (messages.size() > unavailable.size()) {

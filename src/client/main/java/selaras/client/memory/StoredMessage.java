@@ -11,7 +11,7 @@ import java.util.UUID;
 import selaras.client.messaging.CurrentTrace;
 import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.TypedProperties;
-import selaras.client.selector.LocalSelector;
+import selaras.selector.Selector;
 
 /** A message of a queue, until it is acknowledged. */
 final class StoredMessage {
@@ -101,7 +101,7 @@ final class StoredMessage {
     message.members().addProperty(PREPARED, now);
   }
 
-  boolean matches(Optional<LocalSelector> selector) {
+  boolean matches(Optional<Selector> selector) {
     return selector.isEmpty() || selector.get().matches(TypedProperties.of(json())::get, priority);
   }
 

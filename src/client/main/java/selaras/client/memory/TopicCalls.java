@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.TypedProperties;
-import selaras.client.selector.LocalSelector;
 import selaras.client.temporary.TemporaryKind;
+import selaras.selector.Selector;
 
 /** The topic calls of the HTTP API. Copies are in their queues at once. Not thread-safe. */
 final class TopicCalls {
   private static final int MOST_SUBSCRIPTIONS = 1_000;
 
-  private record Filter(String text, LocalSelector condition) {}
+  private record Filter(String text, Selector condition) {}
 
   /** The filters by topic and queue. */
   private final Map<String, Map<String, Filter>> topics = new HashMap<>();
@@ -114,7 +114,7 @@ final class TopicCalls {
     checkNotEnded(topic);
     Filter filter =
         text.isBlank()
-            ? new Filter(null, LocalSelector.of("TRUE"))
+            ? new Filter(null, Selector.of("TRUE"))
             : new Filter(text, CallArguments.selector("filter", text));
     Map<String, Filter> filters = topics.computeIfAbsent(topic, any -> new TreeMap<>());
     if (filters.size() >= MOST_SUBSCRIPTIONS && !filters.containsKey(queue)) {

@@ -1,7 +1,7 @@
 package selaras.client.messaging;
 
 import selaras.client.http.ApiCall;
-import selaras.client.selector.LocalSelector;
+import selaras.selector.Selector;
 
 /** Checks a selector as a node does, but without a call. */
 public final class SelectorSyntax {
@@ -18,7 +18,7 @@ public final class SelectorSyntax {
   public static void check(String selector) {
     try {
       if (isGiven(selector)) {
-        LocalSelector.of(selector);
+        Selector.of(selector);
       }
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("\"" + selector + "\" " + e.getMessage(), e);

@@ -25,7 +25,7 @@ import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
 import selaras.queue.QueueBusyException;
 import selaras.queue.WorkQueue;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 import selaras.store.RequestSupersededException;
 
 /**

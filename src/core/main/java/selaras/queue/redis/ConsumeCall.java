@@ -14,7 +14,7 @@ import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.search.Searches;
 import selaras.queue.search.Searches.Offered;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;

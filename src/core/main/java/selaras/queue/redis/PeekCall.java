@@ -12,7 +12,7 @@ import selaras.queue.PeekedPage.Cursor;
 import selaras.queue.QueueDefinition;
 import selaras.queue.search.ReadyMessage;
 import selaras.queue.search.Round;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 
 /** One call that reads a page of ready messages, from one partition after another. It blocks. */
 final class PeekCall {

@@ -24,7 +24,7 @@ import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.QueueStats;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.ScriptCall;
 

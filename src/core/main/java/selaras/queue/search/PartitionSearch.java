@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import selaras.async.Futures;
 import selaras.queue.search.Search.Candidate;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 
 /**
  * The searches of this node in one partition. They share their rounds, of which one at a time is in

@@ -2,7 +2,7 @@ package selaras.queue.search;
 
 import java.util.Map;
 import java.util.function.Supplier;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 
 /**
  * What a selector sees of a ready message.

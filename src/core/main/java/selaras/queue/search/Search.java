@@ -3,7 +3,7 @@ package selaras.queue.search;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 
 /**
  * The progress of one selector in one partition. Each ready message that matches and is not after

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 import selaras.async.Futures;
 import selaras.queue.Partition;
 import selaras.queue.search.Search.Candidate;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 
 /** The searches of this node in all partitions. Thread-safe. */
 public final class Searches {

@@ -12,7 +12,7 @@ import selaras.queue.Ordering;
 import selaras.queue.PeekedPage;
 import selaras.queue.QueueDefinition;
 import selaras.queue.property.MessageProperty;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 
 /** Short names for the tests of priorities, times to live and selectors. */
 final class Sent {

@@ -25,7 +25,7 @@ import selaras.queue.PeekedPage;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueDefinition;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;

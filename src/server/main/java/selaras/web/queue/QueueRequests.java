@@ -24,7 +24,7 @@ import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.consumer.Subscriber;
 import selaras.queue.property.MessageProperty;
 import selaras.queue.property.MessageSize;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 import selaras.store.UpgradeGate;
 import selaras.web.http.Body;
 import selaras.web.http.Members;

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import selaras.access.Role;
 import selaras.queue.BlockingCallLimit;
-import selaras.queue.selector.Selector;
+import selaras.selector.Selector;
 import selaras.topic.SubscriptionDefinition;
 import selaras.topic.TopicDefinition;
 import selaras.topic.Topics;

@@ -1,4 +1,4 @@
-package selaras.queue.selector;
+package selaras.queue.property;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -8,8 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import selaras.queue.property.MessageProperty;
-import selaras.queue.property.PropertyType;
+import selaras.selector.Selector;
 
 final class SelectorTest {
   private static final Map<String, MessageProperty> PROPERTIES =

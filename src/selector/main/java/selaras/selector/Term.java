@@ -1,4 +1,4 @@
-package selaras.client.selector;
+package selaras.selector;
 
 import java.util.function.Function;
 
@@ -7,7 +7,7 @@ import java.util.function.Function;
  *
  * @param kind what its value is, as far as the text tells
  */
-record LocalTerm(Kind kind, Function<Function<String, Object>, Object> value) {
+record Term(Kind kind, Function<Function<String, Object>, Object> value) {
   /** The kinds of values. A property can have any of them. */
   enum Kind {
     CONDITION,

@@ -1,4 +1,4 @@
-package selaras.client.selector;
+package selaras.selector;
 
 import java.util.function.Function;
 
@@ -6,13 +6,13 @@ import java.util.function.Function;
  * A selector as section 3.8 of Jakarta Messaging defines it, such as {@code country <> 'ID' AND
  * amount > 100}. Beyond that, a name in double quotes may have any characters. Immutable.
  */
-public final class LocalSelector {
+public final class Selector {
   private final String text;
-  private final LocalTerm whole;
+  private final Term whole;
 
-  private LocalSelector(String text) {
+  private Selector(String text) {
     this.text = text;
-    this.whole = LocalSelectorParser.parse(text);
+    this.whole = SelectorParser.parse(text);
   }
 
   /**
@@ -20,8 +20,8 @@ public final class LocalSelector {
    *
    * @throws IllegalArgumentException with the reason, if the text is no selector or over a limit
    */
-  public static LocalSelector of(String text) {
-    return new LocalSelector(text);
+  public static Selector of(String text) {
+    return new Selector(text);
   }
 
   /**
@@ -42,7 +42,7 @@ public final class LocalSelector {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof LocalSelector selector && text.equals(selector.text);
+    return other instanceof Selector selector && text.equals(selector.text);
   }
 
   @Override

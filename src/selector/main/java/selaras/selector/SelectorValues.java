@@ -1,4 +1,4 @@
-package selaras.queue.selector;
+package selaras.selector;
 
 import java.util.function.Predicate;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package selaras.queue.selector;
+package selaras.selector;
 
 import java.math.BigInteger;
 import java.util.ArrayDeque;
