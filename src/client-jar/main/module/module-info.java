@@ -10,13 +10,13 @@ open module selaras.client {
   exports selaras.client.micrometer;
   exports selaras.client.queue;
   exports selaras.client.shedlock;
+  exports selaras.client.temporary;
   exports selaras.client.value;
   exports selaras.client.cache to selaras.spring.boot.starter;
   exports selaras.client.reentrant to selaras.spring.boot.starter;
   exports selaras.client.http to selaras.jms;
   exports selaras.client.json to selaras.jms;
   exports selaras.client.messaging to selaras.jms;
-  exports selaras.client.temporary to selaras.jms;
   exports selaras.client.xa to selaras.jms;
 
   // Gson creates objects without a constructor

@@ -8,6 +8,8 @@ import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.testing.Processes;
@@ -15,17 +17,47 @@ import selaras.testing.Processes;
 /** Tests the jar of the client as a module. */
 final class ClientModuleIT {
   private static final Path JAR = Path.of("target", "selaras-client.jar").toAbsolutePath();
+  private static final List<String> INTERNAL = List.of("messaging", "followTransactions");
 
   @Test
   void module_exportsOnlyTheApi() {
+    assertThat(exportedToAll())
+        .extracting(name -> name.replace("selaras.client", ""))
+        .containsExactlyInAnyOrder(
+            "",
+            ".cdi",
+            ".exceptions",
+            ".lease",
+            ".micrometer",
+            ".queue",
+            ".shedlock",
+            ".temporary",
+            ".value");
+  }
+
+  @Test
+  void module_exportsTheTypesOfTheClientsMethods() {
+    assertThat(
+            Stream.of(Selaras.class.getMethods())
+                .filter(method -> !INTERNAL.contains(method.getName()))
+                .flatMap(
+                    method ->
+                        Stream.concat(
+                            Stream.of(method.getReturnType()),
+                            Stream.of(method.getParameterTypes())))
+                .map(Class::getPackageName)
+                .filter(name -> name.startsWith("selaras.")))
+        .isNotEmpty()
+        .isSubsetOf(exportedToAll());
+  }
+
+  private static List<String> exportedToAll() {
     ModuleDescriptor module =
         ModuleFinder.of(JAR).find("selaras.client").orElseThrow().descriptor();
-
-    assertThat(module.exports())
-        .filteredOn(export -> !export.isQualified())
-        .extracting(export -> export.source().replace("selaras.client", ""))
-        .containsExactlyInAnyOrder(
-            "", ".cdi", ".exceptions", ".lease", ".micrometer", ".queue", ".shedlock", ".value");
+    return module.exports().stream()
+        .filter(export -> !export.isQualified())
+        .map(ModuleDescriptor.Exports::source)
+        .toList();
   }
 
   @Test

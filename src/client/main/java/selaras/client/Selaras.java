@@ -340,7 +340,10 @@ public final class Selaras implements AutoCloseable {
   /**
    * Makes the cache follow the transactions of a framework. The Spring starter and the CDI
    * extension call this method for the clients that are beans; applications do not need it.
+   *
+   * @hidden This method is internal.
    */
+  @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
   public void followTransactions(TransactionSource transactions) {
     readThrough.evictions().follow(transactions);
   }

@@ -3,7 +3,12 @@ package selaras.client.temporary;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The things that have a lease. Their names show their kind. */
+/**
+ * The things that have a lease. Their names show their kind.
+ *
+ * @hidden This type is internal.
+ */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public enum TemporaryKind {
   QUEUE,
   TOPIC,
