@@ -56,7 +56,12 @@ final class MemoryEstimate {
 
   /** Returns the size of a name: one byte per character, or two if any of them needs two. */
   private static long of(String name) {
-    return name.chars().allMatch(c -> c <= 0xFF) ? name.length() : 2L * name.length();
+    for (int i = 0; i < name.length(); i++) {
+      if (name.charAt(i) > 0xFF) {
+        return 2L * name.length();
+      }
+    }
+    return name.length();
   }
 
   private static long of(Iterable<Claim> wants) {
