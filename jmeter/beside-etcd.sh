@@ -18,11 +18,12 @@ usage() {
 usage: jmeter/beside-etcd.sh >table.md
 needs wrk, etcd (Debian: apt install wrk etcd-server), curl, openssl, a JDK >= 21, and what payara/cluster.sh needs
 environment (default)
-  QUICK=1     two minutes instead of fifteen, to see that it works; the figures mean little
-  TURNS (7)  SECONDS_EACH (3)  of each load; TURNS=100 loads each for longer than a request id is remembered
+  QUICK=1     two minutes instead of twenty, to see that it works; the figures mean little
+  TURNS (7)  SECONDS_EACH (3)  of each load
   CONNECTIONS ('50 10 1')  PLACES ('leader follower')  to which node the calls go
   ROUNDS (5)  how often the leader is killed, paused and stopped
-  PARTS (throughput protection switches hand_over fail_overs)  what to measure
+  PARTS (throughput protection switches hand_over neighbour fail_overs)  what to measure
+  NEIGHBOUR   a command that keeps the machine busy until it gets SIGTERM; without one, that part is left out
   HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399)  ETCD_PORT (23791): the first of each; the
               second cluster uses the ports from ten higher, and HTTPS from twenty higher
 EOF
@@ -31,14 +32,14 @@ EOF
 . "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
 ETCD_PORT=${ETCD_PORT:-23791}     # the members talk to each other ten ports higher
 if [ -z "${QUICK:-}" ]; then
-  ROUNDS=${ROUNDS:-5} TURNS=${TURNS:-7} MEASURE=${SECONDS_EACH:-3} WARM_UPS=10 CHAINS=20
+  ROUNDS=${ROUNDS:-5} TURNS=${TURNS:-7} MEASURE=${SECONDS_EACH:-3} WARM_UPS=10 FIRST_LOAD=150 CHAINS=20
 else
-  ROUNDS=${ROUNDS:-1} TURNS=2 MEASURE=1 WARM_UPS=1 CHAINS=2
+  ROUNDS=${ROUNDS:-1} TURNS=2 MEASURE=1 WARM_UPS=1 FIRST_LOAD=0 CHAINS=2
 fi
 CALLERS=51                        # BesideEtcd: 50 waiters and a holder
 CONNECTIONS=${CONNECTIONS:-50 10 1} PLACES=${PLACES:-leader follower}
 WARM_UP_SECONDS=6
-PARTS=${PARTS:-throughput protection switches hand_over fail_overs}
+PARTS=${PARTS:-throughput protection switches hand_over neighbour fail_overs}
 
 # --- the systems: up, down, url N, leads N, pid N, start N --------------------------------------
 
@@ -122,6 +123,8 @@ node_at() { # PLACE SYSTEM
 locks_at() { locks "$3" "$(node_at "$1" "$3")" "$2" "$MEASURE"; }       # PLACE CONNECTIONS SYSTEM
 
 warm() { # SYSTEM PLACE; the first calls of a node can take longer than wrk waits
+  local AT_LEAST=$FIRST_LOAD
+  [ "$2" = leader ] || AT_LEAST=$((FIRST_LOAD / 3))
   MAY_FAIL=100 warm_up $WARM_UP_SECONDS $WARM_UPS "$1: $2" locks "$1" "$(node_at "$2" "$1")" 50 $WARM_UP_SECONDS
 }
 
@@ -137,6 +140,22 @@ protection() {
   warm protected leader
   in_turns "$TURNS" protection 'protected selaras' locks_at leader 50
   protected_down
+}
+
+neighbour() {
+  [ -n "${NEIGHBOUR:-}" ] || return 0
+  bash -c "$NEIGHBOUR" >&2 &
+  NEIGHBOUR_PID=$!
+  sleep 5
+  MAY_FAIL=100 in_turns "$TURNS" neighbour 'selaras etcd' locks_at leader 1
+  kill -0 "$NEIGHBOUR_PID" 2>/dev/null || fail 'NEIGHBOUR has ended before the last turn'
+  neighbour_down
+}
+neighbour_down() {
+  [ -n "${NEIGHBOUR_PID:-}" ] || return 0
+  kill "$NEIGHBOUR_PID" 2>/dev/null || true
+  wait "$NEIGHBOUR_PID" || true
+  NEIGHBOUR_PID=''
 }
 
 sleeps() { # PID: how often its threads have gone to sleep, each of which another thread or the disk has to end
@@ -207,6 +226,9 @@ table() {
           "$(figures "$place-$c-etcd")" "$(ratio "$place-$c-selaras" "$place-$c-etcd")"
     done
   done
+  [ ! -e "$RESULTS/neighbour-selaras" ] ||
+    row 'beside a busy neighbour, on the leader, connections: 1' "$(figures neighbour-selaras)" \
+      "$(figures neighbour-etcd)" "$(ratio neighbour-selaras neighbour-etcd)"
   [ ! -e "$RESULTS/protection-selaras" ] ||
     row 'with TLS and tokens, on the leader, connections: 50' "$(figures protection-protected)" '– | – | –' \
       "of the rate without them: $(ratio protection-protected protection-selaras)"
@@ -225,7 +247,7 @@ table() {
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 need etcd etcd-server
-prepare beside-etcd etcd selaras protected
+prepare beside-etcd neighbour etcd selaras protected
 etcd_up
 selaras_up
 locks_at leader 50 etcd >/dev/null

@@ -17,7 +17,7 @@ needs wrk, webdis, redis-server (Debian: apt install wrk webdis redis-server), c
 payara/cluster.sh needs; the Redis that comes with the build is slower
 environment (default)
   QUICK=1     three minutes instead of fifteen, to see that it works; the figures mean little
-  TURNS (5)  SECONDS_EACH (3)  of each load; TURNS=100 loads each for longer than a request id is remembered
+  TURNS (5)  SECONDS_EACH (3)  of each load
   BATCHES ('1 10')  messages in a call      CONNECTIONS ('50 1')      WAKES (300)  0 leaves the last row out
   COMPARED ('empty webdis elasticmq sqs')   what is measured beside Selaras
   MAY_FAIL    percent of the calls that may fail (0, to other systems 1); a busy machine needs more
@@ -28,9 +28,9 @@ EOF
 . "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
 OTHER_PORT=${OTHER_PORT:-8191}
 if [ -z "${QUICK:-}" ]; then
-  TURNS=${TURNS:-5} MEASURE=${SECONDS_EACH:-3} WARM_UPS=8 WAKES=${WAKES:-300}
+  TURNS=${TURNS:-5} MEASURE=${SECONDS_EACH:-3} WARM_UPS=8 FIRST_LOAD=90 WAKES=${WAKES:-300}
 else
-  TURNS=2 MEASURE=1 WARM_UPS=1 WAKES=20
+  TURNS=2 MEASURE=1 WARM_UPS=1 FIRST_LOAD=0 WAKES=20
 fi
 BATCHES=${BATCHES:-1 10} CONNECTIONS=${CONNECTIONS:-50 1} ALL="${COMPARED:-empty webdis elasticmq sqs} selaras"
 export QUEUE_DEPTH_MAX=10000000 QUEUE_IN_FLIGHT_MAX=10000000
@@ -115,8 +115,9 @@ turn() { # BATCH CONNECTIONS SYSTEM: the figures of the produce, then those of t
 }
 
 throughput() { # BATCH
-  local system c
+  local system c AT_LEAST
   for system in $ALL; do      # the first calls can take longer than wrk waits
+    case "$system $1" in "selaras ${BATCHES%% *}" | "elasticmq ${BATCHES%% *}") AT_LEAST=$FIRST_LOAD ;; *) AT_LEAST=0 ;; esac
     MAY_FAIL=100 warm_up $((2 * MEASURE + 1)) $WARM_UPS "$system: batches of $1" turn "$1" 50 "$system"
   done
   for c in $CONNECTIONS; do

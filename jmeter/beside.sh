@@ -85,11 +85,12 @@ load() { # SCRIPT URL CONNECTIONS SECONDS ARGUMENT...: calls/s, p50 ms, p99 ms
 }
 
 # Repeats a load until three passes in a row were at most a twentieth faster than the best one, because a JVM
-# compiles while it is loaded. Every system gets the same treatment.
+# compiles while it is loaded. Every system gets the same treatment. A node that has just started can stay at one rate
+# for half a minute before it gains a third, so its first load lasts AT_LEAST (0) seconds.
 warm_up() { # SECONDS of a pass, PASSES at most, NAME, COMMAND... as load
   local seconds=$1 passes=$2 name=$3 best=0 calm=0 count=0 rate
   shift 3
-  while [ $calm -lt 3 ] && [ $count -lt "$passes" ]; do
+  while ((count * seconds < ${AT_LEAST:-0} || (calm < 3 && count < passes))); do
     rate=$("$@" | cut -d' ' -f1)
     if [ $((rate * 20)) -gt $((best * 21)) ]; then calm=0; else calm=$((calm + 1)); fi
     if [ "$rate" -gt "$best" ]; then best=$rate; fi
