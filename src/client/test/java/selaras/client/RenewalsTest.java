@@ -20,7 +20,7 @@ import selaras.client.http.Transport;
 
 /** Tests the calls by which a process renews many locks. */
 final class RenewalsTest {
-  private static final Duration LEASE = Duration.ofSeconds(2);
+  private static final Duration LEASE = Duration.ofMillis(3_500);
   private static final int LOCKS = 50;
 
   private final InMemoryCluster cluster = new InMemoryCluster();
@@ -61,7 +61,7 @@ final class RenewalsTest {
     }
   }
 
-  private void holdForTwoLeases(boolean renewsMany) throws InterruptedException {
+  private void holdBeyondTheLease(boolean renewsMany) throws InterruptedException {
     Selaras.Service service =
         (tasks, clock) -> new Recorded(cluster.transport(tasks, clock), renewsMany);
     try (Selaras selaras = Selaras.over(service, Options.defaults().withLease(LEASE))) {
@@ -69,7 +69,7 @@ final class RenewalsTest {
           IntStream.range(0, LOCKS)
               .mapToObj(number -> selaras.tryLock("lock-" + number).orElseThrow())
               .toList();
-      Thread.sleep(LEASE.multipliedBy(2));
+      Thread.sleep(LEASE.plusMillis(1_400)); // longer than one renewal lasts
       assertThat(locks).allMatch(HeldLock::isHeld);
       assertThat(cluster.holders()).hasSize(LOCKS);
     }
@@ -77,13 +77,13 @@ final class RenewalsTest {
 
   @Test
   void manyLocks_shareFewCalls() throws InterruptedException {
-    holdForTwoLeases(true);
+    holdBeyondTheLease(true);
     assertThat(renewals).hasSizeLessThan(2 * LOCKS).contains("/locks/renew");
   }
 
   @Test
   void serviceOfAnEarlierRelease_renewsEachLockAlone() throws InterruptedException {
-    holdForTwoLeases(false);
+    holdBeyondTheLease(false);
     assertThat(renewals).contains("/locks/renew", "/lock/renew");
   }
 }

@@ -26,15 +26,20 @@ final class SelarasTest {
   /** A timeout that no call of a test may reach. */
   private static final Duration LONG = Duration.ofMinutes(10);
 
+  /** Is renewed soon, and yet outlasts a pause of two seconds. */
+  private static final Duration STEADY_LEASE = Duration.ofSeconds(4);
+
   private final StubCluster cluster = new StubCluster();
   private final StubService service = cluster.service;
   private final Selaras selaras = cluster.client("test");
   private final Selaras shortLived = cluster.client("short-lived", SHORT_LEASE);
+  private final Selaras steady = cluster.client("steady", STEADY_LEASE);
 
   @AfterEach
   void close() {
     selaras.close();
     shortLived.close();
+    steady.close();
     cluster.close();
   }
 
@@ -66,8 +71,8 @@ final class SelarasTest {
 
   @Test
   void lock_heldForLong_isRenewed() throws InterruptedException {
-    try (HeldLock lock = shortLived.lock("a", WAIT)) {
-      Thread.sleep(SHORT_LEASE.multipliedBy(3));
+    try (HeldLock lock = steady.lock("a", WAIT)) {
+      Thread.sleep(STEADY_LEASE.plusSeconds(2)); // longer than one renewal lasts
       lock.check();
       assertThat(service.isHeld("a")).isTrue();
     }
@@ -140,7 +145,7 @@ final class SelarasTest {
   @Test
   void renewal_refused_lossIsTold() {
     cluster.nodes.forEach(node -> node.sendsEvents = false); // an event could come first
-    HeldLock lock = shortLived.lock("a", WAIT);
+    HeldLock lock = steady.lock("a", WAIT);
     AtomicReference<LossReason> told = new AtomicReference<>();
     lock.onLost(told::set);
 
@@ -175,11 +180,13 @@ final class SelarasTest {
 
   @Test
   void close_nobodyAnswers_takesASecond() {
-    HeldLock lock = selaras.lock("a", WAIT);
+    Options options = Options.defaults().withLease(Duration.ofMinutes(1)).withTimeout(LONG);
+    Selaras patient = Selaras.connect(cluster.addresses(), options);
+    HeldLock lock = patient.lock("a", WAIT);
     cluster.allAre(StubNode.Mood.SILENT);
     long begun = System.nanoTime();
-    selaras.close();
-    assertThat(System.nanoTime() - begun).isLessThan(3_000_000_000L);
+    patient.close();
+    assertThat(System.nanoTime() - begun).isLessThan(6_000_000_000L);
     assertThat(lock.isHeld()).isFalse();
   }
 

@@ -29,7 +29,9 @@ import selaras.testing.Pause;
 
 /** Tests a queue over HTTP when only some of the nodes serve it. */
 class HttpQueueIT {
-  private static final Duration VISIBILITY = Duration.ofMillis(1_500);
+  /** The next node is asked after a third of it, and the rest outlasts a pause of two seconds. */
+  private static final Duration VISIBILITY = Duration.ofMillis(4_200);
+
   private static final Duration LONGER_THAN_THE_TEST = Duration.ofMinutes(1);
 
   /** The time after which the client calls a node again that has failed once. */

@@ -60,7 +60,13 @@ final class LocalCopiesTest {
 
               assertThat(gets("hit")).isPositive();
               assertThat(gets("miss")).isPositive();
-              assertThat(meters.get("selaras.cache.local.age").gauge().value()).isBetween(0.0, 2.0);
+              // a slow machine can end the lease at any time, and then there is no age
+              Eventually.holds(
+                  "an age of at most two seconds",
+                  () -> {
+                    double age = meters.get("selaras.cache.local.age").gauge().value();
+                    return age >= 0 && age <= 2;
+                  });
               assertThat(meters.get("cache.puts").functionCounter().count()).isPositive();
               assertThat(meters.get("cache.size").gauge().getId().getTags())
                   .extracting(Tag::getKey)

@@ -28,7 +28,7 @@ final class SelarasLockRegistryTest {
       cluster.connect(
           Options.defaults()
               .withName("first")
-              .withLease(Duration.ofMillis(600))
+              .withLease(Duration.ofMillis(3_300)) // outlasts a pause of two seconds
               .withOnLost(which -> lost.countDown()));
   private final Selaras otherProcess = cluster.connect();
   private final SelarasLockRegistry registry = new SelarasLockRegistry(selaras);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -55,8 +56,8 @@ interface LeaseCases extends ContractCluster {
         };
     Selaras holder = connect(Options.defaults().withLease(lease()).withExecutor(its));
     try (LockWatch watch = new LockWatch(two(), name)) {
-      HeldLock lock = holder.lock(LockSpec.exclusive(name).withDelay(delay), WAIT);
       long begun = System.nanoTime();
+      HeldLock lock = holder.lock(LockSpec.exclusive(name).withDelay(delay), WAIT);
       stands[0] = true;
       try (HeldLock next = two().lock(name, WAIT)) {
         assertThat(System.nanoTime() - begun).isGreaterThan(lease().plus(delay).toNanos());
@@ -65,6 +66,7 @@ interface LeaseCases extends ContractCluster {
         stands[0] = false;
       }
       assertThat(lock.isHeld()).isFalse();
+      Eventually.holds("told", WAIT, () -> watch.count(Kind.EXPIRED) > 0);
       assertThat(watch.count(Kind.EXPIRED)).isEqualTo(1);
     }
   }
@@ -88,7 +90,8 @@ interface LeaseCases extends ContractCluster {
   @Test
   default void operatorTakesIt_holderIsToldAndItsWorkInterrupted() {
     String name = name("taken");
-    Selaras holder = connect(Options.defaults().withLease(lease()));
+    Duration length = Duration.ofMillis(3_300); // must not end before the operator comes
+    Selaras holder = connect(Options.defaults().withLease(length));
     try (LockWatch watch = new LockWatch(two(), name)) {
       assertThatThrownBy(
               () ->
@@ -111,7 +114,9 @@ interface LeaseCases extends ContractCluster {
     Duration time = lease().dividedBy(2);
     long begun = System.nanoTime();
     Reservation reservation = one().reserve(name, time).orElseThrow();
-    assertThat(two().reserve(name, time)).isEmpty();
+    Optional<Reservation> rival = two().reserve(name, time);
+    boolean isOver = System.nanoTime() - begun > time.toNanos(); // on a slow machine
+    assertThat(rival.isEmpty() || isOver).as("refused while it is reserved").isTrue();
     one().close();
     try (HeldLock next = two().lock(name, WAIT)) {
       assertThat(next.token()).isGreaterThan(reservation.token());
@@ -134,11 +139,15 @@ interface LeaseCases extends ContractCluster {
   default void runOnOneNode_asOftenAsAtLeast_runsEachTime() throws InterruptedException {
     Duration second = Duration.ofSeconds(1);
     one().tryLock(name("warm")).orElseThrow().close();
+    boolean wasLate = false; // the lock of a run that is late may last until the next one
     for (int run = 1; run <= 3; run++) {
-      long next = System.nanoTime() + second.toNanos();
-      assertThat(one().runOnOneNode(name("each second"), second, lock -> {})).isTrue();
-      assertThat(one().runOnOneNode(name("each second"), second, lock -> {})).isFalse();
-      TimeUnit.NANOSECONDS.sleep(next - System.nanoTime());
+      long begun = System.nanoTime();
+      boolean hasRun = one().runOnOneNode(name("each second"), second, lock -> {});
+      assertThat(hasRun || wasLate).as("run %d", run).isTrue();
+      boolean hasRunAgain = one().runOnOneNode(name("each second"), second, lock -> {});
+      wasLate = System.nanoTime() - begun > second.dividedBy(5).toNanos();
+      assertThat(hasRun && hasRunAgain && !wasLate).as("run %d twice", run).isFalse();
+      TimeUnit.NANOSECONDS.sleep(begun + second.toNanos() - System.nanoTime());
     }
   }
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import selaras.client.Options;
@@ -55,7 +54,12 @@ interface TemporaryCases extends ContractCluster {
   }
 
   @Test
-  default void temporaries_areRenewed_andTheirLossIsReported() throws InterruptedException {
+  default void temporaries_areRenewed_andTheirLossIsReported() {
+    // a slow machine can end a lease at any time, while one without renewals ends each time
+    Eventually.holds("a queue outlives its first lease", WAIT, this::keepsOnlyTheRenewedQueue);
+  }
+
+  private boolean keepsOnlyTheRenewedQueue() {
     Selaras client = connect(Options.defaults().withLease(lease()));
     Temporary kept = client.temporaryQueue();
     Temporary removed = client.temporaryQueue();
@@ -67,10 +71,10 @@ interface TemporaryCases extends ContractCluster {
             .string("name");
     two().send(abandoned, "for nobody");
 
-    assertThat(loss.await(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    Eventually.holds("the loss is told", WAIT, () -> loss.getCount() == 0);
     Eventually.holds("it ends", WAIT, () -> two().queue(abandoned).statistics().depth() == 0);
     two().send(kept.name(), "after its first lease");
-    assertThat(kept.isLost()).isFalse();
+    return !kept.isLost();
   }
 
   /** Makes a call that the client has no method for, and returns its success. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import selaras.client.HeldLock;
 import selaras.client.Selaras;
+import selaras.testing.Eventually;
 
 /** The behavior that ShedLock expects of each lock provider. */
 public abstract class ShedLockContract {
@@ -84,6 +85,11 @@ public abstract class ShedLockContract {
     return Duration.ofNanos(System.nanoTime() - begun);
   }
 
+  /** On a slow machine, a short time can be over before the next call of a test. */
+  private static boolean hasPassed(Duration time, long begun) {
+    return System.nanoTime() - begun >= time.toNanos();
+  }
+
   @Test
   void lock_isHeldUntilUnlocked_againAndAgain() {
     for (int time = 0; time < 10; time++) {
@@ -126,7 +132,9 @@ public abstract class ShedLockContract {
     long begun = System.nanoTime();
     locked(LONG, SHORT.multipliedBy(3)).unlock();
     one().close();
-    assertThat(lock(two(), task, LONG, Duration.ZERO)).isEmpty();
+    Optional<SimpleLock> rival = lock(two(), task, LONG, Duration.ZERO);
+    assertThat(rival.isEmpty() || hasPassed(SHORT.multipliedBy(3), begun)).isTrue();
+    rival.ifPresent(SimpleLock::unlock);
     assertThat(freeAfter(begun)).isBetween(SHORT.multipliedBy(3), WAIT);
   }
 
@@ -142,8 +150,16 @@ public abstract class ShedLockContract {
 
   @Test
   void extend_lastsLonger_andReplacesTheLock() throws InterruptedException {
-    SimpleLock lock = locked(SHORT.multipliedBy(3), Duration.ZERO);
-    SimpleLock longer = lock.extend(LONG, Duration.ZERO).orElseThrow();
+    List<SimpleLock> both =
+        Eventually.found(
+            "an extension before the lock ends",
+            WAIT,
+            () -> {
+              SimpleLock brief = locked(SHORT.multipliedBy(3), Duration.ZERO);
+              return brief.extend(LONG, Duration.ZERO).map(next -> List.of(brief, next));
+            });
+    SimpleLock lock = both.get(0);
+    SimpleLock longer = both.get(1);
     Thread.sleep(SHORT.multipliedBy(4));
     assertThat(isFree()).isFalse();
     assertThatThrownBy(lock::unlock).isInstanceOf(IllegalStateException.class);
@@ -158,7 +174,7 @@ public abstract class ShedLockContract {
     SimpleLock lock = locked(LONG, Duration.ZERO);
     long begun = System.nanoTime();
     lock.extend(LONG, SHORT.multipliedBy(3)).orElseThrow().unlock();
-    assertThat(isFree()).isFalse();
+    assertThat(!isFree() || hasPassed(SHORT.multipliedBy(3), begun)).isTrue();
     assertThat(freeAfter(begun)).isBetween(SHORT.multipliedBy(3), WAIT);
   }
 

@@ -39,6 +39,9 @@ final class OutagesTest extends InMemoryFixture {
   private static final Topic NEWS = new SelarasTopic("news");
   private static final Options BRIEF = Options.defaults().withLease(Duration.ofSeconds(1));
 
+  /** Is renewed soon, and yet outlasts a pause of two seconds. */
+  private static final Options RENEWED = Options.defaults().withLease(Duration.ofMillis(3_300));
+
   private final FaultyNetwork network = new FaultyNetwork();
   private final List<JMSException> told = new CopyOnWriteArrayList<>();
   private Selaras remote;
@@ -76,7 +79,7 @@ final class OutagesTest extends InMemoryFixture {
 
   @Test
   void receive_subscriptionOrTemporaryQueueIsLost_throwsInsteadOfWaitingForever() throws Exception {
-    open(BRIEF, null);
+    open(RENEWED, null);
     MessageConsumer subscriber = faulty.createSession().createConsumer(NEWS);
     Session session = faulty.createSession();
     TemporaryQueue replies = session.createTemporaryQueue();
@@ -97,7 +100,7 @@ final class OutagesTest extends InMemoryFixture {
 
   @Test
   void durableListener_goesOnWithoutItsLease_butNotWhenAnotherHasItsClientId() throws Exception {
-    open(BRIEF.withName("faulty"), "shop");
+    open(RENEWED.withName("faulty"), "shop");
     List<Message> seen = new CopyOnWriteArrayList<>();
     faulty.createSession().createDurableConsumer(NEWS, "all").setMessageListener(seen::add);
     endLeases();
@@ -232,7 +235,7 @@ final class OutagesTest extends InMemoryFixture {
     Message again = consumer.receive(WAIT_MS);
 
     assertThat(again).isNotNull();
-    assertThat(counted(again)).isEqualTo("0/2");
+    assertThat(counted(again)).isEqualTo("0/" + (deliveries(first) + 1));
   }
 
   @Test

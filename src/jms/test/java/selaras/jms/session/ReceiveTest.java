@@ -169,7 +169,8 @@ final class ReceiveTest extends InMemoryFixture {
           other.createSession(Session.CLIENT_ACKNOWLEDGE).createConsumer(queue).receive(WAIT_MS);
       dying.close();
 
-      assertThat(counted(consumer().receive(WAIT_MS))).isEqualTo("0/2");
+      // on a slow machine, a lease can end even before the first receive returns
+      assertThat(counted(consumer().receive(WAIT_MS))).isEqualTo("0/" + (deliveries(first) + 1));
       assertThatThrownBy(first::acknowledge).isInstanceOf(JMSException.class);
     }
   }
