@@ -75,7 +75,13 @@ final class GroupCommitTest {
   @Test
   void submit_neverAnswered_isIndeterminateAndTheNextBatchGoesOn() throws Exception {
     groupCommit.close();
-    groupCommit = groupCommit(Duration.ofMillis(100), LONG, 100);
+    groupCommit =
+        new GroupCommit(
+            this::answerAllButTheFirst,
+            new GroupCommit.Limits(Duration.ofMillis(100), LONG, 10, 1010, 100, 1000),
+            1,
+            timer,
+            Runnable::run);
     CompletableFuture<byte[]> lost = submit(1);
     proposals.poll(10, TimeUnit.SECONDS);
     assertThatThrownBy(() -> lost.get(10, TimeUnit.SECONDS))
@@ -83,8 +89,16 @@ final class GroupCommitTest {
     CompletableFuture<byte[]> next = submit(2);
     Proposal proposal = proposals.poll(10, TimeUnit.SECONDS);
     assertThat(proposal.batch.sequence()).isEqualTo(2);
-    proposal.answer();
     assertThat(next.get(10, TimeUnit.SECONDS)).containsExactly(2);
+  }
+
+  private CompletableFuture<ByteBuffer> answerAllButTheFirst(byte[] bytes) {
+    Proposal proposal = new Proposal(Batch.decode(ByteBuffer.wrap(bytes)));
+    proposals.add(proposal);
+    if (proposal.batch.sequence() > 1) {
+      proposal.answer();
+    }
+    return proposal.reply;
   }
 
   @Test
@@ -111,14 +125,14 @@ final class GroupCommitTest {
                 isLed.get()
                     ? propose(bytes)
                     : CompletableFuture.failedFuture(new ConsensusException.NoQuorum("none")),
-            new GroupCommit.Limits(Duration.ofSeconds(2), LONG, 10, 1000, 100, 1000),
+            new GroupCommit.Limits(Duration.ofMillis(2_900), LONG, 10, 1000, 100, 1000),
             1,
             timer,
             Runnable::run);
     submit(1);
     Pause.millis(100);
     CompletableFuture<byte[]> early = submit(2);
-    Pause.millis(1_500);
+    Pause.millis(2_400);
     CompletableFuture<byte[]> late = submit(3);
 
     assertThatThrownBy(() -> early.get(10, TimeUnit.SECONDS))

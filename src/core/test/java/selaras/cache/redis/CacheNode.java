@@ -63,7 +63,7 @@ final class CacheNode implements AutoCloseable {
             Duration.ofMillis(200),
             Duration.ofMinutes(5));
     this.store =
-        new RedisStore(new RedisSettings(redis.uri(), Duration.ofMillis(500), 16), answers);
+        new RedisStore(new RedisSettings(redis.uri(), Duration.ofSeconds(10), 16), answers);
     this.origin =
         new RedisOrigin(
             self,

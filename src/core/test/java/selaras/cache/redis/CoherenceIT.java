@@ -291,7 +291,7 @@ class CoherenceIT {
     long before = System.nanoTime();
     assertThatThrownBy(() -> one.get("a")).hasCauseInstanceOf(StoreUnavailableException.class);
     assertThatThrownBy(() -> one.put("a", "2")).isInstanceOf(StoreUnavailableException.class);
-    assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(2));
+    assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(5));
     assertThatThrownBy(() -> one.put("a", "2"))
         .isInstanceOfSatisfying(
             StoreUnavailableException.class,

@@ -63,7 +63,7 @@ final class LostDiskIT {
       assertThat(running.values()).noneMatch(node -> node.view().hasLeader());
     }
     assertThat(running.get(1).view().alive()).isTrue();
-    assertThat(waitsFor(1)).contains("majority");
+    Eventually.holds("it waits for a majority", BOUND, () -> waitsFor(1).contains("majority"));
 
     start(2);
     awaitAll(3);
@@ -77,7 +77,7 @@ final class LostDiskIT {
   void start_ofNewNodesOneAfterTheOther_waitsForAllAndThenServes() throws Exception {
     start(1, 2);
     Pause.millis(1_500);
-    assertThat(waitsFor(1)).contains("node-3");
+    Eventually.holds("it waits for the third", BOUND, () -> waitsFor(1).contains("node-3"));
     stop(2);
     loseDisk(2);
     start(3);

@@ -159,8 +159,10 @@ public final class RaftServers implements AutoCloseable {
 
   /** Returns the number of the leader as soon as the servers know it. */
   int leader() {
-    Eventually.holds("somebody leads", BOUND, () -> leaders().count() == 1);
-    return leaders().findFirst().orElseThrow();
+    return Eventually.found(
+        "somebody leads",
+        BOUND,
+        () -> Optional.of(leaders().toList()).filter(all -> all.size() == 1).map(List::getFirst));
   }
 
   private Stream<Integer> leaders() {

@@ -130,6 +130,7 @@ final class RatisConsensusIT extends ThreeServers {
     }
     servers.awaitSums(commands + 1);
     for (RaftServers.Running node : servers.all()) {
+      Eventually.holds("it tries", BOUND, () -> node.consensus().metrics().snapshotFailures() > 0);
       assertThat(node.consensus().metrics().snapshotFailures()).isBetween(1L, 3L);
     }
     assertThat(servers.consensus(1).backup())

@@ -17,6 +17,7 @@ import selaras.testing.Eventually;
 /** A queue ordered by key: a1 and a2 share a key, b1 has another. */
 class KeyOrderIT extends QueueOnOneNode {
   private static final Duration SHORT = Duration.ofMillis(20);
+  private static final Duration DELAY = Duration.ofMinutes(1);
 
   @BeforeEach
   void twoKeys() {
@@ -56,9 +57,10 @@ class KeyOrderIT extends QueueOnOneNode {
 
   @Test
   void nack_delay_keyStaysBlockedUntilItIsOverAndDelivered() {
-    queues.nack(orders, queues.take(orders), Duration.ofMillis(200));
+    queues.nack(orders, queues.take(orders), DELAY);
 
     assertThat(take()).containsExactly("\"b1\"");
+    queues.shortenDelays(orders, DELAY);
     Eventually.holds("delay over", () -> queues.admin.stats(orders).delayed() == 0);
     assertThat(take()).containsExactly("\"a1\"");
     assertThat(take()).isEmpty();
@@ -97,11 +99,11 @@ class KeyOrderIT extends QueueOnOneNode {
   @Test
   void produce_delayed_blocksLaterOnesOfItsKeyOnly() {
     Optional<String> key = Optional.of("c");
-    Duration delay = Duration.ofMillis(200);
-    queues.produce(orders, new NewMessage("\"c1\"", key, delay, Optional.empty()));
+    queues.produce(orders, new NewMessage("\"c1\"", key, DELAY, Optional.empty()));
     queues.produce(orders, RedisQueues.message("\"c2\"", "c"));
 
     assertThat(take()).containsExactly("\"a1\"", "\"b1\"");
+    queues.shortenDelays(orders, DELAY);
     Eventually.holds("delay over", () -> queues.admin.stats(orders).delayed() == 0);
     assertThat(take()).containsExactly("\"c1\"");
   }

@@ -321,13 +321,13 @@ class LongPollsIT {
       Eventually.holds(
           "the node hears of receipts",
           () -> pubsub("CHANNELS", "selaras:q:settled:*").size() >= 2);
-      List<Delivery> first = next(subscriber);
+      List<Delivery> first = awaitNext(subscriber);
       assertThat(RedisQueues.bodies(first)).containsExactly("0", "1", "2");
       assertThat(next(subscriber)).isEmpty();
       there.redis.ack(queue, first.get(1));
-      assertThat(RedisQueues.bodies(next(subscriber))).containsExactly("3");
+      assertThat(RedisQueues.bodies(awaitNext(subscriber))).containsExactly("3");
       there.redis.nack(queue, first.get(0), Duration.ZERO);
-      assertThat(RedisQueues.bodies(next(subscriber))).containsExactly("0");
+      assertThat(RedisQueues.bodies(awaitNext(subscriber))).containsExactly("0");
       assertThat(there.redis.ack(queue, first.get(0))).isEqualTo(LeaseOutcome.NOT_LATEST);
       assertThat(next(subscriber)).isEmpty();
     }
@@ -338,18 +338,21 @@ class LongPollsIT {
     there.redis.produce(queue, "1");
     there.redis.produce(queue, "2");
     try (Subscriber subscriber = here.subscribe(queue, 1, Duration.ofMillis(600))) {
-      Delivery first = next(subscriber).get(0);
+      Delivery first = awaitNext(subscriber).get(0);
       there.redis.extend(queue, first, Duration.ofSeconds(30));
       Pause.millis(700);
       assertThat(next(subscriber)).as("extended").isEmpty();
       there.redis.extend(queue, first, Duration.ofMillis(50));
-      Delivery again =
-          Eventually.found(
-              "the lease is over",
-              Duration.ofSeconds(10),
-              () -> nextUnchecked(subscriber).stream().findFirst());
+      Delivery again = awaitNext(subscriber).get(0);
       assertThat(again.message()).isEqualTo(first.message());
     }
+  }
+
+  private static List<Delivery> awaitNext(Subscriber subscriber) {
+    return Eventually.found(
+        "the subscriber gets a message",
+        Duration.ofSeconds(10),
+        () -> Optional.of(nextUnchecked(subscriber)).filter(some -> !some.isEmpty()));
   }
 
   private static List<Delivery> nextUnchecked(Subscriber subscriber) {

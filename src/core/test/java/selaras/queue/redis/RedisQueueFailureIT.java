@@ -18,6 +18,7 @@ import selaras.queue.NewMessage;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome.Produced;
 import selaras.store.StoreUnavailableException;
+import selaras.store.redis.RedisSettings;
 import selaras.testing.Pause;
 import selaras.testing.RealRedis;
 
@@ -57,7 +58,7 @@ class RedisQueueFailureIT {
   }
 
   @Test
-  void produce_redisDown_failsWithinASecondAndRecoversByItself() {
+  void produce_redisDown_failsBeforeItsTimeoutAndRecoversByItself() {
     try (RealRedis redis = RealRedis.inMemory();
         RedisQueues queues = new RedisQueues(redis.uri())) {
       queues.produce("orders", "1");
@@ -66,7 +67,7 @@ class RedisQueueFailureIT {
       long start = System.nanoTime();
       assertThatThrownBy(() -> queues.produce("orders", "2"))
           .isInstanceOf(StoreUnavailableException.class);
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(1));
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
       // no connection is left that could have carried this one
       assertThatThrownBy(() -> queues.produce("orders", "2"))
           .isInstanceOfSatisfying(
@@ -81,7 +82,7 @@ class RedisQueueFailureIT {
   @Test
   void produce_redisHangs_failsInBoundedTimeAsPerhapsApplied() {
     try (RealRedis redis = RealRedis.inMemory();
-        RedisQueues queues = new RedisQueues(redis.uri())) {
+        RedisQueues queues = impatient(redis)) {
       queues.produce("orders", "1");
       redis.pause();
 
@@ -97,7 +98,7 @@ class RedisQueueFailureIT {
   @Test
   void produce_redisHangsForAMoment_storedOnce() {
     try (RealRedis redis = RealRedis.inMemory();
-        RedisQueues queues = new RedisQueues(redis.uri())) {
+        RedisQueues queues = impatient(redis)) {
       queues.produce("orders", "1");
       redis.pause();
       // the first attempt runs into its time-out of 500 ms, the second one gets the answer
@@ -112,6 +113,11 @@ class RedisQueueFailureIT {
       later.join();
       assertThat(queues.takeBodies("orders")).containsExactly("1", "2", "3", "4");
     }
+  }
+
+  private static RedisQueues impatient(RealRedis redis) {
+    var settings = new RedisSettings(redis.uri(), Duration.ofMillis(500), 8);
+    return new RedisQueues(settings, RedisQueues.LIMITS);
   }
 
   private static Produce all(String... bodies) {

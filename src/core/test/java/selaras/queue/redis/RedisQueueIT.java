@@ -144,10 +144,11 @@ class RedisQueueIT extends QueueOnOneNode {
   @Test
   void nack_delay_hiddenUntilItIsOver() {
     produce(2);
-    queues.nack(orders, queues.take(orders), Duration.ofMillis(300));
+    queues.nack(orders, queues.take(orders), LONG);
 
     assertThat(queues.admin.stats(orders).delayed()).isEqualTo(1);
     assertThat(queues.takeBodies(orders)).containsExactly("1");
+    queues.shortenDelays(orders, LONG);
     awaitDepth(1);
     assertThat(queues.takeBodies(orders)).containsExactly("0");
   }

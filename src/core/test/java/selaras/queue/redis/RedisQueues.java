@@ -63,7 +63,7 @@ final class RedisQueues implements AutoCloseable {
   }
 
   RedisQueues(URI redis, QueueLimits limits, int connections) {
-    this(new RedisSettings(redis, Duration.ofMillis(500), connections), limits);
+    this(new RedisSettings(redis, Duration.ofSeconds(10), connections), limits);
   }
 
   RedisQueues(RedisSettings settings, QueueLimits limits) {
@@ -88,6 +88,15 @@ final class RedisQueues implements AutoCloseable {
   void forgetNames() {
     store.call(
         client -> client.del("selaras:q:{catalog}:names", "selaras:q:{catalog}:definitions"));
+  }
+
+  /** Brings the end of each delay in the first partition forward, as if this time had passed. */
+  void shortenDelays(String name, Duration time) {
+    String key = "selaras:q:{" + name + "/0}:delayed";
+    List<String> delayed = store.call(client -> client.zrange(key, 0, -1));
+    for (String sequence : delayed) {
+      store.call(client -> client.zincrby(key, (double) -time.toMillis(), sequence));
+    }
   }
 
   DefineOutcome define(String name, QueueDefinition definition) {

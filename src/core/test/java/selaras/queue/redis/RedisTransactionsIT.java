@@ -37,7 +37,8 @@ import selaras.testing.Eventually;
 import selaras.testing.RealRedis;
 
 class RedisTransactionsIT {
-  private static final Duration REMEMBERED = Duration.ofMillis(300);
+  private static final Duration REMEMBERED = Duration.ofMinutes(5);
+  private static final Duration BRIEFLY = Duration.ofMillis(300);
   private static final int MAX = 3;
   private static final TransactionId ID = new TransactionId(new Owner("shop"), "t-1");
 
@@ -49,9 +50,12 @@ class RedisTransactionsIT {
   void start() {
     redis = RealRedis.inMemory();
     queues = new RedisQueues(redis.uri());
+    rememberOutcomes(REMEMBERED);
+  }
+
+  private void rememberOutcomes(Duration time) {
     transactions =
-        new RedisTransactions(
-            queues.store.scripts(), queues.work, MAX, REMEMBERED, PrincipalShare.WHOLE);
+        new RedisTransactions(queues.store.scripts(), queues.work, MAX, time, PrincipalShare.WHOLE);
   }
 
   @AfterEach
@@ -152,9 +156,11 @@ class RedisTransactionsIT {
 
   @Test
   void commit_queueFullSinceThePrepare_allAreSentOnceHoweverLate() throws InterruptedException {
+    rememberOutcomes(BRIEFLY);
     prepare(ID, "orders", "full");
     fill("full");
-    Thread.sleep(REMEMBERED.multipliedBy(2));
+    Thread.sleep(BRIEFLY.multipliedBy(2));
+    rememberOutcomes(REMEMBERED);
     assertThat(commit(ID)).isEqualTo(new Committed(2));
     assertThat(commit(ID)).isEqualTo(new Committed(2));
     assertThat(queues.takeBodies("orders")).containsExactly("0");
@@ -175,6 +181,7 @@ class RedisTransactionsIT {
 
   @Test
   void ended_nothingIsKeptForLong() {
+    rememberOutcomes(BRIEFLY);
     prepare(ID, "orders", "bills");
     commit(ID);
     Eventually.holds(
@@ -236,6 +243,7 @@ class RedisTransactionsIT {
 
   @Test
   void end_withoutTheXaCoordinator_outcomeIsKeptUntilForgotten() {
+    rememberOutcomes(BRIEFLY);
     TransactionId other = new TransactionId(ID.owner(), "t-2");
     prepareAsXa(ID, "1");
     prepareAsXa(other, "2");

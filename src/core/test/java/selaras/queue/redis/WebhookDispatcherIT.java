@@ -43,23 +43,26 @@ import selaras.webhook.redis.RedisWebhooks;
 
 /** Webhooks of two nodes on a real Redis. The test determines the results of the calls. */
 class WebhookDispatcherIT {
-  private static final WebhookLimits LIMITS =
-      new WebhookLimits(
-          2,
-          4,
-          8,
-          Duration.ofSeconds(10),
-          Duration.ofSeconds(10),
-          Duration.ofMillis(300),
-          new RetryBackoff(Duration.ofMillis(20), Duration.ofMillis(100)));
+  private static final WebhookLimits LIMITS = withLease(Duration.ofSeconds(30));
 
   private static RealRedis redis;
 
   private final Map<String, String> owners = new ConcurrentHashMap<>();
   private final List<AutoCloseable> open = new ArrayList<>();
-  private final Node one = new Node("one");
-  private final Node two = new Node("two");
+  private final Node one = new Node("one", LIMITS);
+  private final Node two = new Node("two", LIMITS);
   private final String queue = "hooked-" + UUID.randomUUID();
+
+  private static WebhookLimits withLease(Duration lease) {
+    return new WebhookLimits(
+        2,
+        4,
+        8,
+        Duration.ofSeconds(10),
+        Duration.ofSeconds(10),
+        lease,
+        new RetryBackoff(Duration.ofMillis(20), Duration.ofMillis(100)));
+  }
 
   @BeforeAll
   static void start() {
@@ -130,7 +133,7 @@ class WebhookDispatcherIT {
     final NodeState state = new NodeState();
     final WebhookDispatcher dispatcher;
 
-    Node(String name) {
+    Node(String name, WebhookLimits limits) {
       dispatcher =
           new WebhookDispatcher(
               webhooks,
@@ -143,7 +146,7 @@ class WebhookDispatcherIT {
                 return call.status();
               },
               state,
-              LIMITS);
+              limits);
       dispatcher.start(Duration.ofMillis(50));
       open.add(node);
       open.add(dispatcher);
@@ -193,7 +196,11 @@ class WebhookDispatcherIT {
   }
 
   private void define(String host, int maxInFlight) {
-    owners.put(queue, "one");
+    define(host, maxInFlight, "one");
+  }
+
+  private void define(String host, int maxInFlight, String owner) {
+    owners.put(queue, owner);
     URI url = URI.create("http://" + host + "/");
     assertThat(one.put(new Webhook(queue, url, "secret", maxInFlight, Duration.ofSeconds(10))))
         .isInstanceOf(Webhooks.Stored.class);
@@ -235,15 +242,17 @@ class WebhookDispatcherIT {
 
   @Test
   void call_takesLongerThanTheLease_deliveredOnceAndAcknowledged() {
-    define("allowed.example", 1);
+    Duration lease = Duration.ofMillis(600);
+    Node brief = new Node("brief", withLease(lease));
+    define("allowed.example", 1, "brief");
     produce(1);
-    Call call = one.call(1);
-    Pause.millis(3 * LIMITS.lease().toMillis());
+    Call call = brief.call(1);
+    Pause.of(lease.multipliedBy(3));
     one.node.redis.work.giveBack(new Partition(queue, 0));
     assertThat(one.node.redis.takeBodies(queue)).isEmpty();
     call.status().complete(204);
     Eventually.holds("acknowledged", () -> acknowledged() == 1);
-    assertThat(one.calls).hasSize(1);
+    assertThat(brief.calls).hasSize(1);
   }
 
   @Test

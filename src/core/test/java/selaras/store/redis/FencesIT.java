@@ -25,8 +25,8 @@ class FencesIT {
   @BeforeAll
   static void start() {
     redis = RealRedis.inMemory();
-    store =
-        new RedisStore(new RedisSettings(redis.uri(), Duration.ofMillis(500), 2), Runnable::run);
+    var settings = new RedisSettings(redis.uri(), Duration.ofSeconds(10), 2);
+    store = new RedisStore(settings, Runnable::run);
   }
 
   @AfterAll

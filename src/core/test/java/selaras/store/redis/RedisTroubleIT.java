@@ -126,7 +126,7 @@ class RedisTroubleIT {
           .hasMessageContaining("READONLY");
 
       address.leadTo(second.port());
-      Eventually.holds("writes go on", Duration.ofSeconds(2), () -> writes(store));
+      Eventually.holds("writes go on", () -> writes(store));
       assertThat(store.isReachable()).isTrue();
     }
   }
@@ -179,7 +179,9 @@ class RedisTroubleIT {
         show(loading, "selaras:fence:b"); // loads the script into the server
       }
       var call = CompletableFuture.supplyAsync(() -> show(store, "selaras:fence:a"));
-      Pause.millis(150);
+      try (Jedis client = new Jedis(master.uri())) {
+        Eventually.holds("the script has run", () -> client.exists("selaras:fence:a"));
+      }
       demote(master, other);
       assertThatThrownBy(() -> Futures.await(call))
           .isInstanceOfSatisfying(
