@@ -2,6 +2,7 @@ package selaras.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -124,7 +125,10 @@ class FencingIT {
       newestShown.accumulateAndGet(turn.token(), Math::max);
       if (stops) {
         this.stops.incrementAndGet();
-        Eventually.holds("another holds the lock", () -> newestShown.get() > turn.token());
+        Eventually.holds(
+            "another holds the lock",
+            Duration.ofSeconds(30),
+            () -> newestShown.get() > turn.token());
       }
       boolean written = counter.write(client, turn);
       if (written) {

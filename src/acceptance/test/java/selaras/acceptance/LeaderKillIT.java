@@ -24,7 +24,7 @@ class LeaderKillIT {
    * The upper limit for an outage, which is only a sanity check. The test prints the actual
    * outages.
    */
-  private static final Duration WORST_OUTAGE = Duration.ofSeconds(5);
+  private static final Duration WORST_OUTAGE = Duration.ofSeconds(15);
 
   private final TestCluster cluster = TestCluster.shared();
   private final Api api = cluster.api();

@@ -122,6 +122,7 @@ class MessageDrivenBeanIT {
 
   @Test
   void bean_atWork_acknowledgedAfterItsTransactionCommitted() {
+    awaitNothingLeft(); // the last message of another test may not be acknowledged yet
     long before = stat(ORDERS, "acknowledged");
     CountDownLatch released = new CountDownLatch(1);
     AtomicLong whenCommitted = new AtomicLong(-1);
@@ -176,7 +177,7 @@ class MessageDrivenBeanIT {
 
     produce(ORDERS, message);
     awaitReports(message, "begun");
-    Pause.of(Duration.ofSeconds(5)); // the lease is two seconds
+    Pause.of(Duration.ofSeconds(5)); // the lease is three seconds
     released.countDown();
 
     awaitReports(message, "begun", "committed");
@@ -207,7 +208,9 @@ class MessageDrivenBeanIT {
     cluster.api().post(3, "/queue/produce/" + ONE_BY_ONE, json(message)).ok();
 
     Eventually.holds(
-        "dead", () -> cluster.api().get(3, "/queue/dead/" + ONE_BY_ONE).text().contains(message));
+        "dead",
+        BOUND,
+        () -> cluster.api().get(3, "/queue/dead/" + ONE_BY_ONE).text().contains(message));
     assertThat(overseer.of(message))
         .filteredOn(report -> report.kind().equals("begun"))
         .extracting(Report::deliveries)

@@ -61,13 +61,12 @@ class FastPathIT {
     SingleNode.redis().pause();
     try {
       producers.forEach(producer -> producer.post(queue, message));
-      assertTimeout(
-          SingleNode.REDIS_TIMEOUT.dividedBy(2),
-          () -> {
-            for (int i = 0; i < 5; i++) {
-              direct.post(1, "/lock", lock.formatted(name + i)).ok();
-            }
-          });
+      for (int i = 0; i < 5; i++) {
+        String json = lock.formatted(name + i);
+        // a lock behind a producer would wait until the call to Redis has failed
+        assertTimeout(
+            SingleNode.REDIS_TIMEOUT.minusSeconds(1), () -> direct.post(1, "/lock", json).ok());
+      }
     } finally {
       SingleNode.redis().resume();
       producers.forEach(RawClient::close);

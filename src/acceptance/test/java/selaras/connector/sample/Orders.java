@@ -13,7 +13,7 @@ import selaras.connector.QueueMessage;
       @ActivationConfigProperty(propertyName = "nodes", propertyValue = "${ENV=SELARAS_NODES}"),
       @ActivationConfigProperty(propertyName = "queue", propertyValue = "${ENV=ORDERS}"),
       @ActivationConfigProperty(propertyName = "maxConcurrency", propertyValue = "4"),
-      @ActivationConfigProperty(propertyName = "visibility", propertyValue = "2000"),
+      @ActivationConfigProperty(propertyName = "visibility", propertyValue = "3000"),
       @ActivationConfigProperty(propertyName = "redeliveryDelay", propertyValue = "100")
     })
 public class Orders implements QueueListener {

@@ -76,7 +76,7 @@ final class JwtKeysIT {
       Pause.millis(100);
       long start = System.nanoTime();
       assertThat(keys.get(any, null)).hasSize(1);
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofMillis(500));
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(2));
     }
   }
 

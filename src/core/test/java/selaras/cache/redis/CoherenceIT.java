@@ -190,7 +190,11 @@ class CoherenceIT {
     int readers = 16;
     try (var raw = RedisClient.create(redis.uri().toString());
         var pool = Executors.newFixedThreadPool(readers)) {
+      // readers do not share a read that an announcement overtakes, so a later one is awaited
+      one.put("warm", "1");
       two.get("warm");
+      one.put("warm", "2");
+      Eventually.holds("all is heard", () -> two.cache.stats().invalidationsReceived() > 0);
       // Redis delays scripts while clients are paused, so all readers find one call in flight
       client(raw, "PAUSE", "200", "WRITE");
       long before = redis.calls("hmget");

@@ -95,7 +95,7 @@ final class LeaderWatchIT {
 
   @Test
   void aMajorityThatStops_isToldOnce_andSoIsTheNextLeader() throws Exception {
-    servers.silence = Duration.ofMillis(300);
+    servers.silence = Duration.ofSeconds(1);
     servers.start(1, 2, 3);
     servers.submit(1);
     List<String> news = new CopyOnWriteArrayList<>();

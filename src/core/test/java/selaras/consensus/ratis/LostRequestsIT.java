@@ -73,7 +73,8 @@ final class LostRequestsIT {
     AtomicInteger sent = new AtomicInteger();
     beforeEachRequest(
         (from, none, request) -> {
-          if (receiver((AppendEntriesRequestProto) request[0]) == 4
+          if (request[0] instanceof AppendEntriesRequestProto append
+              && receiver(append) == 4
               && sent.incrementAndGet() <= 10
               && sent.get() % 2 == 1) {
             throw new IllegalStateException("this one fails");

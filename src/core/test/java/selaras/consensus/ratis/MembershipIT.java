@@ -121,7 +121,8 @@ final class MembershipIT {
     servers.stop(down);
     int other = follower();
     int leader = servers.leader();
-    Eventually.holds("its silence is noticed", BOUND, () -> silentFor(leader, down) > 1_000);
+    long lost = 2 * servers.silence.toMillis() + 400;
+    Eventually.holds("its silence is noticed", BOUND, () -> silentFor(down) > lost);
     assertThat(refusal(other, other)).isEqualTo(Why.NO_MAJORITY_LEFT);
     assertThat(refusal(leader, leader)).isEqualTo(Why.NO_MAJORITY_LEFT);
     assertThat(servers.submit(other)).isEqualTo(2);
@@ -211,6 +212,7 @@ final class MembershipIT {
     servers.close();
     servers = new RaftServers(dir.resolve("patient"), 5);
     servers.staging = Duration.ofMinutes(5);
+    servers.silence = Duration.ofSeconds(3); // a new leader would not know of the addition
     servers.start(1, 2, 3);
     keepBusy();
     var addition = servers.consensus(follower()).change(new MemberChange.Add(servers.peer(4)));
@@ -249,8 +251,8 @@ final class MembershipIT {
     assertThat(servers.submit(1)).isEqualTo(2);
   }
 
-  private long silentFor(int leader, int n) {
-    return servers.view(leader).peers().stream()
+  private long silentFor(int n) {
+    return servers.view(servers.leader()).peers().stream()
         .filter(peer -> peer.node().equals(servers.peer(n).id()))
         .mapToLong(PeerView::lastContactMillis)
         .findFirst()

@@ -33,7 +33,7 @@ import selaras.testing.Ports;
  */
 public final class RaftServers implements AutoCloseable {
   static final int SNAPSHOT_ENTRIES = 40;
-  static final Duration STAGING = Duration.ofSeconds(5);
+  static final Duration STAGING = Duration.ofMillis(6_500);
   static final Duration BOUND = Duration.ofSeconds(30);
 
   private final Path dir;
@@ -43,8 +43,8 @@ public final class RaftServers implements AutoCloseable {
   Optional<RatisTls> tls = Optional.empty();
   Optional<Path> restoreFile = Optional.empty();
 
-  /** The silence after which a leader is replaced. */
-  Duration silence = Duration.ofMillis(300);
+  /** The silence after which a leader is replaced. A follower counts as lost after twice that. */
+  Duration silence = Duration.ofSeconds(1);
 
   /** The time after which the addition of a silent server is aborted. */
   Duration staging = STAGING;
@@ -204,15 +204,23 @@ public final class RaftServers implements AutoCloseable {
   /** Stops an idle server as kill -9 does, which leaves its directory as it was. */
   void crash(int n) throws IOException {
     Eventually.holds("its first snapshot is written", BOUND, () -> hasSnapshot(n));
-    Path copy = dir.resolve("crashed-" + n);
-    try (Stream<Path> files = Files.walk(dir(n))) {
-      for (Path file : files.toList()) {
-        Files.copy(file, copy.resolve(dir(n).relativize(file)));
-      }
-    }
+    Path copy = Eventually.found("its files are copied", BOUND, () -> Optional.of(copyOf(n)));
     stop(n);
     loseDisk(n);
     Files.move(copy, dir(n));
+  }
+
+  /** Copies the directory of a running server. Fails if the server renames a file meanwhile. */
+  private Path copyOf(int n) {
+    try (Stream<Path> files = Files.walk(dir(n))) {
+      Path copy = Files.createTempDirectory(dir, "crashed-").resolve("node");
+      for (Path file : files.toList()) {
+        Files.copy(file, copy.resolve(dir(n).relativize(file)));
+      }
+      return copy;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns the files of a server whose names match a regular expression. */

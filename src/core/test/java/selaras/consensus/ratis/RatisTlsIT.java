@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import selaras.consensus.ratis.RatisTls.Mode;
@@ -36,7 +35,6 @@ final class RatisTlsIT extends ThreeServers {
 
   @Test
   void rollingRestarts_fromPlainTextToANewAuthority_alwaysAgree() throws Exception {
-    servers.silence = Duration.ofSeconds(1);
     Certificate first = Certificate.in(Files.createDirectory(dir.resolve("first")));
     Certificate next = Certificate.in(Files.createDirectory(dir.resolve("next")));
     Path both = dir.resolve("both.pem");

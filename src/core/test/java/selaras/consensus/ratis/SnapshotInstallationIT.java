@@ -21,7 +21,9 @@ import selaras.testing.Pause;
 final class SnapshotInstallationIT {
   private static final String ARRIVAL = "RaftServerImpl.installSnapshot";
   private static final int STATE_BYTES = 20_000_000;
-  private static final int LINK_BYTES_PER_SECOND = 10_000_000;
+
+  /** So slow that the state takes longer than a leader may be without a majority. */
+  private static final int LINK_BYTES_PER_SECOND = 6_000_000;
 
   @TempDir private Path dir;
   private RaftServers servers;

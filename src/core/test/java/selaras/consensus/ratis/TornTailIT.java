@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +37,6 @@ class TornTailIT {
   @BeforeEach
   void stopOneThatHasALog() throws Exception {
     servers = new RaftServers(dir, 3);
-    servers.silence = Duration.ofSeconds(1); // the tests run side by side, with 21 servers
     servers.start(1, 2, 3);
     for (int i = 0; i < 5; i++) {
       servers.submit(1);

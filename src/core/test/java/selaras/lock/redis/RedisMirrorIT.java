@@ -37,8 +37,7 @@ class RedisMirrorIT {
   @BeforeAll
   static void start() {
     redis = RealRedis.inMemory();
-    store =
-        new RedisStore(new RedisSettings(redis.uri(), Duration.ofMillis(500), 2), Runnable::run);
+    store = new RedisStore(new RedisSettings(redis.uri(), Duration.ofSeconds(2), 2), Runnable::run);
   }
 
   @AfterAll

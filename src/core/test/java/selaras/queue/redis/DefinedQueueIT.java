@@ -278,7 +278,7 @@ class DefinedQueueIT extends QueueOnTwoNodes {
 
   @Test
   void produce_dedupId_onceWithinTheWindowAndAgainAfterIt() {
-    here.define(orders, with(3, 50, 50, 1_000));
+    here.define(orders, with(3, 50, 50, 2_500));
     var message = new NewMessage("1", Optional.empty(), Duration.ZERO, Optional.of("invoice-7"));
     ProduceOutcome first = here.produce(orders, message);
 
@@ -291,7 +291,7 @@ class DefinedQueueIT extends QueueOnTwoNodes {
 
   @Test
   void produce_duplicateRepeatedAfterTheWindow_isStillADuplicate() {
-    here.define(orders, with(3, 50, 50, 1_000));
+    here.define(orders, with(3, 50, 50, 2_500));
     var message = new NewMessage("1", Optional.empty(), Duration.ZERO, Optional.of("invoice-7"));
     ProduceOutcome first = here.produce(orders, message);
     ProduceOutcome duplicate = new ProduceOutcome.Duplicate(((Produced) first).messageId());

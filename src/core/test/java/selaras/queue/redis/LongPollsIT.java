@@ -337,10 +337,10 @@ class LongPollsIT {
   void subscribe_leaseIsOver_creditIsBackAndExtensionKeepsIt() throws InterruptedException {
     there.redis.produce(queue, "1");
     there.redis.produce(queue, "2");
-    try (Subscriber subscriber = here.subscribe(queue, 1, Duration.ofMillis(600))) {
+    try (Subscriber subscriber = here.subscribe(queue, 1, Duration.ofSeconds(2))) {
       Delivery first = awaitNext(subscriber).get(0);
       there.redis.extend(queue, first, Duration.ofSeconds(30));
-      Pause.millis(700);
+      Pause.millis(2_100);
       assertThat(next(subscriber)).as("extended").isEmpty();
       there.redis.extend(queue, first, Duration.ofMillis(50));
       Delivery again = awaitNext(subscriber).get(0);

@@ -142,11 +142,11 @@ final class MessageMovesIT {
 
   @Test
   void retention_removesOnlyOldMessagesThatWait() throws InterruptedException {
-    queues.define("work", definition(Duration.ofMillis(300), Optional.empty()));
+    queues.define("work", definition(Duration.ofSeconds(2), Optional.empty()));
     queues.produce("work", "1");
     Delivery leased = queues.take("work");
     queues.produce("work", "2");
-    Thread.sleep(400);
+    Thread.sleep(2_100);
     queues.produce("work", "3");
 
     assertThat(queues.work.giveBack(SOURCE)).isEqualTo(1);

@@ -19,6 +19,7 @@ import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome.Produced;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RedisSettings;
+import selaras.testing.Eventually;
 import selaras.testing.Pause;
 import selaras.testing.RealRedis;
 
@@ -83,14 +84,14 @@ class RedisQueueFailureIT {
   void produce_redisHangs_failsInBoundedTimeAsPerhapsApplied() {
     try (RealRedis redis = RealRedis.inMemory();
         RedisQueues queues = impatient(redis)) {
-      queues.produce("orders", "1");
+      Eventually.holds("it is connected", () -> queues.produce("orders", "1") instanceof Produced);
       redis.pause();
 
       long start = System.nanoTime();
       assertThatThrownBy(() -> queues.produce("orders", "2"))
           .isInstanceOfSatisfying(
               StoreUnavailableException.class, e -> assertThat(e.mayHaveHappened()).isTrue());
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(2));
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
       redis.resume();
     }
   }

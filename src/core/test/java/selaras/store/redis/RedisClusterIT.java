@@ -54,10 +54,20 @@ class RedisClusterIT {
   @BeforeAll
   static void start() {
     cluster = new RedisCluster();
-    Map<String, String> keys =
-        Map.of("redis.cluster.nodes", cluster.nodes(), "redis.password", RedisCluster.PASSWORD);
-    one = new RedisBackedNode("node-1", keys);
-    two = new RedisBackedNode("node-2", keys);
+    one = node("node-1", 3_000);
+    two = node("node-2", 3_000);
+  }
+
+  private static RedisBackedNode node(String name, int timeoutMillis) {
+    return new RedisBackedNode(
+        name,
+        Map.of(
+            "redis.cluster.nodes",
+            cluster.nodes(),
+            "redis.password",
+            RedisCluster.PASSWORD,
+            "redis.timeout_ms",
+            Integer.toString(timeoutMillis)));
   }
 
   @AfterAll
@@ -277,26 +287,28 @@ class RedisClusterIT {
   void masterHangs_itsCallsEndInBoundedTimeAndTheOthersGoOn() {
     String stuck = queuesOf(1, "stuck-", 1).get(0);
     String free = queuesOf(2, "free-", 1).get(0);
-    one.produce(stuck, "1", Optional.empty());
-    one.produce(free, "1", Optional.empty());
-    cluster.server(1).pause();
-    try {
-      var hanging = CompletableFuture.supplyAsync(() -> timeOfFailure(stuck));
-      assertThat(timeOf(() -> one.produce(free, "2", Optional.empty())))
-          .isLessThan(Duration.ofMillis(900));
-      assertThat(hanging.join()).isLessThan(CALL);
-    } finally {
-      cluster.server(1).resume();
+    try (RedisBackedNode impatient = node("node-3", 500)) {
+      eventually("it knows the one queue", () -> impatient.produceOnce(stuck, "1", "first"));
+      eventually("it knows the other", () -> impatient.produceOnce(free, "1", "second"));
+      cluster.server(1).pause();
+      try {
+        var hanging = CompletableFuture.supplyAsync(() -> timeOfFailure(impatient, stuck));
+        assertThat(timeOf(() -> impatient.produce(free, "2", Optional.empty())))
+            .isLessThan(Duration.ofMillis(900));
+        assertThat(hanging.join()).isLessThan(CALL);
+      } finally {
+        cluster.server(1).resume();
+      }
     }
     Eventually.holds("it is whole again", FAILOVER, cluster::isUp);
     eventually("the queue goes on", () -> one.produceOnce(stuck, "3", "after"));
     assertThat(two.take(free, 10)).containsExactly("1", "2");
   }
 
-  private static Duration timeOfFailure(String queue) {
+  private static Duration timeOfFailure(RedisBackedNode node, String queue) {
     return timeOf(
         () ->
-            assertThatThrownBy(() -> one.produce(queue, "2", Optional.empty()))
+            assertThatThrownBy(() -> node.produce(queue, "2", Optional.empty()))
                 .isInstanceOf(StoreUnavailableException.class));
   }
 

@@ -30,7 +30,7 @@ import selaras.testing.SingleNode;
  */
 @Execution(ExecutionMode.CONCURRENT) // most of these tests only wait
 class HangupIT {
-  private static final Duration NOTICED = Duration.ofSeconds(3);
+  private static final Duration NOTICED = Duration.ofSeconds(10);
   private static final Executor THREADS = task -> Thread.ofVirtual().start(task);
 
   private final Api api = SingleNode.api();

@@ -25,11 +25,11 @@ import selaras.testing.Ports;
 
 /**
  * Checks that a connection on which a client waits is not closed as idle. The test runs only the
- * network layer of Payara, with an idle timeout of one second. In the whole server the timeout is
+ * network layer of Payara, with an idle timeout of two seconds. In the whole server the timeout is
  * at least a minute.
  */
 class HangupWatchIT {
-  private static final Duration WAIT = Duration.ofSeconds(4);
+  private static final Duration WAIT = Duration.ofSeconds(5);
 
   private final int port = Ports.free(1);
   private final HttpServer server = HttpServer.createSimpleServer(null, "127.0.0.1", port);
@@ -39,7 +39,7 @@ class HangupWatchIT {
   void start() throws IOException {
     var listener = server.getListener("grizzly");
     listener.registerAddOn(new Http2AddOn());
-    listener.getKeepAlive().setIdleTimeoutInSeconds(1);
+    listener.getKeepAlive().setIdleTimeoutInSeconds(2);
     listener.registerAddOn((any, filters) -> idleFirst(filters));
     server.getServerConfiguration().addHttpHandler(new Waiting(), "/");
     server.start();
