@@ -55,7 +55,7 @@ final class FailingNodesTest {
         workers.add(CompletableFuture.runAsync(() -> work(selaras, its), task -> start(task)));
       }
       StubNode.Mood[] moods = StubNode.Mood.values();
-      for (int fault = 0; fault < FAULTS; fault++) {
+      for (int fault = 0; needsMoreThan(fault); fault++) {
         cluster.nodes.get(fault % 3).mood = StubNode.Mood.SERVES;
         cluster.nodes.get((fault + 1) % 3).mood = moods[random.nextInt(moods.length)];
         Thread.sleep(random.nextInt(200));
@@ -66,6 +66,11 @@ final class FailingNodesTest {
     }
     assertThat(taken.get()).as("seed %d", seed).isGreaterThan(WORKERS);
     assertThat(wronglyHeld.get()).as("seed %d: held here alone", seed).isZero();
+  }
+
+  /** On a slow machine, the failures go on for a while until enough locks were acquired. */
+  private boolean needsMoreThan(int faults) {
+    return faults < FAULTS || (taken.get() <= WORKERS && faults < 5 * FAULTS);
   }
 
   private static void start(Runnable task) {

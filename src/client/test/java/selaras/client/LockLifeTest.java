@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import selaras.client.exceptions.CallInterruptedException;
 import selaras.client.exceptions.LockTimeoutException;
 import selaras.testing.Eventually;
+import selaras.testing.Pause;
 
 /**
  * Tests that locks leave nothing behind when they are acquired, interrupted, renewed and closed in
@@ -46,7 +47,7 @@ final class LockLifeTest {
   }
 
   @Test
-  void lock_interruptedAndClosedAtAnyTime_isNotRenewedForEver() throws InterruptedException {
+  void lock_interruptedAndClosedAtAnyTime_isNotRenewedForEver() {
     long seed = System.nanoTime();
     AtomicReference<SlowTransport> way = new AtomicReference<>();
     Selaras selaras =
@@ -66,9 +67,14 @@ final class LockLifeTest {
       assertThat(taken.get()).as("seed %d", seed).isGreaterThan(ROUNDS / 10);
       assertThat(wronglyHeld.get()).as("seed %d: held here alone", seed).isZero();
       Eventually.holds("seed " + seed + ": all is free", () -> cluster.holders().isEmpty());
-      int renewals = way.get().renewals.get();
-      Thread.sleep(LEASE.multipliedBy(2));
-      assertThat(way.get().renewals).as("seed %d: those that go on", seed).hasValue(renewals);
+      // a thread that was stalled can still send a last renewal
+      Eventually.holds(
+          "seed " + seed + ": no renewal goes on",
+          () -> {
+            int renewals = way.get().renewals.get();
+            Pause.of(LEASE.multipliedBy(2));
+            return way.get().renewals.get() == renewals;
+          });
     }
   }
 

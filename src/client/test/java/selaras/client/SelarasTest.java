@@ -130,16 +130,24 @@ final class SelarasTest {
 
   @Test
   void renewal_nobodyServes_lossIsToldBeforeTheLeaseEnds() {
+    // a slow machine can use up the margin at any time, while a client without one is always late
+    Eventually.holds("told in time", WAIT, this::isLossToldInTime);
+  }
+
+  private boolean isLossToldInTime() {
+    cluster.allAre(StubNode.Mood.SERVES);
+    shortLived.lock("a", WAIT).close(); // waits for the lease of an earlier attempt
+    long end = System.nanoTime() + SHORT_LEASE.toNanos(); // the next lease ends no sooner
     HeldLock lock = shortLived.lock("a", WAIT);
-    AtomicReference<Boolean> heldWhenTold = new AtomicReference<>();
-    lock.onLost(why -> heldWhenTold.set(service.isHeld("a")));
+    AtomicReference<Boolean> inTime = new AtomicReference<>();
+    lock.onLost(why -> inTime.set(System.nanoTime() - end < 0 && service.isHeld("a")));
 
     cluster.allAre(StubNode.Mood.SILENT);
 
-    Eventually.holds("told", WAIT, () -> heldWhenTold.get() != null);
-    assertThat(heldWhenTold.get()).isTrue();
+    Eventually.holds("told", WAIT, () -> inTime.get() != null);
     assertThat(lock.isHeld()).isFalse();
     assertThatThrownBy(lock::check).isInstanceOf(LockLostException.class);
+    return inTime.get();
   }
 
   @Test

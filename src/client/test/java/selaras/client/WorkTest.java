@@ -87,7 +87,7 @@ final class WorkTest {
   void lead_leaderIsClosed_theOtherLeads() {
     List<String> leaders = new CopyOnWriteArrayList<>();
     Leadership first = one.lead("lead", lock -> lead("one", leaders));
-    Eventually.holds("leads", WAIT, first::isLeader);
+    Eventually.holds("leads", WAIT, () -> first.isLeader() && !leaders.isEmpty());
     Leadership second = two.lead("lead", lock -> lead("two", leaders));
     assertThat(second.isLeader()).isFalse();
 

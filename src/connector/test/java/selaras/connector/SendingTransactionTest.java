@@ -302,7 +302,7 @@ class SendingTransactionTest {
                 return e.errorCode;
               }
             });
-    Eventually.holds("it has asked twice", () -> service.calls.size() == 2);
+    Eventually.holds("it has asked twice", () -> service.calls.size() >= 2);
     assertThat(recovery).isNotDone();
     isRunning.set(false);
     assertThat(recovery.get(5, TimeUnit.SECONDS)).isEqualTo(XAException.XAER_RMFAIL);

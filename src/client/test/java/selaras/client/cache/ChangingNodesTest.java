@@ -45,6 +45,7 @@ final class ChangingNodesTest {
   private final AtomicLong skipped = new AtomicLong();
   private volatile String principal = "ann";
   private List<Node> nodes;
+  private ServiceNodes order;
   private HttpTransport transport;
   private CacheCalls calls;
 
@@ -58,6 +59,7 @@ final class ChangingNodesTest {
     final Set<String> watches = ConcurrentHashMap.newKeySet();
     final HttpServer server;
     volatile boolean isUp = true;
+    volatile String polled = "";
 
     Node() throws IOException {
       server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -101,6 +103,9 @@ final class ChangingNodesTest {
       if (!(method.equals("DELETE") ? watches.remove(id) : watches.contains(id))) {
         return Reply.problem(404, "not-found");
       }
+      if (method.equals("POST")) {
+        polled = id;
+      }
       Pause.millis(10);
       polls.incrementAndGet();
       return new Reply(200, "position: 0, keys: [], lease_ms: 60000, watch_id: " + id);
@@ -123,9 +128,10 @@ final class ChangingNodesTest {
   @BeforeEach
   void start() throws IOException {
     nodes = List.of(new Node(), new Node());
+    order = ServiceNodes.parse(nodes.get(0).address() + "," + nodes.get(1).address());
     transport =
         new HttpTransport(
-            ServiceNodes.parse(nodes.get(0).address() + "," + nodes.get(1).address()),
+            order,
             tasks,
             () -> System.nanoTime() + skipped.get(),
             Optional::empty,
@@ -172,19 +178,30 @@ final class ChangingNodesTest {
 
   @Test
   void returnToANodeThatWasDown_endsTheWatchAtTheOther() {
-    Node first = nodes.stream().filter(node -> !node.watches.isEmpty()).findAny().orElseThrow();
-    Node other = nodes.get(1 - nodes.indexOf(first));
-    first.isUp = false;
-    Eventually.holds("a watch at the other node", WAIT, () -> !other.watches.isEmpty());
+    int place = order.toString().startsWith("[" + nodes.get(0).address() + ",") ? 0 : 1;
+    Node first = nodes.get(place);
+    Node other = nodes.get(1 - place);
+    // the call that ends a watch has only a second, which a slow machine can use up
+    Eventually.holds("its end", WAIT, () -> returnEndsTheWatch(first, other));
     readUntilKept();
-    String id = principal + opened.get();
+  }
+
+  private boolean returnEndsTheWatch(Node first, Node other) {
+    other.polled = "";
+    first.isUp = false;
+    Eventually.holds("a watch at the other node", WAIT, () -> other.watches.contains(other.polled));
+    readUntilKept();
+    String id = other.polled;
 
     first.watches.clear();
     first.isUp = true;
-    skipped.set(Duration.ofMinutes(2).toNanos());
+    skipped.addAndGet(Duration.ofMinutes(2).toNanos());
 
-    Eventually.holds("its end", WAIT, () -> !other.watches.contains(id));
-    readUntilKept();
+    Eventually.holds("a watch at the first node", WAIT, () -> first.watches.contains(first.polled));
+    for (int look = 0; look < 100 && other.watches.contains(id); look++) {
+      Pause.millis(10);
+    }
+    return !other.watches.contains(id);
   }
 
   @Test

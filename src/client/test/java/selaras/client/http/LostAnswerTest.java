@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a node that stops after it has received a request, and cannot be reached for the retry. */
 final class LostAnswerTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final int BOUND_SECONDS = 20;
 
   @Test

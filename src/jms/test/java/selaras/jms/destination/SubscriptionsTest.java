@@ -163,7 +163,8 @@ final class SubscriptionsTest {
   @Test
   void lostClientId_isAcquiredAgain_unlessAnotherHasTakenIt() throws JMSException {
     List<JMSException> losses = new CopyOnWriteArrayList<>();
-    try (Selaras brief = cluster.connect(BRIEF);
+    Duration lease = Duration.ofMillis(3_300); // must not end before the lock is revoked
+    try (Selaras brief = cluster.connect(BRIEF.withLease(lease));
         Subscriptions connection = new Subscriptions(brief, losses::add)) {
       connection.setClientId("shop");
       cluster.revoke(LOCK);

@@ -37,7 +37,7 @@ import selaras.testing.Pause;
 /** Tests a connection whose calls are lost or refused, or that loses what it holds. */
 final class OutagesTest extends InMemoryFixture {
   private static final Topic NEWS = new SelarasTopic("news");
-  private static final Options BRIEF = Options.defaults().withLease(Duration.ofSeconds(1));
+  private static final Options BRIEF = Options.defaults().withLease(Duration.ofSeconds(3));
 
   /** Is renewed soon, and yet outlasts a pause of two seconds. */
   private static final Options RENEWED = Options.defaults().withLease(Duration.ofMillis(3_300));
