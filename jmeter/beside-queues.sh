@@ -69,7 +69,10 @@ empty_up() { :; }
 empty_url() { selaras_url "$1"; }
 empty_purge() { :; }
 
-sqs_up() { :; }                                  # the same queue by the protocol of Amazon SQS
+sqs_up() {                       # the same queue by the protocol of Amazon SQS, where a send creates no queue
+  curl -sf -m 30 -o /dev/null -H 'Content-Type: application/json' -d '{"message":1}' "$(selaras_url 1)/queue/produce/bulk" ||
+    fail 'the queue was not created'
+}
 sqs_url() { selaras_url "$1"; }
 sqs_purge() { selaras_purge; }
 
