@@ -154,7 +154,7 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <!-- these tests need no nodes, and mostly wait -->
-              <forkCount>3</forkCount>
+              <forkCount>5</forkCount>
             </configuration>
           </plugin>
         </plugins>
