@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +66,11 @@ class MessageDrivenBeanIT {
             BeanServer.pack("desk.war", DeskApplication.classes()),
             BeanServer.pack("edges.war", Edges.class, Edges.Ending.class, Edges.Apart.class),
             BeanServer.pack("old.war", Mapped.class));
+  }
+
+  @BeforeEach
+  void startAKilledNode() {
+    cluster = TestCluster.shared();
   }
 
   @AfterEach
