@@ -75,15 +75,21 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- ModiTect leaves a jar that only its owner can read -->
-            <id>readable</id>
+            <id>file-attributes</id>
             <phase>package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
+                <!-- ModiTect leaves a jar that only its owner can read -->
                 <chmod file="${finished}/selaras-client.jar" perm="a+r"/>
+                <!-- Each build writes the jar again. With the time of its classes, the modules that use it are compiled
+                     again only when those have changed. -->
+                <touch>
+                  <file file="${selaras:selaras-client-classes:jar}"/>
+                  <mapper type="merge" to="${finished}/selaras-client.jar"/>
+                </touch>
               </target>
             </configuration>
           </execution>
