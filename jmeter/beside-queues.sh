@@ -70,8 +70,8 @@ empty_url() { selaras_url "$1"; }
 empty_purge() { :; }
 
 sqs_up() {                       # the same queue by the protocol of Amazon SQS, where a send creates no queue
-  curl -sf -m 30 -o /dev/null -H 'Content-Type: application/json' -d '{"message":1}' "$(selaras_url 1)/queue/produce/bulk" ||
-    fail 'the queue was not created'
+  curl -sf -m 30 -o /dev/null -H 'Content-Type: application/json' -d '{"message":1}' \
+    "$(selaras_url 1)/queue/produce/bulk" || fail 'the queue was not created'
 }
 sqs_url() { selaras_url "$1"; }
 sqs_purge() { selaras_purge; }
@@ -120,7 +120,10 @@ turn() { # BATCH CONNECTIONS SYSTEM: the figures of the produce, then those of t
 throughput() { # BATCH
   local system c AT_LEAST
   for system in $ALL; do      # the first calls can take longer than wrk waits
-    case "$system $1" in "selaras ${BATCHES%% *}" | "elasticmq ${BATCHES%% *}") AT_LEAST=$FIRST_LOAD ;; *) AT_LEAST=0 ;; esac
+    case "$system $1" in
+      "selaras ${BATCHES%% *}" | "elasticmq ${BATCHES%% *}") AT_LEAST=$FIRST_LOAD ;;
+      *) AT_LEAST=0 ;;
+    esac
     MAY_FAIL=100 warm_up $((2 * MEASURE + 1)) $WARM_UPS "$system: batches of $1" turn "$1" 50 "$system"
   done
   for c in $CONNECTIONS; do
