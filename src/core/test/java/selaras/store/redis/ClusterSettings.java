@@ -3,18 +3,21 @@ package selaras.store.redis;
 import java.util.Map;
 import selaras.testing.RedisCluster;
 
-/** The settings with which the tests of other packages reach a Redis Cluster. */
+/** The settings with which the tests reach a Redis Cluster. */
 public final class ClusterSettings {
   private ClusterSettings() {}
 
   public static RedisSettings of(RedisCluster cluster) {
-    return RedisBackedNode.settings(
-        Map.of(
-            "redis.cluster.nodes",
-            cluster.nodes(),
-            "redis.password",
-            RedisCluster.PASSWORD,
-            "redis.timeout_ms",
-            "10000"));
+    return RedisBackedNode.settings(keys(cluster, 10_000));
+  }
+
+  static Map<String, String> keys(RedisCluster cluster, int timeoutMillis) {
+    return Map.of(
+        "redis.cluster.nodes",
+        cluster.nodes(),
+        "redis.password",
+        RedisCluster.PASSWORD,
+        "redis.timeout_ms",
+        Integer.toString(timeoutMillis));
   }
 }

@@ -59,15 +59,7 @@ class RedisClusterIT {
   }
 
   private static RedisBackedNode node(String name, int timeoutMillis) {
-    return new RedisBackedNode(
-        name,
-        Map.of(
-            "redis.cluster.nodes",
-            cluster.nodes(),
-            "redis.password",
-            RedisCluster.PASSWORD,
-            "redis.timeout_ms",
-            Integer.toString(timeoutMillis)));
+    return new RedisBackedNode(name, ClusterSettings.keys(cluster, timeoutMillis));
   }
 
   @AfterAll
