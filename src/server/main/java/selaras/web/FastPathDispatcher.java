@@ -166,7 +166,7 @@ public class FastPathDispatcher {
 
   private static boolean sendsJson(String type, String method) {
     return type == null
-        ? method.equals("GET")
+        ? method.equals("GET") || method.equals("DELETE")
         : type.equalsIgnoreCase(JSON)
             || type.replace(" ", "").equalsIgnoreCase(JSON + ";charset=utf-8");
   }

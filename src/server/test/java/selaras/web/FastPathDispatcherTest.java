@@ -68,7 +68,8 @@ final class FastPathDispatcherTest {
   @CsvSource({
     "GET, /lock,",
     "HEAD, /queue/consume/orders,",
-    "DELETE, /cache/user:1001,",
+    "DELETE, /cache/stats,",
+    "DELETE, /cache/a/b,",
     "GET, /cache/,",
     "GET, /cache/a/b,",
     "GET, /cache/stats,",
@@ -128,11 +129,12 @@ final class FastPathDispatcherTest {
     assertThat(find("POST", "/session", null, plain)).isEmpty();
   }
 
-  @Test
-  void get_withAnotherTypeThanJson_isServedByJaxRs() {
+  @ParameterizedTest
+  @CsvSource({"GET, /queue/consume/orders", "DELETE, /cache/user:1001"})
+  void callWithoutBody_withAnotherTypeThanJson_isServedByJaxRs(String method, String path) {
     Map<String, String> text = Map.of("Content-Type", "text/plain");
-    assertThat(find("GET", "/queue/consume/orders", null, Map.of())).isPresent();
-    assertThat(find("GET", "/queue/consume/orders", null, text)).isEmpty();
+    assertThat(find(method, path, null, Map.of())).isPresent();
+    assertThat(find(method, path, null, text)).isEmpty();
   }
 
   private Optional<FastPathDispatcher.Route> find(

@@ -95,6 +95,27 @@ class FastPathIT {
     get("/cache/" + name + "-absent%%2F%%C3%%A4");
   }
 
+  @Test
+  void deletionsFromTheCache() {
+    delete("", "", 200);
+    delete("?consistency=strict", "", 200);
+    delete("?consistency=none", "", 400);
+    delete("?fence.fencing_token=1", "", 400);
+    delete("", "{\"consistency\":\"strict\"}", 400);
+  }
+
+  private void delete(String query, String body, int status) {
+    Answer fast = putAndDelete(direct, query, body);
+    assertThat(fast.status()).as(fast.text()).isEqualTo(status);
+    assertThat(direct.get(1, "/cache/" + name).status()).isEqualTo(status == 200 ? 404 : 200);
+    compare(fast, putAndDelete(byJaxRs, query, body));
+  }
+
+  private Answer putAndDelete(Api api, String query, String body) {
+    direct.post(1, "/cache", "{\"key\":\"%s\",\"value\":1}".formatted(name)).ok();
+    return api.send("DELETE", 1, "/cache/" + name + query, "application/json", body);
+  }
+
   private void post(String path, String body) {
     String json = body.replace("%s", name);
     for (BodyForm form : BodyForm.values()) {

@@ -151,6 +151,7 @@ public class CacheResource {
 
   @DELETE
   @Path("/{key: .+}")
+  @FastPath
   @RequiresRole(Role.CLIENT)
   @Reads(query = "consistency request_id" + Reads.FENCE_PARAMETERS)
   public CompletionStage<JsonAnswer> delete(@Context Call call) {
