@@ -1,4 +1,10 @@
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.Arrays;
 import java.util.NoSuchElementException;
+import java.util.Random;
+import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -8,9 +14,10 @@ import selaras.client.exceptions.SelarasException;
 
 /**
  * Locks, sends and consumes with one Java client as fast as its threads allow; endurance.sh runs
- * it. The arguments are the nodes, a number of periods, and the seconds of a period. After each
- * period it prints the lock calls, the sent messages and the consumed messages of a second, and the
- * number of calls that threw an exception.
+ * it. The argument names the nodes. Each number on stdin starts a turn of so many seconds, and the
+ * threads rest between turns. After a turn it prints the lock calls, the sent messages and the
+ * consumed messages of a second, the number of calls that threw an exception, and the speed of the
+ * machine.
  */
 final class Endurance {
   private static final int LOCKERS = 50;
@@ -22,19 +29,27 @@ final class Endurance {
 
   private static final String TEXT = "x".repeat(100);
 
+  /** Sorting these is the fixed piece of work that shows the speed of the machine. */
+  private static final String[] WORDS =
+      new Random(1).longs(5_000).mapToObj(Long::toString).toArray(String[]::new);
+
+  private static final long MILLIS_BETWEEN_SORTS = 250;
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
   private final LongAdder lockCalls = new LongAdder();
   private final LongAdder sent = new LongAdder();
   private final LongAdder consumed = new LongAdder();
   private final LongAdder failures = new LongAdder();
   private final Semaphore room = new Semaphore(BACKLOG);
+  private volatile CompletableFuture<Void> turn = new CompletableFuture<>();
 
   private Endurance() {}
 
   public static void main(String[] arguments) throws InterruptedException {
     Endurance load = new Endurance();
     load.start(Selaras.connect(arguments[0]));
-    for (int left = Integer.parseInt(arguments[1]); left > 0; left--) {
-      load.report(Long.parseLong(arguments[2]));
+    for (Scanner turns = new Scanner(System.in); turns.hasNextLong(); ) {
+      load.takeTurn(turns.nextLong());
     }
     Runtime.getRuntime().halt(0);
   }
@@ -72,6 +87,7 @@ final class Endurance {
 
   private void repeat(Runnable call) {
     while (true) {
+      turn.join();
       try {
         call.run();
       } catch (SelarasException | NoSuchElementException e) {
@@ -83,15 +99,28 @@ final class Endurance {
     }
   }
 
-  private void report(long seconds) throws InterruptedException {
+  private void takeTurn(long seconds) throws InterruptedException {
     long begun = System.nanoTime();
-    TimeUnit.SECONDS.sleep(seconds);
+    turn.complete(null);
+    double machine = sortsInASecondOfProcessorTime(begun + TimeUnit.SECONDS.toNanos(seconds));
+    turn = new CompletableFuture<>();
     double taken = (System.nanoTime() - begun) / 1e9;
     System.out.printf(
-        "%.0f %.0f %.0f %d%n",
+        "%.0f %.0f %.0f %d %.0f%n",
         lockCalls.sumThenReset() / taken,
         sent.sumThenReset() / taken,
         consumed.sumThenReset() / taken,
-        failures.sumThenReset());
+        failures.sumThenReset(),
+        machine);
+  }
+
+  private static double sortsInASecondOfProcessorTime(long until) throws InterruptedException {
+    long before = THREADS.getCurrentThreadCpuTime();
+    int sorts = 0;
+    for (; System.nanoTime() - until < 0; sorts++) {
+      Arrays.sort(WORDS.clone());
+      Thread.sleep(MILLIS_BETWEEN_SORTS);
+    }
+    return sorts * 1e9 / (THREADS.getCurrentThreadCpuTime() - before);
   }
 }

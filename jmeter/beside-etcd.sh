@@ -45,10 +45,6 @@ PARTS=${PARTS:-throughput protection switches hand_over neighbour fail_overs}
 
 selaras_start() { selaras start "$1"; }
 
-protected() { # COMMAND...: a function of Selaras, for the second cluster
-  local home=$HOME_DIR/protected
-  SELARAS_HOME=$home HTTP_PORT=$((HTTP_PORT + 10)) RAFT_PORT=$((RAFT_PORT + 10)) REDIS_PORT=$((REDIS_PORT + 10)) "$@"
-}
 protected_up() {
   local dir=$HOME_DIR/tls key='-x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2'
   need openssl openssl
@@ -62,11 +58,11 @@ protected_up() {
   echo "wrk client $(printf %s "$PROTECTED_TOKEN" | openssl sha256 -r | cut -d' ' -f1)" >"$dir/tokens"
   SECURITY_MODE=token SECURITY_TOKENS_FILE=$dir/tokens SELARAS_TOKEN=$PROTECTED_TOKEN \
     API_TLS_KEY=$dir/node.key API_TLS_CERTIFICATE=$dir/node.crt API_TLS_PORT=$((HTTP_PORT + 20)) \
-    RAFT_TLS_KEY=$dir/node.key RAFT_TLS_CERTIFICATE=$dir/node.crt RAFT_TLS_AUTHORITY=$dir/ca.crt protected selaras_up
+    RAFT_TLS_KEY=$dir/node.key RAFT_TLS_CERTIFICATE=$dir/node.crt RAFT_TLS_AUTHORITY=$dir/ca.crt second selaras_up
 }
-protected_down() { protected selaras_down; }
+protected_down() { second selaras_down; }
 protected_url() { echo "https://127.0.0.1:$((HTTP_PORT + $1 + 19))"; }
-protected_leads() { TOKEN=$PROTECTED_TOKEN protected selaras_leads "$1"; }
+protected_leads() { TOKEN=$PROTECTED_TOKEN second selaras_leads "$1"; }
 
 etcd_pids=()
 etcd_up() {

@@ -31,6 +31,11 @@ selaras_leads() {                 # the first role in the answer is the node's o
 }
 selaras_pid() { cat "$SELARAS_HOME/node-$1/pid"; }
 
+second() { # COMMAND...: a function of Selaras, for a second cluster, whose ports are ten higher
+  local home=$HOME_DIR/second
+  SELARAS_HOME=$home HTTP_PORT=$((HTTP_PORT + 10)) RAFT_PORT=$((RAFT_PORT + 10)) REDIS_PORT=$((REDIS_PORT + 10)) "$@"
+}
+
 live_heap() { # NODE: bytes after a collection
   local pid
   pid=$(selaras_pid "$1")
@@ -131,8 +136,9 @@ median() { # FORMAT: of the numbers on stdin, with their range unless FORMAT end
 figure() { cut -d' ' -f"${2:-1}" "$RESULTS/$1" | median "${3:-%.0f}"; }      # RESULT [COLUMN [FORMAT]]
 figures() { echo "$(figure "$1") | $(figure "$1" 2 '%.1f!') | $(figure "$1" 3 '%.1f!')"; }   # of load: calls/s, p50, p99
 
-ratio() { # RESULT RESULT: of their first columns, turn by turn
-  paste -d' ' <(cut -d' ' -f1 "$RESULTS/$1") <(cut -d' ' -f1 "$RESULTS/$2") | awk '{ print $1 / $2 }' | median %.2f
+ratio() { # RESULT RESULT [COLUMN]: turn by turn
+  paste -d' ' <(cut -d' ' -f"${3:-1}" "$RESULTS/$1") <(cut -d' ' -f"${3:-1}" "$RESULTS/$2") |
+    awk '{ print $1 / $2 }' | median %.2f
 }
 
 spread() { # FILE P: median, and the smallest time that P of 100 do not exceed

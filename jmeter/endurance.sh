@@ -1,10 +1,15 @@
 #!/usr/bin/env bash
 # Measures whether the speed lasts: one Java client locks, sends and consumes at full speed, for far longer than a
-# request id is remembered, against three nodes with the default heap. The table on stdout gets a row each minute.
+# request id is remembered, against three nodes with the default heap. The first table on stdout gets a row each minute.
+#
+# The speed of a machine changes within half an hour, so a slow minute says little by itself. There are two controls.
+# The client sorts a fixed list four times a second, and the processor time of that shows the speed of the machine in
+# each minute. And a second cluster with its own client is only warmed up, and then rests. At the end, the worn cluster
+# and this fresh one take short turns, which the second table compares.
 #
 # A refusal is a 429 or 503 of any node, even if the client then got its answer by a retry. A failure is an exception
-# in the program. The live heap is what a full collection leaves; it includes the end of the Raft log, which grows and
-# shrinks by some 30 MB. The script fails if there was a refusal or a failure.
+# in the program. The heap is the least that a garbage collection of that minute has left; it includes the end of the
+# Raft log, which grows and shrinks. The script fails if there was a refusal or a failure.
 #
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
@@ -14,15 +19,39 @@ usage() {
 usage: jmeter/endurance.sh >table.md
 needs wrk, curl, a JDK >= 21, and what payara/cluster.sh needs
 environment (default)
-  MINUTES (30)      WARM_UP (3)  minutes before them, in which the code is compiled; they are shown but not compared
-  HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399): the first of each
+  MINUTES (30)  WARM_UP (6)  minutes before them for each cluster, in which the code is compiled
+  TURNS (9)     SECONDS_EACH (5)  of the two clusters at the end
+  HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399): the first of each; the second cluster uses the ports from ten
+                higher
 EOF
 }
 
 . "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
-MINUTES=${MINUTES:-30} WARM_UP=${WARM_UP:-3} CLIENT=$HERE/../target/selaras-client.jar
+MINUTES=${MINUTES:-30} WARM_UP=${WARM_UP:-6} TURNS=${TURNS:-9} MEASURE=${SECONDS_EACH:-5}
+CLIENT=$HERE/../target/selaras-client.jar
 
-megabytes() { awk '{ printf "%.0f", $1 / 1e6 }'; }
+fresh_down() { second selaras_down; }
+
+# --- the clients ------------------------------------------------------------------------------------
+
+start_client() { # NAME TO FROM: the last two are the file descriptors of its stdin and stdout; it ends with its input
+  local pipe=$HOME_DIR/$1
+  mkfifo "$pipe.in" "$pipe.out"
+  "$JAVA" -cp "$CLIENT" "$HERE/Endurance.java" "$(selaras_url 1),$(selaras_url 2),$(selaras_url 3)" \
+    <"$pipe.in" >"$pipe.out" &
+  eval "exec $2>\"\$pipe.in\" $3<\"\$pipe.out\""
+}
+clients_down() { exec 5>&- 7>&-; }
+
+turn() { # SECONDS CLUSTER: a line of Endurance
+  local to=5 from=6 line
+  [ "$2" = worn ] || to=7 from=8
+  echo "$1" >&$to
+  read -r -t $(($1 + 60)) -u $from line || fail "the client of the $2 cluster does not answer"
+  echo "$line"
+}
+
+# --- the nodes --------------------------------------------------------------------------------------
 
 refusals() { # of all nodes since their start
   local n
@@ -30,16 +59,28 @@ refusals() { # of all nodes since their start
     awk '/^selaras_requests_total.*status="(429|503)"/ { all += $NF } END { printf "%d", all }'
 }
 
-rows() { # from the lines of Endurance
-  local minute=$((1 - WARM_UP)) before now locks sent consumed failures heaps redis n
+log_collections() { # NODE
+  "$JAVA_HOME/bin/jcmd" "$(selaras_pid "$1")" VM.log "output=$RESULTS/gc-$1" output_options=filecount=0 what=gc >/dev/null
+}
+
+least_heap() { # NODE: megabytes after the collections since the last call
+  sed -n 's/.*M->\([0-9]*\)M(.*/\1/p' "$RESULTS/gc-$1" | sort -n | sed -n 1p
+  : >"$RESULTS/gc-$1"
+}
+
+# --- the tables -------------------------------------------------------------------------------------
+
+minutes() {
+  local minute before now line locks sent consumed failures machine heaps n
   before=$(refusals)
-  while read -r locks sent consumed failures; do
-    now=$(refusals) redis=$(redis_memory | megabytes) heaps=''
-    for n in $NODES; do heaps+="${heaps:+, }$(live_heap "$n" | megabytes)"; done
-    echo "| $( ((minute > 0)) && echo $minute || echo warm-up) | $locks | $sent | $consumed |" \
-      "$((now - before)) | $failures | $heaps | $redis |"
-    ((minute < 1)) || echo "$locks $sent $consumed $((now - before + failures))" >>"$RESULTS/minutes"
-    before=$now minute=$((minute + 1))
+  for ((minute = 1 - WARM_UP; minute <= MINUTES; minute++)); do
+    line=$(turn 60 worn) now=$(refusals) heaps=''
+    read -r locks sent consumed failures machine <<<"$line"
+    for n in $NODES; do heaps+="${heaps:+, }$(least_heap "$n")"; done
+    echo "| $( ((minute > 0)) && echo $minute || echo warm-up) | $locks | $sent | $consumed | $machine |" \
+      "$((now - before)) | $failures | $heaps | $(($(redis_memory) / 1000000)) |"
+    ((minute < 1)) || echo "$locks $sent $consumed $machine $((now - before + failures))" >>"$RESULTS/minutes"
+    before=$now
   done
 }
 
@@ -49,14 +90,27 @@ worst_of_best() { # COLUMN
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 [ -e "$CLIENT" ] || fail 'build first: mvn -DskipTests package'
-prepare endurance selaras
+prepare endurance clients selaras fresh
 selaras_up
-echo "$(machine); three nodes, Redis and the client on one machine."
+second selaras_up
+for n in $NODES; do log_collections "$n"; done
+start_client worn 5 6
+second start_client fresh 7 8
+say "warming up the second cluster for $WARM_UP minutes"
+turn $((WARM_UP * 60)) fresh >/dev/null
+
+echo "$(machine); the nodes, Redis and the clients on one machine."
 echo
-echo '| minute | lock calls/s | sent/s | consumed/s | refusals | failures | live heap of the nodes, MB | Redis, MB |'
-echo '|---|---|---|---|---|---|---|---|'
-"$JAVA" -cp "$CLIENT" "$HERE/Endurance.java" "$(selaras_url 1),$(selaras_url 2),$(selaras_url 3)" \
-  $((WARM_UP + MINUTES)) 60 | rows
-echo "| median (worst to best) | $(figure minutes 1) | $(figure minutes 2) | $(figure minutes 3) | | | | |"
-echo "| worst minute / best | $(worst_of_best 1) | $(worst_of_best 2) | $(worst_of_best 3) | | | | |"
-awk '$4 > 0 { exit 1 }' "$RESULTS/minutes" || fail 'calls were refused or have failed'
+echo '| minute | lock calls/s | sent/s | consumed/s | the machine: sorts/s | refusals | failures | heap of the nodes, MB |' \
+  'Redis, MB |'
+echo '|---|---|---|---|---|---|---|---|---|'
+minutes
+echo "| median (worst to best) | $(figure minutes 1) | $(figure minutes 2) | $(figure minutes 3) | $(figure minutes 4) |"
+echo "| worst minute / best | $(worst_of_best 1) | $(worst_of_best 2) | $(worst_of_best 3) | $(worst_of_best 4) |"
+
+in_turns 2 waking 'fresh worn' turn "$MEASURE"      # the heaps of the resting nodes have shrunk
+in_turns "$TURNS" end 'worn fresh' turn "$MEASURE"
+printf '\n%s\n\n| | worn | fresh | worn / fresh |\n|---|---|---|---|\n' "$TURNS turns of $MEASURE s. $SPREAD"
+echo "| lock calls/s | $(figure end-worn 1) | $(figure end-fresh 1) | $(ratio end-worn end-fresh 1) |"
+echo "| messages consumed/s | $(figure end-worn 3) | $(figure end-fresh 3) | $(ratio end-worn end-fresh 3) |"
+awk '$5 > 0 { exit 1 }' "$RESULTS/minutes" || fail 'calls were refused or have failed'
