@@ -15,7 +15,7 @@ final class Speed {
   private static final int WARM_UP_TURNS = 2;
   private static final long HIT_TURN_NANOS = 250_000_000L;
   private static final long EVICTION_TURN_NANOS = 600_000_000L;
-  private static final int EVICTION_WARM_UP_TURNS = 20;
+  private static final int EVICTION_WARM_UP_TURNS = 90;
   private static final int PROGRAMS = 20;
   private static final String[] KEYS =
       IntStream.range(0, 1_000).mapToObj(i -> "user:" + i).toArray(String[]::new);
