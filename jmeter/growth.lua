@@ -7,7 +7,7 @@
 --
 -- Prints: calls/s, p50 and p99 in ms, failures; the first three verbs end wrk when all is done, and print nothing.
 local JSON = {["Content-Type"] = "application/json"}
-local sent = -1 -- wrk makes one request at its start that it does not send
+local sent = -2 -- the number of the last request; wrk makes one at its start that it does not send, which is -1
 local answered, failed = 0, 0
 local count
 local call
@@ -65,10 +65,13 @@ function request()
   return call()
 end
 
-function response(status)
+function response(status, headers, body)
+  if count == nil or body:find('"checks"', 1, true) then -- the answer of /health/live
+    return
+  end
   answered = answered + 1
   failed = failed + (status == 200 and 0 or 1)
-  if count and answered >= count + 50 then -- so many answers may have overtaken the last ones
+  if answered == count then
     os.exit(failed == 0 and 0 or 1)
   end
 end

@@ -120,7 +120,7 @@ prepare growth growth selaras
 selaras_up
 LEADER=$(leader selaras)
 URL=$(selaras_url "$LEADER")
-MAY_FAIL=100 warm_up "$EACH" 40 'locks' free_locks
+MAY_FAIL=100 AT_LEAST=120 warm_up "$EACH" 40 'locks' free_locks
 for what in locks waiters queues; do
   say "$what"
   $what
