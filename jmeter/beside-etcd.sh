@@ -143,7 +143,7 @@ neighbour() {
   bash -c "$NEIGHBOUR" >&2 &
   NEIGHBOUR_PID=$!
   sleep 5
-  MAY_FAIL=100 in_turns "$TURNS" neighbour 'selaras etcd' locks_at leader 1
+  MAY_FAIL=100 in_turns "$TURNS" neighbour 'selaras etcd' lone_calls
   kill -0 "$NEIGHBOUR_PID" 2>/dev/null || fail 'NEIGHBOUR has ended before the last turn'
   neighbour_down
 }
@@ -154,20 +154,31 @@ neighbour_down() {
   NEIGHBOUR_PID=''
 }
 
-sleeps() { # PID: how often its threads have gone to sleep, each of which another thread or the disk has to end
-  cat /proc/"$1"/task/*/status 2>/dev/null | awk '/^voluntary_ctxt_switches/ { all += $2 } END { print all }'
+thread_counters() { # PID; needs Linux
+  grep -sH '^voluntary_ctxt_switches\|^[0-9]' /proc/"$1"/task/*/{status,schedstat} | tr : ' ' || true
 }
 
-sleeps_in_a_call() { # SYSTEM: on the leader and on a follower, for one connection; needs Linux
-  local lead other before figures
+# How often the threads have gone to sleep, each of which another thread or the disk has to end, and for how many
+# milliseconds they have run and have waited for a core. A thread that has ended meanwhile is left out.
+for_each_call() { # CALLS BEFORE AFTER: the last two from thread_counters
+  awk -v calls="$1" '
+    NR == FNR { second[$1] = $2; third[$1] = $3; next }
+    /status/ { sleeps += $3 - third[$1] }
+    /schedstat/ { run += $2 - second[$1]; wait += $3 - third[$1] }
+    END { if (!calls) calls = 1; print sleeps / calls, run / 1e6 / calls, wait / 1e6 / calls }' <(echo "$2") <(echo "$3")
+}
+
+lone_calls() { # SYSTEM: the figures of one connection, then for_each_call on the leader and on a follower
+  local lead other of_lead of_other figures calls
   lead=$("$1_pid" "$(node_at leader "$1")") other=$("$1_pid" "$(node_at follower "$1")")
-  before="$(sleeps "$lead") $(sleeps "$other")"
+  of_lead=$(thread_counters "$lead") of_other=$(thread_counters "$other")
   figures=$(locks_at leader 1 "$1")
-  echo "$before $(sleeps "$lead") $(sleeps "$other") ${figures%% *}" |
-    awk -v seconds="$MEASURE" '{ print ($3 - $1) / $5 / seconds, ($4 - $2) / $5 / seconds }'
+  calls=$((${figures%% *} * MEASURE))
+  echo "$figures $(for_each_call $calls "$of_lead" "$(thread_counters "$lead")")" \
+    "$(for_each_call $calls "$of_other" "$(thread_counters "$other")")"
 }
 
-switches() { in_turns "$TURNS" switches 'selaras etcd' sleeps_in_a_call; }
+switches() { in_turns "$TURNS" switches 'selaras etcd' lone_calls; }
 
 chains() { # SYSTEM
   "$JAVA" "$HERE/BesideEtcd.java" hand-over "$1" $CHAINS "$("$1_url" 1)" "$("$1_url" 2)" "$("$1_url" 3)"
@@ -209,7 +220,7 @@ spread_row() { # WHAT RESULT P: see spread
 }
 
 table() {
-  local place c system worst="longest time without a grant, median and max of $ROUNDS"
+  local place c worst="longest time without a grant, median and max of $ROUNDS"
   echo "$(machine), etcd $(etcd --version | sed -n 's/^etcd Version: //p'), fsync on; all nodes and the clients on one" \
     "machine; $TURNS turns of $MEASURE s. $SPREAD"
   echo
@@ -232,10 +243,19 @@ table() {
   spread_row "leader killed: $worst" KILL 100
   spread_row "leader paused for 5 s: $worst" STOP 100
   spread_row "leader stopped cleanly: $worst" TERM 100
-  [ -e "$RESULTS/switches-selaras" ] || return 0
-  printf '\n| threads that sleep and wake for a lone call | on the leader | on a follower |\n|---|---|---|\n'
+  threads_table switches 'a quiet machine'
+  threads_table neighbour 'a busy machine'
+}
+
+threads_table() { # RESULT WHERE
+  local system column
+  [ -e "$RESULTS/$1-selaras" ] || return 0
+  printf '\n| a lone call on %s | leader: sleeps | ms on a core | ms waiting for one ' "$2"
+  printf '| follower: sleeps | ms on a core | ms waiting for one |\n|---|---|---|---|---|---|---|\n'
   for system in selaras etcd; do
-    echo "| $system | $(figure switches-$system 1 %.1f) | $(figure switches-$system 2 %.1f) |"
+    printf '| %s |' $system
+    for column in 4 5 6 7 8 9; do printf ' %s |' "$(figure "$1-$system" $column %.2f)"; done
+    echo
   done
 }
 
