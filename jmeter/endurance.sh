@@ -74,7 +74,8 @@ minutes() {
   local minute before now line locks sent consumed failures machine heaps n
   before=$(refusals)
   for ((minute = 1 - WARM_UP; minute <= MINUTES; minute++)); do
-    line=$(turn 60 worn) now=$(refusals) heaps=''
+    line=$(turn 60 worn)
+    now=$(refusals) heaps=''
     read -r locks sent consumed failures machine <<<"$line"
     for n in $NODES; do heaps+="${heaps:+, }$(least_heap "$n")"; done
     echo "| $( ((minute > 0)) && echo $minute || echo warm-up) | $locks | $sent | $consumed | $machine |" \
