@@ -66,30 +66,18 @@ artemis_down() { [ ! -s "$HOME_DIR/artemis/pid" ] || kill -9 "$(cat "$HOME_DIR/a
 
 journal() { sed -n "s/.*<journal-$1>\(.*\)<.*/\1/p" "$HOME_DIR/artemis/broker/etc/broker.xml"; } # SETTING
 
-# Both programs run for the whole time, so that their code stays compiled. They end with their input.
 programs_up() {
   local target=$HERE/../target api nodes
   api=$(downloaded 'jakarta.jms-api.*jar')
   nodes=$(selaras_url 1),$(selaras_url 2),$(selaras_url 3)
   "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$api" "$HERE/JmsSpeed.java"
-  mkfifo "$HOME_DIR"/{selaras,artemis}.{in,out}
-  "$JAVA" -cp "$HOME_DIR/program:$api:$target/selaras-jms.jar" JmsSpeed selaras.jms.SelarasConnectionFactory "$nodes" \
-    <"$HOME_DIR/selaras.in" >"$HOME_DIR/selaras.out" &
-  "$JAVA" --enable-native-access=ALL-UNNAMED -cp "$HOME_DIR/program:$(downloaded jar)" JmsSpeed \
-    org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory "tcp://127.0.0.1:$ARTEMIS_PORT" \
-    <"$HOME_DIR/artemis.in" >"$HOME_DIR/artemis.out" &
-  exec 4>"$HOME_DIR/selaras.in" 5<"$HOME_DIR/selaras.out" 6>"$HOME_DIR/artemis.in" 7<"$HOME_DIR/artemis.out"
+  start_program selaras "$JAVA" -cp "$HOME_DIR/program:$api:$target/selaras-jms.jar" JmsSpeed \
+    selaras.jms.SelarasConnectionFactory "$nodes"
+  start_program artemis "$JAVA" --enable-native-access=ALL-UNNAMED -cp "$HOME_DIR/program:$(downloaded jar)" JmsSpeed \
+    org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory "tcp://127.0.0.1:$ARTEMIS_PORT"
 }
-programs_down() { exec 4>&- 6>&-; }
 
-turn() { # LOAD selaras|artemis: messages/s
-  local rate='' line="${1/-/ } $SECONDS_EACH"
-  case $2 in
-    selaras) echo "$line" >&4 && read -r -t 300 rate <&5 ;;
-    artemis) echo "$line" >&6 && read -r -t 300 rate <&7 ;;
-  esac
-  echo "${rate:?the program for $2 has ended}"
-}
+turn() { ask "$2" 300 "${1/-/ } $SECONDS_EACH"; }     # LOAD selaras|artemis: messages/s
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 case $SYNC in

@@ -104,6 +104,29 @@ warm_up() { # SECONDS of a pass, PASSES at most, NAME, COMMAND... as load
   say "$name: warm after $((count * seconds)) s of load, $best calls/s"
 }
 
+# --- programs ---------------------------------------------------------------------------------------
+
+# At most three programs run for the whole time, so that their code stays compiled. Each answers a line with a line,
+# and ends with its input. NAME_INPUT is the file descriptor of that input, and the next one that of the output.
+NEXT_DESCRIPTOR=4
+start_program() { # NAME COMMAND...
+  local pipe=$HOME_DIR/$1
+  mkfifo "$pipe.in" "$pipe.out"
+  "${@:2}" <"$pipe.in" >"$pipe.out" &
+  eval "exec $NEXT_DESCRIPTOR>\"\$pipe.in\" $((NEXT_DESCRIPTOR + 1))<\"\$pipe.out\""
+  printf -v "$1_INPUT" %d $NEXT_DESCRIPTOR
+  NEXT_DESCRIPTOR=$((NEXT_DESCRIPTOR + 2))
+}
+programs_down() { exec 4>&- 6>&- 8>&-; }
+
+ask() { # NAME SECONDS LINE: the answer, which may take so long
+  local input=$1_INPUT answer=''
+  echo "$3" >&"${!input}"
+  read -r -t "$2" -u $((${!input} + 1)) answer || true
+  [ -n "$answer" ] || fail "the program $1 has ended or does not answer"
+  echo "$answer"
+}
+
 # --- figures ----------------------------------------------------------------------------------------
 
 # Measures each thing once in each turn, so that a change of the machine's speed hits all of them. The order is reversed

@@ -100,14 +100,6 @@ bean_speed() { # messages/s, processor time of the server for each in µs
   echo "$(((after - before) / SECONDS_EACH)) $((ticks * 10000 / (after - before)))"
 }
 
-# Both clients run for the whole time, so that their code stays compiled. They end with their input.
-start_clients() {
-  mkfifo "$HOME_DIR"/{client,redisson}.{in,out}
-  "$JAVA" ClientSpeed "$URL" <"$HOME_DIR/client.in" >"$HOME_DIR/client.out" &
-  "$JAVA" ClientSpeed "redis://127.0.0.1:$OTHER" <"$HOME_DIR/redisson.in" >"$HOME_DIR/redisson.out" &
-  exec 4>"$HOME_DIR/client.in" 5<"$HOME_DIR/client.out" 6>"$HOME_DIR/redisson.in" 7<"$HOME_DIR/redisson.out"
-}
-
 # A queue has a limit, and a worker must never find it empty.
 prepare_queue() { # LOAD SECONDS
   purge "$URL" bulk
@@ -119,8 +111,7 @@ turn() { # LOAD THREADS SECONDS wire|client|redisson: calls/s; of a client also 
   [ "$4" = redisson ] || prepare_queue "$1" "$3"
   case $4 in
     wire) figures=$(wire "$1" "$2") ;;
-    client) echo "$1 $2 $3" >&4 && read -r figures <&5 ;;
-    redisson) echo "$1 $2 $3" >&6 && read -r figures <&7 ;;
+    *) figures=$(ask "$4" $(($3 + 300)) "$1 $2 $3") ;;
   esac
   echo "${figures:?$4 has ended}"
 }
@@ -146,7 +137,8 @@ export MAY_FAIL=100         # the first calls of a node can take longer than wrk
 warm_up "$SECONDS_EACH" 40 locks load "$HERE/beside-etcd.lua" "$URL" 50 "$SECONDS_EACH" selaras 50
 warm_up "$SECONDS_EACH" 10 queue load "$HERE/beside-queues.lua" "$URL" 8 "$SECONDS_EACH" selaras produce10
 export MAY_FAIL=0
-start_clients
+start_program client "$JAVA" ClientSpeed "$URL"
+start_program redisson "$JAVA" ClientSpeed "redis://127.0.0.1:$OTHER"
 
 echo "$(machine); three nodes and the clients on one machine; $TURNS turns of $SECONDS_EACH s. $SPREAD"
 echo

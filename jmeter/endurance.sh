@@ -34,22 +34,11 @@ fresh_down() { second selaras_down; }
 
 # --- the clients ------------------------------------------------------------------------------------
 
-start_client() { # NAME TO FROM: the last two are the file descriptors of its stdin and stdout; it ends with its input
-  local pipe=$HOME_DIR/$1
-  mkfifo "$pipe.in" "$pipe.out"
-  "$JAVA" -cp "$CLIENT" "$HERE/Endurance.java" "$(selaras_url 1),$(selaras_url 2),$(selaras_url 3)" \
-    <"$pipe.in" >"$pipe.out" &
-  eval "exec $2>\"\$pipe.in\" $3<\"\$pipe.out\""
+start_client() { # CLUSTER
+  start_program "$1" "$JAVA" -cp "$CLIENT" "$HERE/Endurance.java" "$(selaras_url 1),$(selaras_url 2),$(selaras_url 3)"
 }
-clients_down() { exec 5>&- 7>&-; }
 
-turn() { # SECONDS CLUSTER: a line of Endurance
-  local to=5 from=6 line
-  [ "$2" = worn ] || to=7 from=8
-  echo "$1" >&$to
-  read -r -t $(($1 + 60)) -u $from line || fail "the client of the $2 cluster does not answer"
-  echo "$line"
-}
+turn() { ask "$2" $(($1 + 60)) "$1"; }      # SECONDS CLUSTER: a line of Endurance
 
 # --- the nodes --------------------------------------------------------------------------------------
 
@@ -91,12 +80,12 @@ worst_of_best() { # COLUMN
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 [ -e "$CLIENT" ] || fail 'build first: mvn -DskipTests package'
-prepare endurance clients selaras fresh
+prepare endurance programs selaras fresh
 selaras_up
 second selaras_up
 for n in $NODES; do log_collections "$n"; done
-start_client worn 5 6
-second start_client fresh 7 8
+start_client worn
+second start_client fresh
 say "warming up the second cluster for $WARM_UP minutes"
 turn $((WARM_UP * 60)) fresh >/dev/null
 
