@@ -75,6 +75,17 @@ final class LockCommandIT {
   }
 
   @Test
+  void holder_pausedAsItsCommandBegins_isEndedBeforeTheNextHolder() throws Exception {
+    String script =
+        """
+        selaras lock $N --lease 3s --kill-after 1s -- bash -c 'kill -STOP $PPID; . ./job' 2>/dev/null &
+        await test -s started
+        selaras lock $N --wait 2m -- bash -c 'any_runs; echo next'
+        """;
+    assertThat(run(STUBBORN + script)).containsExactly("next");
+  }
+
+  @Test
   void lock_isRenewed_keepsOthersOut_andPassesSignalsOn() throws Exception {
     String script =
         """

@@ -45,6 +45,18 @@ final class ReceiveCommandIT {
   }
 
   @Test
+  void worker_pausedAsItsCommandBegins_losesTheCommandWithTheLease() throws Exception {
+    String script =
+        """
+        selaras queue send $N job >/dev/null
+        selaras queue receive $N --lease 3s -- sh -c 'kill -STOP $PPID; echo $$ >started; exec sleep 170' &
+        await test -s started
+        SECONDS=0; await ended started; echo $((SECONDS < 30))
+        """;
+    assertThat(Shell.run(directory, script)).containsExactly("1");
+  }
+
+  @Test
   void receive_endsAtASignal_whileNobodyReadsItsOutput() throws Exception {
     String script =
         """

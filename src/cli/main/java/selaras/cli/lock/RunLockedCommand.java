@@ -149,11 +149,12 @@ public final class RunLockedCommand implements Callable<Integer> {
       if (endingSignal != null) {
         return Signals.exitStatus(endingSignal);
       }
-      if (!lock.isHeld()) {
+      program = GuardedProgram.start(builder, lock::timeLeft, options.grace()).orElse(null);
+      if (program == null) {
         throw new CommandFailure(
             ExitStatus.LOCK_LOST, "the lock " + name + " was lost before the command began");
       }
-      started = program = new GuardedProgram(builder, lock::timeLeft, options.grace());
+      started = program;
     }
     lock.onLost(reason -> started.expire());
     watchForRevocation(client, lock, started);

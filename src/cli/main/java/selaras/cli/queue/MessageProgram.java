@@ -61,7 +61,13 @@ final class MessageProgram {
    *     failed, so its delivery does not count
    */
   boolean handle(MessageLease message, BooleanSupplier stopping) {
-    GuardedProgram program = new GuardedProgram(builder(message), message.lease()::left, grace);
+    GuardedProgram program =
+        GuardedProgram.start(builder(message), message.lease()::left, grace).orElse(null);
+    if (program == null) {
+      terminal.note("warning: the lease of " + message + " was lost before its command began");
+      message.giveBackUntried();
+      return false;
+    }
     running.add(program);
     message.lease().onLost(reason -> program.expire());
     StringBuffer errors = new StringBuffer();

@@ -5,9 +5,9 @@
 # The program stays in the process group of the command line, so that it can use the terminal. Its processes are
 # therefore found as its descendants, and on Linux also by MARKER in their environment, which an orphan keeps.
 #
-# The lines of the input:
+# Each line of the input has the seconds that are left of the lease, within which the next line comes, and an order:
+#   lease            nothing more; the first such line comes before the program starts
 #   program PID      the program has started
-#   lease SECONDS    the next line comes within this time
 #   signal NAME      pass this signal on to the program
 #   end              end the program and its processes
 #   leave            the program has ended by itself; what it has left in the background stays
@@ -101,13 +101,12 @@ end_family() {
 own_start=''
 if read_stat $$; then own_start=${STAT[19]}; fi
 echo ready
-while read -r -t "$seconds" word value; do
+while read -r -t "$seconds" seconds word value; do
   case $word in
     program)
       program=$value
       if read_stat "$program"; then known="$known$program:${STAT[19]} "; elif [ -z "$own_start" ]; then find_family; fi
       ;;
-    lease) seconds=$value ;;
     signal) pass_on "$value" ;;
     leave) exit 0 ;;
     end) break ;;
