@@ -10,8 +10,11 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import selaras.cli.process.GuardedProgram;
 import selaras.cli.terminal.CommandFailure;
@@ -39,6 +42,9 @@ final class MessageProgram {
   private final Duration grace;
   private final Set<GuardedProgram> running = ConcurrentHashMap.newKeySet();
 
+  /** Shared by the starts of programs, so that a signal can wait until each is in the set. */
+  private final ReadWriteLock starts = new ReentrantReadWriteLock();
+
   MessageProgram(Terminal terminal, String queue, List<String> command, Duration grace) {
     this.terminal = terminal;
     this.queue = queue;
@@ -47,11 +53,32 @@ final class MessageProgram {
   }
 
   boolean isRunning() {
-    return !running.isEmpty();
+    return !begun().isEmpty();
   }
 
   void signal(String name) {
-    running.forEach(program -> program.signal(name));
+    begun().forEach(program -> program.signal(name));
+  }
+
+  private List<GuardedProgram> begun() {
+    starts.writeLock().lock();
+    try {
+      return List.copyOf(running);
+    } finally {
+      starts.writeLock().unlock();
+    }
+  }
+
+  private Optional<GuardedProgram> begin(MessageLease message) {
+    starts.readLock().lock();
+    try {
+      Optional<GuardedProgram> program =
+          GuardedProgram.start(builder(message), message.lease()::left, grace);
+      program.ifPresent(running::add);
+      return program;
+    } finally {
+      starts.readLock().unlock();
+    }
   }
 
   /**
@@ -61,14 +88,12 @@ final class MessageProgram {
    *     failed, so its delivery does not count
    */
   boolean handle(MessageLease message, BooleanSupplier stopping) {
-    GuardedProgram program =
-        GuardedProgram.start(builder(message), message.lease()::left, grace).orElse(null);
+    GuardedProgram program = begin(message).orElse(null);
     if (program == null) {
       terminal.note("warning: the lease of " + message + " was lost before its command began");
       message.giveBackUntried();
       return false;
     }
-    running.add(program);
     message.lease().onLost(reason -> program.expire());
     StringBuffer errors = new StringBuffer();
     start(() -> feed(program.process(), message));
