@@ -120,7 +120,9 @@ public final class GuardedProgram {
     expired |= lease.get().isZero();
     int status = program.exitValue();
     watchdog.tell(expired || toldToEnd || ExitStatus.isOfSignal(status) ? "end" : "leave");
-    watchdog.awaitEnd();
+    if (!watchdog.awaitEnd()) {
+      expired = true; // this process was paused before it had reported a renewal
+    }
     return status;
   }
 }

@@ -68,7 +68,8 @@ final class Watchdog {
     return process.isAlive();
   }
 
-  void awaitEnd() throws InterruptedException {
-    process.waitFor();
+  /** Waits for its end, and returns whether that came by an order, and not by its own clock. */
+  boolean awaitEnd() throws InterruptedException {
+    return process.waitFor() == 0;
   }
 }

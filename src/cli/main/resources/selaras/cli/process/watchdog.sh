@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # watchdog.sh MARKER GRACE: ends a program with all processes that it has started, first with SIGTERM and after GRACE
 # seconds with SIGKILL. It does so at the end of its input, when the lease is over, or when it is told to.
+# Its exit status is 0 only if it has followed the order "end" or "leave".
 #
 # The program stays in the process group of the command line, so that it can use the terminal. Its processes are
 # therefore found as its descendants, and on Linux also by MARKER in their environment, which an orphan keeps.
@@ -109,7 +110,8 @@ while read -r -t "$seconds" seconds word value; do
       ;;
     signal) pass_on "$value" ;;
     leave) exit 0 ;;
-    end) break ;;
+    end) end_family; exit 0 ;;
   esac
 done
 end_family
+exit 1

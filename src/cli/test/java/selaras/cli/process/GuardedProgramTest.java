@@ -10,13 +10,14 @@ import org.junit.jupiter.api.Test;
 /** A test that never calls {@code await} is, for the watchdog, a paused command line. */
 final class GuardedProgramTest {
   private static final Duration GRACE = Duration.ofSeconds(1);
+  private static final Duration SHORT_LEASE = Duration.ofSeconds(3);
 
   private final AtomicReference<Duration> lease = new AtomicReference<>();
   private final ProcessBuilder sleep = new ProcessBuilder("sleep", "50");
 
   @Test
   void start_andThenNothing_endsTheProgramWithItsLease() throws Exception {
-    lease.set(Duration.ofMillis(500));
+    lease.set(SHORT_LEASE);
 
     assertThatItEnds(GuardedProgram.start(sleep, lease::get, GRACE).orElseThrow());
   }
@@ -30,6 +31,20 @@ final class GuardedProgramTest {
     program.signal("CONT");
 
     assertThatItEnds(program);
+  }
+
+  @Test
+  void await_afterAPauseInWhichTheWatchdogEndedTheProgram_takesItsStatusForNoSuccess()
+      throws Exception {
+    lease.set(SHORT_LEASE);
+    // its child outlasts SIGTERM, so the watchdog is still there when the pause ends
+    ProcessBuilder tidy =
+        new ProcessBuilder("sh", "-c", "trap '' TERM; sleep 50 & trap 'exit 0' TERM; wait");
+    GuardedProgram program = GuardedProgram.start(tidy, lease::get, GRACE).orElseThrow();
+    assertThat(program.process().waitFor(30, SECONDS)).isTrue();
+
+    assertThat(program.await()).isZero();
+    assertThat(program.hasExpired()).isTrue();
   }
 
   @Test
