@@ -41,22 +41,26 @@ processes() {
   done
 }
 
-has_marker() {
-  local variable
-  while IFS= read -r -d '' variable; do [ "$variable" != "$marker" ] || return 0; done <"/proc/$1/environ"
-  return 1
+# with_marker LINES: prints the files of those of these processes that have the marker. One grep reads them all, since
+# bash would need seconds for a thousand.
+with_marker() {
+  local pid files=(/dev/null)
+  [ -n "$own_start" ] || return 0
+  while read -r pid _; do files+=("/proc/$pid/environ"); done <<<"$1"
+  grep -lsF -- "$marker" "${files[@]}"
 }
 
 # find_family: sets family to the pids of the program's live processes, and remembers them
 find_family() {
-  local all pid parent start before=none
+  local all marked pid parent start before=none
   all=$(processes) family=' '
+  marked=$(with_marker "$all")
   while [ "$family" != "$before" ]; do
     before=$family
     while read -r pid parent start; do
       [[ -n $pid && $family != *" $pid "* ]] || continue
       if [[ $known == *" $pid:$start "* || $family == *" $parent "* || $pid:$parent == "$program:$PPID" ]] ||
-        has_marker "$pid"; then
+        [[ $marked == *"/$pid/"* ]]; then
         family="$family$pid "
         [[ $known == *" $pid:$start "* ]] || known="$known$pid:$start "
       fi
