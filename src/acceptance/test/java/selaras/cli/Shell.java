@@ -36,9 +36,9 @@ final class Shell {
   static List<String> run(Path directory, String script) throws IOException, InterruptedException {
     assumeTrue(Files.exists(Path.of("/proc/self/status")), "the tests look at processes in /proc");
     CommandStub.write(directory.resolve("selaras"), Path.of("payara", "selaras.sh"));
-    // a build that runs in the background ignores SIGINT, and so would all its processes
+    // a build that runs in the background ignores SIGINT or SIGHUP, and so would its processes
     ProcessBuilder bash =
-        new ProcessBuilder("env", "--default-signal=INT", "bash", "-c", PRELUDE + script)
+        new ProcessBuilder("env", "--default-signal=INT,HUP", "bash", "-c", PRELUDE + script)
             .directory(directory.toFile());
     Map<String, String> environment = bash.environment();
     environment.keySet().removeIf(name -> name.matches("LANG|LC_.*|SELARAS_.*")); // as under cron

@@ -152,13 +152,17 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
 
   /** The first signal lets the commands that run come to their end. Further ones are passed on. */
   private void onSignal(String name) {
-    if (signal != null) {
+    boolean isFurther;
+    synchronized (this) { // each signal has a thread of its own
+      isFurther = signal != null;
+      signal = name;
+    }
+    end.complete(null);
+    if (isFurther) {
       program.signal(name);
     } else if (program.isRunning()) {
       terminal.note("waiting for the command to end; a second signal is passed on to it");
     }
-    signal = name;
-    end.complete(null);
   }
 
   /** Ends at a refusal, or when the wait is over. Until then, a worker outlasts every outage. */
