@@ -334,6 +334,7 @@ final class Parts {
     var log =
         new MasterLog(
             consensus,
+            consensus,
             masterRegister,
             this::members,
             () -> consensus.doAllRead(MasterRegister.LOG_VERSION));

@@ -78,9 +78,21 @@ final class Cluster implements AutoCloseable {
     Machine master = first(machine -> machine.redis().info().get("role").equals("master"));
     long epoch = master.redis().epoch();
     List<Machine> replicas = machines.stream().filter(it -> isFilled(it, master, epoch)).toList();
-    Machine leader = first(it -> api.get(it.number(), "/role").string("role").equals("leader"));
-    return Optional.of(new Roles(master, replicas, leader, epoch))
+    return Optional.of(new Roles(master, replicas, leader(), epoch))
         .filter(roles -> replicas.size() == SIZE - 1);
+  }
+
+  private Machine leader() {
+    return first(it -> api.get(it.number(), "/role").string("role").equals("leader"));
+  }
+
+  void makeLeader(Machine machine) {
+    String successor = "{\"node_id\":\"node-%d\"}".formatted(machine.number());
+    Eventually.holds(
+        machine + " leads",
+        () ->
+            api.post(leader().number(), "/cluster/leader", successor).status() == 200
+                && leader() == machine);
   }
 
   private Machine first(Predicate<Machine> condition) {

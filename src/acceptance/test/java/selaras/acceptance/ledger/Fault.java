@@ -23,6 +23,7 @@ enum Fault {
   FULL_DISK(3),
   ISOLATE_MACHINE(4),
   CUT_REDIS_LINKS(4),
+  CUT_REDIS_OF_LEADER(2),
   CUT_ONE_WAY(4);
 
   private final int weight;
@@ -44,7 +45,10 @@ enum Fault {
   }
 
   boolean cutsLinks() {
-    return this == ISOLATE_MACHINE || this == CUT_REDIS_LINKS || this == CUT_ONE_WAY;
+    return switch (this) {
+      case ISOLATE_MACHINE, CUT_REDIS_LINKS, CUT_REDIS_OF_LEADER, CUT_ONE_WAY -> true;
+      default -> false;
+    };
   }
 
   /** Returns when the fault is over, except that dead processes are still to be started. */
@@ -66,6 +70,7 @@ enum Fault {
       case FULL_DISK -> DiskFaults.fill(scene);
       case ISOLATE_MACHINE -> LinkFaults.isolate(scene);
       case CUT_REDIS_LINKS -> LinkFaults.cutRedisLinks(scene);
+      case CUT_REDIS_OF_LEADER -> LinkFaults.cutRedisOfLeader(scene);
       case CUT_ONE_WAY -> LinkFaults.cutOneWay(scene);
     };
   }

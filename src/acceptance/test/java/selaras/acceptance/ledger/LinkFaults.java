@@ -1,6 +1,7 @@
 package selaras.acceptance.ledger;
 
 import java.util.stream.Collectors;
+import selaras.testing.Pause;
 
 /** Cuts links between the machines. The clients still reach every node. */
 final class LinkFaults {
@@ -16,6 +17,21 @@ final class LinkFaults {
   /** Raft goes on, but no connection to a Redis leads into or out of the machine. */
   static Strike cutRedisLinks(Scene scene) {
     Machine victim = scene.mostlyMaster();
+    dropRedisLinks(scene, victim);
+    endureAndMend(scene);
+    return Strike.cut(scene, victim, scene.name(victim));
+  }
+
+  /** The same for a master whose node leads, and for longer than the promised gap. */
+  static Strike cutRedisOfLeader(Scene scene) {
+    scene.cluster().makeLeader(scene.master());
+    dropRedisLinks(scene, scene.master());
+    Pause.millis(4_000);
+    endureAndMend(scene);
+    return Strike.lossOfMachine(scene.master() + " (master, leader)");
+  }
+
+  private static void dropRedisLinks(Scene scene, Machine victim) {
     String ports =
         scene.cluster().machines().stream()
             .map(machine -> "" + machine.redis().port())
@@ -24,8 +40,6 @@ final class LinkFaults {
       dropBothWays(scene, victim, other, "tcp dport " + ports);
       dropBothWays(scene, victim, other, "tcp sport " + ports);
     }
-    endureAndMend(scene);
-    return Strike.cut(scene, victim, scene.name(victim));
   }
 
   /** Drops either all packets of one direction, or only those of the connections opened in it. */

@@ -57,6 +57,7 @@ final class RaftNode implements AutoCloseable {
   final LocalServer local;
   final RatisStateMachine machine;
   final ReadBarrier barrier;
+  final Offers offers;
 
   private final RatisSettings settings;
   private final Addresses addresses;
@@ -133,6 +134,7 @@ final class RaftNode implements AutoCloseable {
     this.changes =
         new MembershipChanger(
             local, addresses, settings, this::handOver, barrier::readIndexHere, background);
+    this.offers = new Offers(topology.self(), leader, this::transferLeadership);
   }
 
   private LeaderWatch leaderWatch() {
@@ -274,9 +276,15 @@ final class RaftNode implements AutoCloseable {
      */
     @Override
     public CompletableFuture<Message> queryStale(Message request, long minIndex) {
-      return request.getContent().isEmpty()
-          ? barrier.readIndexHere().thenApply(ReadBarrier::toMessage)
-          : changes.answer(request.getContent().toStringUtf8()).thenApply(Message::valueOf);
+      if (request.getContent().isEmpty()) {
+        return barrier.readIndexHere().thenApply(ReadBarrier::toMessage);
+      }
+      String text = request.getContent().toStringUtf8();
+      if (Offers.isOffer(text)) {
+        offers.receive(text);
+        return CompletableFuture.completedFuture(Message.EMPTY);
+      }
+      return changes.answer(text).thenApply(Message::valueOf);
     }
 
     /** Ratis may report the same leader more than once. */

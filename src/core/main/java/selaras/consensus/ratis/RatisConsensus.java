@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftGroupId;
 import selaras.async.ElasticExecutor;
 import selaras.cluster.NodeId;
@@ -26,6 +27,7 @@ import selaras.consensus.ConsensusView;
 import selaras.consensus.ConsensusView.PeerView;
 import selaras.consensus.ConsensusView.Role;
 import selaras.consensus.DiskRecord.Stage;
+import selaras.consensus.LeadershipOffers;
 import selaras.consensus.Membership;
 import selaras.consensus.MembershipOutcome;
 import selaras.consensus.Replicated;
@@ -37,7 +39,8 @@ import selaras.consensus.Restore;
  * first finds out whether it {@linkplain Founding founds} a cluster or has lost its disk. Until
  * then it is alive but not ready, and refuses all commands.
  */
-public final class RatisConsensus implements Consensus, Membership, AutoCloseable {
+public final class RatisConsensus
+    implements Consensus, Membership, LeadershipOffers, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RatisConsensus.class.getName());
 
   /**
@@ -70,6 +73,7 @@ public final class RatisConsensus implements Consensus, Membership, AutoCloseabl
   private volatile Optional<String> waitsFor = Optional.of("the node starts");
 
   private volatile boolean failed;
+  private volatile Predicate<NodeId> acceptsOffer = node -> false;
 
   /** The time at which this node began to wait for its present reason. */
   private long waitingSince;
@@ -150,6 +154,7 @@ public final class RatisConsensus implements Consensus, Membership, AutoCloseabl
       made.close();
       return;
     }
+    made.offers.acceptIf(node -> acceptsOffer.test(node));
     if (disk.current().isOfMember()) {
       waitsFor = Optional.empty();
     } else {
@@ -270,6 +275,19 @@ public final class RatisConsensus implements Consensus, Membership, AutoCloseabl
   @Override
   public CompletableFuture<Boolean> transferLeadership(Optional<NodeId> successor) {
     return ifStarted(started -> started.transferLeadership(successor));
+  }
+
+  @Override
+  public void offerToLead() {
+    RaftNode started = raft;
+    if (started != null) {
+      started.offers.send();
+    }
+  }
+
+  @Override
+  public void acceptOffersIf(Predicate<NodeId> test) {
+    acceptsOffer = test;
   }
 
   /** Transfers the leadership to another node if this node leads. Takes at most two seconds. */

@@ -6,6 +6,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import selaras.cluster.NodeId;
 import selaras.consensus.Consensus;
+import selaras.consensus.LeadershipOffers;
 import selaras.failover.rules.MasterRecord;
 import selaras.failover.rules.MasterRegister;
 
@@ -17,6 +18,7 @@ import selaras.failover.rules.MasterRegister;
  */
 public record MasterLog(
     Consensus consensus,
+    LeadershipOffers offers,
     MasterRegister register,
     Supplier<List<NodeId>> members,
     BooleanSupplier areAllUpgraded) {

@@ -16,6 +16,7 @@ import selaras.failover.Position;
 import selaras.failover.rules.Diagnosis;
 import selaras.failover.rules.MajorityProof;
 import selaras.failover.rules.MasterRecord;
+import selaras.failover.rules.Relief;
 import selaras.failover.rules.Situation;
 import selaras.store.StoreUnavailableException;
 import selaras.store.StoreWarning;
@@ -51,6 +52,7 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
   private volatile boolean isClosed;
 
   // only the thread uses these
+  private final Relief relief;
   private Steerer steerer;
   private long loggedEpoch;
   private long nextRegistrationAt;
@@ -67,11 +69,13 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
     this.log = log;
     this.access = access;
     this.lookout = new Lookout(access, silence);
+    this.relief = new Relief(silence);
   }
 
   /** Calls then wait briefly until this node has read from the log who the master is. */
   public void start() {
     servedUntil = lookout.now();
+    log.offers().acceptOffersIf(this::needsRelief);
     thread.start();
   }
 
@@ -114,6 +118,9 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
       register(now);
       if (!log.leads()) {
         resign();
+        if (relief.isOfferDue(now)) {
+          log.offers().offerToLead();
+        }
         return false;
       }
       if (steerer == null) {
@@ -147,6 +154,14 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
       steerer.close();
       steerer = null;
     }
+  }
+
+  private boolean needsRelief(NodeId successor) {
+    boolean isNeeded = log.leads() && Relief.isNeeded(situation(record));
+    if (isNeeded) {
+      LOG.log(Level.INFO, "{0} is to lead, since this node misses Redis servers", successor);
+    }
+    return isNeeded;
   }
 
   private Situation situation(MasterRecord of) {

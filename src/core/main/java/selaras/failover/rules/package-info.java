@@ -44,6 +44,9 @@
  *   <li>The voters change only when a majority of the new ones has the new epoch on disk.
  * </ol>
  *
+ * <p>A leader that reaches too few servers is replaced by a follower that reaches enough ({@link
+ * selaras.failover.rules.Relief}).
+ *
  * <p>Time decides only when an election begins. A leader notes the floors once a second, so a disk
  * that is set back only to a time after the latest note is not recognized.
  */

@@ -32,7 +32,12 @@ final class FailoverCluster implements AutoCloseable {
 
   final List<Machine> machines = new ArrayList<>();
 
-  record Machine(RealRedis redis, RatisConsensus raft, NodeFailover failover, RedisStore store) {
+  record Machine(
+      RealRedis redis,
+      RatisConsensus raft,
+      BlindableAccess access,
+      NodeFailover failover,
+      RedisStore store) {
     FailoverStatus status() {
       return failover.status().orElseThrow();
     }
@@ -67,15 +72,16 @@ final class FailoverCluster implements AutoCloseable {
     var log =
         new MasterLog(
             raft,
+            raft,
             register,
             () -> raft.members().stream().map(Peer::id).toList(),
             () -> raft.doAllRead(MasterRegister.LOG_VERSION));
-    var access = new RedisServerAccess(settings, form.silence());
+    var access = new BlindableAccess(new RedisServerAccess(settings, form.silence()));
     failover.set(new NodeFailover(topology.self(), form.own(), form.silence(), log, access));
     raft.start();
     failover.get().start();
     var store = new RedisStore(settings, callbacks, Optional.of(failover.get()));
-    return new Machine(redis, raft, failover.get(), store);
+    return new Machine(redis, raft, access, failover.get(), store);
   }
 
   private static RatisSettings raftSettings(Path dir) {
@@ -109,6 +115,13 @@ final class FailoverCluster implements AutoCloseable {
     return status.state() == FailoverStatus.State.SERVING
         && status.servers().stream().filter(it -> it.hasVote() && it.problem().isEmpty()).count()
             == 3;
+  }
+
+  Machine awaitLeader() {
+    return Eventually.found(
+        "a node leads",
+        BOUND,
+        () -> machines.stream().filter(it -> it.raft().leaderMillis().isPresent()).findFirst());
   }
 
   List<Machine> othersThan(Machine machine) {

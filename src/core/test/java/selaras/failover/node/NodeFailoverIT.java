@@ -145,6 +145,25 @@ final class NodeFailoverIT {
     assertThat(get("two-copies")).isEqualTo("kept");
   }
 
+  @Test
+  void failover_underALeaderThatReachesNoServer_isMadeByAnotherNode() {
+    set("relieved", "kept");
+    Machine leader = cluster.awaitLeader();
+    Machine other = cluster.othersThan(leader).getFirst();
+    long epoch = other.status().epoch();
+    leader.access().setBlind(true);
+    try {
+      master.redis().kill();
+      assertThat(other.failover().awaitSuccessor(epoch, BOUND)).isPresent();
+      assertThat(cluster.awaitLeader()).isNotSameAs(leader);
+    } finally {
+      leader.access().setBlind(false);
+      master.redis().start();
+    }
+    cluster.awaitHealth();
+    assertThat(get("relieved")).isEqualTo("kept");
+  }
+
   private static List<String> awaited(FailoverStatus status) {
     return status.servers().stream()
         .filter(FailoverStatus.Server::isAwaited)

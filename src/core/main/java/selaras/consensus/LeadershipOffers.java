@@ -1,0 +1,16 @@
+package selaras.consensus;
+
+import java.util.function.Predicate;
+import selaras.cluster.NodeId;
+
+/** Lets a follower take over from a leader that cannot do a part of its work. Thread-safe. */
+public interface LeadershipOffers {
+  /** Tells the leader that this node would lead. Never blocks, and the offer may be lost. */
+  void offerToLead();
+
+  /**
+   * Has this node, whenever it leads, transfer the leadership to a follower that offers and passes
+   * the test, which must not block. Without this call it declines all offers.
+   */
+  void acceptOffersIf(Predicate<NodeId> test);
+}

@@ -1,0 +1,41 @@
+package selaras.failover.node;
+
+import selaras.failover.rules.Sighting;
+
+/** One node's access to the servers, whose probes a test can make fail. Thread-safe. */
+final class BlindableAccess implements ServerAccess {
+  private final ServerAccess real;
+  private volatile boolean isBlind;
+
+  BlindableAccess(ServerAccess real) {
+    this.real = real;
+  }
+
+  void setBlind(boolean isBlind) {
+    this.isBlind = isBlind;
+  }
+
+  @Override
+  public Probe probe(String server) {
+    Probe probe = real.probe(server);
+    return new Probe() {
+      @Override
+      public Reading read() {
+        if (isBlind) {
+          throw new UnreachableException("it does not answer", Sighting.Absence.BRIEF, null);
+        }
+        return probe.read();
+      }
+
+      @Override
+      public void close() {
+        probe.close();
+      }
+    };
+  }
+
+  @Override
+  public Hold hold(String server) {
+    return real.hold(server);
+  }
+}
