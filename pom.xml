@@ -19,6 +19,9 @@
     <!-- A module that is published sets these to false. Its POM then has no parent. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Modules are built side by side, and some publish a file of another one. -->
+    <installAtEnd>true</installAtEnd>
+    <deployAtEnd>true</deployAtEnd>
   </properties>
 
   <build>

@@ -43,12 +43,16 @@
     <skipTests>${maven.test.skip}</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
     <skipITs>${skipTests}</skipITs>
+    <!-- the JVMs for the unit tests and for the integration tests of a module; each costs seconds to warm up -->
+    <unit.forks>1</unit.forks>
+    <it.forks>1</it.forks>
     <order>alphabetical</order>
     <skipLinters>false</skipLinters>
     <!-- WildFly and Open Liberty, which only long tests need -->
     <skipServers>true</skipServers>
     <!-- target/selaras-VERSION.tar.gz -->
     <release.skip>false</release.skip>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
 
     <!-- versions that several modules need; all others stand where they are used -->
     <payara.version>7.2026.11</payara.version>
@@ -57,8 +61,6 @@
     <surefire.version>3.6.1</surefire.version>
     <!-- of the toolchain, if Maven runs on an older JDK; see the profile newer-jdk -->
     <java.program>java</java.program>
-    <!-- 1.28 is the last that runs on JDK 17, where it cannot read "case ... when"; see the profile newer-jdk -->
-    <google-java-format.version>1.28.0</google-java-format.version>
   </properties>
 
   <dependencyManagement>
@@ -306,11 +308,10 @@
             <workingDirectory>${root}</workingDirectory>
             <!-- -Dtest=... names tests of some modules only -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-            <!-- some tests mostly wait, so two JVMs would not use two processors -->
-            <forkCount>3</forkCount>
-            <!-- One test measures the memory of locks. It needs the garbage collector of the nodes, and a full
-                 collection that leaves no garbage behind. -->
-            <argLine>${argLine} -XX:TieredStopAtLevel=1 -XX:MarkSweepDeadRatio=0</argLine>
+            <forkCount>${unit.forks}</forkCount>
+            <runOrder>${order}</runOrder>
+            <!-- One test measures the memory of locks. It needs a full collection that leaves no garbage behind. -->
+            <argLine>${argLine} @${root}/src/testkit/jvm.options -XX:MarkSweepDeadRatio=0</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -321,9 +322,8 @@
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <!-- the classes before they are shaded -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-            <!-- Most tests wait for servers, so two JVMs run at the same time. Each has its own nodes, which its test
-                 classes share. -->
-            <forkCount>2</forkCount>
+            <!-- each JVM has its own nodes, which its test classes share -->
+            <forkCount>${it.forks}</forkCount>
             <!-- any order works; a fixed one makes a failure repeatable -->
             <runOrder>${order}</runOrder>
             <argLine>${argLine} @${root}/src/testkit/jvm.options</argLine>
@@ -392,22 +392,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <inherited>false</inherited>
-        <configuration>
-          <java>
-            <includes>
-              <include>*/main/java/**/*.java</include>
-              <include>*/test/java/**/*.java</include>
-            </includes>
-            <googleJavaFormat>
-              <version>${google-java-format.version}</version>
-            </googleJavaFormat>
-          </java>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 
@@ -434,8 +418,13 @@
       </activation>
       <modules>
         <module>testkit</module>
+        <module>core/test</module>
         <module>acceptance</module>
       </modules>
+      <properties>
+        <!-- the profiles quick and long build it -->
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -453,7 +442,7 @@
         <skipUnitTests>true</skipUnitTests>
         <skipLinters>true</skipLinters>
         <skipServers>false</skipServers>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>
     </profile>
     <profile>
@@ -469,17 +458,19 @@
         <skipUnitTests>true</skipUnitTests>
         <skipLinters>true</skipLinters>
         <skipServers>false</skipServers>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
       </properties>
     </profile>
     <profile>
-      <!-- Error Prone checks each compilation. The others check all modules, at the start of mvn verify. -->
+      <!-- Error Prone checks each compilation; linters.xml has the others -->
       <id>linters</id>
       <activation>
         <property>
           <name>!quick</name>
         </property>
       </activation>
+      <modules>
+        <module>linters.xml</module>
+      </modules>
       <build>
         <plugins>
           <plugin>
@@ -495,6 +486,11 @@
                 <!-- javac runs too briefly for the second compiler to pay off. So does Maven: see .mvn/jvm.config. -->
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
+                <!-- these save a fifth of its processor time -->
+                <arg>-J-Xmn400m</arg>
+                <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
+                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                <arg>-J-XX:+UseTransparentHugePages</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -515,85 +511,6 @@
               </annotationProcessorPaths>
             </configuration>
           </plugin>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>check</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <configuration>
-                  <skip>${skipLinters}</skip>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <!-- contains ShellCheck, so that it need not be installed -->
-          <plugin>
-            <groupId>dev.dimlight</groupId>
-            <artifactId>shellcheck-maven-plugin</artifactId>
-            <version>0.5.1</version>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>check</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <configuration>
-                  <skip>${skipLinters}</skip>
-                  <binaryResolutionMethod>embedded</binaryResolutionMethod>
-                  <failBuildIfWarnings>true</failBuildIfWarnings>
-                  <args>
-                    <!-- also checks the files that a script includes -->
-                    <arg>--external-sources</arg>
-                    <arg>--check-sourced</arg>
-                  </args>
-                  <sourceDirs>
-                    <sourceDir>
-                      <directory>${root}</directory>
-                      <includes>
-                        <include>.ci/run</include>
-                        <include>jmeter/*.sh</include>
-                        <include>docker/*.sh</include>
-                        <include>payara/*.sh</include>
-                        <include>payara/release/*.sh</include>
-                        <include>src/cli/main/**/*.sh</include>
-                        <include>src/server/eslint/*.sh</include>
-                        <include>src/testkit/*.sh</include>
-                      </includes>
-                    </sourceDir>
-                  </sourceDirs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>eslint</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <skip>${skipLinters}</skip>
-                  <executable>bash</executable>
-                  <arguments>
-                    <argument>src/server/eslint/check.sh</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
         </plugins>
       </build>
     </profile>
@@ -603,8 +520,6 @@
         <jdk>[21,)</jdk>
       </activation>
       <properties>
-        <!-- 1.37.0 does not work with this version of Spotless -->
-        <google-java-format.version>1.36.1</google-java-format.version>
         <!-- the JDK that runs the build, since the one on the PATH may be older -->
         <java.program>${java.home}/bin/java</java.program>
       </properties>

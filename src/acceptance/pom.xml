@@ -16,6 +16,8 @@
     <wildfly.version>39.0.1.Final</wildfly.version>
     <openliberty.version>25.0.0.12</openliberty.version>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
+    <!-- most tests wait for servers -->
+    <it.forks>2</it.forks>
   </properties>
 
   <dependencies>

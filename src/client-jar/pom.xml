@@ -111,6 +111,18 @@
                   <file>${finished}/selaras-client-sources.jar</file>
                   <classifier>sources</classifier>
                 </artifact>
+              </artifacts>
+            </configuration>
+          </execution>
+          <execution>
+            <id>attach-javadoc</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>attach-artifact</goal>
+            </goals>
+            <configuration>
+              <skipAttach>${maven.javadoc.skip}</skipAttach>
+              <artifacts>
                 <artifact>
                   <file>${finished}/selaras-client-javadoc.jar</file>
                   <classifier>javadoc</classifier>

@@ -35,7 +35,8 @@ import selaras.store.Fence;
 
 /**
  * A benchmark of the time that a cache hit takes inside the JVM, for one thread and for two threads
- * that read the same keys. Run it with {@code mvn test -pl :selaras-core -am -Dtest=HitBenchmark}.
+ * that read the same keys. Run it with {@code mvn test -pl :selaras-core-tests -am
+ * -Dtest=HitBenchmark}.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

@@ -7,7 +7,7 @@ import selaras.cache.LruCache;
 
 /**
  * A benchmark of the hit rate of a Zipf workload, for exact LRU and for Caffeine, which also
- * considers how often a key is used. Run it with {@code mvn test -pl :selaras-core -am
+ * considers how often a key is used. Run it with {@code mvn test -pl :selaras-core-tests -am
  * -Dtest=HitRateBenchmark}.
  */
 final class HitRateBenchmark {

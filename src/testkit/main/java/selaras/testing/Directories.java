@@ -8,8 +8,8 @@ import java.util.Comparator;
 
 /** The directories in which tests keep their files. */
 public final class Directories {
-  /** The number of this JVM, since several JVMs run tests at the same time. */
-  static final int JVM = Integer.getInteger("selaras.jvm", 1);
+  /** The number of this JVM among those that run integration tests at the same time, or else 0. */
+  static final int JVM = Integer.getInteger("selaras.jvm", 0);
 
   private Directories() {}
 

@@ -18,19 +18,28 @@ import org.xml.sax.SAXException;
  */
 final class SlowestTests {
   private static final int SHOWN = 20;
+  private static final List<String> REPORTS =
+      List.of(
+          "target/surefire-reports",
+          "target/failsafe-reports",
+          "target/tests/surefire-reports",
+          "target/tests/failsafe-reports");
 
   private record Timed(String name, double seconds) {}
 
   private SlowestTests() {}
 
-  public static void main(String[] none)
-      throws IOException, ParserConfigurationException, SAXException {
+  public static void main(String[] none) throws IOException, ParserConfigurationException {
     DocumentBuilder parser = DocumentBuilderFactory.newInstance().newDocumentBuilder();
     List<Timed> all = new ArrayList<>();
-    for (String folder : List.of("target/surefire-reports", "target/failsafe-reports")) {
+    for (String folder : REPORTS) {
       for (Path report : Modules.files(folder)) {
         if (report.getFileName().toString().startsWith("TEST-")) {
-          read(parser.parse(report.toFile()).getDocumentElement(), all);
+          try {
+            read(parser.parse(report.toFile()).getDocumentElement(), all);
+          } catch (SAXException e) {
+            System.out.println(report + " is left out, since its module still writes it");
+          }
         }
       }
     }

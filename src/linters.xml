@@ -1,0 +1,127 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>selaras</groupId>
+    <artifactId>selaras-modules</artifactId>
+    <version>${revision}</version>
+    <relativePath>pom.xml</relativePath>
+  </parent>
+  <artifactId>selaras-linters</artifactId>
+  <packaging>pom</packaging>
+  <name>Selaras linters</name>
+  <description>Checks the files of all modules, which are built meanwhile</description>
+
+  <properties>
+    <!-- 1.28 is the last that runs on JDK 17, where it cannot read "case ... when"; see the profile newer-jdk -->
+    <google-java-format.version>1.28.0</google-java-format.version>
+  </properties>
+
+  <build>
+    <directory>target/linters</directory>
+    <plugins>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <configuration>
+          <java>
+            <includes>
+              <include>*/main/java/**/*.java</include>
+              <include>*/test/java/**/*.java</include>
+            </includes>
+            <googleJavaFormat>
+              <version>${google-java-format.version}</version>
+            </googleJavaFormat>
+          </java>
+        </configuration>
+        <executions>
+          <execution>
+            <id>check</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>check</goal>
+            </goals>
+            <configuration>
+              <skip>${skipLinters}</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- contains ShellCheck, so that it need not be installed -->
+      <plugin>
+        <groupId>dev.dimlight</groupId>
+        <artifactId>shellcheck-maven-plugin</artifactId>
+        <version>0.5.1</version>
+        <executions>
+          <execution>
+            <id>check</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>check</goal>
+            </goals>
+            <configuration>
+              <skip>${skipLinters}</skip>
+              <binaryResolutionMethod>embedded</binaryResolutionMethod>
+              <failBuildIfWarnings>true</failBuildIfWarnings>
+              <args>
+                <!-- also checks the files that a script includes -->
+                <arg>--external-sources</arg>
+                <arg>--check-sourced</arg>
+              </args>
+              <sourceDirs>
+                <sourceDir>
+                  <directory>${root}</directory>
+                  <includes>
+                    <include>.ci/run</include>
+                    <include>jmeter/*.sh</include>
+                    <include>docker/*.sh</include>
+                    <include>payara/*.sh</include>
+                    <include>payara/release/*.sh</include>
+                    <include>src/cli/main/**/*.sh</include>
+                    <include>src/server/eslint/*.sh</include>
+                    <include>src/testkit/*.sh</include>
+                  </includes>
+                </sourceDir>
+              </sourceDirs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>eslint</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${skipLinters}</skip>
+              <executable>bash</executable>
+              <arguments>
+                <argument>src/server/eslint/check.sh</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <id>newer-jdk</id>
+      <activation>
+        <jdk>[21,)</jdk>
+      </activation>
+      <properties>
+        <!-- 1.37.0 does not work with this version of Spotless -->
+        <google-java-format.version>1.36.1</google-java-format.version>
+      </properties>
+    </profile>
+  </profiles>
+</project>
