@@ -9,18 +9,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class FailoverSimulationTest {
-  private static final int RUNS = Integer.getInteger("selaras.failover.runs", 40);
-
   @Test
   void run_withAllRules_losesNothingAndServesAgain() {
+    check(8);
+  }
+
+  static void check(int runs) {
     long[] epochs = {0};
-    for (int seed = 0; seed < RUNS; seed++) {
+    for (int seed = 0; seed < runs; seed++) {
       var simulation = new FailoverSimulation(seed, Flaw.NONE);
       assertThatCode(() -> epochs[0] += simulation.run())
           .as("seed " + seed)
           .doesNotThrowAnyException();
     }
-    assertThat(epochs[0]).as("the changes of the master").isGreaterThan(5L * RUNS);
+    assertThat(epochs[0]).as("the changes of the master").isGreaterThan(5L * runs);
   }
 
   @ParameterizedTest

@@ -8,9 +8,9 @@ enum Flaw {
   /** The master's count of its replicas is always trusted. */
   COUNT_TRUSTED,
   /** A replica seems to have on disk what it has in memory. */
-  CONFIRMS_FROM_MEMORY,
+  CONFIRMS_FROM_MEMORY(7),
   /** A server that was the master starts as one again. */
-  STARTS_AS_MASTER,
+  STARTS_AS_MASTER(5),
   /** Round trips do not raise the position. */
   POSITION_STANDS,
   /** Positions are read from servers that still follow their master. */
@@ -20,7 +20,7 @@ enum Flaw {
   /** An election sees the counters of the servers, as if their data had no epochs. */
   NO_EPOCHS,
   /** An empty server votes. */
-  EMPTY_VOTES,
+  EMPTY_VOTES(6),
   /** A server with an old disk votes. */
   NO_FLOORS,
   /** A new hold leaves the earlier ones open. */
@@ -28,7 +28,7 @@ enum Flaw {
   /** A leader steers without reading the log after it has taken a hold. */
   LOG_NOT_READ(63),
   /** The log accepts a record that was made from an outdated one. */
-  OUTDATED_WRITES,
+  OUTDATED_WRITES(15),
   /** New voters need no data. */
   VOTERS_NOT_FILLED;
 
