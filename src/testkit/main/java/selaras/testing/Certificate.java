@@ -7,12 +7,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.Key;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -25,6 +24,7 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public record Certificate(Path pem, Path key, Path own, Path trusted) {
   public static final String PASSWORD = "keystore-secret";
+  private static final String ALIAS = "redis";
 
   public static Certificate in(Path directory) {
     var made =
@@ -33,21 +33,26 @@ public record Certificate(Path pem, Path key, Path own, Path trusted) {
             directory.resolve("key.pem"),
             directory.resolve("own.p12"),
             directory.resolve("trusted.p12"));
-    keytool(made.own, "-genkeypair", "-keyalg", "EC", "-dname", "CN=r", "-ext", "san=ip:127.0.0.1");
-    keytool(made.own, "-exportcert", "-rfc", "-file", made.pem.toString());
-    keytool(made.trusted, "-importcert", "-noprompt", "-file", made.pem.toString());
-    made.exportKey();
+    try {
+      made.generate();
+      made.export();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
     return made;
   }
 
   /** Returns a TLS context that trusts only this certificate. */
   public SSLContext trusting() {
-    try (var in = Files.newInputStream(trusted)) {
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(in, PASSWORD.toCharArray());
+    try {
       TrustManagerFactory trust =
           TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(store);
+      trust.init(KeyStore.getInstance(trusted.toFile(), PASSWORD.toCharArray()));
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(null, trust.getTrustManagers(), null);
       return context;
@@ -58,42 +63,36 @@ public record Certificate(Path pem, Path key, Path own, Path trusted) {
     }
   }
 
-  private static void keytool(Path store, String... command) {
-    List<String> all = new ArrayList<>();
-    all.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-    all.addAll(List.of(command));
-    all.addAll(List.of("-alias", "redis", "-keystore", store.toString(), "-storetype", "PKCS12"));
-    all.addAll(List.of("-storepass", PASSWORD));
-    try {
-      Process process =
-          new ProcessBuilder(all)
-              .redirectErrorStream(true)
-              .redirectOutput(store.resolveSibling("keytool.log").toFile())
-              .start();
-      if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
-        throw new IllegalStateException("keytool failed: " + all);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
+  /** The JDK has no API that issues certificates. */
+  private void generate() throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+    Processes.jvmOptions().forEach(option -> command.add("-J" + option));
+    command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=r", "-alias", ALIAS));
+    command.addAll(List.of("-ext", "san=ip:127.0.0.1", "-storetype", "PKCS12"));
+    command.addAll(List.of("-keystore", own.toString(), "-storepass", PASSWORD));
+    String output = Processes.output(new ProcessBuilder(command), Duration.ofMinutes(1));
+    if (!Files.exists(own) || output.contains("keytool error")) {
+      throw new IllegalStateException("keytool failed: " + output);
     }
   }
 
-  private void exportKey() {
-    try (var in = Files.newInputStream(own)) {
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(in, PASSWORD.toCharArray());
-      Key secret = store.getKey("redis", PASSWORD.toCharArray());
-      String text =
-          Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(secret.getEncoded());
-      Files.writeString(
-          key, "-----BEGIN PRIVATE KEY-----\n" + text + "\n-----END PRIVATE KEY-----\n", US_ASCII);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e);
+  private void export() throws IOException, GeneralSecurityException {
+    char[] password = PASSWORD.toCharArray();
+    KeyStore pair = KeyStore.getInstance(own.toFile(), password);
+    writePem(key, "PRIVATE KEY", pair.getKey(ALIAS, password).getEncoded());
+    writePem(pem, "CERTIFICATE", pair.getCertificate(ALIAS).getEncoded());
+    KeyStore trust = KeyStore.getInstance("PKCS12");
+    trust.load(null, password);
+    trust.setCertificateEntry(ALIAS, pair.getCertificate(ALIAS));
+    try (var out = Files.newOutputStream(trusted)) {
+      trust.store(out, password);
     }
+  }
+
+  private static void writePem(Path file, String label, byte[] content) throws IOException {
+    String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
+    String form = "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n";
+    Files.writeString(file, form.formatted(label, text), US_ASCII);
   }
 }
