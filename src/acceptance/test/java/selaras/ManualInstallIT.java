@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import selaras.testing.Ports;
 import selaras.testing.Processes;
 import selaras.testing.RealRedis;
+import selaras.testing.ServerProcess;
 
 /**
  * Installs three nodes, restores their locks, upgrades them, turns on TLS, adds a node and removes
@@ -27,10 +28,7 @@ final class ManualInstallIT {
   private static final ManualPage SECURITY = ManualPage.of(Path.of("docs", "security.md"));
   private static final ManualPage HELP = ManualPage.of(Path.of("docs", "troubleshooting.md"));
 
-  /**
-   * Functions in place of systemd, which start and stop all nodes. The first start of a release
-   * creates its class archive.
-   */
+  /** Functions in place of systemd, which start and stop all nodes. */
   private static final String FUNCTIONS =
       """
       set -euo pipefail
@@ -41,7 +39,6 @@ final class ManualInstallIT {
           "${@:2}" selaras/bin/selaras >>node-$1.log 2>&1 &
       }
       start() {
-        selaras/bin/selaras prepare >/dev/null
         for n in 1 2 3; do run $n "$@"; done
         for node in 10.0.0.11:8001 10.0.0.12:8001 10.0.0.13:8001; do
           until curl -fso /dev/null $node/health/ready; do sleep 1; done
@@ -170,8 +167,8 @@ final class ManualInstallIT {
       String text = script.replace("redis://10.0.0.9:6379", "" + redis.uri());
       ProcessBuilder shell = new ProcessBuilder("bash", "-c", text).directory(directory.toFile());
       Map<String, String> environment = shell.environment();
-      environment.put("JAVA_HOME", System.getProperty("java.home"));
-      environment.put("JAVA_OPTS", String.join(" ", Processes.jvmOptions()));
+      environment.putAll(ServerProcess.sharedServer()); // ReleaseIT runs the release's own
+      environment.put("SELARAS_WAR", "" + directory.resolve("selaras/server/selaras"));
       environment.put("FIRST_PORT", "" + port);
       return Processes.output(shell, TIMEOUT);
     }

@@ -1,6 +1,5 @@
 package selaras.compatibility;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,11 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,10 +20,9 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.ManualPage;
 import selaras.client.HeldLock;
-import selaras.client.Options;
 import selaras.client.Selaras;
-import selaras.client.exceptions.SelarasException;
 import selaras.launcher.InstalledMachine;
+import selaras.launcher.Numbers;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
 import selaras.testing.Ports;
@@ -36,7 +31,8 @@ import selaras.testing.ServerProcess;
 
 /**
  * Installs three machines with release 0.4 and its sentinels. Then it upgrades them and moves them
- * as the manual says, while programs send messages and hold a lock.
+ * as the manual says, while programs send messages and hold a lock. The release runs on the server
+ * and the libraries of this build; {@link RollingUpgradeIT} runs it on its own.
  */
 @Tag("long")
 @EnabledOnOs(OS.LINUX) // other systems have only one loopback address
@@ -48,8 +44,7 @@ final class LeaveSentinelsIT {
 
   private final int port = Ports.free(5);
   private final List<SystemdMachine> machines = new ArrayList<>();
-  private final AtomicInteger numbers = new AtomicInteger();
-  private final Set<Integer> sent = ConcurrentHashMap.newKeySet();
+  private final Numbers numbers = new Numbers();
   private volatile boolean isSending = true;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -72,6 +67,7 @@ final class LeaveSentinelsIT {
       var machine = new SystemdMachine(directory.resolve("" + n), cluster.resolve("node-" + n));
       machines.add(machine);
       ProcessBuilder script = ServerProcess.nodeScript().command(release + "/bin/selaras");
+      script.environment().put("SELARAS_WAR", "" + release.resolve("server/selaras"));
       machine.installRelease(script);
       String unit = "systemd/selaras.service";
       machine.copy(release.resolve(unit), "opt/selaras/" + unit);
@@ -86,7 +82,6 @@ final class LeaveSentinelsIT {
     if (!Files.exists(release)) {
       assertThat(run(build, "payara/release/assemble.sh 0.4.0")).doesNotContain("error");
     }
-    run(release, "bin/selaras prepare");
     return release;
   }
 
@@ -113,12 +108,7 @@ final class LeaveSentinelsIT {
         upgradeAndMove();
       }
 
-      Set<Integer> received = ConcurrentHashMap.newKeySet();
-      rival.listen("numbers", 8, Integer.class, received::add);
-      Eventually.holds(
-          () -> "lost are " + sent.stream().filter(n -> !received.contains(n)).toList(),
-          PATIENCE,
-          () -> received.containsAll(sent));
+      numbers.receiveAll(rival);
       assertThat(lock.isHeld()).isTrue();
       assertThat(rival.tryLock("kept")).isEmpty();
     }
@@ -131,16 +121,16 @@ final class LeaveSentinelsIT {
 
   private void upgradeAndMove() throws Exception {
     try {
-      awaitMessages();
+      numbers.awaitMore();
       for (SystemdMachine machine : machines) {
         upgrade(machine);
       }
-      awaitMessages();
+      numbers.awaitMore();
       String move = OPERATIONS.code("bin/leave-sentinels").replace("/opt/", "opt/");
       assertThat(machines.getFirst().run(move)).contains("error: the sentinel at");
       // the first replica falls behind, so the nodes have to tell the servers apart
       machines.get(1).run("systemctl stop selaras-redis");
-      awaitMessages();
+      numbers.awaitMore();
       for (SystemdMachine machine : machines) {
         machine.run(OPERATIONS.code("disable --now selaras-sentinel"));
       }
@@ -148,7 +138,7 @@ final class LeaveSentinelsIT {
         assertThat(machine.run(move)).contains("This machine is done");
       }
       awaitAllMachines();
-      awaitMessages();
+      numbers.awaitMore();
     } finally {
       isSending = false;
     }
@@ -166,32 +156,13 @@ final class LeaveSentinelsIT {
     assertThat(machines.getFirst().run(WAIT_READY)).contains("all nodes are ready");
   }
 
-  private void awaitMessages() {
-    int goal = sent.size() + 100;
-    Eventually.holds(
-        () -> "more than " + sent.size() + " messages are sent",
-        PATIENCE,
-        () -> sent.size() >= goal);
-  }
-
   private Selaras connect() throws Exception {
-    return Selaras.connect(
-        HOSTS.stream().map(it -> "https://" + it + ":" + (port + 1)).collect(joining(",")),
-        Options.defaults()
-            .withToken(Files.readString(cluster.resolve("app.token")).strip())
-            .withAuthority(cluster.resolve("ca.crt"))
-            .withLease(Duration.ofHours(1)));
+    return Numbers.connect(HOSTS, port + 1, cluster);
   }
 
   private void send(Selaras program) {
     while (isSending) {
-      int number = numbers.incrementAndGet();
-      try {
-        program.send("numbers", number);
-        sent.add(number);
-      } catch (SelarasException e) {
-        System.out.println("message " + number + " was not acknowledged: " + e.getMessage());
-      }
+      numbers.sendNext(program);
       Pause.of(Duration.ofMillis(40));
     }
   }

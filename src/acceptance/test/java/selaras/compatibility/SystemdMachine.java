@@ -82,19 +82,20 @@ final class SystemdMachine {
 
   /** Makes the command {@code selaras} of this machine run the script of a release. */
   void installRelease(ProcessBuilder script) throws IOException {
+    String variables =
+        script.environment().entrySet().stream()
+            .filter(variable -> variable.getKey().matches("SELARAS_.*|JAVA_OPTS"))
+            .map(variable -> "'" + variable + "'")
+            .collect(joining(" "));
     write(
         "opt/selaras/bin/selaras",
         """
         #!/bin/sh
         export SELARAS_CONF=${SELARAS_CONF:-%1$s/opt/selaras/conf/selaras.conf}
-        export SELARAS_DATA=%1$s/var/lib/selaras JAVA_OPTS='%2$s'
-        cd '%3$s' && exec %4$s "$@"
+        export SELARAS_DATA=%1$s/var/lib/selaras %2$s
+        exec '%3$s' "$@"
         """
-            .formatted(
-                root,
-                script.environment().getOrDefault("JAVA_OPTS", ""),
-                Path.of("").toAbsolutePath(),
-                script.command().stream().map(word -> "'" + word + "'").collect(joining(" "))));
+            .formatted(root, variables, Path.of(script.command().getFirst()).toAbsolutePath()));
   }
 
   /** Runs commands as root would, and returns their output. */

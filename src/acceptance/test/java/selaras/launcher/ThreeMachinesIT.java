@@ -5,18 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.ConnectException;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.IntConsumer;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import selaras.client.HeldLock;
-import selaras.client.Options;
 import selaras.client.Selaras;
 import selaras.client.exceptions.SelarasException;
 import selaras.testing.Eventually;
@@ -52,7 +48,7 @@ final class ThreeMachinesIT {
 
   private final int port = Ports.free(4);
   private final List<InstalledMachine> machines = new ArrayList<>();
-  private final Set<Integer> sent = ConcurrentHashMap.newKeySet();
+  private final Numbers numbers = new Numbers();
   private final Map<String, HeldLock> locks = new ConcurrentHashMap<>();
   private volatile boolean isCalling = true;
 
@@ -102,17 +98,12 @@ final class ThreeMachinesIT {
     try (Selaras program = connect();
         Selaras rival = connect()) {
       try (ExecutorService callers = Executors.newCachedThreadPool()) {
-        callers.execute(() -> repeat(Duration.ofMillis(5), n -> send(program, n)));
+        callers.execute(() -> repeat(Duration.ofMillis(5), n -> numbers.sendNext(program)));
         callers.execute(() -> repeat(Duration.ofMillis(200), n -> lock(program, "lock-" + n)));
         switchMachinesOff();
       }
 
-      Set<Integer> received = ConcurrentHashMap.newKeySet();
-      rival.listen("numbers", 8, Integer.class, received::add);
-      Eventually.holds(
-          () -> "lost are " + sent.stream().filter(n -> !received.contains(n)).toList(),
-          PATIENCE,
-          () -> received.containsAll(sent));
+      numbers.receiveAll(rival);
       locks.forEach(
           (name, lock) -> {
             assertThat(lock.isHeld()).as(name).isTrue();
@@ -156,23 +147,16 @@ final class ThreeMachinesIT {
   }
 
   private void awaitProgress() {
-    int messages = sent.size() + 100;
     int held = locks.size() + 5;
+    numbers.awaitMore();
     Eventually.holds(
-        () -> "more calls succeed after " + sent.size() + " messages, " + locks.size() + " locks",
+        () -> "more than " + locks.size() + " locks are taken",
         PATIENCE,
-        () -> sent.size() >= messages && locks.size() >= held);
+        () -> locks.size() >= held);
   }
 
   private Selaras connect() throws Exception {
-    return Selaras.connect(
-        HOSTS.stream()
-            .map(it -> "https://" + it + ":" + (port + 1))
-            .collect(Collectors.joining(",")),
-        Options.defaults()
-            .withToken(Files.readString(cluster.resolve("app.token")).strip())
-            .withAuthority(cluster.resolve("ca.crt"))
-            .withLease(Duration.ofHours(1)));
+    return Numbers.connect(HOSTS, port + 1, cluster);
   }
 
   private void repeat(Duration pause, IntConsumer call) {
@@ -184,11 +168,6 @@ final class ThreeMachinesIT {
       }
       Pause.of(pause);
     }
-  }
-
-  private void send(Selaras program, int number) {
-    program.send("numbers", number);
-    sent.add(number);
   }
 
   private void lock(Selaras program, String name) {

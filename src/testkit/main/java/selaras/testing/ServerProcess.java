@@ -3,6 +3,7 @@ package selaras.testing;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The command line for a Payara Micro server with the applications of a test. The server runs from
@@ -32,17 +33,24 @@ public final class ServerProcess {
 
   /** Returns the script that the release has as {@code bin/selaras}, with the shared server. */
   public static ProcessBuilder nodeScript(String... arguments) {
-    String script =
-        """
-        export SELARAS_SERVER=$0 SELARAS_WAR=$(echo "$0"/war-*/selaras)
-        SELARAS_LIBRARIES=$(cat "${SELARAS_WAR%/*}/libraries") exec payara/selaras.sh "$@"
-        """;
-    List<String> command = new ArrayList<>(List.of("bash", "-c", script, "" + SharedServer.app()));
+    List<String> command = new ArrayList<>(List.of("payara/selaras.sh"));
     command.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().keySet().retainAll(List.of("PATH", "HOME"));
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    builder.environment().put("JAVA_OPTS", String.join(" ", Processes.jvmOptions()));
+    builder.environment().putAll(sharedServer());
+    builder.environment().put("SELARAS_WAR", "" + SharedServer.war());
     return builder;
+  }
+
+  /**
+   * Returns the variables with which the script of any release runs its application on the shared
+   * server. That saves the minute in which the release would write a class archive of its own.
+   */
+  public static Map<String, String> sharedServer() {
+    return Map.of(
+        "SELARAS_SERVER", "" + SharedServer.app(),
+        "SELARAS_LIBRARIES", SharedServer.libraries(),
+        "JAVA_HOME", System.getProperty("java.home"),
+        "JAVA_OPTS", String.join(" ", Processes.jvmOptions()));
   }
 }

@@ -43,6 +43,28 @@ final class SharedServer {
     }
   }
 
+  /** Returns the unpacked WAR, without the libraries of others. */
+  static Path war() {
+    try (Stream<Path> files = Files.list(app())) {
+      return files
+          .filter(file -> file.getFileName().toString().startsWith("war-"))
+          .findFirst()
+          .orElseThrow()
+          .resolve("selaras");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the name of the server's directory with the libraries of the WAR. */
+  static String libraries() {
+    try {
+      return Files.readString(war().resolveSibling("libraries")).strip();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** Makes the cluster with this state directory run from the shared server. */
   static void linkInto(Path home) {
     app();
