@@ -23,6 +23,7 @@ final class FilterPolicy {
   private final Machine machine;
 
   private final boolean readsBody;
+  private final boolean asksForExistence;
 
   /**
    * Compiles a policy, or throws an {@link SnsException}.
@@ -39,11 +40,13 @@ final class FilterPolicy {
     if (combinations(policy, 1) > MAX_COMBINATIONS) {
       throw refused("Filter policy is too complex");
     }
-    machine = policy.isEmpty() ? null : compile(policy);
+    Machine asWritten = policy.isEmpty() ? null : compile(policy);
     if (!readsBody && isNested(policy)) {
       throw SnsException.invalid(
           "Filter policy scope MessageAttributes does not support nested filter policy");
     }
+    asksForExistence = Existence.rewrite(policy);
+    machine = asksForExistence ? compile(policy) : asWritten;
   }
 
   private static Machine compile(ObjectNode policy) {
@@ -108,7 +111,13 @@ final class FilterPolicy {
     if (machine == null) {
       return true;
     }
+    if (!readsBody && message.attributes().isEmpty()) {
+      return false; // in SNS, even for "exists": false
+    }
     JsonNode event = readsBody ? SnsJson.parse(message.body()) : event(message.attributes());
+    if (asksForExistence) {
+      Existence.mark(event);
+    }
     return event.isObject() && !machine.rulesForJSONEvent(event).isEmpty();
   }
 
@@ -125,10 +134,12 @@ final class FilterPolicy {
     return event;
   }
 
+  /** A value that is none of its type, which other clients can send, counts as a string. */
   private static void put(ObjectNode event, String name, String type, String text) {
-    if (type.equals("String.Array") && SnsJson.parse(text) instanceof ArrayNode array) {
+    boolean isArray = type.equals("String.Array") || type.equals(SnsMessageAttributes.NUMBERS);
+    if (isArray && SnsJson.parse(text) instanceof ArrayNode array) {
       event.set(name, array);
-    } else if (type.startsWith("Number")) {
+    } else if (type.startsWith("Number") && SnsMessageAttributes.isNumber(text)) {
       event.put(name, Double.parseDouble(text));
     } else {
       event.put(name, text);

@@ -21,8 +21,9 @@ import selaras.web.sqs.SqsMessage;
  * stores a message of SQS, so subscribers that know nothing of SNS can read it.
  *
  * @param bytes the size that the limit of SNS applies to
+ * @param hasNumberArrays whether it has attributes at which a filter of release 0.4 would stop
  */
-record Publication(NewMessage message, int bytes) {
+record Publication(NewMessage message, int bytes, boolean hasNumberArrays) {
   static final int MAX_BYTES = 262_144;
 
   /** The property that has the subject. */
@@ -51,12 +52,15 @@ record Publication(NewMessage message, int bytes) {
     Optional<String> dedupId = id(request, "MessageDeduplicationId");
     requireIds(topic, group, dedupId);
 
+    JsonObject arrays = attributes.numberArrays();
+    JsonObject others = attributes.json().deepCopy();
+    others.keySet().removeAll(arrays.keySet());
     Map<String, MessageProperty> properties =
-        new LinkedHashMap<>(AttributeProperties.properties(attributes.json()));
+        new LinkedHashMap<>(AttributeProperties.properties(others));
     subject.ifPresent(it -> properties.put(SUBJECT, MessageProperty.string(it)));
     NewMessage message =
         new NewMessage(
-            new SqsMessage(body, new JsonObject(), system(traceHeader), dedupId.orElse("")).json(),
+            new SqsMessage(body, arrays, system(traceHeader), dedupId.orElse("")).json(),
             group,
             Duration.ZERO,
             topic.arn().isFifo() ? dedupId.or(() -> Optional.of(Sha256.of(body))) : dedupId,
@@ -65,7 +69,8 @@ record Publication(NewMessage message, int bytes) {
             Optional.empty(),
             properties,
             MessageTerms.DEFAULT);
-    return new Publication(message, text.getBytes(UTF_8).length + attributes.bytes());
+    return new Publication(
+        message, text.getBytes(UTF_8).length + attributes.bytes(), !arrays.isEmpty());
   }
 
   /** Returns the text for queues from a message that may have one for each protocol. */

@@ -2,6 +2,8 @@ package selaras.web.sns;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.google.gson.JsonObject;
 import java.util.Base64;
 import java.util.Optional;
@@ -17,8 +19,14 @@ import selaras.queue.property.PropertyType;
  * @param bytes the size that counts towards the limit of a message: names, types and values
  */
 record SnsMessageAttributes(JsonObject json, int bytes) {
+  /** The type of a JSON array of numbers. */
+  static final String NUMBERS = "Number.Array";
+
   /** One property is left for the subject. */
   private static final int MAX_COUNT = MessageProperty.MAX_PER_MESSAGE - 1;
+
+  /** So many attributes can be stored with the body. */
+  private static final int MAX_NUMBER_ARRAYS = 10;
 
   private static final int MAX_NAME_CHARS = 256;
   private static final Pattern NOT_IN_NAME = Pattern.compile("[^A-Za-z0-9_.-]");
@@ -89,10 +97,36 @@ record SnsMessageAttributes(JsonObject json, int bytes) {
           "must contain non-empty message attribute value for message attribute type '%s'."
               .formatted(type));
     }
-    if (type.startsWith("Number") && MessageProperty.of(PropertyType.NUMBER, text, "").isEmpty()) {
+    if (type.startsWith("Number") && !isNumber(text) && !areNumbers(type, text)) {
       throw refused("Could not cast message attribute '" + name + "' value to number.");
     }
     return text;
+  }
+
+  static boolean isNumber(String text) {
+    return MessageProperty.of(PropertyType.NUMBER, text, "").isPresent();
+  }
+
+  private static boolean areNumbers(String type, String text) {
+    return type.equals(NUMBERS)
+        && SnsJson.parse(text) instanceof ArrayNode array
+        && array.valueStream().allMatch(JsonNode::isNumber);
+  }
+
+  /** Returns the attributes that are arrays of numbers, which no property can be. */
+  JsonObject numberArrays() {
+    JsonObject arrays = new JsonObject();
+    for (String name : json.keySet()) {
+      JsonObject attribute = json.getAsJsonObject(name);
+      if (attribute.get("DataType").getAsString().equals(NUMBERS)
+          && !isNumber(attribute.get("StringValue").getAsString())) {
+        arrays.add(name, attribute);
+      }
+    }
+    if (arrays.size() > MAX_NUMBER_ARRAYS) {
+      throw refused("A message can have at most 10 attributes of the type " + NUMBERS + ".");
+    }
+    return arrays;
   }
 
   private static int valueBytes(String name, String field, String value) {

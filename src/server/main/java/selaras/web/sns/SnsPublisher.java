@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 import selaras.queue.NewMessage;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
+import selaras.store.UpgradeGate;
+import selaras.store.UpgradeLevel;
 import selaras.topic.Topics;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
@@ -25,6 +27,7 @@ public class SnsPublisher {
 
   @Inject private Topics topics;
   @Inject private SnsTopics snsTopics;
+  @Inject private UpgradeGate upgrade;
 
   CompletableFuture<JsonAnswer> publish(SnsCall call) {
     TopicAttributes topic = snsTopics.find(targetOf(call));
@@ -107,6 +110,9 @@ public class SnsPublisher {
 
   private CompletableFuture<List<ProduceOutcome>> store(
       SnsCall call, TopicArn topic, List<Publication> publications) {
+    if (publications.stream().anyMatch(Publication::hasNumberArrays)) {
+      upgrade.require(UpgradeLevel.RELEASE_0_5, "arrays of numbers");
+    }
     List<NewMessage> messages = publications.stream().map(Publication::message).toList();
     return topics.publish(
         topic.name(), new Produce(messages, Optional.empty(), Optional.empty(), call.owner()));

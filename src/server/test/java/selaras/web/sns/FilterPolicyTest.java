@@ -37,6 +37,18 @@ final class FilterPolicyTest {
           {"a.b":["x"]}                            | {"a":{"b":"x"}}              | true
           {"a":{"b":["x"]}}                        | {"a.b":"x"}                  | true
           {"a":[{"exists":true}]}                  | {"a":[]}                     | false
+          {"a":[{"exists":true}]}                  | {"a":null}                   | false
+          {"a":[{"exists":true}]}                  | {"a":""}                     | false
+          {"a":[{"exists":true}]}                  | {"a":{"b":1}}                | false
+          {"a":[{"exists":true}]}                  | {"a":false}                  | true
+          {"a":[{"exists":true}]}                  | {"a":[null,[0]]}             | true
+          {"a":[{"exists":true},null]}             | {"a":null}                   | true
+          {"a":[{"exists":true},{"exists":false}]} | {"b":1}                      | true
+          {"a":{"b":[{"exists":true}]}}            | {"a":[{"b":""},{"b":"x"}]}   | true
+          {"a.b":[{"exists":true}]}                | {"a":{"b":"x"}}              | true
+          {"$or":[{"a":[{"exists":true}]},{"a":[{"anything-but":""}]}]} | {"a":""} | false
+          {"$or":[{"a":[{"exists":true}]},{"b":[1]}]} | {"a":"x"}                 | true
+          {"a":[{"exists":false}]}                 | {"a":null}                   | false
           {"a":[{"exists":false}]}                 | {"b":1}                      | true
           {"a":[{"exists":false}]}                 | {}                           | true
           {"a":[{"prefix":"or"}]}                  | {"a":"order"}                | true
@@ -70,6 +82,12 @@ final class FilterPolicyTest {
           [12]                   | Number.java.lang.Integer | 12        | true
           [1200]                 | Number                   | +1.2e3    | true
           [{"numeric":[">",0]}]  | Number                   | NaN       | false
+          [12]                   | Number                   | 12,50     | false
+          ["12,50"]              | Number                   | 12,50     | true
+          [50]                   | Number.Array             | [100, 50] | true
+          [{"anything-but":100}] | Number.Array             | [100]     | false
+          [{"exists":true}]      | String                   | x         | true
+          [{"exists":false}]     | Binary                   | AQ==      | true
           ["y"]                  | String.Array             | ["x","y"] | true
           [2]                    | String.Array             | [1,2]     | true
           ["y"]                  | String                   | ["x","y"] | false
@@ -112,6 +130,13 @@ final class FilterPolicyTest {
   void create_badPolicy_isRefusedWithTheTextOfSns(String policy, String why) {
     assertThatThrownBy(() -> new FilterPolicy(policy, true))
         .hasMessageStartingWith("Invalid parameter: FilterPolicy: " + why);
+  }
+
+  @Test
+  void accepts_messageWithoutAttributes_onlyWithoutAPolicy() {
+    assertThat(new FilterPolicy("{\"a\":[{\"exists\":false}]}", false).accepts(body("m")))
+        .isFalse();
+    assertThat(new FilterPolicy("{}", false).accepts(body("m"))).isTrue();
   }
 
   @Test

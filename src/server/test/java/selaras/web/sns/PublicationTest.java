@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import selaras.access.Sha256;
+import selaras.queue.Message;
 import selaras.queue.NewMessage;
+import selaras.web.sqs.SqsMessage;
 
 final class PublicationTest {
   private static final TopicAttributes STANDARD = new TopicAttributes(Forms.TOPIC, Map.of());
@@ -50,6 +52,8 @@ final class PublicationTest {
           a    | DataType=Binary  | StringValue=x    | with type 'Binary' must use field 'Binary'.
           a    | DataType=Binary  | BinaryValue=?    | must contain a value in Base64.
           a    | DataType=Number  | StringValue=x    | Could not cast message attribute 'a'
+          a    | DataType=Number.Array | StringValue=[null] | Could not cast message attribute 'a'
+          a    | DataType=Number  | StringValue=[1]  | Could not cast message attribute 'a'
           a    | DataType=Strings | StringValue=x    | has an invalid message attribute type
           a    | DataType=String. | StringValue=x    | has an invalid message attribute type
           a    | Other=String     | StringValue=x    | null at 'messageAttributes.a.member.dataType'
@@ -65,6 +69,27 @@ final class PublicationTest {
     };
 
     assertThatThrownBy(() -> read(STANDARD, parameters)).hasMessageContaining(why);
+  }
+
+  @Test
+  void of_arrayOfNumbers_isReadBackAsItWasSent() {
+    Publication publication =
+        read(
+            STANDARD,
+            "Message=m",
+            ENTRY + "Name=a",
+            ENTRY + "Value.DataType=Number.Array",
+            ENTRY + "Value.StringValue=[100, 50]");
+    NewMessage stored = publication.message();
+
+    SqsMessage read =
+        SqsMessage.of(
+            new Message("0-1-a", stored.body(), stored.key(), stored.trace(), stored.properties()));
+
+    assertThat(publication.hasNumberArrays()).isTrue();
+    assertThat(read.body()).isEqualTo("m");
+    assertThat(read.attributes().get("a"))
+        .hasToString("{\"StringValue\":\"[100, 50]\",\"DataType\":\"Number.Array\"}");
   }
 
   @Test
