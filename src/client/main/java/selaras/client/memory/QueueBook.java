@@ -67,8 +67,24 @@ final class QueueBook {
     terms = changed;
   }
 
-  /** Throws the {@link Refusal} that {@link #store} would throw. */
+  QueueTerms terms() {
+    return terms;
+  }
+
+  private boolean isFull() {
+    return messages.size() + dead.size() >= terms.limits().depth();
+  }
+
+  void requireRoom() {
+    if (isFull()) {
+      String detail = "at most " + terms.limits().depth() + " messages in the queue";
+      throw new Refusal(429, "queue full", detail);
+    }
+  }
+
+  /** Throws a {@link Refusal} if this queue does not take the message now. */
   void check(CallArguments call, long now) {
+    requireRoom();
     var unused = new StoredMessage(call, terms, lastSequence + 1, now);
   }
 
@@ -99,12 +115,35 @@ final class QueueBook {
 
   private void add(StoredMessage message) {
     lastSequence++;
+    sameKey(message)
+        .forEach(it -> message.waitsSince = Math.max(message.waitsSince, it.waitsSince));
     messages.put(message.id, message);
     hasPriorities |= message.priority != MessageOptions.DEFAULT_PRIORITY;
     hasExpiries |= message.expires < Long.MAX_VALUE;
     if (message.due > 0) {
       unavailable.add(message);
     }
+  }
+
+  /** Returns the messages that wait behind or before this one, if the retention depends on that. */
+  private Stream<StoredMessage> sameKey(StoredMessage message) {
+    return terms.retentionMillis() > 0 && terms.byKey() && message.key.isPresent()
+        ? messages.values().stream().filter(it -> it.key.equals(message.key))
+        : Stream.empty();
+  }
+
+  private void restartRetention(StoredMessage message, long time) {
+    Stream.concat(Stream.of(message), sameKey(message))
+        .forEach(it -> it.waitsSince = Math.max(it.waitsSince, time));
+  }
+
+  /** Moves dead letters to another queue while that has room. Returns whether one was moved. */
+  boolean moveDeadLettersTo(QueueBook other, long now) {
+    int before = dead.size();
+    while (!dead.isEmpty() && !other.isFull()) {
+      other.add(new StoredMessage(dead.remove(0), other.lastSequence + 1, now));
+    }
+    return dead.size() < before;
   }
 
   /** Removes all messages. Their deduplication ids still count. */
@@ -124,7 +163,7 @@ final class QueueBook {
         makeAvailable(message, 0);
       }
     }
-    List<StoredMessage> over = mortal().filter(message -> message.expires <= now).toList();
+    List<StoredMessage> over = mortal().filter(message -> endOf(message) <= now).toList();
     over.forEach(this::remove);
     expired += over.size();
     Iterator<Consumer> waiting = consumers.iterator();
@@ -142,13 +181,25 @@ final class QueueBook {
 
   /** Returns the messages that can expire now. A leased one stays with its consumer. */
   private Stream<StoredMessage> mortal() {
-    return hasExpiries
-        ? messages.values().stream().filter(it -> it.expires < Long.MAX_VALUE && !it.isLeased)
+    return hasExpiries || terms.retentionMillis() > 0
+        ? messages.values().stream().filter(it -> endOf(it) < Long.MAX_VALUE && !it.isLeased)
         : Stream.empty();
   }
 
+  /** Returns the end of the time to live or of the retention, whichever comes first. */
+  private long endOf(StoredMessage message) {
+    return terms.retentionMillis() == 0
+        ? message.expires
+        : Math.min(message.expires, message.waitsSince + terms.retentionMillis());
+  }
+
+  private long inFlight() {
+    return unavailable.stream().filter(message -> message.isLeased).count();
+  }
+
   private List<StoredMessage> take(Consumer consumer) {
-    List<StoredMessage> taken = ready(consumer.selector(), -1, consumer.most());
+    int most = (int) Math.min(consumer.most(), terms.limits().inFlight() - inFlight());
+    List<StoredMessage> taken = most > 0 ? ready(consumer.selector(), -1, most) : List.of();
     unavailable.addAll(taken);
     return taken;
   }
@@ -194,8 +245,7 @@ final class QueueBook {
   long nextDue() {
     return Stream.concat(
             Stream.concat(
-                unavailable.stream().map(message -> message.due),
-                mortal().map(message -> message.expires)),
+                unavailable.stream().map(message -> message.due), mortal().map(this::endOf)),
             consumers.stream().map(Consumer::waitsUntil))
         .reduce(Long.MAX_VALUE, Math::min);
   }
@@ -231,6 +281,7 @@ final class QueueBook {
 
   void giveBack(StoredMessage message, long due) {
     message.receipt = "";
+    restartRetention(message, due);
     makeAvailable(message, due);
   }
 
@@ -273,7 +324,7 @@ final class QueueBook {
   }
 
   /** Moves dead letters back to the end of the queue, and returns how many there were. */
-  int redrive(Predicate<StoredMessage> which) {
+  int redrive(Predicate<StoredMessage> which, long now) {
     List<StoredMessage> back = dead.stream().filter(which).toList();
     dead.removeAll(back);
     for (StoredMessage message : back) {
@@ -281,6 +332,7 @@ final class QueueBook {
       message.reason = "";
       message.error = "";
       message.sequence = ++lastSequence;
+      message.waitsSince = now;
       message.receipt = "";
       message.giveBack(0);
       messages.put(message.id, message);
@@ -289,7 +341,7 @@ final class QueueBook {
   }
 
   JsonObject statistics(long now) {
-    long inFlight = unavailable.stream().filter(message -> message.isLeased).count();
+    long inFlight = inFlight();
     Set<String> keys = new HashSet<>();
     long waiting = 0;
     long oldest = now;

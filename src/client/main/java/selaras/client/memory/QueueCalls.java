@@ -19,7 +19,6 @@ import selaras.client.temporary.TemporaryKind;
 /** The queue calls of the HTTP API. Not thread-safe. */
 final class QueueCalls {
   private static final long HALF_A_DAY = 43_200_000;
-  private static final long LEASE = 30_000;
   private static final int LARGEST_BATCH = 100;
 
   private final Map<String, QueueBook> queues = new HashMap<>();
@@ -31,6 +30,15 @@ final class QueueCalls {
     removed.forEach(queue -> queue.advance(now));
     removed.removeIf(queue -> queue.nextDue() == Long.MAX_VALUE);
     queues.values().forEach(queue -> queue.advance(now));
+    for (QueueBook queue : List.copyOf(queues.values())) {
+      queue
+          .terms()
+          .deadLetterQueue()
+          .filter(any -> !queue.deadLetters().isEmpty())
+          .map(this::named)
+          .filter(other -> queue.moveDeadLettersTo(other, now))
+          .ifPresent(other -> other.advance(now));
+    }
   }
 
   long nextDue() {
@@ -48,7 +56,7 @@ final class QueueCalls {
   void call(CallArguments call, CompletableFuture<Reply> answer, long now) {
     String name = call.lastSegment("queue");
     if (call.method().equals("PUT")) {
-      define(name, QueueTerms.of(call));
+      define(name, QueueTerms.of(name, call));
       answer.complete(Reply.success());
       return;
     }
@@ -62,12 +70,12 @@ final class QueueCalls {
     }
     QueueBook queue = named(name);
     switch (call.path().get(1)) {
-      case "produce" -> answer.complete(produce(call, message -> queue.store(message, now)));
-      case "consume" -> queue.consume(consumer(call, answer, now));
+      case "produce" -> answer.complete(produce(call, message -> storeIfRoom(queue, message, now)));
+      case "consume" -> queue.consume(consumer(queue, call, answer, now));
       case "peek" -> answer.complete(peek(queue, call));
       case "dead" -> answer.complete(deadLetters(queue));
       case "stats" -> answer.complete(Reply.success(queue.statistics(now)));
-      case "redrive" -> answer.complete(redrive(queue, call.optionalName("message_id")));
+      case "redrive" -> answer.complete(redrive(queue, call.optionalName("message_id"), now));
       default -> answer.complete(settle(queue, call, now));
     }
   }
@@ -118,12 +126,21 @@ final class QueueCalls {
     queues.computeIfAbsent(name, its -> new QueueBook(terms)).define(terms);
   }
 
+  private static JsonObject storeIfRoom(QueueBook queue, CallArguments message, long now) {
+    queue.requireRoom();
+    return queue.store(message, now);
+  }
+
+  private static long lease(QueueBook queue, CallArguments call) {
+    return call.number("visibility_ms", queue.terms().leaseMillis(), 1, HALF_A_DAY);
+  }
+
   private static QueueBook.Consumer consumer(
-      CallArguments call, CompletableFuture<Reply> answer, long now) {
+      QueueBook queue, CallArguments call, CompletableFuture<Reply> answer, long now) {
     return new QueueBook.Consumer(
         answer,
         (int) call.number("max", 1, 1, LARGEST_BATCH),
-        call.number("visibility_ms", LEASE, 1, HALF_A_DAY),
+        lease(queue, call),
         now + call.number("wait_ms", 0, 0, HALF_A_DAY),
         call.optionalName("poll_id"),
         call.selector());
@@ -172,8 +189,7 @@ final class QueueCalls {
       QueueBook queue, StoredMessage message, CallArguments call, long now) {
     switch (call.path().get(1)) {
       case "ack" -> queue.acknowledge(message);
-      case "extend" ->
-          queue.extend(message, now + call.number("visibility_ms", LEASE, 1, HALF_A_DAY));
+      case "extend" -> queue.extend(message, now + lease(queue, call));
       case "nack" -> {
         long delay = call.number("delay_ms", 0, 0, StoredMessage.LONGEST_DELAY);
         if (call.members().has("error")) {
@@ -217,8 +233,8 @@ final class QueueCalls {
     return Reply.success(body);
   }
 
-  private static Reply redrive(QueueBook queue, Optional<String> id) {
-    int redriven = queue.redrive(letter -> id.isEmpty() || id.get().equals(letter.id));
+  private static Reply redrive(QueueBook queue, Optional<String> id, long now) {
+    int redriven = queue.redrive(letter -> id.isEmpty() || id.get().equals(letter.id), now);
     if (redriven == 0 && id.isPresent()) {
       throw new Refusal(404, "not found", "there is no such dead letter");
     }

@@ -1,20 +1,62 @@
 package selaras.client.memory;
 
-/** The definition of a queue. A queue that is used without a definition has the defaults. */
-record QueueTerms(boolean byKey, int deliveries, long dedupMillis, long messageBytes) {
+import java.util.Optional;
+
+/**
+ * The definition of a queue. A queue that is used without a definition has the defaults. Partitions
+ * only multiply the limits.
+ *
+ * @param retentionMillis zero if messages wait for ever
+ */
+record QueueTerms(
+    boolean byKey,
+    int deliveries,
+    long dedupMillis,
+    long messageBytes,
+    long leaseMillis,
+    long retentionMillis,
+    Limits limits,
+    Optional<String> deadLetterQueue) {
   private static final long HALF_A_DAY = 43_200_000;
   private static final long MOST_BYTES = 1_048_576;
-  static final QueueTerms DEFAULTS = new QueueTerms(false, 5, 300_000, MOST_BYTES);
+  static final QueueTerms DEFAULTS =
+      new QueueTerms(
+          false,
+          5,
+          300_000,
+          MOST_BYTES,
+          30_000,
+          0,
+          new Limits(2_000_000, 100_000),
+          Optional.empty());
 
-  static QueueTerms of(CallArguments call) {
+  /** The maximum numbers of all messages with the dead letters, and of the leased ones. */
+  record Limits(long depth, long inFlight) {}
+
+  static QueueTerms of(String queue, CallArguments call) {
     String ordering = call.optionalName("ordering").orElse("fifo");
     if (!ordering.equals("fifo") && !ordering.equals("key")) {
       throw Refusal.badMember("ordering", "must be one of [fifo, key]");
     }
+    Optional<String> deadLetterQueue = call.optionalName("dead_letter_queue");
+    if (deadLetterQueue.equals(Optional.of(queue))) {
+      throw Refusal.badMember("dead_letter_queue", "must be another queue");
+    }
+    long partitions = count(call, "partitions", 1);
     return new QueueTerms(
         ordering.equals("key"),
-        (int) call.number("max_deliveries", DEFAULTS.deliveries, 1, Integer.MAX_VALUE),
+        (int) count(call, "max_deliveries", DEFAULTS.deliveries),
         call.number("dedup_window_ms", DEFAULTS.dedupMillis, 1, HALF_A_DAY),
-        call.number("message_max_bytes", MOST_BYTES, 1, MOST_BYTES));
+        call.number("message_max_bytes", MOST_BYTES, 1, MOST_BYTES),
+        call.number("visibility_ms", DEFAULTS.leaseMillis, 1, HALF_A_DAY),
+        call.number("retention_ms", 0, 0, StoredMessage.LONGEST_LIFE),
+        new Limits(
+            partitions * count(call, "depth_max", DEFAULTS.limits.depth),
+            partitions * count(call, "in_flight_max", DEFAULTS.limits.inFlight)),
+        deadLetterQueue);
+  }
+
+  private static long count(CallArguments call, String member, long byDefault) {
+    return call.number(member, byDefault, 1, Integer.MAX_VALUE);
   }
 }

@@ -16,7 +16,7 @@ import selaras.selector.Selector;
 /** A message of a queue, until it is acknowledged. */
 final class StoredMessage {
   static final long LONGEST_DELAY = 366 * 86_400_000L;
-  private static final long LONGEST_LIFE = 36_500 * 86_400_000L;
+  static final long LONGEST_LIFE = 36_500 * 86_400_000L;
   private static final int MOST_PROPERTIES = 128;
   private static final int MEBIBYTE = 1 << 20;
   private static final int FREE_PROPERTY_BYTES = 64 << 10;
@@ -67,6 +67,9 @@ final class StoredMessage {
   /** The time at which the lease or the delay ends; zero if there is neither. */
   long due;
 
+  /** The time from which the retention counts. */
+  long waitsSince;
+
   StoredMessage(CallArguments call, QueueTerms terms, long sequence, long now) {
     if (!call.members().has("message")) {
       throw Refusal.badMember("message", "is required");
@@ -85,6 +88,7 @@ final class StoredMessage {
     this.trace = CurrentTrace.of(call.members());
     long delay = call.number("delay_ms", 0, 0, LONGEST_DELAY);
     this.due = delay == 0 ? 0 : now + delay;
+    this.waitsSince = now + delay;
     this.priority =
         (int)
             call.number(
@@ -93,7 +97,36 @@ final class StoredMessage {
     this.expires = life == 0 ? Long.MAX_VALUE : call.number(PREPARED, now, 0, now) + life;
     this.expiresAt = life == 0 ? 0 : System.currentTimeMillis() + expires - now;
     this.sequence = sequence;
-    this.id = "0-" + sequence + "-" + UUID.randomUUID().toString().substring(24);
+    this.id = idOf(sequence);
+  }
+
+  /** Creates the message that a dead letter is in another queue. */
+  StoredMessage(StoredMessage letter, long sequence, long now) {
+    this.body = letter.body;
+    this.properties = letter.propertiesWithError();
+    this.sent = now;
+    this.key = letter.key;
+    this.dedupId = Optional.empty();
+    this.trace = letter.trace;
+    this.waitsSince = now;
+    this.priority = letter.priority;
+    this.expires = letter.expires;
+    this.expiresAt = letter.expiresAt;
+    this.sequence = sequence;
+    this.id = idOf(sequence);
+  }
+
+  private static String idOf(long sequence) {
+    return "0-" + sequence + "-" + UUID.randomUUID().toString().substring(24);
+  }
+
+  private JsonObject propertiesWithError() {
+    if (error.isEmpty()) {
+      return properties;
+    }
+    JsonObject all = properties == null ? new JsonObject() : properties.deepCopy();
+    all.addProperty("selaras_error", error);
+    return all;
   }
 
   /** Lets the time to live of a message of a transaction count from now. */

@@ -12,6 +12,7 @@ abstract class ClusterContract
         LeaseCases,
         QueueCases,
         SelectionCases,
+        SettingsCases,
         TopicCases,
         TemporaryCases,
         TransactionCases,

@@ -1,0 +1,93 @@
+package selaras.client.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import selaras.client.GenericType;
+import selaras.client.ManagedQueue;
+import selaras.client.SendOptions;
+import selaras.client.exceptions.ProblemException;
+import selaras.client.exceptions.RefusedException;
+import selaras.client.queue.QueueSettings;
+import selaras.client.queue.ReceivedMessage;
+import selaras.testing.Eventually;
+
+/** Tests that a queue follows its settings. */
+interface SettingsCases extends ContractCluster {
+  private ManagedQueue defined(String queue, QueueSettings settings) {
+    ManagedQueue managed = one().queue(queue);
+    managed.define(settings);
+    return managed;
+  }
+
+  @Test
+  default void deadLetterQueue_getsTheMessageWithItsKeyAndError() {
+    String queue = name("failing");
+    String letters = name("letters");
+    QueueSettings settings = QueueSettings.defaults().withMaxDeliveries(1);
+    assertThatThrownBy(() -> defined(queue, settings.withDeadLetterQueue(queue)))
+        .isInstanceOf(RefusedException.class);
+    ManagedQueue source = defined(queue, settings.withDeadLetterQueue(letters));
+    List<ReceivedMessage<String>> got = new CopyOnWriteArrayList<>();
+    two().listen(letters, 1, new GenericType<ReceivedMessage<String>>() {}, got::add);
+    one()
+        .listen(
+            queue,
+            1,
+            String.class,
+            text -> {
+              throw new IllegalStateException("meant to fail");
+            });
+    one().send(queue, "order", SendOptions.defaults().withKey("a"));
+
+    Eventually.holds("it has moved", WAIT, () -> !got.isEmpty() && source.statistics().dead() == 0);
+    assertThat(got.get(0).key()).isEqualTo(Optional.of("a"));
+    assertThat(got.get(0).deliveries()).isEqualTo(1);
+    assertThat("" + got.get(0).properties().get("selaras_error")).contains("meant to fail");
+  }
+
+  @Test
+  default void retention_removesWhatWaitsButNotWhatIsDelayed() {
+    String name = name("retained");
+    ManagedQueue queue =
+        defined(name, QueueSettings.defaults().withRetention(Duration.ofMillis(200)));
+    one().send(name, "later", SendOptions.defaults().withDelay(Duration.ofHours(1)));
+    one().send(name, "now");
+
+    Eventually.holds("it is removed", WAIT, () -> queue.statistics().depth() == 0);
+    assertThat(queue.statistics().delayed()).isEqualTo(1);
+  }
+
+  @Test
+  default void maxInFlight_holdsBackTheNextMessage() {
+    String name = name("narrow");
+    ManagedQueue queue = defined(name, QueueSettings.defaults().withMaxInFlight(2));
+    one().sendAll(name, List.of("a", "b", "c"));
+    var mayEnd = new CountDownLatch(1);
+    one().listen(name, 3, String.class, text -> mayEnd.await());
+    try {
+      Eventually.holds("some are leased", WAIT, () -> queue.statistics().inFlight() >= 2);
+      assertThat(queue.statistics().depth()).isEqualTo(1);
+    } finally {
+      mayEnd.countDown();
+    }
+    Eventually.holds("all are done", WAIT, () -> queue.statistics().acknowledged() == 3);
+  }
+
+  @Test
+  default void maxDepth_refusesTheNextMessage() {
+    String name = name("shallow");
+    defined(name, QueueSettings.defaults().withMaxDepth(1));
+    one().send(name, "first");
+
+    assertThatThrownBy(() -> one().send(name, "second"))
+        .isInstanceOf(ProblemException.class)
+        .hasMessageContaining("at most 1 messages");
+  }
+}
