@@ -165,10 +165,12 @@ final class ReadThrough {
       return storeAfterCommit(
           transaction.get(), miss, ttl, converted(miss.key(), type, loader.load()));
     }
-    Load mine = new Load(miss.version(), System.nanoTime(), new CompletableFuture<>());
+    Load mine =
+        new Load(
+            Thread.currentThread(), miss.version(), System.nanoTime(), new CompletableFuture<>());
     Load load = loads.begin(miss, mine);
     Optional<String> loaded =
-        load == mine ? Optional.empty() : SharedLoads.await(load, parts.options().timeout());
+        load == mine ? Optional.empty() : loads.await(miss, load, parts.options().timeout());
     if (loaded.isPresent()) {
       return (T) parts.value(loaded.get(), type);
     }

@@ -309,6 +309,7 @@ public final class Selaras implements AutoCloseable {
    * @throws E if the loader throws it
    * @throws IllegalArgumentException if the loaded value cannot be converted to JSON; see {@link
    *     Options#withJson}
+   * @throws IllegalStateException if this thread's loader of the same key makes the call
    */
   public <T, E extends Exception> T cached(
       String key, Duration ttl, Class<T> type, Loader<T, E> loader) throws E {

@@ -18,8 +18,9 @@ import java.util.function.LongSupplier;
  * simulation can run it one step at a time. Thread-safe.
  *
  * <p>A hit takes no lock, reads the clock once, and writes nothing that other threads read unless
- * it is the copy's first. Copies are evicted by the clock algorithm (Corbató, "A paging experiment
- * with the Multics system", 1968): one that had a hit since the last round stays for another.
+ * it is one of the copy's first two. {@link Newcomers} are evicted first. The other copies are
+ * evicted by the clock algorithm (Corbató, "A paging experiment with the Multics system", 1968):
+ * one that had a hit since the last round stays for another.
  *
  * <p>Caffeine would evict better, but its jar has 1.1 MB, more than the whole client, and the
  * adapter and the command line would each carry it too. It loads most of its classes by computed
@@ -30,8 +31,8 @@ public final class HeapCopies {
     final StoredValue value;
     final long expiresAt;
 
-    /** A lost update only lets the copy be evicted a round sooner or later. */
-    boolean wasHit;
+    /** Up to {@link #PROVING_HITS}. A lost update only has the copy evicted sooner or later. */
+    int hits;
 
     Copy(StoredValue value, long expiresAt) {
       this.value = value;
@@ -60,6 +61,9 @@ public final class HeapCopies {
     }
   }
 
+  /** The hits after which a newcomer stays. A scan may well use each of its keys twice. */
+  private static final int PROVING_HITS = 2;
+
   /** Stands for a version that no response has. */
   private static final long CHANGED = -2;
 
@@ -70,6 +74,7 @@ public final class HeapCopies {
   private final LongSupplier nanos;
   private final Map<String, Copy> copies = new ConcurrentHashMap<>();
   private final Map<String, List<Read>> reads = new HashMap<>();
+  private final Newcomers newcomers;
   private Iterator<Map.Entry<String, Copy>> hand = Collections.emptyIterator();
   private Iterator<Map.Entry<String, Copy>> sweeper = Collections.emptyIterator();
   private String watchId;
@@ -86,6 +91,7 @@ public final class HeapCopies {
   public HeapCopies(int capacity, LongSupplier nanos) {
     this.capacity = capacity;
     this.nanos = nanos;
+    this.newcomers = new Newcomers(capacity);
     this.leaseEnd = nanos.getAsLong();
   }
 
@@ -100,8 +106,8 @@ public final class HeapCopies {
     if (copy == null || now - copy.expiresAt >= 0) {
       return null;
     }
-    if (!copy.wasHit) {
-      copy.wasHit = true;
+    if (copy.hits < PROVING_HITS) {
+      copy.hits++;
     }
     return copy.value;
   }
@@ -151,18 +157,27 @@ public final class HeapCopies {
     }
     Copy copy = copies.get(key);
     if (copy != null && copy.value.version() != version) {
-      copies.remove(key);
+      remove(key, copy);
       invalidations++;
     }
   }
 
   private void keep(String key, Copy copy) {
-    if (copies.size() >= capacity && !copies.containsKey(key)) {
-      evictOne();
+    if (copies.size() >= capacity && !copies.containsKey(key) && !evictNewcomer()) {
+      evictByClock();
     }
     if (copies.put(key, copy) == null) {
+      newcomers.add(key);
       puts++;
     }
+  }
+
+  private boolean remove(String key, Copy copy) {
+    boolean isRemoved = copies.remove(key, copy);
+    if (isRemoved) {
+      newcomers.remove(key);
+    }
+    return isRemoved;
   }
 
   /** Frees some expired copies, which otherwise stay in the heap until their room is needed. */
@@ -173,13 +188,27 @@ public final class HeapCopies {
     }
     for (int left = SWEEP; left > 0 && sweeper.hasNext(); left--) {
       Map.Entry<String, Copy> next = sweeper.next();
-      if (now - next.getValue().expiresAt >= 0 && copies.remove(next.getKey(), next.getValue())) {
+      if (now - next.getValue().expiresAt >= 0 && remove(next.getKey(), next.getValue())) {
         evictions++;
       }
     }
   }
 
-  private void evictOne() {
+  /** Returns false if the newcomers have less than their share, once those with hits have left. */
+  private boolean evictNewcomer() {
+    while (newcomers.haveTheirShare()) {
+      String key = newcomers.removeOldest();
+      if (copies.get(key).hits < PROVING_HITS) {
+        copies.remove(key);
+        newcomers.noteEviction(key);
+        evictions++;
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void evictByClock() {
     long now = nanos.getAsLong();
     for (int spared = 0; ; spared++) {
       if (!hand.hasNext()) {
@@ -187,9 +216,9 @@ public final class HeapCopies {
       }
       Map.Entry<String, Copy> next = hand.next();
       Copy copy = next.getValue();
-      if (copy.wasHit && now - copy.expiresAt < 0 && spared < capacity) {
-        copy.wasHit = false;
-      } else if (copies.remove(next.getKey(), copy)) {
+      if (copy.hits > 0 && now - copy.expiresAt < 0 && spared < capacity) {
+        copy.hits = 0;
+      } else if (remove(next.getKey(), copy)) {
         evictions++;
         return;
       }
@@ -205,6 +234,7 @@ public final class HeapCopies {
     reads.keySet().forEach(this::drop);
     invalidations += copies.size();
     copies.clear();
+    newcomers.clear();
     // an iterator keeps the copies that it was about to return
     hand = Collections.emptyIterator();
     sweeper = Collections.emptyIterator();

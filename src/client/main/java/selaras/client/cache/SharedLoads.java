@@ -1,6 +1,7 @@
 package selaras.client.cache;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,9 @@ public final class SharedLoads {
 
   private final Map<String, Load> loads = new ConcurrentHashMap<>();
 
+  /** The load for which each thread waits. Guarded by itself. */
+  private final Map<Thread, Load> awaited = new HashMap<>();
+
   /**
    * A call that has missed a key.
    *
@@ -33,7 +37,8 @@ public final class SharedLoads {
    *
    * @param json completed with the loaded value, or with empty if others have to load it
    */
-  public record Load(long version, long begun, CompletableFuture<Optional<String>> json) {
+  public record Load(
+      Thread loader, long version, long begun, CompletableFuture<Optional<String>> json) {
     /**
      * Returns whether a call can use the loaded value. It can if the key was not evicted since the
      * load began, or if the load began after the call.
@@ -55,10 +60,44 @@ public final class SharedLoads {
   }
 
   /**
-   * Blocks until the load of another thread has ended. Returns empty if it has failed or takes too
-   * long, which also ends a deadlock between the loaders of an application.
+   * Blocks until a load has ended. Returns empty if it has failed, takes too long, or waits for a
+   * load of this thread.
+   *
+   * @throws IllegalStateException if this thread runs that load
    */
-  public static Optional<String> await(Load other, Duration atMost) {
+  public Optional<String> await(Miss miss, Load other, Duration atMost) {
+    Thread me = Thread.currentThread();
+    if (other.loader() == me && !other.json().isDone()) {
+      throw new IllegalStateException("the loader of " + miss.key() + " asks for this key itself");
+    }
+    synchronized (awaited) {
+      if (waitsFor(other, me)) {
+        return Optional.empty();
+      }
+      awaited.put(me, other);
+    }
+    try {
+      return resultOf(other, atMost);
+    } finally {
+      synchronized (awaited) {
+        awaited.remove(me);
+      }
+    }
+  }
+
+  /** The chain has an end, since no thread begins a wait that would close a circle. */
+  private boolean waitsFor(Load load, Thread thread) {
+    for (Load next = load;
+        next != null && !next.json().isDone();
+        next = awaited.get(next.loader())) {
+      if (next.loader() == thread) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Optional<String> resultOf(Load other, Duration atMost) {
     try {
       return other.json().get(atMost.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {

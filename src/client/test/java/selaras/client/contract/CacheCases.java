@@ -1,6 +1,7 @@
 package selaras.client.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -58,6 +59,17 @@ interface CacheCases extends ContractCluster {
             return loads.get() == before ? Optional.of(row) : Optional.empty();
           });
     }
+  }
+
+  @Test
+  default void cached_loaderAsksForItsOwnKey_failsAndLeavesTheKeyUsable() {
+    String key = name("self");
+    Loader<String, RuntimeException> inner =
+        () -> one().cached(key, KEPT, String.class, () -> "in");
+    assertThatThrownBy(() -> one().cached(key, KEPT, String.class, inner))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining(key);
+    assertThat(inner.load()).isEqualTo("in");
   }
 
   @Test
