@@ -10,18 +10,19 @@ public final class PropertyRules {
   private PropertyRules() {}
 
   /**
-   * Checks a property. Words of selectors, such as {@code true}, pass, since programs use them.
+   * Checks a property. Words of selectors, such as {@code true}, pass, since programs use them. So
+   * do names with {@code -} and {@code .}, which the libraries for tracing use.
    *
-   * @throws IllegalArgumentException if its name is no Java identifier, or is reserved
+   * @throws IllegalArgumentException if its name has other characters, or is reserved
    * @throws MessageFormatException if no property can have the value
    */
   public static void check(String name, Object value) throws MessageFormatException {
     if (name == null || name.isEmpty()) {
       throw new IllegalArgumentException("the name of a property must not be null or empty");
     }
-    if (!isIdentifier(name)) {
+    if (!isWellFormed(name)) {
       throw new IllegalArgumentException(
-          "the name of a property must be a Java identifier, which '" + name + "' is not");
+          "the name of a property must be a Java identifier, with - and . allowed inside: " + name);
     }
     if (isReserved(name)) {
       throw new IllegalArgumentException("the name " + name + " is reserved; choose another one");
@@ -45,11 +46,13 @@ public final class PropertyRules {
     return name.startsWith(HIDDEN) || StoredHeaders.NAMES.contains(name);
   }
 
-  private static boolean isIdentifier(String name) {
+  private static boolean isWellFormed(String name) {
     for (int i = 0; i < name.length(); i = name.offsetByCodePoints(i, 1)) {
       int c = name.codePointAt(i);
       boolean fits =
-          i == 0 ? Character.isJavaIdentifierStart(c) : Character.isJavaIdentifierPart(c);
+          i == 0
+              ? Character.isJavaIdentifierStart(c)
+              : Character.isJavaIdentifierPart(c) || c == '-' || c == '.';
       if (!fits || Character.isISOControl(c)) {
         return false;
       }

@@ -34,7 +34,11 @@ final class Sends {
    * @param timeToLive in milliseconds; 0 for no limit
    * @param delay in milliseconds
    */
-  record Terms(int deliveryMode, int priority, long timeToLive, long delay) {}
+  record Terms(int deliveryMode, int priority, long timeToLive, long delay) {
+    Terms withDelay(long millis) {
+      return new Terms(deliveryMode, priority, timeToLive, millis);
+    }
+  }
 
   /**
    * @param transaction null if the session has no transactions
@@ -75,16 +79,19 @@ final class Sends {
     if (message == null) {
       throw new MessageFormatException("the message must not be null");
     }
-    setHeaders(message, to, terms);
+    long now = System.currentTimeMillis();
+    long delay = Math.max(terms.delay(), BrokerProperties.delay(message, now));
+    setHeaders(message, to, terms.withDelay(delay), now);
     EncodedMessage encoded = connection.settings().codec().encode(message);
+    BrokerProperties.removeDelay(encoded.properties());
     if (destination.isTopic()) {
       encoded.properties().put(Subscriptions.ORIGIN, connection.subscriptions().origin());
     }
     MessageOptions options =
         new MessageOptions(
             Optional.ofNullable(encoded.key()).map(group -> Names.accepted("", group)),
-            Duration.ofMillis(terms.delay()),
-            Optional.empty(),
+            Duration.ofMillis(delay),
+            BrokerProperties.dedupId(message),
             Map.of(),
             encoded.properties(),
             terms.priority(),
@@ -93,8 +100,8 @@ final class Sends {
     return new Outgoing(destination.name(), destination.isTopic(), encoded.json(), options);
   }
 
-  private void setHeaders(Message message, Destination to, Terms terms) throws JMSException {
-    long now = System.currentTimeMillis();
+  private void setHeaders(Message message, Destination to, Terms terms, long now)
+      throws JMSException {
     message.setJMSDestination(to);
     message.setJMSDeliveryMode(terms.deliveryMode());
     message.setJMSPriority(terms.priority());

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MessageRulesTest {
   @ParameterizedTest
   @NullAndEmptySource
-  @ValueSource(strings = {"a-b", "1a", "a b", "a\0", "JMSType", "JMS_SelarasBody"})
+  @ValueSource(strings = {"-a", "1a", "a b", "a\0", "JMSType", "JMS_SelarasBody"})
   void property_withAnUnusableName_isRefused(String name) {
     assertThrows(
         IllegalArgumentException.class, () -> new SelarasMessage().setIntProperty(name, 1));

@@ -11,6 +11,7 @@ import jakarta.jms.IllegalStateException;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
@@ -24,6 +25,9 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests sending, with and without a completion listener. */
 final class SendTest extends InMemoryFixture {
@@ -66,6 +70,58 @@ final class SendTest extends InMemoryFixture {
       assertThat(message.getJMSExpiration()).isEqualTo(sent.getJMSTimestamp() + 600_000);
       assertThat(message.getJMSDeliveryTime()).isEqualTo(sent.getJMSTimestamp() + 20);
     }
+  }
+
+  private Message textWith(String text, String name, Object value) throws JMSException {
+    Message message = session.createTextMessage(text);
+    message.setObjectProperty(name, value);
+    return message;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"uber-trace-id", "X-Request-Id", "elastic.apm.traceparent"})
+  void send_withAPropertyOfATracer_keepsItForSelectors(String name) throws JMSException {
+    producer.send(textWith("other", name, "2"));
+    producer.send(textWith("traced", name, "1"));
+
+    Message got = session.createConsumer(queue, "\"" + name + "\" = '1'").receive(WAIT_MS);
+
+    assertThat(got.getBody(String.class)).isEqualTo("traced");
+    assertThat(got.getStringProperty(name)).isEqualTo("1");
+  }
+
+  @Test
+  void send_withTheDelaysOfOtherBrokers_isOvertaken() throws JMSException {
+    long later = System.currentTimeMillis() + 3_600_000;
+    Message scheduled = textWith("Artemis", "_AMQ_SCHED_DELIVERY", later);
+    producer.send(scheduled);
+    producer.send(textWith("ActiveMQ", "AMQ_SCHEDULED_DELAY", "3600000"));
+    producer.send(textWith("past", "_AMQ_SCHED_DELIVERY", 1L));
+    producer.send(textWith("brief", "AMQ_SCHEDULED_DELAY", 1));
+
+    MessageConsumer consumer = consumer();
+    assertThat(scheduled.getJMSDeliveryTime()).isEqualTo(later);
+    assertThat(consumer.receive(WAIT_MS).getBody(String.class)).isEqualTo("past");
+    Message brief = consumer.receive(WAIT_MS);
+    assertThat(brief.getBody(String.class)).isEqualTo("brief");
+    assertThat(brief.propertyExists("AMQ_SCHEDULED_DELAY")).isFalse();
+  }
+
+  @Test
+  void send_withTheDuplicateIdOfArtemis_storesTheMessageOnce() throws JMSException {
+    producer.send(textWith("first", "_AMQ_DUPL_ID", "order-1"));
+    producer.send(textWith("again", "_AMQ_DUPL_ID", "order-1"));
+    producer.send(textWith("next", "_AMQ_DUPL_ID", "order-2"));
+
+    assertThat(receive(consumer(), 2)).containsExactly("first", "next");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"AMQ_SCHEDULED_CRON,0 * * * *", "AMQ_SCHEDULED_REPEAT,3", "_AMQ_SCHED_DELIVERY,soon"})
+  void send_withAScheduleThatItCannotFollow_isRefusedByName(String name, String value) {
+    assertThatThrownBy(() -> producer.send(textWith("m", name, value)))
+        .isInstanceOf(JMSException.class)
+        .hasMessageContaining(name);
   }
 
   @Test
