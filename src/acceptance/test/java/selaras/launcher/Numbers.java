@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import selaras.client.Options;
 import selaras.client.Selaras;
-import selaras.client.SelarasException;
+import selaras.client.exceptions.SelarasException;
 import selaras.testing.Eventually;
 
 /** Numbered messages for machines that {@code selaras init} has set up. Thread-safe. */
