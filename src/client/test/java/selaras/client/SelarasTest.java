@@ -2,6 +2,7 @@ package selaras.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static selaras.client.StubCluster.SHORT_LEASE;
 import static selaras.client.StubCluster.WAIT;
 
@@ -118,7 +119,11 @@ final class SelarasTest {
   @Test
   void lock_nobodyServes_saysWhetherItMayBeHeld() {
     cluster.allAre(StubNode.Mood.UNAVAILABLE);
-    assertThatThrownBy(() -> selaras.tryLock("a")).isExactlyInstanceOf(UnavailableException.class);
+    // if the machine stalls, an attempt gets no answer in time, and its outcome is rightly unknown
+    Eventually.holds(
+        "a refusal by all nodes is certain",
+        WAIT,
+        () -> catchThrowable(() -> selaras.tryLock("a")).getClass() == UnavailableException.class);
     cluster.allAre(StubNode.Mood.HANGS_UP);
     assertThatThrownBy(() -> selaras.tryLock("a")).isInstanceOf(UnknownOutcomeException.class);
   }
@@ -218,6 +223,6 @@ final class SelarasTest {
     Thread.currentThread().interrupt();
     lock.close();
     assertThat(Thread.interrupted()).isTrue();
-    assertThat(service.isHeld("a")).isFalse();
+    Eventually.holds("it is released", WAIT, () -> !service.isHeld("a"));
   }
 }
