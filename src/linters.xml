@@ -19,6 +19,15 @@
     <google-java-format.version>1.28.0</google-java-format.version>
   </properties>
 
+  <dependencies>
+    <!-- only for the order: most modules wait until core is compiled, so that gets the processors first -->
+    <dependency>
+      <groupId>selaras</groupId>
+      <artifactId>selaras-core</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+  </dependencies>
+
   <build>
     <directory>target/linters</directory>
     <plugins>

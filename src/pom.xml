@@ -419,6 +419,7 @@
       <modules>
         <module>testkit</module>
         <module>core/test</module>
+        <module>api-tests</module>
         <module>acceptance</module>
       </modules>
       <properties>

@@ -15,7 +15,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <!-- these tests mostly wait -->
-    <unit.forks>2</unit.forks>
+    <unit.forks>3</unit.forks>
   </properties>
 
   <dependencies>

@@ -42,12 +42,10 @@ class LuaScriptTest {
   /** Finds the scripts in the constants of the server's classes. */
   @BeforeAll
   static void findScripts() throws Exception {
-    Path root =
-        Path.of(LuaScript.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    Path root = Path.of("src", "core", "target", "classes");
     for (Path file : filesIn(root, ".class")) {
       String name = root.relativize(file).toString().replace(File.separatorChar, '.');
-      if (!name.matches(".*(Test|IT)\\.class")
-          && Files.readString(file, ISO_8859_1).contains("Lselaras/store/redis/LuaScript;")) {
+      if (Files.readString(file, ISO_8859_1).contains("Lselaras/store/redis/LuaScript;")) {
         for (Field field : Class.forName(name.replace(".class", "")).getDeclaredFields()) {
           if (field.getType() == LuaScript.class && Modifier.isStatic(field.getModifiers())) {
             field.setAccessible(true);

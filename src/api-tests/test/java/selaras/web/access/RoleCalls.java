@@ -18,8 +18,6 @@ import selaras.testing.Browser;
 import selaras.testing.Eventually;
 import selaras.testing.Http2Greeting;
 import selaras.testing.Issuer;
-import selaras.web.ResourceMethods;
-import selaras.web.http.Operation;
 
 /** Requests without a token, with an invalid token and with each role. */
 abstract class RoleCalls extends GuardedCalls {
@@ -52,7 +50,7 @@ abstract class RoleCalls extends GuardedCalls {
   @Test
   void anyOperation_withoutAGoodToken_isRefused() {
     Api wrong = node.api().as("wrong");
-    for (Operation operation : operations()) {
+    for (DocumentedCall operation : operations()) {
       String challenge = call(nobody, operation, 401).header("WWW-Authenticate");
       assertThat(challenge).as(operation.name()).isEqualTo("Bearer realm=\"selaras\"");
       challenge = call(wrong, operation, 401).header("WWW-Authenticate");
@@ -215,11 +213,15 @@ abstract class RoleCalls extends GuardedCalls {
     assertThat(node.log()).doesNotContain("security.mode=open");
   }
 
-  private static List<Operation> operations() {
-    return ResourceMethods.all().stream().flatMap(method -> Operation.of(method).stream()).toList();
+  private static List<DocumentedCall> operations() {
+    List<DocumentedCall> all = DocumentedCall.all();
+    assertThat(all)
+        .extracting(DocumentedCall::role)
+        .contains(Role.READER, Role.CLIENT, Role.OPERATOR);
+    return all;
   }
 
-  private static Answer call(Api api, Operation operation, int expected) {
+  private static Answer call(Api api, DocumentedCall operation, int expected) {
     String path = operation.path().replaceAll("\\{token}", "1").replaceAll("\\{\\w+}", "x");
     Answer answer = api.send(operation.method(), 1, path, "application/json", "{}");
     assertThat(answer.status()).as(operation.name()).isEqualTo(expected);
