@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.ratis.protocol.Message;
 import selaras.cluster.NodeId;
+import selaras.consensus.LeadershipOffers.Offer;
 
 /** Sends this node's offers to lead as a line of text, and answers those of others. */
 final class Offers {
@@ -17,7 +18,7 @@ final class Offers {
   private final LeaderCalls leader;
   private final Function<Optional<NodeId>, CompletableFuture<Boolean>> transfer;
   private final AtomicBoolean isTransferring = new AtomicBoolean();
-  private volatile Predicate<NodeId> condition = node -> false;
+  private volatile Predicate<Offer> condition = offer -> false;
 
   Offers(
       NodeId self,
@@ -28,14 +29,14 @@ final class Offers {
     this.transfer = transfer;
   }
 
-  void send() {
+  void send(int merit) {
     leader.ask(
         () -> CompletableFuture.completedFuture(null),
-        Message.valueOf(PREFIX + self),
+        Message.valueOf(PREFIX + self + " " + merit),
         reply -> null);
   }
 
-  void acceptIf(Predicate<NodeId> condition) {
+  void acceptIf(Predicate<Offer> condition) {
     this.condition = condition;
   }
 
@@ -45,10 +46,11 @@ final class Offers {
 
   /** Takes the offer of another node. Never blocks. */
   void receive(String text) {
-    var successor = new NodeId(text.substring(PREFIX.length()));
-    if (!isTransferring.get() && condition.test(successor) && !isTransferring.getAndSet(true)) {
+    String[] words = text.substring(PREFIX.length()).split(" ");
+    var offer = new Offer(new NodeId(words[0]), Integer.parseInt(words[1]));
+    if (!isTransferring.get() && condition.test(offer) && !isTransferring.getAndSet(true)) {
       transfer
-          .apply(Optional.of(successor))
+          .apply(Optional.of(offer.follower()))
           .whenComplete((wasTried, failure) -> isTransferring.set(false));
     }
   }

@@ -73,7 +73,7 @@ public final class RatisConsensus
   private volatile Optional<String> waitsFor = Optional.of("the node starts");
 
   private volatile boolean failed;
-  private volatile Predicate<NodeId> acceptsOffer = node -> false;
+  private volatile Predicate<Offer> acceptsOffer = offer -> false;
 
   /** The time at which this node began to wait for its present reason. */
   private long waitingSince;
@@ -154,7 +154,7 @@ public final class RatisConsensus
       made.close();
       return;
     }
-    made.offers.acceptIf(node -> acceptsOffer.test(node));
+    made.offers.acceptIf(offer -> acceptsOffer.test(offer));
     if (disk.current().isOfMember()) {
       waitsFor = Optional.empty();
     } else {
@@ -278,15 +278,15 @@ public final class RatisConsensus
   }
 
   @Override
-  public void offerToLead() {
+  public void offerToLead(int merit) {
     RaftNode started = raft;
     if (started != null) {
-      started.offers.send();
+      started.offers.send(merit);
     }
   }
 
   @Override
-  public void acceptOffersIf(Predicate<NodeId> test) {
+  public void acceptOffersIf(Predicate<Offer> test) {
     acceptsOffer = test;
   }
 

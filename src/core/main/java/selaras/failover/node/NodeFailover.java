@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import selaras.async.Futures;
 import selaras.cluster.NodeId;
 import selaras.consensus.ConsensusException;
+import selaras.consensus.LeadershipOffers.Offer;
 import selaras.failover.Failover;
 import selaras.failover.FailoverStatus;
 import selaras.failover.Position;
@@ -41,6 +42,7 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
   private final MasterLog log;
   private final ServerAccess access;
   private final Lookout lookout;
+  private final Relief relief;
   private final MajorityProof proof = new MajorityProof();
   private final Thread thread =
       Thread.ofPlatform().daemon().name("redis-failover").unstarted(this::run);
@@ -52,7 +54,6 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
   private volatile boolean isClosed;
 
   // only the thread uses these
-  private final Relief relief;
   private Steerer steerer;
   private long loggedEpoch;
   private long nextRegistrationAt;
@@ -75,7 +76,7 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
   /** Calls then wait briefly until this node has read from the log who the master is. */
   public void start() {
     servedUntil = lookout.now();
-    log.offers().acceptOffersIf(this::needsRelief);
+    log.offers().acceptOffersIf(this::accepts);
     thread.start();
   }
 
@@ -114,13 +115,12 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
       Situation now = situation(log.record());
       lookout.watch(now.record());
       proof.update(now);
+      relief.update(now);
       logNewMaster(now);
       register(now);
       if (!log.leads()) {
         resign();
-        if (relief.isOfferDue(now)) {
-          log.offers().offerToLead();
-        }
+        relief.takeOffer(now.now()).ifPresent(log.offers()::offerToLead);
         return false;
       }
       if (steerer == null) {
@@ -156,12 +156,12 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
     }
   }
 
-  private boolean needsRelief(NodeId successor) {
-    boolean isNeeded = log.leads() && Relief.isNeeded(situation(record));
-    if (isNeeded) {
-      LOG.log(Level.INFO, "{0} is to lead, since this node misses Redis servers", successor);
+  private boolean accepts(Offer offer) {
+    boolean accepts = log.leads() && relief.accepts(offer.follower(), offer.merit(), lookout.now());
+    if (accepts) {
+      LOG.log(Level.INFO, "{0} is to lead, since it reaches more Redis servers", offer.follower());
     }
-    return isNeeded;
+    return accepts;
   }
 
   private Situation situation(MasterRecord of) {

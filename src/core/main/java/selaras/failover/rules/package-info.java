@@ -44,7 +44,7 @@
  *   <li>The voters change only when a majority of the new ones has the new epoch on disk.
  * </ol>
  *
- * <p>A leader that reaches too few servers is replaced by a follower that reaches enough ({@link
+ * <p>A leader that reaches too few servers is replaced by a follower that reaches more ({@link
  * selaras.failover.rules.Relief}).
  *
  * <p>Time decides only when an election begins. A leader notes the floors once a second, so a disk

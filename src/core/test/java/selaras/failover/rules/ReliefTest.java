@@ -11,8 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import selaras.cluster.NodeId;
 
 final class ReliefTest {
+  private static final long SECOND = Duration.ofSeconds(1).toNanos();
+  private static final NodeId B = new NodeId("b");
+  private static final NodeId C = new NodeId("c");
   private static final Map<String, ServerState> HEALTHY =
       Map.of("a", master(100, 1, "b", "c"), "b", replica(7, 100), "c", replica(7, 100));
   private static final Map<String, ServerState> WITHOUT_MASTER =
@@ -26,7 +30,8 @@ final class ReliefTest {
     List<Integer> times = new ArrayList<>();
     for (int millis = 50; millis <= 3_000; millis += 50) {
       now += Duration.ofMillis(50).toNanos();
-      if (relief.isOfferDue(Situations.of(record, states, now))) {
+      relief.update(Situations.of(record, states, now));
+      if (relief.takeOffer(now).isPresent()) {
         times.add(millis);
       }
     }
@@ -34,25 +39,25 @@ final class ReliefTest {
   }
 
   @Test
-  void isOfferDue_masterIsGoneAndStays_beginsAfterHalfTheSilenceAndRepeats() {
+  void takeOffer_masterIsGoneAndStays_beginsAfterHalfTheSilenceAndRepeats() {
     assertThat(offers(SERVING, HEALTHY)).isEmpty();
     assertThat(offers(SERVING, WITHOUT_MASTER)).startsWith(1_000, 1_250, 1_500);
     assertThat(offers(SERVING, HEALTHY)).isEmpty();
   }
 
   @Test
-  void isOfferDue_serversAreDownAndReturn_leavesTheLeaderTimeToSeeThem() {
+  void takeOffer_serversAreDownAndReturn_leavesTheLeaderTimeToSeeThem() {
     assertThat(offers(SERVING, Map.of("b", replica(7, 100)))).isEmpty();
-    assertThat(offers(SERVING, WITHOUT_MASTER)).startsWith(1_000);
+    assertThat(offers(SERVING, WITHOUT_MASTER)).startsWith(1_050);
   }
 
   @Test
-  void isOfferDue_onlyAReplicaIsDown_isNever() {
+  void takeOffer_onlyAReplicaIsDown_isNever() {
     assertThat(offers(SERVING, Map.of("a", master(100, 1, "b"), "b", replica(7, 100)))).isEmpty();
   }
 
   @Test
-  void isOfferDue_otherWorkThatTheLeaderLeavesUndone_isDue() {
+  void takeOffer_otherWorkThatTheLeaderLeavesUndone_isDue() {
     assertThat(offers(SERVING.electing("a test"), HEALTHY)).as("an election").isNotEmpty();
     assertThat(offers(SERVING, HEALTHY)).isEmpty();
     assertThat(offers(SERVING, Map.of("a", master(100, 1), "b", sealed(7, 100))))
@@ -65,8 +70,30 @@ final class ReliefTest {
   }
 
   @Test
-  void isNeeded_onlyByALeaderThatMissesAMajority() {
-    assertThat(Relief.isNeeded(Situations.of(SERVING, WITHOUT_MASTER, 1))).isFalse();
-    assertThat(Relief.isNeeded(Situations.of(SERVING, Map.of("a", master(100, 1)), 1))).isTrue();
+  void takeOffer_serverOfAFormerMemberStillVotes_isDue() {
+    for (now = 0; now <= 2 * SECOND; now += SECOND / 10) {
+      var sightings = Situations.of(SERVING, HEALTHY, now).sightings();
+      relief.update(new Situation(SERVING, List.of(B, C), sightings, now));
+    }
+    assertThat(relief.takeOffer(now)).contains(3);
+  }
+
+  @Test
+  void accepts_onlyAFollowerThatReachesMore_andEachOnceInAWhile() {
+    offers(SERVING, HEALTHY);
+    offers(SERVING, Map.of("a", master(100, 1), "b", replica(7, 100)));
+    assertThat(relief.accepts(B, 2, now)).isFalse();
+    assertThat(relief.accepts(B, 3, now)).isTrue();
+    assertThat(relief.accepts(B, 3, now + SECOND)).isFalse();
+    assertThat(relief.accepts(C, 3, now + SECOND)).isTrue();
+    assertThat(relief.accepts(B, 3, now + 10 * SECOND)).isTrue();
+  }
+
+  @Test
+  void accepts_afterOneRoundOfLateProbes_isFalse() {
+    offers(SERVING, HEALTHY);
+    now += SECOND / 2;
+    relief.update(Situations.of(SERVING, Map.of("a", master(100, 1)), now));
+    assertThat(relief.accepts(B, 2, now)).isFalse();
   }
 }
