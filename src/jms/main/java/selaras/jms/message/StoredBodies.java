@@ -96,7 +96,7 @@ final class StoredBodies {
       }
       return json.startsWith(SQS_START)
               && PlainJson.read(json) instanceof Map<?, ?> members
-              && SQS_MEMBERS.containsAll(members.keySet())
+              && members.entrySet().stream().allMatch(StoredBodies::isOfSqs)
               && members.get(SQS_BODY) instanceof String body
           ? body
           : json;
@@ -144,5 +144,16 @@ final class StoredBodies {
     Iterator<Object> value = values.iterator();
     names.forEach(name -> entries.put((String) name, value.next()));
     return entries;
+  }
+
+  /** SNS stores arrays of numbers with the body, since no property can be one. */
+  private static boolean isOfSqs(Map.Entry<?, ?> member) {
+    return SQS_MEMBERS.contains(member.getKey())
+        || (member.getKey().equals("MessageAttributes")
+            && member.getValue() instanceof Map<?, ?> attributes
+            && attributes.values().stream()
+                .allMatch(
+                    it ->
+                        it instanceof Map<?, ?> one && "Number.Array".equals(one.get("DataType"))));
   }
 }

@@ -181,6 +181,7 @@ final class MessageCodecTest {
           null                                             |        |    | null
           1.50                                             |        |    | 1.50
           {"MessageBody":"b","MessageDeduplicationId":"d"} |        |    | b
+          {"MessageBody":"b","MessageAttributes":{"a":{"DataType":"Number.Array"}}} | | | b
           {"MessageBody":"b","mine":1}                     |        |    | {"MessageBody":"b","mine":1}
           "no Base64!"                                     | bytes  |    | no Base64!
           [1]                                              | map    |    | [1]
