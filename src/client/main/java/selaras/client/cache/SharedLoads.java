@@ -39,6 +39,10 @@ public final class SharedLoads {
    */
   public record Load(
       Thread loader, long version, long begun, CompletableFuture<Optional<String>> json) {
+    private boolean runsOnThisThread() {
+      return loader == Thread.currentThread() && !json.isDone();
+    }
+
     /**
      * Returns whether a call can use the loaded value. It can if the key was not evicted since the
      * load began, or if the load began after the call.
@@ -52,7 +56,9 @@ public final class SharedLoads {
   /** Returns the load in progress, or the given one if the caller has to load the value. */
   public Load begin(Miss miss, Load mine) {
     return loads.compute(
-        miss.key(), (key, other) -> other != null && other.isFor(miss) ? other : mine);
+        miss.key(),
+        (key, other) ->
+            other != null && (other.isFor(miss) || other.runsOnThisThread()) ? other : mine);
   }
 
   public void end(Miss miss, Load mine) {
@@ -67,7 +73,7 @@ public final class SharedLoads {
    */
   public Optional<String> await(Miss miss, Load other, Duration atMost) {
     Thread me = Thread.currentThread();
-    if (other.loader() == me && !other.json().isDone()) {
+    if (other.runsOnThisThread()) {
       throw new IllegalStateException("the loader of " + miss.key() + " asks for this key itself");
     }
     synchronized (awaited) {

@@ -71,25 +71,33 @@ final class QueueBook {
     return terms;
   }
 
-  private boolean isFull() {
-    return messages.size() + dead.size() >= terms.limits().depth();
+  private long room() {
+    return terms.limits().depth() - messages.size() - dead.size();
   }
 
-  void requireRoom() {
-    if (isFull()) {
+  void requireRoom(long count) {
+    if (room() < count) {
       String detail = "at most " + terms.limits().depth() + " messages in the queue";
       throw new Refusal(429, "queue full", detail);
     }
   }
 
-  /** Throws a {@link Refusal} if this queue does not take the message now. */
+  /** Throws the {@link Refusal} that {@link #store} would throw for the message itself. */
   void check(CallArguments call, long now) {
-    requireRoom();
     var unused = new StoredMessage(call, terms, lastSequence + 1, now);
   }
 
   /** Stores a message unless it is a duplicate, and returns the response for it. */
   JsonObject store(CallArguments call, long now) {
+    return store(call, now, () -> requireRoom(1));
+  }
+
+  /** Does the same for a message that a transaction has found room for. */
+  void storePrepared(CallArguments call, long now) {
+    store(call, now, () -> {});
+  }
+
+  private JsonObject store(CallArguments call, long now, Runnable admission) {
     StoredMessage message = new StoredMessage(call, terms, lastSequence + 1, now);
     twins.values().removeIf(twin -> twin.until() < now);
     String name = message.key.orElse("") + '\n' + message.dedupId.orElse("");
@@ -101,6 +109,7 @@ final class QueueBook {
       answer.addProperty("duplicate", true);
       return answer;
     }
+    admission.run();
     add(message);
     if (message.dedupId.isPresent()) {
       twins.put(name, new Twin(message.id, now + terms.dedupMillis()));
@@ -140,7 +149,7 @@ final class QueueBook {
   /** Moves dead letters to another queue while that has room. Returns whether one was moved. */
   boolean moveDeadLettersTo(QueueBook other, long now) {
     int before = dead.size();
-    while (!dead.isEmpty() && !other.isFull()) {
+    while (!dead.isEmpty() && other.room() > 0) {
       other.add(new StoredMessage(dead.remove(0), other.lastSequence + 1, now));
     }
     return dead.size() < before;
@@ -274,6 +283,9 @@ final class QueueBook {
   }
 
   void extend(StoredMessage message, long leaseEnd) {
+    if (leaseEnd > message.sent + terms.retentionMillis()) {
+      restartRetention(message, leaseEnd);
+    }
     message.isLeased = true;
     message.due = leaseEnd;
     unavailable.add(message);

@@ -70,7 +70,7 @@ final class QueueCalls {
     }
     QueueBook queue = named(name);
     switch (call.path().get(1)) {
-      case "produce" -> answer.complete(produce(call, message -> storeIfRoom(queue, message, now)));
+      case "produce" -> answer.complete(produce(call, message -> queue.store(message, now)));
       case "consume" -> queue.consume(consumer(queue, call, answer, now));
       case "peek" -> answer.complete(peek(queue, call));
       case "dead" -> answer.complete(deadLetters(queue));
@@ -124,11 +124,6 @@ final class QueueCalls {
       throw new Refusal(409, "not for temporaries", "a temporary queue cannot be defined");
     }
     queues.computeIfAbsent(name, its -> new QueueBook(terms)).define(terms);
-  }
-
-  private static JsonObject storeIfRoom(QueueBook queue, CallArguments message, long now) {
-    queue.requireRoom();
-    return queue.store(message, now);
   }
 
   private static long lease(QueueBook queue, CallArguments call) {

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,12 +58,15 @@ final class TransactionCalls {
   /** Checks all entries before it holds the received messages. */
   private Work hold(CallArguments call, long now) {
     List<CallArguments> messages = entries(call, "messages");
+    Map<QueueBook, Integer> counts = new HashMap<>();
     for (CallArguments message : messages) {
       StoredMessage.startLife(message, now);
       if (isForTopic(message)) {
         new QueueBook(QueueTerms.DEFAULTS).check(message, now);
       } else {
-        queues.named(message.name("queue")).check(message, now);
+        QueueBook queue = queues.named(message.name("queue"));
+        queue.check(message, now);
+        queue.requireRoom(counts.merge(queue, 1, Integer::sum));
       }
     }
     List<Received> received = new ArrayList<>();
@@ -103,7 +107,7 @@ final class TransactionCalls {
       if (isForTopic(message)) {
         topics.publish(message.name("topic"), message, now);
       } else {
-        queues.named(message.name("queue")).store(message, now);
+        queues.named(message.name("queue")).storePrepared(message, now);
       }
     }
     work.received().forEach(it -> it.queue().acknowledge(it.queue().held(it.receipt() + HELD)));

@@ -17,6 +17,15 @@ final class SharedLoadsTest {
   private final SharedLoads loads = new SharedLoads();
 
   @Test
+  void begin_insideALoadOfThisThreadWithoutRedis_returnsThatLoad() {
+    var outer = new Load(Thread.currentThread(), SharedLoads.UNKNOWN, 0, new CompletableFuture<>());
+    var inner = new Load(Thread.currentThread(), SharedLoads.UNKNOWN, 2, new CompletableFuture<>());
+    loads.begin(new Miss("a", SharedLoads.UNKNOWN, 0), outer);
+
+    assertThat(loads.begin(new Miss("a", SharedLoads.UNKNOWN, 1), inner)).isSameAs(outer);
+  }
+
+  @Test
   @Timeout(60)
   void await_loadThatWaitsForThisThread_doesNotWaitAndLeavesTheOtherWaiting() {
     var mine = new Load(Thread.currentThread(), 1, 0, new CompletableFuture<>());

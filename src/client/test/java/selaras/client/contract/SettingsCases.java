@@ -84,7 +84,9 @@ interface SettingsCases extends ContractCluster {
   default void maxDepth_refusesTheNextMessage() {
     String name = name("shallow");
     defined(name, QueueSettings.defaults().withMaxDepth(1));
-    one().send(name, "first");
+    SendOptions once = SendOptions.defaults().withDedupId("first");
+    String id = one().send(name, "first", once);
+    assertThat(one().send(name, "first", once)).isEqualTo(id);
 
     assertThatThrownBy(() -> one().send(name, "second"))
         .isInstanceOf(ProblemException.class)
