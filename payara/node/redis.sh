@@ -36,11 +36,14 @@ find_redis_program() {
   [ "${version:-0}" -ge 7 ] || refuse REDIS_OWN_PROGRAM "$REDIS_PROGRAM is neither Redis 7 or newer nor Valkey"
 }
 
+# text_of FILE: without a byte-order mark, and with the ends of lines that Redis knows
+text_of() { LC_ALL=C sed $'1s/^\xEF\xBB\xBF//' "$1" | LC_ALL=C tr '\r' '\n'; }
+
 # Reads the password as the node does.
 read_redis_secret() {
   local expression='(^|[^\\])\$\{'
   if [ -n "${REDIS_PASSWORD_FILE:-}" ]; then
-    trim "$(cat "$REDIS_PASSWORD_FILE")"
+    trim "$(text_of "$REDIS_PASSWORD_FILE")"
   else
     [[ ! ${REDIS_PASSWORD:-} =~ $expression ]] ||
       refuse REDIS_PASSWORD 'with redis.own.config.file, redis.password cannot name a variable; use redis.password.file'
@@ -62,7 +65,7 @@ redis_settings() {
     say "tls-ca-cert-file $(quoted "$REDIS_TLS_AUTHORITY")"
     say 'tls-auth-clients no'
   fi
-  cat "$REDIS_OWN_CONFIG_FILE" && echo
+  text_of "$REDIS_OWN_CONFIG_FILE" && echo
   if has_redis_tls; then printf '%s\n' 'port 0' "tls-port $port" 'tls-replication yes'; else say "port $port"; fi
   say "requirepass $(quoted "$REDIS_SECRET")"
   say "masterauth $(quoted "$REDIS_SECRET")"

@@ -94,6 +94,16 @@ final class SupervisorTest {
     assertThat(Path.of(setting("dir"))).isEqualTo(data.resolve("redis").toRealPath());
   }
 
+  @Test
+  void redis_withFilesFromOtherEditors_hasTheirSettings() throws IOException {
+    configureRedis("\uFEFF# mine\rmaxmemory 10mb\r\n");
+    Path password = Files.writeString(data.resolve("password"), "\uFEFF" + PASSWORD + "\r\n");
+    settings.put("REDIS_PASSWORD_FILE", password.toString());
+    settings.remove("REDIS_PASSWORD");
+    start();
+    assertThat(setting("maxmemory")).isEqualTo("10485760");
+  }
+
   @ParameterizedTest
   @CsvSource({"node, redis", "redis, node"})
   void killedProgram_isStartedAgain_andTheOtherGoesOn(String killed, String other)
