@@ -137,6 +137,19 @@
                   <!-- for a server without JMS, which could not load the adapter; others use their own -->
                   <zipfileset file="${jakarta.jms:jakarta.jms-api:jar}" fullpath="jakarta.jms-api.jar"/>
                 </zip>
+                <!-- Each build writes the jar again. With the time of its newest part, the modules that use it are
+                     compiled again only when one has changed. -->
+                <touch>
+                  <last>
+                    <sort>
+                      <date xmlns="antlib:org.apache.tools.ant.types.resources.comparators"/>
+                      <fileset dir="${project.build.outputDirectory}"/>
+                      <file file="${selaras:selaras-client-classes:jar}"/>
+                      <file file="${selaras:selaras-jms:jar}"/>
+                    </sort>
+                  </last>
+                  <mapper type="merge" to="${finished}/selaras-connector.jar"/>
+                </touch>
                 <attachartifact file="${finished}/selaras.rar" type="rar"/>
               </target>
             </configuration>
