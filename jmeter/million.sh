@@ -8,5 +8,6 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
 find_java
 cd "$HERE/.."
-exec "$JAVA" -cp "src/core/target/tests/test-classes:src/testkit/target/classes:src/server/target/selaras/WEB-INF/lib/*" \
+exec "$JAVA" \
+  -cp "src/core/target/tests/test-classes:src/testkit/target/classes:src/server/target/selaras/WEB-INF/lib/*" \
   "-Dselaras.messages=${MESSAGES:-1000000}" selaras.queue.redis.MillionMessages
