@@ -143,9 +143,11 @@
                   <last>
                     <sort>
                       <date xmlns="antlib:org.apache.tools.ant.types.resources.comparators"/>
-                      <fileset dir="${project.build.outputDirectory}"/>
-                      <file file="${selaras:selaras-client-classes:jar}"/>
-                      <file file="${selaras:selaras-jms:jar}"/>
+                      <union>
+                        <fileset dir="${project.build.outputDirectory}"/>
+                        <file file="${selaras:selaras-client-classes:jar}"/>
+                        <file file="${selaras:selaras-jms:jar}"/>
+                      </union>
                     </sort>
                   </last>
                   <mapper type="merge" to="${finished}/selaras-connector.jar"/>
