@@ -310,8 +310,7 @@
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <forkCount>${unit.forks}</forkCount>
             <runOrder>${order}</runOrder>
-            <!-- One test measures the memory of locks. It needs a full collection that leaves no garbage behind. -->
-            <argLine>${argLine} @${root}/src/testkit/jvm.options -XX:MarkSweepDeadRatio=0</argLine>
+            <argLine>${argLine} @${root}/src/testkit/jvm.options</argLine>
           </configuration>
         </plugin>
         <plugin>

@@ -40,6 +40,13 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- measures the memory of the lock table -->
+    <dependency>
+      <groupId>org.openjdk.jol</groupId>
+      <artifactId>jol-core</artifactId>
+      <version>0.17</version>
+      <scope>test</scope>
+    </dependency>
     <!-- for the benchmarks, which are among the tests but run in no build -->
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
@@ -68,6 +75,21 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- JOL is to start no process. Each field that is closed to it would cost an exception. -->
+          <argLine>
+            ${argLine} @${root}/src/testkit/jvm.options
+            --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED
+          </argLine>
+          <systemPropertyVariables>
+            <jol.magicFieldOffset>true</jol.magicFieldOffset>
+            <jol.skipDynamicAttach>true</jol.skipDynamicAttach>
+            <jol.skipHotspotSAAttach>true</jol.skipHotspotSAAttach>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

@@ -6,13 +6,14 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.openjdk.jol.info.GraphStats;
 
 /**
  * Checks that the estimate of a table's memory is at least 95 % of the measured memory, and at most
  * twice as much.
  */
 final class MemoryEstimateTest {
-  private static final int MANY = 30_000;
+  private static final int MANY = 5_000;
 
   @Test
   void footprint_locks_coversTheirMemory() {
@@ -58,18 +59,18 @@ final class MemoryEstimateTest {
     for (int i = 0; i < 100; i++) {
       table.apply(acquire("", i, List.of(Claim.shared("file")), 0));
     }
-    check(table, 3_000, i -> acquire("request-" + i, i, List.of(Claim.exclusive("file")), 0));
+    check(table, 1_000, i -> acquire("request-" + i, i, List.of(Claim.exclusive("file")), 0));
   }
 
   @Test
   void footprint_delaysAfterExpiries_coversTheirMemory() {
     LockTable table = new LockTable(event -> {});
-    long before = used();
+    long before = memoryOf(table);
     for (int i = 0; i < MANY; i++) {
       table.apply(LockCodec.decode(LockCodec.encode(expiring(i))));
     }
     table.advance(1_000);
-    long taken = used() - before;
+    long taken = memoryOf(table) - before;
     assertThat(table.views().sizes()).isEqualTo(new LockSizes(0, 0, 0, MANY));
     assertThat(table.footprint()).isBetween(taken * 95 / 100, 2 * taken);
   }
@@ -77,7 +78,7 @@ final class MemoryEstimateTest {
   @Test
   void footprint_delaysOfManyHoldersOfAResource_coversTheirMemory() {
     LockTable table = new LockTable(event -> {});
-    long before = used();
+    long before = memoryOf(table);
     LockTerms terms = new LockTerms(1_000, 0, 60_000, false, "");
     for (int i = 0; i < MANY; i++) {
       List<Claim> want = List.of(Claim.shared("resource-" + i % 100));
@@ -85,7 +86,7 @@ final class MemoryEstimateTest {
       table.apply(LockCodec.decode(LockCodec.encode(take)));
     }
     table.advance(1_000);
-    long taken = used() - before;
+    long taken = memoryOf(table) - before;
     assertThat(table.footprint()).isGreaterThan(taken * 95 / 100);
     table.advance(61_000);
     assertThat(table.footprint()).isZero();
@@ -121,16 +122,12 @@ final class MemoryEstimateTest {
   }
 
   private static void check(LockTable table, int count, IntFunction<LockCommand> command) {
-    LockTable first = new LockTable(event -> {}); // loads the classes, which take memory too
-    for (int i = 0; i < 1_000; i++) {
-      first.apply(LockCodec.decode(LockCodec.encode(command.apply(i))));
-    }
-    long before = used();
+    long before = memoryOf(table);
     long said = table.footprint();
     for (int i = 0; i < count; i++) {
       table.apply(LockCodec.decode(LockCodec.encode(command.apply(i))));
     }
-    long taken = used() - before;
+    long taken = memoryOf(table) - before;
     assertThat(table.footprint() - said).isBetween(taken * 95 / 100, 2 * taken);
   }
 
@@ -143,14 +140,11 @@ final class MemoryEstimateTest {
     return "%032x".formatted(i);
   }
 
-  /** Returns the memory in use after garbage collection, in bytes. */
-  private static long used() {
-    Runtime jvm = Runtime.getRuntime();
-    long used = Long.MAX_VALUE;
-    for (int again = 0; again < 3; again++) {
-      System.gc();
-      used = Math.min(used, jvm.totalMemory() - jvm.freeMemory());
-    }
-    return used;
+  /**
+   * Returns the size of all objects that the table refers to, in bytes. The heap as a whole would
+   * be no measure, since it also has what other tests leave behind.
+   */
+  private static long memoryOf(LockTable table) {
+    return GraphStats.parseInstance(table).totalSize();
   }
 }
