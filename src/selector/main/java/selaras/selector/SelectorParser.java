@@ -8,8 +8,10 @@ import static selaras.selector.SelectorValues.not;
 import static selaras.selector.SelectorValues.or;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -59,14 +61,37 @@ final class SelectorParser {
 
   private Term disjunction() {
     return joined(
-        "OR", () -> joined("AND", this::negation, SelectorValues::and), SelectorValues::or);
+        withLists(parts("OR", () -> joined(parts("AND", this::negation), SelectorValues::and))),
+        SelectorValues::or);
   }
 
-  private Term joined(String word, Supplier<Term> part, BinaryOperator<Object> operator) {
+  /**
+   * Makes one test of all texts that a property may equal, since a requester may name thousands.
+   */
+  private static List<Term> withLists(List<Term> alternatives) {
+    List<Term> merged = new ArrayList<>();
+    Map<String, Set<String>> lists = new HashMap<>();
+    for (Term term : alternatives) {
+      if (term.isEquality()) {
+        lists.computeIfAbsent(term.name(), any -> new HashSet<>()).add(term.text());
+      } else {
+        merged.add(term);
+      }
+    }
+    lists.forEach(
+        (name, texts) -> merged.add(testOfText(Term.property(name), texts::contains, false)));
+    return merged;
+  }
+
+  private List<Term> parts(String word, Supplier<Term> part) {
     List<Term> parts = new ArrayList<>();
     do {
       parts.add(part.get());
     } while (tokens.takes(word));
+    return parts;
+  }
+
+  private static Term joined(List<Term> parts, BinaryOperator<Object> operator) {
     if (parts.size() == 1) {
       return parts.get(0);
     }
@@ -121,7 +146,13 @@ final class SelectorParser {
       number(left, operator);
       number(right, operator);
     }
-    return new Term(Kind.CONDITION, it -> compare(left.of(it), operator, right.of(it)));
+    boolean isEquality =
+        operator.equals("=") && left.kind() == Kind.PROPERTY && right.kind() == Kind.TEXT;
+    return new Term(
+        Kind.CONDITION,
+        it -> compare(left.of(it), operator, right.of(it)),
+        isEquality ? left.name() : null,
+        isEquality ? right.text() : null);
   }
 
   private Term between(Term value, boolean isNegated) {
@@ -212,15 +243,14 @@ final class SelectorParser {
       return constant(Kind.CONDITION, Boolean.valueOf(word));
     }
     if (token.startsWith("'")) {
-      return constant(Kind.TEXT, SelectorTokens.unquoted(token));
+      return Term.text(SelectorTokens.unquoted(token));
     }
     boolean isQuoted = token.startsWith("\"");
     require(
         isQuoted
             || (Character.isJavaIdentifierStart(token.codePointAt(0)) && !WORDS.contains(word)),
         token + " is not expected");
-    String name = isQuoted ? SelectorTokens.unquoted(token) : token;
-    return new Term(Kind.PROPERTY, it -> it.apply(name));
+    return Term.property(isQuoted ? SelectorTokens.unquoted(token) : token);
   }
 
   private static Term constant(Kind kind, Object value) {

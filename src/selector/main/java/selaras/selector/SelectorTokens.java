@@ -50,7 +50,7 @@ final class SelectorTokens {
     require(end == text.length(), "it cannot be read from column " + (end + 1));
     require(tokens.size() <= MAX_TOKENS, "it has more than " + MAX_TOKENS + " words and signs");
     require(
-        tokens.stream().map(SelectorTokens::word).filter(OPERATORS::contains).count()
+        tokens.stream().filter(it -> it.length() <= 3 && OPERATORS.contains(word(it))).count()
             <= MAX_OPERATORS,
         "it has more than " + MAX_OPERATORS + " of NOT, +, -, * and /");
   }
@@ -73,7 +73,7 @@ final class SelectorTokens {
 
   /** Takes the next token if it is this sign, or this word in any case. */
   boolean takes(String word) {
-    boolean isNext = word.equals(word(peek()));
+    boolean isNext = word.equalsIgnoreCase(peek()) && word.equals(word(peek()));
     if (isNext) {
       tokens.remove();
     }
@@ -84,9 +84,17 @@ final class SelectorTokens {
     require(takes(word), word + " is missing");
   }
 
-  /** Returns a token in capitals. One with letters outside ASCII is no reserved word, and stays. */
+  /**
+   * Returns a token in capitals. A text, or one with letters outside ASCII, is no reserved word,
+   * and stays.
+   */
   static String word(String token) {
-    return token.chars().allMatch(letter -> letter < 128) ? token.toUpperCase(Locale.ROOT) : token;
+    for (int i = 0; i < token.length(); i++) {
+      if (token.charAt(i) >= 128 || token.charAt(i) == '\'') {
+        return token;
+      }
+    }
+    return token.toUpperCase(Locale.ROOT);
   }
 
   boolean hasNumberNext() {

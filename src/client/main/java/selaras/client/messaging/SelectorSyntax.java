@@ -8,6 +8,9 @@ public final class SelectorSyntax {
   /** A node takes 8 KiB for the URL and the headers of a request together. */
   private static final int MAX_PARAMETER_CHARS = 6_000;
 
+  /** A new consumer has its selector checked twice, and a long one takes milliseconds. */
+  private static volatile String lastValid = "";
+
   private SelectorSyntax() {}
 
   /**
@@ -17,8 +20,9 @@ public final class SelectorSyntax {
    */
   public static void check(String selector) {
     try {
-      if (isGiven(selector)) {
+      if (isGiven(selector) && !selector.equals(lastValid)) {
         Selector.of(selector);
+        lastValid = selector;
       }
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("\"" + selector + "\" " + e.getMessage(), e);
@@ -32,7 +36,8 @@ public final class SelectorSyntax {
   }
 
   static boolean fitsUrl(String selector) {
-    return ApiCall.encoded(selector).length() <= MAX_PARAMETER_CHARS;
+    return selector.length() <= MAX_PARAMETER_CHARS
+        && ApiCall.encoded(selector).length() <= MAX_PARAMETER_CHARS;
   }
 
   /** Checks a selector, and returns what it adds to a query that has other parameters. */

@@ -3,7 +3,11 @@ package selaras.queue.property;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,6 +166,21 @@ final class SelectorTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Selector.of("a OR ".repeat(10_000) + "a"))
         .withMessageContaining("20000 words");
+  }
+
+  @Test
+  void matches_thousandsOfTextsForOneProperty_readsItOnce() {
+    String text =
+        IntStream.range(0, 2_000)
+            .mapToObj(i -> "id = 'r" + i + "'")
+            .collect(Collectors.joining(" OR "));
+    List<String> read = new ArrayList<>();
+
+    assertThat(Selector.of(text).matches(name -> read.add(name) ? "r1999" : null, 4)).isTrue();
+
+    assertThat(read).containsExactly("id");
+    assertThat(Selector.of("NOT (" + text + ")").matches(name -> null, 4)).isFalse();
+    assertThat(Selector.of("NOT (" + text + ")").matches(name -> 7, 4)).isTrue();
   }
 
   private static String nested(int depth) {
