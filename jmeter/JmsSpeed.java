@@ -29,7 +29,7 @@ import java.util.function.IntSupplier;
  * error if a message does not arrive.
  */
 final class JmsSpeed implements AutoCloseable {
-  private static final String TEXT = "x".repeat(1024);
+  private static final String TEXT = "message ".repeat(128);
   private static final int IN_TRANSACTION = 100;
   private static final int BACKLOG = 30_000;
   private static final long MAX_WAIT_SECONDS = 120;

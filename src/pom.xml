@@ -15,6 +15,7 @@
 
   <modules>
     <module>selector</module>
+    <module>link</module>
     <module>client</module>
     <module>client-jar</module>
     <module>jms</module>
@@ -243,6 +244,7 @@
               <includes>
                 <include>selaras:selaras-client-classes</include>
                 <include>selaras:selaras-selector</include>
+                <include>selaras:selaras-link</include>
                 <include>com.google.code.gson:gson</include>
               </includes>
             </artifactSet>
@@ -255,6 +257,12 @@
               </filter>
               <filter>
                 <artifact>selaras:selaras-selector</artifact>
+                <includes>
+                  <include>selaras/**</include>
+                </includes>
+              </filter>
+              <filter>
+                <artifact>selaras:selaras-link</artifact>
                 <includes>
                   <include>selaras/**</include>
                 </includes>

@@ -46,6 +46,10 @@
               <pattern>selaras.selector</pattern>
               <shadedPattern>selaras.client.selector</shadedPattern>
             </relocation>
+            <relocation>
+              <pattern>selaras.link</pattern>
+              <shadedPattern>selaras.client.link</shadedPattern>
+            </relocation>
           </relocations>
         </configuration>
       </plugin>

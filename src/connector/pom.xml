@@ -118,6 +118,10 @@
               <pattern>selaras.selector</pattern>
               <shadedPattern>selaras.connector.selector</shadedPattern>
             </relocation>
+            <relocation>
+              <pattern>selaras.link</pattern>
+              <shadedPattern>selaras.connector.link</shadedPattern>
+            </relocation>
           </relocations>
         </configuration>
       </plugin>

@@ -23,6 +23,11 @@
   <dependencies>
     <dependency>
       <groupId>selaras</groupId>
+      <artifactId>selaras-link</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>selaras</groupId>
       <artifactId>selaras-core</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -114,6 +114,7 @@ final class PackageRuleTest {
             "selaras.async",
             "selaras.input",
             "selaras.lifecycle",
+            "selaras.link",
             "selaras.selector")) {
       noClasses()
           .that()
@@ -270,6 +271,7 @@ final class PackageRuleTest {
             "javax.transaction.xa",
             "com.google.gson..",
             "selaras.selector",
+            "selaras.link",
             "selaras.client..")
         .check(CLASSES);
   }

@@ -28,6 +28,9 @@ public final class Futures {
    * creator of the future must bound the time.
    */
   public static <T> T await(CompletableFuture<T> answer) {
+    if (!answer.isDone()) {
+      Together.beforeWait();
+    }
     try {
       return answer.join();
     } catch (CompletionException e) {

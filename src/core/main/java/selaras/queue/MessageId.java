@@ -1,8 +1,6 @@
 package selaras.queue;
 
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The id of a message, which contains its position in the queue. As text it is {@code
@@ -14,18 +12,35 @@ import java.util.regex.Pattern;
  *     the same sequence number again
  */
 public record MessageId(int partition, String sequence, String random) {
-  static final String TEXT = "([0-9]{1,4})-([0-9]{1,16})-([0-9a-z]{1,32})";
-  private static final Pattern PATTERN = Pattern.compile(TEXT);
-
   /** Parses a message id. Returns empty for a text that cannot be one. */
   public static Optional<MessageId> parse(String text) {
-    Matcher parts = PATTERN.matcher(text);
-    return parts.matches() ? Optional.of(of(parts)) : Optional.empty();
+    int sequenceAt = text.indexOf('-') + 1;
+    int randomAt = text.indexOf('-', sequenceAt) + 1;
+    boolean isId =
+        isWord(text, 0, sequenceAt - 1, 4, false)
+            && isWord(text, sequenceAt, randomAt - 1, 16, false)
+            && isWord(text, randomAt, text.length(), 32, true);
+    return isId
+        ? Optional.of(
+            new MessageId(
+                Integer.parseInt(text, 0, sequenceAt - 1, 10),
+                text.substring(sequenceAt, randomAt - 1),
+                text.substring(randomAt)))
+        : Optional.empty();
   }
 
-  /** Returns the id in a match that begins with {@link #TEXT}. */
-  static MessageId of(Matcher parts) {
-    return new MessageId(Integer.parseInt(parts.group(1)), parts.group(2), parts.group(3));
+  /**
+   * Returns whether a part of a text has from one to so many digits, or digits and small letters. A
+   * regular expression took more time than all else that a node does for an acknowledgement.
+   */
+  static boolean isWord(String text, int from, int to, int maxLength, boolean hasLetters) {
+    for (int at = from; at < to; at++) {
+      char c = text.charAt(at);
+      if (!((c >= '0' && c <= '9') || (hasLetters && c >= 'a' && c <= 'z'))) {
+        return false;
+      }
+    }
+    return to > from && to - from <= maxLength;
   }
 
   @Override

@@ -1,8 +1,6 @@
 package selaras.queue;
 
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The proof of one delivery of a message. Only the receipt of the latest delivery settles the
@@ -16,9 +14,6 @@ import java.util.regex.Pattern;
  *     of the receipt
  */
 public record Receipt(MessageId messageId, int delivery, String token) {
-  private static final Pattern TEXT =
-      Pattern.compile(MessageId.TEXT + "\\.([0-9]{1,9})\\.([0-9a-z]{1,64})");
-
   /** Returns the token of a text that may be a receipt. */
   public static String tokenOf(String text) {
     return text.substring(text.lastIndexOf('.') + 1);
@@ -26,11 +21,20 @@ public record Receipt(MessageId messageId, int delivery, String token) {
 
   /** Parses a receipt. Returns empty for a text that cannot be one. */
   public static Optional<Receipt> parse(String text) {
-    Matcher parts = TEXT.matcher(text);
-    return parts.matches()
-        ? Optional.of(
-            new Receipt(MessageId.of(parts), Integer.parseInt(parts.group(4)), parts.group(5)))
-        : Optional.empty();
+    int tokenAt = text.lastIndexOf('.') + 1;
+    int deliveryAt = text.lastIndexOf('.', tokenAt - 2) + 1;
+    if (deliveryAt == 0
+        || !MessageId.isWord(text, deliveryAt, tokenAt - 1, 9, false)
+        || !MessageId.isWord(text, tokenAt, text.length(), 64, true)) {
+      return Optional.empty();
+    }
+    return MessageId.parse(text.substring(0, deliveryAt - 1))
+        .map(
+            id ->
+                new Receipt(
+                    id,
+                    Integer.parseInt(text, deliveryAt, tokenAt - 1, 10),
+                    text.substring(tokenAt)));
   }
 
   @Override

@@ -9,7 +9,7 @@ local ENTRY, PARTITION = KEYS[1], KEYS[2] -- see read.lua and change.lua
 local ANSWER = KEYS[3] -- the remembered response, if there is a request id
 local fence, seen_elsewhere, token, fence_ms = KEYS[#KEYS], unpack(ARGV, #ARGV - 2) -- see store/fence.lua
 
-local remembered = answer_ms ~= '' and recall_answers(3, 3)[1]
+local remembered = answer_ms ~= '' and recall_answers({ANSWER}, 1, 1)[1]
 if remembered == 'superseded' then
   return {0, 0, 0, remembered}
 elseif remembered then

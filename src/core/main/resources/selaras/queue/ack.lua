@@ -1,86 +1,87 @@
--- Acknowledges delivered messages, which are then removed.
--- Uses    queue/prelude, queue/together, queue/report, queue/meta, queue/discard, store/answers
+-- Acknowledges delivered messages of several calls (prelude.lua), which are then removed.
+-- Uses    queue/batches, queue/report, queue/discard, store/answers
 -- Calls   queue/next-of-keys
--- KEYS    of each call (together.lua): the key of the remembered answer, if the client sent a request id
--- ARGV    of each call: its id, or '' if the client sent one; then the sequence of each message; then
---         <delivery>:<token>: from the receipt of each message
+-- KEYS    of each call: the key of the remembered answer
+-- ARGV    of each call: its receipts, as the function runs in meta.lua reads them
 -- Returns for each call a text with commas between the results: for each message 'done', or 'not latest' if the
 --         receipt is not that of the latest delivery. Or 'superseded' for the whole call
-local each = tonumber(ARGV[1]) -- the number of messages of a call
-local answer_ms = ARGV[2] -- how long the answers to request ids of clients are remembered
-local IDS, ANSWERS = 2, 13 -- the numbers of arguments and keys before those of the first call
-local calls = (#ARGV - IDS) / (1 + 2 * each)
-local messages = calls * each
-local SEQUENCES = IDS + calls
-local RECEIPTS = SEQUENCES + messages
+local answer_ms = ARGV[1] -- how long the answers are remembered
+local RECEIPTS = 1 -- the number of arguments before those of the first call
 
-local known = redis.call('HMGET', RECENT, 'begun', unpack(ARGV, IDS + 1, SEQUENCES))
-local key_of = {} -- only for calls whose clients sent a request id
-if KEYS[ANSWERS + 1] then
-  local theirs, last = recall_answers(ANSWERS + 1, #KEYS), 0
-  for call = 1, calls do
-    if ARGV[IDS + call] == '' then
-      last = last + 1
-      key_of[call] = KEYS[ANSWERS + last]
-      local kept = theirs[last]
-      known[1 + call] = kept and (kept == 'superseded' and kept or table.concat(cmsgpack.unpack(kept), ','))
-    end
-  end
-end
-local metas = redis.call('HMGET', META, unpack(ARGV, SEQUENCES + 1, RECEIPTS))
+local calls = #ARGV - RECEIPTS
+local known = recall_answers(KEYS, PARTITION_KEYS + 1, #KEYS)
+local has_batches = redis.call('EXISTS', BATCHES) == 1
 
-local answers, settled, is_settled, keyed = {}, {}, {}, {}
+local results = {} -- by call: the result of each message
+local of_batches = {} -- the sequences that were taken out of batches
+local singles, claims = {}, {} -- the other sequences; and for each its receipt and the place of its result
 
 for call = 1, calls do
-  for i = call, messages, calls do
-    local seq, receipt = ARGV[SEQUENCES + i], ARGV[RECEIPTS + i]
-    local key = metas[i] and not is_settled[seq] and key_if_latest(metas[i], receipt)
-    if key and not known[1 + call] then
-      is_settled[seq] = true
-      settled[#settled + 1] = seq
-      if key ~= '' then
-        keyed[#keyed + 1] = seq
-        keyed[#keyed + 1] = key
-      end
-      if string.find(receipt, ':s', 1, true) then
-        report(seq, string.match(receipt, ':(%w+)'), 0)
+  local words, count = {}, 0
+  for receipt, token, seqs in runs(known[call] and '' or ARGV[RECEIPTS + call]) do
+    local rest = has_batches and is_first_delivery(receipt) and batch_without(token, seqs)
+    if rest == '' then
+      redis.call('HDEL', BATCHES, token)
+    elseif rest then
+      redis.call('HSET', BATCHES, token, rest)
+    end
+    for seq in string.gmatch(seqs, '%d+') do
+      count = count + 1
+      words[count] = 'done'
+      if rest then
+        of_batches[#of_batches + 1] = seq
+      else
+        singles[#singles + 1], claims[#claims + 1] = seq, {receipt = receipt, token = token, words = words, at = count}
       end
     end
-    answers[#answers + 1] = key and 'done' or 'not latest'
+  end
+  results[call] = words
+end
+
+local settled, is_settled, keyed = {}, {}, {}
+for i, meta in ipairs(singles[1] and redis.call('HMGET', META, unpack(singles)) or {}) do
+  local seq, claim = singles[i], claims[i]
+  local key = meta and not is_settled[seq] and key_if_latest(meta, claim.receipt)
+  if key then
+    is_settled[seq], settled[#settled + 1] = true, seq
+    if key ~= '' then
+      keyed[#keyed + 1] = seq
+      keyed[#keyed + 1] = key
+    end
+    report(seq, claim.token, 0)
+  else
+    claim.words[claim.at] = 'not latest'
   end
 end
 
+local were_leased = 0
 if settled[1] then
-  if keyed[1] and redis.call('EXISTS', TAILS) == 1 then
+  if keyed[1] and exists(TAILS) then
     next_of_keys(KEYS, keyed) -- first, since a next message may be among the settled ones
   end
-  local were_leased = redis.call('ZREM', LEASED, unpack(settled))
-  if were_leased > 0 and redis.call('HDEL', COUNTS, 'full') == 1 then
-    announce() -- other messages may be leased now
-  end
+  were_leased = call_with_all('ZREM', LEASED, settled)
   if were_leased < #settled then
-    redis.call('ZREM', AGAIN, unpack(settled)) -- messages whose lease has ended are there
+    call_with_all('ZREM', AGAIN, settled) -- messages whose lease has ended are there
   end
-  local found = redis.call('EXISTS', EXTRAS, DUE, DUE, ERRORS, ERRORS) -- a key counts as often as it is named
-  discard(settled, found % 2 == 1, found >= 2)
-  redis.call('HINCRBY', COUNTS, 'acknowledged', string.format('%d', #settled))
+  discard(settled)
+end
+if of_batches[1] then
+  discard_texts(of_batches)
+  redis.call('HINCRBY', COUNTS, 'batched', -#of_batches)
+end
+if were_leased + #of_batches > 0 and redis.call('HDEL', COUNTS, 'full') == 1 then
+  announce() -- other messages may be leased now
+end
+if settled[1] or of_batches[1] then
+  redis.call('HINCRBY', COUNTS, 'acknowledged', #settled + #of_batches)
 end
 
-local out, new = {}, {}
+local out = {}
 for call = 1, calls do
-  out[call] = table.concat(answers, ',', (call - 1) * each + 1, call * each)
-  if known[1 + call] then
-    out[call] = known[1 + call]
-  elseif key_of[call] then
-    local words = {}
-    for word in string.gmatch(out[call], '[^,]+') do
-      words[#words + 1] = word
-    end
-    keep_answer(key_of[call], cmsgpack.pack(words), answer_ms)
-  elseif out[call] ~= 'not latest' then
-    new[#new + 1] = ARGV[IDS + call]
-    new[#new + 1] = out[call]
+  local kept = known[call]
+  if not kept then
+    keep_answer(KEYS[PARTITION_KEYS + call], cmsgpack.pack(results[call]), answer_ms)
   end
+  out[call] = kept == 'superseded' and kept or table.concat(kept and cmsgpack.unpack(kept) or results[call], ',')
 end
-remember(new, known[1])
 return out

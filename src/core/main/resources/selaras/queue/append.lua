@@ -1,58 +1,75 @@
--- Appends new messages; for producing.lua and redrive.lua.
--- Uses    queue/prelude, queue/clock, queue/message, queue/terms
+-- Appends new messages to a partition of a queue.
+-- Uses    queue/placing, queue/start-life, queue/room, queue/mean-size
 
--- Assigns sequence numbers to new messages, and returns the last one. After a deletion of the queue, the numbers
--- continue from the last one before it. If only the counter was lost, they continue from the current time in ms,
--- which is greater than any number assigned before: if a number were assigned twice, an old receipt could
--- acknowledge another message.
-local function count_new(messages)
-  local last = redis.call('HINCRBY', COUNTS, 'sequence', string.format('%d', messages))
-  local gone = last == messages and (
-    redis.call('EXISTS', FRESH, AGAIN, LEASED, DELAYED, BODY, META, DEAD) > 0 and NOW
-    or redis.call('GET', PREFIX .. 'gone'))
-  if gone then
-    redis.call('HSET', COUNTS, 'base', gone)
-    return redis.call('HINCRBY', COUNTS, 'sequence', gone)
+-- Returns two functions. The first takes the random part of an id, extras or '', a content (message.lua) and the time
+-- in ms when the delay ends. It returns the id of the message, or nil if the partition is full. The second writes all
+-- of these messages at once.
+-- limits    depth_max: the maximum number of messages; bytes_max: the limit in bytes, or 0; by_key: whether the queue
+--           is ordered by key
+-- expected  how many messages are appended at most
+local function open_partition(limits, expected)
+  local stored, by_key = redis.call('HLEN', BODY), limits.by_key
+  local count, size = stored + redis.call('ZCARD', DEAD), redis.call('HGET', COUNTS, 'size')
+  local room, bytes = room_for(count, size, limits.depth_max, limits.bytes_max), 0
+  local usual, is_mixed = count > 0 and tonumber(size or ''), false
+  if by_key and stored == 0 then
+    redis.call('DEL', TAILS, NEXT) -- these exist only if texts were lost; no message must wait for a lost one
   end
-  return last
-end
+  local bodies, all_extras, fresh = {}, {}, {}
+  local appended, with_extras, ready = 0, 0, 0
+  local base, digits -- the sequence before the reserved ones, and their format
 
--- For a queue ordered by key: puts a new message behind the last message with its key. Returns that
--- message if the new one has to wait for it.
-local function waits(seq, packed, due)
-  local _, _, key = unpack_message(packed)
-  if key == '' then
-    return false
+  local function append(random, extras, content, due)
+    if appended >= room then
+      return nil
+    end
+    if not base then
+      base = count_new(expected) - expected
+      digits = base + expected < 2^31 and '%d' or '%.0f' -- %d is faster, but may have only 32 bits
+    end
+    appended = appended + 1
+    local seq, packed = string.format(digits, base + appended), pack_message(random, NOW, content)
+    local with_terms = has_terms(extras)
+    extras = with_terms and start_life(extras, now) or extras
+    bodies[2 * appended - 1], bodies[2 * appended] = seq, packed
+    if extras ~= '' then
+      with_extras = with_extras + 1
+      all_extras[2 * with_extras - 1], all_extras[2 * with_extras] = seq, extras
+    end
+    local own = OVERHEAD + #packed + #extras
+    bytes, usual = bytes + own, usual or own
+    is_mixed = is_mixed or own > usual * 1.25 or own < usual * 0.75
+    if not (with_terms and places_by_terms(seq, packed, extras, due, by_key) or by_key and waits(seq, packed, due)) then
+      if due > now then
+        redis.call('ZADD', DELAYED, due, seq)
+      else
+        ready = ready + 1
+        fresh[ready] = seq
+      end
+    end
+    return seq .. '-' .. random
   end
-  local before = redis.call('HGET', TAILS, key)
-  redis.call('HSET', TAILS, key, seq)
-  if before then
-    redis.call('HSET', NEXT, before, seq .. ':' .. due)
-    if due > now then
-      redis.call('HSET', DUE, seq, due) -- the delay may end while the message waits, and so outside of DELAYED
+
+  local function finish()
+    if appended == 0 then
+      return
+    end
+    call_with_all('HSET', BODY, bodies)
+    call_with_all('HSET', EXTRAS, all_extras)
+    local mean = mean_size(count, size, appended, bytes)
+    if is_mixed or count == 0 then
+      redis.call('HSET', COUNTS, 'size', mean, 'mixed', is_mixed and '1' or '0')
+    else
+      redis.call('HSET', COUNTS, 'size', mean)
+    end
+    if appended < expected then
+      redis.call('HINCRBY', COUNTS, 'sequence', appended - expected)
+    end
+    if ready > 0 then
+      call_with_all('RPUSH', FRESH, fresh)
+      announce()
     end
   end
-  return before
-end
 
--- Puts a new message with terms (terms.lua) into its place. Returns false, and does nothing, if it has none.
-local function places_by_terms(seq, packed, extras, due, by_key)
-  local offset, expires = terms_of(extras)
-  if not offset then
-    return false
-  end
-  KEYS.has_terms = KEYS.has_terms or redis.call('SET', HAS_TERMS, '')
-  if expires then
-    redis.call('ZADD', EXPIRIES, expires, seq)
-  end
-  local before = by_key and waits(seq, packed, due)
-  if before and expires then
-    redis.call('ZADD', FOLLOWS, before, seq)
-  elseif not before and due > now then
-    redis.call('ZADD', DELAYED, due, seq)
-  elseif not before then
-    redis.call('ZADD', AGAIN, offset + seq, seq)
-    announce()
-  end
-  return true
+  return append, finish
 end

@@ -1,38 +1,128 @@
--- Consumes messages for calls without a request id from the client. Only the node itself may repeat such a call, which
--- its token identifies. The answer is remembered as a list: of the heads of leased messages, since these remain stored,
--- or else of the messages as they are shown.
--- Uses    queue/consuming, queue/together
-local TOKENS = 12 -- the number of arguments before the first token
-local calls, may_split = #ARGV - TOKENS, not auto
+-- Leases the next messages to several calls (prelude.lua), or removes them at once.
+-- Uses    queue/recall, queue/take-batch, queue/deliver
+-- Calls   queue/give-back, queue/turn
+-- KEYS    of each call: the key of the remembered answer
+-- ARGV    of each call: the token of its deliveries
+-- Returns for each call a list. It begins with 'done', or with one of these outcomes, which are not remembered:
+--         'too many in flight' if there are messages but the maximum number is leased; 'later' if the calls before it
+--         have received so much that this call has to be made again; 'call again' if it has met only messages that
+--         expire, wait or are gone, but there may be others; 'standby' or 'unconfirmed' (turn.lua); 'superseded'.
+--         Then come the number of selected messages that are gone, and 1 if the script has made dead letters.
+--         If there are messages, their token follows; three texts with spaces, of their sequences, the numbers of their
+--         deliveries and the ms of their first deliveries, of which the last two may have one value for all; and two
+--         lists, of their extras and their values in BODY
+local lease_ms = tonumber(ARGV[1]) -- 0 to remove the messages at once
+local max = tonumber(ARGV[2]) -- the maximum number of messages of a call
+local bytes_max = tonumber(ARGV[3]) -- the size after which a call gets no more messages
+local max_deliveries = ARGV[4] -- the deliveries after which a message becomes a dead letter
+local in_flight_max = ARGV[5] -- the maximum number of leased messages
+local per_key = tonumber(ARGV[6]) -- the maximum number of messages with one key in a call
+local back_after = ARGV[7] -- the deliveries after which a returned message moves to the back; 0 for never
+local max_on_return = ARGV[8] -- max_deliveries for the end of a lease; greater if only a consume makes dead letters
+local selection = ARGV[9] -- '', or a comma and then <sequence>:<digest>, for each message that may be delivered
+local mark = ARGV[10] -- the mark of the consumer (signs.lua), of its program if that is enough, or ''
+local turns = ARGV[11] -- 'single' for a single active consumer, 'shared' for the other rule of turn.lua, or ''
+-- '' if the queue keeps no groups in order, 'one' for a consumer that gets one message of a group at a time, or else a
+-- comma and then the sequence of the last message that the consumer holds of each group
+local groups = ARGV[12]
+local answer_ms = ARGV[13] -- how long the answers are remembered
+local is_clients = ARGV[14] == '1' -- whether the client has sent the request id
+local is_waiting = ARGV[15] == '1' -- whether the consumers wait, so that they get no empty answer from memory
+local may_batch = ARGV[16] == '1' -- whether the messages may be leased as a batch
+local TOKENS = 16 -- the number of arguments before the first token
 
-local known = redis.call('HMGET', RECENT, 'begun', unpack(ARGV, TOKENS + 1))
+local BATCHED_MAX = 20000 -- a script may have to split all batches
+
+local terms = {
+  lease_ms = lease_ms, max = max, bytes_max = bytes_max, max_deliveries = max_deliveries, per_key = per_key,
+  back_after = back_after, max_on_return = max_on_return, selection = selection, mark = mark, groups = groups,
+  answer_ms = answer_ms, is_clients = is_clients
+}
+local keeps_empty = is_clients and not is_waiting
+local calls = #ARGV - TOKENS
+local out, all_bytes = {}, 0
+
+local open = {} -- the calls that have no answer yet
+local known = recall_answers(KEYS, PARTITION_KEYS + 1, #KEYS)
 for call = 1, calls do
-  if known[1 + call] and all_bytes < BYTES_AT_ONCE then
-    local kept = cmsgpack.unpack(known[1 + call])
-    local messages = auto and kept or {}
-    for _, head in ipairs(auto and {} or kept) do
-      local seq, delivery, token = unpack_shown(head)
-      local packed = redis.call('HGET', BODY, seq)
-      messages[#messages + 1] = packed and show_again(seq, delivery, token, nil, packed, false) or nil
+  local messages = known[call] and all_bytes < BYTES_AT_ONCE
+    and recall_messages(terms, KEYS[PARTITION_KEYS + call], known[call])
+  if messages == 'superseded' then
+    out[call] = {'superseded', 0, 0}
+  elseif messages and (messages[1] or keeps_empty) then
+    out[call], all_bytes = answer_of('done', 0, messages), all_bytes + messages.bytes
+  else
+    open[#open + 1] = call
+  end
+end
+if not open[1] then
+  return out
+end
+
+-- Due messages are made ready first, and at least as many as may be delivered, so that no new message is delivered
+-- before one whose lease has ended.
+local batched, batch_end = count_batched(now)
+local before = '(' .. NOW
+if redis.call('ZCOUNT', LEASED, '-inf', before) > 0 or redis.call('ZCOUNT', DELAYED, '-inf', before) > 0 then
+  give_back(KEYS, {math.max(DUE_AT_ONCE, #open * max), max_on_return})
+end
+
+local not_its_turn = turns ~= '' and max > 0 and turn(KEYS, {mark, turns == 'single' and '1' or '0', max_on_return})
+if not_its_turn then
+  for _, call in ipairs(open) do
+    out[call] = {not_its_turn, 0, 0}
+  end
+  return out
+end
+if noted.has_split then
+  batched, batch_end = count_batched(now)
+end
+
+local may_lease = lease_ms == 0 and math.huge or in_flight_max - redis.call('ZCARD', LEASED) - batched
+local lease_end = string.format('%.0f', now + lease_ms)
+local served, delivered = 0, 0
+
+if may_batch and batched < BATCHED_MAX and redis.call('EXISTS', AGAIN, TAILS) == 0 then
+  while open[served + 1] and all_bytes < BYTES_AT_ONCE and may_lease > 0 do
+    local call = open[served + 1]
+    local token = ARGV[TOKENS + call]
+    local seqs, bodies, all_extras, bytes = take_batch(terms, math.min(max, may_lease), token, lease_end)
+    if not seqs then
+      break
     end
-    local answer, bytes = answer_of(messages)
-    out[call], answered, all_bytes = answer, answered + 1, all_bytes + bytes
+    out[call] = seqs == '' and {'done', 0, 0} or {'done', 0, 0, token, seqs, '1', NOW, all_extras, bodies}
+    if seqs ~= '' or keeps_empty then
+      remember_batch(terms, KEYS[PARTITION_KEYS + call], token, seqs)
+    end
+    served, delivered, may_lease, all_bytes = served + 1, delivered + #bodies, may_lease - #bodies, all_bytes + bytes
+  end
+  if delivered > 0 then
+    redis.call('HSET', COUNTS, 'batched', batched + delivered, 'batch_end', math.min(batch_end, now + lease_ms))
   end
 end
 
--- Uses    queue/deliver
-
-local new = {}
-for call = 1, calls do
-  local messages = given[call]
-  if messages and messages[1] then
-    local kept = auto and messages or {}
-    for i = 1, auto and 0 or #messages do
-      kept[i] = head_of(type(messages[i]) == 'table' and messages[i][1] or messages[i])
+if open[served + 1] then
+  local deliver, finish = open_deliveries(terms, #open - served, may_lease, lease_end)
+  for i = served + 1, #open do
+    local call = open[i]
+    if all_bytes >= BYTES_AT_ONCE then
+      out[call] = {'later', 0, 0}
+    else
+      local outcome, passed, messages = deliver(ARGV[TOKENS + call])
+      out[call] = answer_of(outcome, passed, messages)
+      delivered, all_bytes = delivered + #messages, all_bytes + messages.bytes
+      if messages[1] or keeps_empty and outcome == 'done' then
+        remember_messages(terms, KEYS[PARTITION_KEYS + call], messages)
+      end
     end
-    new[#new + 1] = ARGV[TOKENS + call]
-    new[#new + 1] = cmsgpack.pack(kept)
   end
+  finish()
 end
-remember(new, known[1])
+
+if delivered > 0 then
+  redis.call('HINCRBY', COUNTS, 'delivered', delivered)
+end
+if noted.has_made_dead then
+  out[open[1]][3] = 1
+end
 return out

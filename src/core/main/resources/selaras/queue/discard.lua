@@ -1,23 +1,25 @@
--- Removes all that is stored about messages that have left the queue. The next messages with their keys must have been
--- released before (let_next in ready.lua). The flags are optional; false says that EXTRAS has nothing of them, or that
--- DUE, ERRORS and EXCUSED have nothing.
+-- Removes what is stored about messages that have left the queue.
+-- Uses    queue/prelude
 -- Calls   queue/unweigh
-local function discard(seqs, of_extras, of_due)
-  local is_mixed = redis.call('HGET', COUNTS, 'mixed') == '1'
-  for from = 1, #seqs, UNPACK_MAX do
-    local to = math.min(from + UNPACK_MAX - 1, #seqs)
-    if is_mixed then
-      unweigh(KEYS, {BODY, unpack(seqs, from, to)})
+
+-- Removes all that a message in a batch has.
+local function discard_texts(seqs)
+  if redis.call('HGET', COUNTS, 'mixed') == '1' then
+    for from = 1, #seqs, UNPACK_MAX do
+      unweigh(KEYS, {BODY, unpack(seqs, from, math.min(from + UNPACK_MAX - 1, #seqs))})
     end
-    redis.call('HDEL', BODY, unpack(seqs, from, to))
-    redis.call('HDEL', META, unpack(seqs, from, to))
-    if of_extras ~= false then
-      redis.call('HDEL', EXTRAS, unpack(seqs, from, to))
-    end
-    if of_due ~= false then
-      redis.call('HDEL', DUE, unpack(seqs, from, to))
-      redis.call('HDEL', ERRORS, unpack(seqs, from, to))
-      redis.call('HDEL', EXCUSED, unpack(seqs, from, to))
-    end
+  end
+  call_with_all('HDEL', BODY, seqs)
+  call_with_all('HDEL', EXTRAS, seqs)
+end
+
+-- The next messages with their keys must have been released before (let_next in ready.lua).
+local function discard(seqs)
+  discard_texts(seqs)
+  call_with_all('HDEL', META, seqs)
+  if redis.call('EXISTS', DUE, ERRORS) > 0 then
+    call_with_all('HDEL', DUE, seqs)
+    call_with_all('HDEL', ERRORS, seqs)
+    call_with_all('HDEL', EXCUSED, seqs)
   end
 end

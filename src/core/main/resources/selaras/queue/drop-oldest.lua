@@ -31,7 +31,7 @@ local function take_waiting()
     local seq = string.match(redis.call('HGET', NEXT, leader) or '', '^%d+')
     if seq and not redis.call('ZSCORE', LEASED, seq) then
       redis.call('ZADD', FOLLOWS, leader, seq) -- so that it can leave its chain
-      KEYS.has_followers = 1
+      noted[FOLLOWS] = true
       return seq
     end
   end

@@ -1,7 +1,7 @@
 -- Sets the end of the lease of a delivered message, counted from now. The lease may also become shorter.
 -- Uses    queue/receipt, queue/clock, queue/message, queue/report
 -- ARGV    after those of receipt.lua: the lease, and the retention of the queue or 0 if it keeps all messages
-return by_receipt(function(seq, token, _, lease_ms, retention_ms)
+return by_receipt(KEYS, ARGV, function(seq, token, _, lease_ms, retention_ms)
   local lease_end = now + lease_ms
   redis.call('ZREM', AGAIN, seq)
   report(seq, token, lease_ms)

@@ -33,8 +33,7 @@ local function remove_leftover_terms()
   end
 end
 
-local found = redis.call('EXISTS', DELAYED, HAS_TERMS, HAS_TERMS) -- a key counts as often as it is named
-local has_delayed, has_terms = found % 2 == 1, found >= 2
+local has_terms = exists(HAS_TERMS)
 local totals = redis.call('HMGET', COUNTS, 'sequence', 'delivered', 'acknowledged', 'newer')
 if totals[1] then
   local newer = totals[4]
@@ -52,10 +51,7 @@ if totals[1] then
     end
   end
 end
-local moved = move_due(LEASED, at_most, max_deliveries)
-if has_delayed then
-  moved = moved + move_due(DELAYED, at_most, max_deliveries)
-end
+local moved = move_due(LEASED, at_most, max_deliveries) + move_due(DELAYED, at_most, max_deliveries)
 if has_terms then
   local expired = redis.call('ZRANGEBYSCORE', EXPIRIES, '-inf', NOW, 'LIMIT', '0', at_most)
   expire(KEYS, expired)

@@ -1,5 +1,5 @@
 -- Reads and changes the value in META of one message, as a table.
--- Uses    queue/prelude, queue/meta
+-- Uses    queue/batches
 
 local function read_meta(seq)
   local meta = redis.call('HGET', META, seq)
@@ -16,7 +16,7 @@ end
 
 -- Returns the value in META, if this delivery is the latest one of the message and was not settled since; else nil.
 local function held(seq, delivery, token)
-  local meta = read_meta(seq)
+  local meta = read_meta(seq) or split_batch(token) and read_meta(seq)
   if meta and meta.deliveries == tonumber(delivery) and meta.token == token then
     return meta
   end

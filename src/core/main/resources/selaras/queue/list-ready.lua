@@ -1,6 +1,14 @@
 -- Lists a page of the ready messages in the order of their delivery.
 -- Uses    queue/listing
 -- Returns the page, and its last score or '' if no message follows
+local due_max = ARGV[1] -- the maximum number of due messages to move
+local max_deliveries = ARGV[2] -- the deliveries after which a message becomes a dead letter
+local after = ARGV[3] -- the score after which the page begins, or -inf; '' for no page
+local most = tonumber(ARGV[4]) -- the number of messages after which the page ends
+
+move_due(LEASED, due_max, max_deliveries)
+move_due(DELAYED, due_max, max_deliveries)
+
 local start = tonumber(after) or -math.huge
 
 -- FRESH is sorted, so halving finds the beginning of the page.
@@ -25,5 +33,5 @@ while #sorted < 2 * (most + TIES) and (fresh[f] or again[a]) do
     sorted[last + 1], sorted[last + 2], f = fresh[f], fresh[f], f + 1
   end
 end
-local page, last_score = page_of(sorted)
+local page, last_score = page_of(sorted, most)
 return {page, last_score or ''}

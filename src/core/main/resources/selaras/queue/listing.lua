@@ -1,15 +1,8 @@
--- The common part of search.lua and list-ready.lua, which show ready messages without their texts to a selector. First
--- it makes due messages ready again. A list has the sequence, the score and the extras or '' of each message.
+-- The common part of search.lua and list-ready.lua, which show ready messages without their texts to a selector. A
+-- list has the sequence, the score and the extras or '' of each message.
 -- Uses    queue/put-back
-local due_max = ARGV[1] -- the maximum number of due messages to move
-local max_deliveries = ARGV[2] -- the deliveries after which a message becomes a dead letter
-local after = ARGV[3] -- the score after which the page begins, or -inf; '' for no page
-local most = tonumber(ARGV[4]) -- the number of messages after which the page ends
 local LIST_BYTES = 1000000 -- the size of the extras after which a list ends
 local TIES = 2 -- a message that has moved to the back (take.lua) can have the score of one other message
-
-move_due(LEASED, due_max, max_deliveries)
-move_due(DELAYED, due_max, max_deliveries)
 
 -- Adds a message to a list, and returns the size of its extras.
 local function list_message(list, seq, score)
@@ -19,8 +12,9 @@ local function list_message(list, seq, score)
 end
 
 -- Returns a page, and its last score if more messages follow. It never ends between two messages with one score.
+-- most    the number of messages after which the page ends
 -- sorted  the sequence and the score of each message after the beginning, at least most + TIES if there are so many
-local function page_of(sorted)
+local function page_of(sorted, most)
   local page, bytes = {}, 0
   for i = 1, #sorted, 2 do
     if (i > 2 * most or bytes >= LIST_BYTES) and sorted[i + 1] ~= sorted[i - 1] then

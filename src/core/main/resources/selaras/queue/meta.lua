@@ -15,3 +15,13 @@ end
 local function key_if_latest(meta, receipt)
   return string.sub(meta, 1, #receipt) == receipt and string.match(meta, '^[^:]+:[^:]+:(.*)$', #receipt + 1)
 end
+
+-- Iterates over receipts. Those that follow each other and differ only in their sequences are written as one run,
+-- <delivery>:<token>:<sequence> <sequence>...; and it returns <delivery>:<token>:, the token and the sequences.
+local function runs(receipts)
+  return string.gmatch(receipts, '(%d+:(%w+):)([%d ]+);')
+end
+
+local function is_first_delivery(receipt)
+  return string.sub(receipt, 1, 2) == '1:'
+end

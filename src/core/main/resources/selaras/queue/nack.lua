@@ -11,7 +11,7 @@ local function delay_after(failures, delays)
   return delayed < 1 and 0 or math.floor(math.min(first * factor ^ (delayed - 1), tonumber(longest)) * stretch / 1000)
 end
 
-return by_receipt(function(seq, token, meta, delays, max_deliveries, outcome, why)
+return by_receipt(KEYS, ARGV, function(seq, token, meta, delays, max_deliveries, outcome, why)
   take_out(seq)
   report(seq, token, 0)
   meta.token = ''

@@ -23,21 +23,24 @@
 --              older, newer: samples of the first three numbers;
 --              base: the sequence number before the first message, if the queue was deleted before;
 --              purged: the last sequence number when messages and dead letters were purged together;
---              full: set if a consumer was refused since the maximum number of messages was leased
+--              full: set if a consumer was refused since the maximum number of messages was leased;
+--              batched, batch_end: see batches.lua
 --  12 answer   string with a time to live: the remembered answer to this request id. If there is none, or if calls
---              that share a script have their own keys for answers (together.lua, receipt.lua), this is a key that is
+--              that share a script have their own keys for answers, this is a key that is
 --              never written. It is needed all the same: while Redis Cluster moves the slot, it refuses a script
 --              before the start only if one of the keys is missing. Otherwise the script could fail in the middle, at
 --              a key that has moved.
--- Five more keys are not passed in KEYS, and begin with PREFIX like the others:
+-- Six more keys are not passed in KEYS, and begin with PREFIX like the others:
 --     gone     the last sequence number of a deleted queue, for as long as a deduplication id may be remembered
+--     batches  hash: token -> the messages that are leased as a batch, and so are in neither 3 nor 6 (batches.lua)
 --     traces   hash: sequence -> the extras (message.lua), of messages and dead letters that have some
 --     due      hash: sequence -> ms when the latest delay ended that held the message back. Its retention counts from
 --              then, so that no delay uses it up.
 --     errors   hash: sequence -> the latest error that a consumer has reported for a message or dead letter
 --     excused  hash: sequence -> how many deliveries of the message do not count. Such a message is in errors too
 -- Nodes of earlier releases do not know these hashes; give-back.lua removes what they leave there.
--- A message is in exactly one of 1 to 4, waits in 8, or is in 9. Its text is in 5, or in 10 if it is a dead letter.
+-- A message is in exactly one of 1 to 4 or in a batch, waits in 8, or is in 9. Its text is in 5, or in 10 if it is a
+-- dead letter.
 -- In a queue ordered by key, the messages with the same key form a chain: only the first one can be ready, leased or
 -- delayed, and the others wait. Only a consumer that asks for several messages of a key leases some of those too. They
 -- keep their places in the chain, and are in a further key until they are the first of it or leave it:
@@ -49,20 +52,46 @@
 --     returns   list with a time to live: a random text, then each sequence that ready.lua has put into AGAIN since
 -- A message id is <partition>-<sequence>-<random>.
 -- Each script takes O(log n) time for each message that it touches, in a queue of n messages.
+--
+-- Some scripts carry out several calls at once (ScriptCall in Java), since a further command costs Redis many times as
+-- much as a further element of a command. Each call gets the same answer as if they had come one after the other. After
+-- the common keys and arguments come those of the calls, which all have the same number: the first of each call, then
+-- the second of each, and so on.
+local PARTITION_KEYS = 12
 local FRESH, AGAIN, LEASED, DELAYED, BODY, META, TAILS, NEXT, DEAD, LETTERS, COUNTS, ANSWER =
-  unpack(KEYS, 1, 12)
+  unpack(KEYS, 1, PARTITION_KEYS)
 local PREFIX = string.sub(COUNTS, 1, -7)
 local EXTRAS, DUE, ERRORS = PREFIX .. 'traces', PREFIX .. 'due', PREFIX .. 'errors'
-local FOLLOWS, EXCUSED = PREFIX .. 'follows', PREFIX .. 'excused'
+local FOLLOWS, EXCUSED, BATCHES = PREFIX .. 'follows', PREFIX .. 'excused', PREFIX .. 'batches'
 local HAS_TERMS, EXPIRIES, RETURNS = PREFIX .. 'terms', PREFIX .. 'expiries', PREFIX .. 'returns'
 local UNPACK_MAX = 6000 -- the most values for one unpack; the Lua stack has room for about 8000
 
+-- What this script and those that it calls have found out or done in the partition.
+NOTES[PREFIX] = NOTES[PREFIX] or {}
+local noted = NOTES[PREFIX]
+
+-- Returns whether a key exists, and asks Redis only once. Whoever creates the key afterwards has to note that.
+local function exists(key)
+  if noted[key] == nil then
+    noted[key] = redis.call('EXISTS', key) == 1
+  end
+  return noted[key]
+end
+
+-- Runs a command for a list of any length, also an empty one. Returns the sum of its replies.
+local function call_with_all(command, key, list)
+  local sum = 0
+  for from = 1, #list, UNPACK_MAX do
+    sum = sum + redis.call(command, key, unpack(list, from, math.min(from + UNPACK_MAX - 1, #list)))
+  end
+  return sum
+end
+
 -- Notifies the waiting consumers on all nodes that messages of the queue are ready, at most once in a script.
 -- Without waiting consumers the channel of the queue has no subscribers, and the notification costs almost nothing.
--- The flag is in KEYS, the only table that a script shares with the scripts that it calls.
 local function announce()
-  if not KEYS.announced then
+  if not noted.has_announced then
     redis.call('PUBLISH', 'selaras:q:ready:' .. string.match(FRESH, '{(.+)/'), '')
-    KEYS.announced = true
+    noted.has_announced = true
   end
 end

@@ -15,7 +15,8 @@ local removed = 0
 if of_messages then
   removed = redis.call('HLEN', BODY)
   redis.call('UNLINK', FRESH, AGAIN, LEASED, DELAYED, BODY, META, TAILS, NEXT, FOLLOWS, DUE, HAS_TERMS, EXPIRIES)
-  redis.call('UNLINK', EXCUSED)
+  redis.call('UNLINK', EXCUSED, BATCHES)
+  redis.call('HDEL', COUNTS, 'batched')
 end
 if of_letters then
   removed = removed + redis.call('ZCARD', DEAD)

@@ -25,7 +25,7 @@ local function make_dead(seq, meta, reason)
   if packed then
     redis.call('HSET', LETTERS, seq, table.concat({reason, NOW, meta.deliveries, meta.first, meta.last, packed}, ':'))
     redis.call('ZADD', DEAD, seq, seq)
-    KEYS.has_made_dead = true -- for deliver.lua
+    noted.has_made_dead = true -- for consume.lua
   end
   let_next(seq, meta.key)
   redis.call('HDEL', BODY, seq)
@@ -49,6 +49,9 @@ end
 -- Moves messages whose lease or delay has ended, at most the given number. A lease lasts its full length, so it has
 -- ended only when the clock is past its end. Returns how many messages were moved.
 local function move_due(from, at_most, max_deliveries)
+  if from == LEASED then
+    count_batched(now)
+  end
   local due = redis.call('ZRANGEBYSCORE', from, '-inf', '(' .. NOW, 'LIMIT', '0', at_most)
   for _, seq in ipairs(due) do
     redis.call('ZREM', from, seq)

@@ -1,22 +1,14 @@
 -- Functions that make messages ready again, and that free leases.
 -- Uses    queue/prelude, queue/clock, queue/terms
 
--- Returns whether one of three keys exists that few queues have: 1 stands for FOLLOWS, 2 for HAS_TERMS and 4 for
--- RETURNS. EXISTS counts a key as often as it is named, so one command in a script answers all three questions.
-local function exists(bit)
-  KEYS.rare = KEYS.rare or redis.call('EXISTS', FOLLOWS, HAS_TERMS, HAS_TERMS, RETURNS, RETURNS, RETURNS, RETURNS)
-  return KEYS.rare % (2 * bit) >= bit
-end
-
 -- Returns the message before this one in its chain, if this one was leased together with an earlier one; else false.
 local function leader_of(seq)
-  KEYS.has_followers = KEYS.has_followers or exists(1) and 1 or 0
-  return KEYS.has_followers == 1 and redis.call('ZSCORE', FOLLOWS, seq)
+  return exists(FOLLOWS) and redis.call('ZSCORE', FOLLOWS, seq)
 end
 
 -- Lets the time to live of a message apply again, which it does not during a lease. Returns the offset of its score.
 local function resume_terms(seq)
-  local offset, expires = terms_of(exists(2) and redis.call('HGET', EXTRAS, seq))
+  local offset, expires = terms_of(exists(HAS_TERMS) and redis.call('HGET', EXTRAS, seq))
   if expires then
     redis.call('ZADD', EXPIRIES, expires, seq)
   end
@@ -30,7 +22,7 @@ local function make_ready(seq)
   local offset = resume_terms(seq)
   if not leader_of(seq) then
     redis.call('ZADD', AGAIN, offset and offset + seq or seq, seq)
-    if exists(4) and redis.call('RPUSHX', RETURNS, seq) > RETURNS_MAX then
+    if exists(RETURNS) and redis.call('RPUSHX', RETURNS, seq) > RETURNS_MAX then
       redis.call('UNLINK', RETURNS) -- all searches start anew
     end
     announce()
@@ -78,7 +70,7 @@ local function let_next(seq, key)
     if held_until and tonumber(held_until) > tonumber(due) then
       redis.call('HSET', DUE, after, held_until)
     end
-    local has_followed = KEYS.has_followers == 1 and redis.call('ZREM', FOLLOWS, after) == 1
+    local has_followed = exists(FOLLOWS) and redis.call('ZREM', FOLLOWS, after) == 1
     if has_followed and redis.call('ZSCORE', LEASED, after) then
       return
     elseif tonumber(due) > now then

@@ -1,5 +1,5 @@
 -- Redrives dead letters: each becomes a new message at the end of the partition, produced now and never delivered.
--- Uses    queue/append, queue/dead-letters
+-- Uses    queue/placing, queue/dead-letters
 -- Returns the last sequence when the first run began, then the new id of each message
 local only = ARGV[1] -- the sequence of the only dead letter to redrive, or '' for all
 local random = ARGV[2] -- the random part of its id, or ''

@@ -13,5 +13,5 @@ if last then
   redis.call('SET', PREFIX .. 'gone', last, 'PX', dedup_ms)
 end
 redis.call('UNLINK', FRESH, AGAIN, LEASED, DELAYED, BODY, META, TAILS, NEXT, DEAD, LETTERS, COUNTS, EXTRAS, DUE, ERRORS)
-redis.call('UNLINK', FOLLOWS, HAS_TERMS, EXPIRIES, RETURNS, EXCUSED)
+redis.call('UNLINK', FOLLOWS, HAS_TERMS, EXPIRIES, RETURNS, EXCUSED, BATCHES)
 return 1

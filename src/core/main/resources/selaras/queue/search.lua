@@ -7,12 +7,19 @@
 -- Returns the epoch, sequence and index for the next round; 1 if the search starts anew, with a page from the
 --         beginning; 1 if more messages have become ready; the number of messages in AGAIN; the list of those that
 --         have become ready; the page; and the score up to which the page is complete, or '' if no message follows
+local due_max = ARGV[1] -- the maximum number of due messages to move
+local max_deliveries = ARGV[2] -- the deliveries after which a message becomes a dead letter
+local after = ARGV[3] -- the score after which the page begins, or -inf; '' for no page
+local most = tonumber(ARGV[4]) -- the number of messages after which the page ends
 local known_epoch = ARGV[5] -- the first element of RETURNS in the last round, or ''
 local sequence = tonumber(ARGV[6]) -- the last sequence that the node has seen
 local index = tonumber(ARGV[7]) -- the first index in RETURNS that it has not seen
 local new_epoch = ARGV[8] -- a random text
 local AT_ONCE = 1000
 local EPOCH_MS = 600000 -- so that a message is found in the end even if Redis has lost its latest writes
+
+move_due(LEASED, due_max, max_deliveries)
+move_due(DELAYED, due_max, max_deliveries)
 
 local moved, scored = redis.call('LPOP', FRESH, AT_ONCE) or {}, {}
 for i, seq in ipairs(moved) do
@@ -68,7 +75,7 @@ local page, complete_to = {}, nil
 if after ~= '' then
   local before = first_fresh and string.format('(%.0f', first_fresh) or '+inf'
   page, complete_to =
-    page_of(redis.call('ZRANGEBYSCORE', AGAIN, '(' .. after, before, 'WITHSCORES', 'LIMIT', 0, most + TIES))
+    page_of(redis.call('ZRANGEBYSCORE', AGAIN, '(' .. after, before, 'WITHSCORES', 'LIMIT', 0, most + TIES), most)
   complete_to = complete_to or first_fresh and string.format('%.0f', first_fresh - 1)
 end
 local is_behind = sequence < last or index < length

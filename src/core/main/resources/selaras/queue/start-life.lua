@@ -1,3 +1,9 @@
+-- Returns whether extras have terms (terms.lua), more quickly than terms_of.
+local function has_terms(extras)
+  local MARK = 33 -- the exclamation mark
+  return string.byte(extras) == MARK
+end
+
 -- Returns extras in which a time to live (terms.lua) has become the time when the message expires.
 local function start_life(extras, start)
   local head, ttl, rest = string.match(extras, '^(!%d,)%+(%d+)()')

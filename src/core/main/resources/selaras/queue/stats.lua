@@ -1,5 +1,5 @@
 -- Returns the statistics of a partition. Due messages count as ready, even if no script has made them ready yet.
--- Uses    queue/prelude, queue/clock, queue/message, queue/terms
+-- Uses    queue/batches, queue/clock, queue/message, queue/terms
 -- Returns the numbers of messages that are ready, leased, delayed, waiting behind another message with their key, and
 --         dead; ms since the oldest message in FRESH or AGAIN was produced; the numbers of messages ever produced,
 --         delivered and acknowledged; then the length in ms of a recent period, and how many messages were produced,
@@ -8,6 +8,15 @@
 local in_flight = redis.call('ZCOUNT', LEASED, now, '+inf')
 local delayed = redis.call('ZCOUNT', DELAYED, now, '+inf')
 local due = redis.call('ZCARD', LEASED) - in_flight + redis.call('ZCARD', DELAYED) - delayed
+for _, batch in ipairs(redis.call('HVALS', BATCHES)) do
+  local lease_end, _, seqs = unpack_batch(batch)
+  local count = select(2, string.gsub(seqs, ' ', '')) - 1
+  if tonumber(lease_end) >= now then
+    in_flight = in_flight + count
+  else
+    due = due + count
+  end
+end
 local waiting = redis.call('HLEN', NEXT) - redis.call('ZINTERCARD', 2, FOLLOWS, LEASED)
 
 local function age_of(seq)

@@ -5,7 +5,7 @@
 -- silent, and no message is leased.
 --
 -- Silence counts only while the caller keeps knocking. So an outage of the cluster makes no program look dead.
--- Uses    queue/signs
+-- Uses    queue/signs, queue/batches
 -- Calls   queue/take-over
 -- Returns false if the consumer may go on; else 'standby', or 'unconfirmed' if a sign of life is awaited
 local mark = ARGV[1] -- that of the consumer or its program; '' if it has no name
@@ -15,6 +15,9 @@ local SILENCE_MS, REFRESH_MS, KNOCK_MS, PAUSE_MS = 5000, 10000, 1000, 2500
 local STANDBY_MS = 35000 -- longer than the usual leases; a longer one must not stop the queue
 local program = program_of(mark)
 
+if is_single then
+  split_batches(math.huge) -- from before the queue had a single active consumer
+end
 if not program then
   local is_taken = redis.call('EXISTS', ACTIVE, LEASED) > 0
   if is_taken then
@@ -53,6 +56,7 @@ end
 -- Returns the program that holds messages, if it is the only one; and these messages, or the first of them. Those that
 -- a prepared transaction holds do not count.
 local function only_holder()
+  split_batches(math.huge)
   local leased, holder, held = redis.call('ZRANGEBYSCORE', LEASED, '-inf', now + 2^40, 'LIMIT', 0, 500), nil, {}
   for i, meta in ipairs(leased[1] and redis.call('HMGET', META, unpack(leased)) or {}) do
     local its = meta and program_of(string.match(meta, '^%d+:(%w*)'))

@@ -8,6 +8,9 @@ local cursor = ARGV[3] -- that of the page, at first 0
 local EXCEPTIONS = 3 -- after so many arguments comes the sequence of each message that stays leased
 local PAGE = 500
 
+split_batch(token)
+split_batch(named_token)
+
 local stays = {}
 for i = EXCEPTIONS + 1, #ARGV do
   stays[ARGV[i]] = true

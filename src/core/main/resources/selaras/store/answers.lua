@@ -23,21 +23,22 @@ local function keys_of_answer(reference)
   return own_key, string.sub(reference, 1, at), digits .. own .. '\30', mode == 's'
 end
 
--- Returns a list with the remembered answer, 'superseded' or false for each of the KEYS in a range.
-local function recall_answers(from, to)
-  local own, series, heads, places = {}, {}, {}, {}
-  for i = 1, to - from + 1 do
-    local own_key, of_series, head = keys_of_answer(KEYS[from + i - 1])
-    own[i] = own_key
+-- Returns a list with the remembered answer, 'superseded' or false for each of the references in a range.
+local function recall_answers(references, from, to)
+  local count, keys, heads, places = to - from + 1, {}, {}, {}
+  for i = 1, count do
+    local own_key, of_series, head = keys_of_answer(references[from + i - 1])
+    keys[i] = own_key
     if of_series then
-      local next_one = #series + 1
-      series[next_one], heads[next_one], places[next_one] = of_series, head, i
+      local next_one = #heads + 1
+      keys[count + next_one], heads[next_one], places[next_one] = of_series, head, i
     end
   end
-  local known = redis.call('MGET', unpack(own))
-  for i, latest in ipairs(series[1] and redis.call('MGET', unpack(series)) or {}) do
+  local known = redis.call('MGET', unpack(keys))
+  for i, head in ipairs(heads) do
+    local latest = known[count + i]
+    known[count + i] = nil
     if latest and not known[places[i]] then
-      local head = heads[i]
       if string.sub(latest, 1, #head) == head then
         known[places[i]] = string.sub(latest, #head + 1)
       elseif tonumber(string.match(latest, '^%d+')) >= tonumber(string.match(head, '^%d+')) then
@@ -48,7 +49,11 @@ local function recall_answers(from, to)
   return known
 end
 
+-- for_ms  '0' for a step of a script that remembers its outcome itself
 local function keep_answer(reference, answer, for_ms)
+  if for_ms == '0' then
+    return
+  end
   local own_key, of_series, head, is_in_series = keys_of_answer(reference)
   if is_in_series then
     redis.call('SET', of_series, head .. answer, 'PX', for_ms)

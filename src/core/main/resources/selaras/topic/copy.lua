@@ -1,22 +1,25 @@
 -- Appends copies of a topic's messages to a partition of a queue, in order, until it is full. The partition remembers
 -- the sequence of the last one, and skips all up to there. So a copy is stored once, however often it is sent.
--- Uses    queue/producing
+-- Uses    queue/append
 -- Calls   queue/drop-oldest
 -- KEYS    12 the mark: the sequence in the topic of the last copy for this subscription
--- ARGV    after the common ones, for each copy: its sequence in the topic, its label, its content, and the time in ms
---         when its delay ends, or 0
+-- ARGV    after the common ones, for each copy: its sequence in the topic, the random part of its id, its extras or '',
+--         its content, and the time in ms when its delay ends, or 0
 -- Returns how many of the copies the partition has got or dropped, now or before
+local depth_max, bytes_max = tonumber(ARGV[1]), tonumber(ARGV[2]) -- see open_partition
+local by_key = ARGV[3] == '1'
+local drops_oldest = ARGV[4] == '1' -- whether a full partition makes room
+local COPIES, OF_COPY = 4, 5 -- the numbers of arguments before the first copy, and of each
 local MARK = ANSWER
 local MARK_MS = 30 * 86400000 -- longer than any forwarder may pause between storing copies and recording that
-local drops_oldest = ARGV[5] == '1' -- whether a full partition makes room
-local COPIES = 5
 
 local mark, got = redis.call('GET', MARK) or '0', 0
 local marked, to_skip = tonumber(mark), 0
+
 if drops_oldest then
   local new, kept, left = 0, 0, bytes_max > 0 and bytes_max or math.huge -- the newest copies that fit are kept
-  for i = #ARGV - 3, COPIES + 1, -4 do
-    local own = OVERHEAD + #ARGV[i + 1] + #ARGV[i + 2]
+  for i = #ARGV - OF_COPY + 1, COPIES + 1, -OF_COPY do
+    local own = OVERHEAD + #ARGV[i + 1] + #ARGV[i + 2] + #ARGV[i + 3]
     if tonumber(ARGV[i]) > marked then
       if kept == new and kept < depth_max and (kept == 0 or own <= left) then
         kept, left = kept + 1, left - own
@@ -25,25 +28,28 @@ if drops_oldest then
     end
   end
   local dropped = new > 0 and drop_oldest(KEYS, {depth_max - kept, left}) or 0
-  count, size = count - dropped, redis.call('HGET', COUNTS, 'size')
-  room = room_for(count, size, depth_max, bytes_max)
+  local count = redis.call('HLEN', BODY) + redis.call('ZCARD', DEAD)
+  local room = room_for(count, redis.call('HGET', COUNTS, 'size'), depth_max, bytes_max)
   to_skip = new - math.max(0, math.min(kept, room))
   if dropped + to_skip > 0 then
     redis.call('HINCRBY', COUNTS, 'dropped', dropped + to_skip)
   end
 end
-for i = COPIES + 1, #ARGV, 4 do
+
+local limits = {depth_max = depth_max, bytes_max = bytes_max, by_key = by_key}
+local append, finish = open_partition(limits, (#ARGV - COPIES) / OF_COPY)
+for i = COPIES + 1, #ARGV, OF_COPY do
   if tonumber(ARGV[i]) > marked then
     if to_skip > 0 then
       to_skip = to_skip - 1
-    elseif not append(ARGV[i + 1], ARGV[i + 2], math.max(now, ARGV[i + 3]), each) then
+    elseif not append(ARGV[i + 1], ARGV[i + 2], ARGV[i + 3], math.max(now, ARGV[i + 4])) then
       break
     end
     mark = ARGV[i]
   end
   got = got + 1
 end
-write_appended()
+finish()
 if got > 0 then
   redis.call('SET', MARK, mark, 'PX', string.format('%.0f', MARK_MS))
 end

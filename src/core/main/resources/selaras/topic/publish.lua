@@ -1,2 +1,3 @@
--- produce.lua for a topic.
--- Uses    topic/publishing, queue/produce
+-- Appends messages to a topic. The keys, arguments and answers are described in queue/sending.lua.
+-- Uses    topic/append, queue/sending
+return send_all(open_topic, KEYS, ARGV)

@@ -1,8 +1,8 @@
 -- Commits a transaction that was not prepared. It runs other scripts as its steps: first the checks, which return a
--- number and write nothing, then those that produce and acknowledge. The outcome is remembered even if a check fails,
+-- number and change no message, then those that produce and acknowledge. The outcome is remembered even if a check fails,
 -- so that no late attempt commits what its caller takes for rolled back.
 -- Calls   transaction/queue-room, transaction/topic-room, transaction/count-latest
--- Calls   queue/produce, queue/produce-checked, topic/publish, topic/publish-checked, queue/ack
+-- Calls   queue/produce, topic/publish, queue/ack
 -- KEYS    after the first two, those of each step
 -- ARGV    after the first three, for each step: the name of its script; the least result with which a check passes, or
 --         ''; the numbers of its keys and its arguments; and these arguments
@@ -24,8 +24,7 @@ end
 local scripts = {
   ['transaction/queue-room'] = queue_room, ['transaction/topic-room'] = topic_room,
   ['transaction/count-latest'] = count_latest,
-  ['queue/produce'] = produce, ['queue/produce-checked'] = produce_checked, ['queue/ack'] = ack,
-  ['topic/publish'] = publish, ['topic/publish-checked'] = publish_checked
+  ['queue/produce'] = produce, ['topic/publish'] = publish, ['queue/ack'] = ack
 }
 local keys_before, args_before, step = 2, 3, 0
 while ARGV[args_before + 1] do

@@ -1,13 +1,14 @@
 -- Counts the receipts that are those of the latest deliveries of their messages.
--- Uses    queue/meta
--- ARGV    the sequence of each message, then <delivery>:<token>: from the receipt of each
-local META = KEYS[1] -- see queue/prelude.lua
+-- Uses    queue/batches
+local receipts = ARGV[1] -- as the function runs in queue/meta.lua reads them
 
-local receipts, latest = #ARGV / 2, 0
-local metas = redis.call('HMGET', META, unpack(ARGV, 1, receipts))
-for i = 1, receipts do
-  if metas[i] and key_if_latest(metas[i], ARGV[receipts + i]) then
-    latest = latest + 1
+local latest = 0
+for receipt, token, seqs in runs(receipts) do
+  local is_in_batch = is_first_delivery(receipt) and batch_without(token, seqs)
+  for seq in string.gmatch(seqs, '%d+') do
+    if is_in_batch or key_if_latest(redis.call('HGET', META, seq) or '', receipt) then
+      latest = latest + 1
+    end
   end
 end
 return latest

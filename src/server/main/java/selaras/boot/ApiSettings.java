@@ -19,6 +19,7 @@ import selaras.web.cluster.StatusFeedLimits;
 import selaras.web.grizzly.ListenAddress;
 import selaras.web.http.RequestLimits;
 import selaras.web.http.RequestLogSettings;
+import selaras.web.link.LinkLimits;
 import selaras.web.prometheus.QueueMetricsLimits;
 import selaras.web.prometheus.WatchedFiles;
 import selaras.web.tls.TlsSettings;
@@ -33,6 +34,8 @@ final class ApiSettings extends ConfigReader {
           new SizeSettings(this::optional).bodyBytes(),
           new SizeSettings(this::optional).valueBytes(),
           number("api.json.max_depth"));
+
+  @Produces @Singleton final LinkLimits links = new LinkLimits(number("api.links.max", 0));
 
   @Produces @Singleton final ListenAddress listen = ListenAddress.of(optional("api.bind.host"));
 

@@ -211,7 +211,7 @@ final class Parts {
 
   @Produces @Singleton final PartitionOwners partitionOwners = new PartitionOwners(self, liveNodes);
   final PartitionScripts partitions =
-      new PartitionScripts(store.scripts(), settings.queueCallsMax, answers);
+      new PartitionScripts(store.scripts(), settings.queueCallsMax, upgradeGate);
 
   @Produces @Singleton
   final RedisQueueCatalog queueCatalog =

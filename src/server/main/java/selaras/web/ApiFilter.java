@@ -57,6 +57,7 @@ public class ApiFilter implements ServletContextListener {
   @Inject private NodeState state;
   @Inject private ClientConnection.Source server;
   @Inject private FastPathDispatcher fastPath;
+  @Inject private LinkEntrance links;
   private final boolean isTraced = Tracing.isOn();
 
   @Override
@@ -71,7 +72,7 @@ public class ApiFilter implements ServletContextListener {
     HttpServletRequest asked = (HttpServletRequest) request;
     Call call = new Call(asked, server.connectionOf(asked), bodies);
     HttpServletResponse http = (HttpServletResponse) response;
-    Runnable accessLine = log.accessLine(call, http);
+    Runnable accessLine = log.accessLine(call, http::getStatus);
     boolean isCounted = false;
     try {
       // after a hang-up nobody would learn what the request has done
@@ -111,6 +112,9 @@ public class ApiFilter implements ServletContextListener {
 
   private void serve(Call call, HttpServletResponse response, FilterChain jersey)
       throws IOException, ServletException {
+    if (links.serve(call, response)) {
+      return;
+    }
     if (!fastPath.serve(call, response, isTraced)) {
       call.request().setAttribute(Call.ATTRIBUTE, call);
       jersey.doFilter(call.request(), response);

@@ -12,6 +12,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -134,6 +135,16 @@ public class FastPathDispatcher {
     return found == null && SqsCalls.isOne(call) ? Optional.of(aws) : Optional.ofNullable(found);
   }
 
+  /** Returns the operations as {@link selaras.link.Frame.Welcome} names them. */
+  List<String> operations() {
+    return routes.keySet().stream().map(name -> name.replace("{", "")).sorted().toList();
+  }
+
+  /** Returns the route of a call that has come over the link, or empty if it has to use HTTP. */
+  Optional<Route> findOnLink(Call call) {
+    return Optional.ofNullable(isPlain(call.request(), call.path()) ? find(call) : null);
+  }
+
   private Route find(Call call) {
     String operation = call.request().getMethod() + " " + call.path();
     return routes.get(literals.contains(call.path()) ? operation : withVariable(operation));
@@ -183,7 +194,7 @@ public class FastPathDispatcher {
   }
 
   /** Checks the role of the caller, reads the body, and calls the resource method. */
-  private static CompletableFuture<?> invoke(Route route, Call call) {
+  static CompletableFuture<?> invoke(Route route, Call call) {
     try {
       call.begin(route.operation);
       Object argument = route.method.getParameterTypes()[0] == Body.class ? call.body() : call;

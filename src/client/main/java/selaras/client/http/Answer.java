@@ -4,8 +4,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import selaras.client.http.wire.Response;
+import selaras.link.PushedMessage;
 
 /**
  * The response of a node that has decided a call, either with a success or with a refusal.
@@ -15,8 +17,19 @@ import selaras.client.http.wire.Response;
  * @param firstSent the time at which the first attempt was sent, by the clock of the transport
  * @param sent the time at which the attempt was sent that this response belongs to
  */
-public record Answer(int status, JsonObject body, Duration retryAfter, long firstSent, long sent) {
+public record Answer(
+    int status,
+    JsonObject body,
+    Duration retryAfter,
+    long firstSent,
+    long sent,
+    List<PushedMessage> pushed) {
   static final int UNAVAILABLE = 503;
+
+  /** Creates a response that has its messages, if any, in its body. */
+  public Answer(int status, JsonObject body, Duration retryAfter, long firstSent, long sent) {
+    this(status, body, retryAfter, firstSent, sent, List.of());
+  }
 
   /**
    * Reads a response. Returns empty if it does not come from the service, but for example from a
@@ -26,7 +39,14 @@ public record Answer(int status, JsonObject body, Duration retryAfter, long firs
     try {
       JsonObject body = JsonParser.parseString(response.body()).getAsJsonObject();
       return OwnResponses.includes(call, response.status(), body)
-          ? Optional.of(new Answer(response.status(), body, retryAfter(response), firstSent, sent))
+          ? Optional.of(
+              new Answer(
+                  response.status(),
+                  body,
+                  retryAfter(response),
+                  firstSent,
+                  sent,
+                  response.pushed()))
           : Optional.empty();
     } catch (JsonParseException | IllegalStateException e) {
       return Optional.empty();

@@ -5,15 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.JsonObject;
 import java.net.URLEncoder;
 import java.util.UUID;
+import selaras.client.http.wire.Payload;
 
 /**
  * A request that can be sent to any node, and repeated as often as needed.
  *
  * @param path the encoded path with its query
- * @param body the JSON body, or an empty string
  * @param ownId the request id that {@link #withRequestId} has added, or an empty string
  */
-public record ApiCall(String method, String path, String body, String ownId) {
+public record ApiCall(String method, String path, Payload payload, String ownId, int credit) {
   /**
    * Shows whether a node can serve locks. It is not {@code /health}: if the node runs in the same
    * server as the application, that would run the application's health check again.
@@ -21,7 +21,21 @@ public record ApiCall(String method, String path, String body, String ownId) {
   public static final ApiCall HEALTH = get("/locks?limit=1");
 
   public ApiCall(String method, String path, String body) {
-    this(method, path, body, "");
+    this(method, path, Payload.of(body));
+  }
+
+  public ApiCall(String method, String path, Payload payload) {
+    this(method, path, payload, "", 0);
+  }
+
+  /** Returns the JSON body, or an empty string. */
+  public String body() {
+    return payload.text();
+  }
+
+  /** Returns this consume call with the number of messages that a link may push for it. */
+  public ApiCall withCredit(int messages) {
+    return new ApiCall(method, path, payload, ownId, messages);
   }
 
   public static ApiCall get(String path) {
@@ -47,19 +61,26 @@ public record ApiCall(String method, String path, String body, String ownId) {
    */
   public ApiCall withRequestId() {
     String id = randomId();
+    String body = payload.template();
     if (body.isEmpty()) {
       return new ApiCall(
-          method, path + (path.contains("?") ? "&" : "?") + "request_id=" + id, "", id);
+          method,
+          path + (path.contains("?") ? "&" : "?") + "request_id=" + id,
+          payload,
+          id,
+          credit);
     }
     String members = body.substring(0, body.length() - 1) + (body.equals("{}") ? "" : ",");
-    return new ApiCall(method, path, members + "\"request_id\":\"" + id + "\"}", id);
+    return new ApiCall(
+        method, path, payload.withTemplate(members + "\"request_id\":\"" + id + "\"}"), id, credit);
   }
 
   /** Returns this call with another id in the place of its own. */
   ApiCall withOwnId(String id) {
-    return body.isEmpty()
-        ? new ApiCall(method, replaceOwnId(path, id), body, id)
-        : new ApiCall(method, path, replaceOwnId(body, id), id);
+    return payload.template().isEmpty()
+        ? new ApiCall(method, replaceOwnId(path, id), payload, id, credit)
+        : new ApiCall(
+            method, path, payload.withTemplate(replaceOwnId(payload.template(), id)), id, credit);
   }
 
   private String replaceOwnId(String text, String id) {

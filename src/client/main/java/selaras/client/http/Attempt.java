@@ -27,7 +27,7 @@ final class Attempt {
     this.node = node;
     this.exchange = exchange;
     this.sent = sent;
-    this.silentSince = sent + call.body().length() / KILOBYTE * NANOS_PER_KILOBYTE;
+    this.silentSince = sent + call.payload().length() / KILOBYTE * NANOS_PER_KILOBYTE;
   }
 
   /** Returns whether more of the response has arrived since the last look. */

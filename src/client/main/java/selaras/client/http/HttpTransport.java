@@ -22,9 +22,10 @@ import selaras.client.http.wire.WireClient;
 import selaras.client.http.wire.WireClient.Urgency;
 
 /**
- * A transport that calls the nodes over HTTP/1.1, where a request is cancelled by closing its
- * connection. With HTTP/2, the stream limit of one connection would also limit the calls that can
- * wait at a node. Each {@link CallKind} has its own limit for calls in flight.
+ * A transport that calls the nodes over their links, and else by HTTP/1.1, where a request is
+ * cancelled by closing its connection. With HTTP/2, the stream limit of one connection would also
+ * limit the calls that can wait at a node. Each {@link CallKind} has its own limit for calls in
+ * flight.
  */
 public final class HttpTransport implements Transport {
   private static final int MAX_CALLS = 100;
@@ -188,7 +189,7 @@ public final class HttpTransport implements Transport {
   private Request request(ApiCall call, Map<String, String> fields) throws ConnectException {
     Map<String, String> all = new HashMap<>(fields);
     bearer().ifPresent(word -> all.put("Authorization", "Bearer " + word));
-    return new Request(call.method(), call.path(), all, call.body());
+    return new Request(call.method(), call.path(), all, call.payload(), call.credit());
   }
 
   /**

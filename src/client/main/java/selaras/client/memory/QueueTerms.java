@@ -21,6 +21,7 @@ record QueueTerms(
     boolean keepsGroups) {
   private static final long HALF_A_DAY = 43_200_000;
   private static final long MOST_BYTES = 1_048_576;
+  private static final int LARGE_BYTES = 16 << 20;
   static final QueueTerms DEFAULTS =
       new QueueTerms(
           false,
@@ -57,7 +58,7 @@ record QueueTerms(
         ordering.equals("key"),
         (int) count(call, "max_deliveries", DEFAULTS.deliveries),
         call.number("dedup_window_ms", DEFAULTS.dedupMillis, 1, HALF_A_DAY),
-        call.number("message_max_bytes", MOST_BYTES, 1, MOST_BYTES),
+        call.number("message_max_bytes", MOST_BYTES, 1, LARGE_BYTES),
         call.number("visibility_ms", DEFAULTS.leaseMillis, 1, HALF_A_DAY),
         call.number("retention_ms", 0, 0, StoredMessage.LONGEST_LIFE),
         new Limits(

@@ -1,6 +1,5 @@
 package selaras.client.messaging;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
@@ -40,14 +39,19 @@ public final class CurrentTrace {
 
   /** Returns the context that is in the JSON of a message. */
   public static Map<String, String> of(JsonObject delivery) {
-    JsonElement parent = delivery.get(TRACEPARENT);
-    JsonElement state = delivery.get(TRACESTATE);
-    if (parent == null) {
+    return of(
+        DeliveredMessages.text(delivery, TRACEPARENT),
+        DeliveredMessages.text(delivery, TRACESTATE));
+  }
+
+  /** Returns a context from its two members, which may be empty. */
+  static Map<String, String> of(String parent, String state) {
+    if (parent.isEmpty()) {
       return Map.of();
     }
-    return state == null
-        ? Map.of(TRACEPARENT, parent.getAsString())
-        : Map.of(TRACEPARENT, parent.getAsString(), TRACESTATE, state.getAsString());
+    return state.isEmpty()
+        ? Map.of(TRACEPARENT, parent)
+        : Map.of(TRACEPARENT, parent, TRACESTATE, state);
   }
 
   /** Runs the work with this context, of which its operations are then a part. */

@@ -1,6 +1,5 @@
 package selaras.client.messaging;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -13,12 +12,12 @@ import java.util.function.Function;
 import selaras.client.http.Answer;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.SharedCalls;
-import selaras.client.json.PlainJson;
 import selaras.client.lease.Lease;
 import selaras.client.lease.LossReason;
 import selaras.client.lease.Renewal;
 import selaras.client.messaging.MessageSource.Receipt;
 import selaras.client.temporary.TemporaryKind;
+import selaras.link.PushedMessage;
 
 /**
  * A message that is leased to this process until it is acknowledged or returned to the queue. If
@@ -52,20 +51,20 @@ public final class MessageLease {
    * @param delivery the message as the service returned it
    * @param asked the time at which the request was sent that got the message
    */
-  MessageLease(MessageSource source, JsonObject delivery, long asked) {
+  MessageLease(MessageSource source, PushedMessage delivery, long asked) {
     this.source = source;
-    this.id = delivery.get("message_id").getAsString();
-    this.receipt = delivery.get("receipt").getAsString();
-    this.key =
-        Optional.ofNullable(delivery.get("key"))
-            .filter(JsonElement::isJsonPrimitive)
-            .map(JsonElement::getAsString);
-    this.json = PlainJson.textOf(delivery.get("message"));
-    this.deliveries = delivery.get("deliveries").getAsInt();
-    this.trace = CurrentTrace.of(delivery);
-    this.properties = TypedProperties.of(delivery);
-    this.priority = MessageOptions.priorityOf(delivery);
-    this.expiresAt = MessageOptions.expiryOf(delivery);
+    this.id = delivery.id();
+    this.receipt = delivery.receipt();
+    this.key = delivery.key().isEmpty() ? Optional.empty() : Optional.of(delivery.key());
+    this.json = delivery.json();
+    this.deliveries = delivery.deliveries();
+    this.trace = CurrentTrace.of(delivery.traceparent(), delivery.tracestate());
+    this.properties = TypedProperties.of(delivery.properties());
+    this.priority = delivery.priority();
+    this.expiresAt =
+        delivery.expiresAt() == 0
+            ? Optional.empty()
+            : Optional.of(Instant.ofEpochMilli(delivery.expiresAt()));
     this.lease = new Lease(source.lease, source.clock, asked);
     this.renewal = new Renewal(source.delayedTasks, lease, this::extend);
   }

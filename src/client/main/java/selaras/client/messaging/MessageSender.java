@@ -2,6 +2,7 @@ package selaras.client.messaging;
 
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -13,6 +14,7 @@ import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
 import selaras.client.http.SharedCalls;
 import selaras.client.http.Transport;
+import selaras.client.http.wire.Payload;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
 
 /**
@@ -32,7 +34,7 @@ public final class MessageSender {
   private final CallTimeouts timeouts;
 
   /** The calls of the latest destinations, by their paths. */
-  private final Map<String, SharedCalls<String>> shared = new ConcurrentHashMap<>();
+  private final Map<String, SharedCalls<Payload>> shared = new ConcurrentHashMap<>();
 
   MessageSender(Transport transport, DelayedTasks delayedTasks, CallTimeouts timeouts) {
     this.transport = transport;
@@ -43,7 +45,7 @@ public final class MessageSender {
   /** Sends a message, and returns the response for it. */
   public CompletableFuture<Answer> send(Outgoing message) {
     String path = message.path();
-    String entry = entry(message);
+    Payload entry = entry(message);
     if (entry.length() > MAX_SHARED_CHARS) {
       return send(path, List.of(entry)).thenApply(answer -> answer.part(0));
     }
@@ -53,7 +55,7 @@ public final class MessageSender {
     return shared.computeIfAbsent(path, this::callsTo).send(entry);
   }
 
-  private SharedCalls<String> callsTo(String path) {
+  private SharedCalls<Payload> callsTo(String path) {
     return SharedCalls.ofBlockedCallers(delayedTasks, entries -> send(path, entries));
   }
 
@@ -75,22 +77,35 @@ public final class MessageSender {
     return new OrderedSender(this);
   }
 
-  /** Returns a message as an entry of a batch. Its content is copied without being parsed. */
-  static String entry(Outgoing message) {
+  /** Returns a message as an entry of a batch. Its content is not parsed. */
+  static Payload entry(Outgoing message) {
     return entry(message.json(), message.options().message(JsonNull.INSTANCE));
   }
 
-  /** Returns the members of a message as text, with this content in the place of theirs. */
-  static String entry(String json, JsonObject options) {
+  /** Returns the members of a message, with this content in the place of theirs. */
+  static Payload entry(String json, JsonObject options) {
     options.remove("message");
     String rest = options.isEmpty() ? "}" : "," + options.toString().substring(1);
-    return "{\"message\":" + json + rest;
+    return new Payload("{\"message\":" + Payload.CONTENT + rest, List.of(json));
   }
 
-  /** Sends even one message as a batch, since the response then does not repeat its content. */
-  CompletableFuture<Answer> send(String path, List<String> entries) {
-    StringJoiner body = new StringJoiner(",", "{\"messages\":[", "]}");
-    entries.forEach(body::add);
-    return transport.send(new ApiCall("POST", path, body.toString()).withRequestId(), timeouts);
+  /** Returns entries with commas between them, and a text before and after them. */
+  static Payload joined(String before, List<Payload> entries, String after) {
+    StringJoiner template = new StringJoiner(",", before, after);
+    List<String> contents = new ArrayList<>(entries.size());
+    for (Payload entry : entries) {
+      template.add(entry.template());
+      contents.addAll(entry.contents());
+    }
+    return new Payload(template.toString(), contents);
+  }
+
+  /** Makes even one message a batch, since the response then does not repeat its content. */
+  static ApiCall call(String path, List<Payload> entries) {
+    return new ApiCall("POST", path, joined("{\"messages\":[", entries, "]}"));
+  }
+
+  CompletableFuture<Answer> send(String path, List<Payload> entries) {
+    return transport.send(call(path, entries).withRequestId(), timeouts);
   }
 }

@@ -1,7 +1,6 @@
 package selaras.client.messaging;
 
 import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.util.Collections;
@@ -21,9 +20,13 @@ import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
 import selaras.client.http.SharedCalls;
 import selaras.client.http.Transport;
+import selaras.link.PushedMessage;
 
 /** A queue from which this process consumes messages. Safe for use by many threads. */
 public final class MessageSource {
+  /** The most messages that a poll gets by HTTP. Over the link, it can get more. */
+  public static final int MAX_BATCH = 100;
+
   private final Transport transport;
   final DelayedTasks delayedTasks;
   final LongSupplier clock;
@@ -192,7 +195,12 @@ public final class MessageSource {
    */
   CompletableFuture<Answer> consume(String poll, int max, Duration wait, CallTimeouts timeouts) {
     String query =
-        "?max=" + max + "&wait_ms=" + wait.toMillis() + "&visibility_ms=" + lease.toMillis();
+        "?max="
+            + Math.min(max, MAX_BATCH)
+            + "&wait_ms="
+            + wait.toMillis()
+            + "&visibility_ms="
+            + lease.toMillis();
     String path =
         "/queue/consume/"
             + encoded()
@@ -200,7 +208,7 @@ public final class MessageSource {
             + "&poll_id="
             + poll
             + consumer.map(NamedConsumer::parameters).orElse("");
-    return transport.send(consumeCall(path), timeouts);
+    return transport.send(consumeCall(path).withCredit(max), timeouts);
   }
 
   /** Returns a GET, unless the selector is too long for a URL, or the consumer holds groups. */
@@ -247,7 +255,7 @@ public final class MessageSource {
    */
   public List<MessageLease> messages(Answer answer) {
     Map<Boolean, List<MessageLease>> byWhetherProcessed =
-        deliveries(answer.body()).stream()
+        DeliveredMessages.of(answer).stream()
             .map(delivery -> new MessageLease(this, delivery, answer.sent()))
             .collect(Collectors.partitioningBy(MessageLease::wasProcessed));
     byWhetherProcessed.get(true).forEach(MessageLease::acknowledge);
@@ -257,19 +265,7 @@ public final class MessageSource {
 
   /** Returns the receipts of all messages of a response. */
   static List<String> receipts(Answer answer) {
-    return deliveries(answer.body()).stream().map(it -> it.get("receipt").getAsString()).toList();
-  }
-
-  /**
-   * Returns the deliveries of a response. The response has a list only if more than one message was
-   * requested.
-   */
-  private static List<JsonObject> deliveries(JsonObject body) {
-    JsonArray several = body.getAsJsonArray("messages");
-    if (several != null) {
-      return several.asList().stream().map(JsonElement::getAsJsonObject).toList();
-    }
-    return body.has("receipt") ? List.of(body) : List.of();
+    return DeliveredMessages.of(answer).stream().map(PushedMessage::receipt).toList();
   }
 
   /** Asks whether the queue has never been defined or used. It counts as known if nobody says. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import selaras.client.http.Answer;
+import selaras.client.http.wire.Payload;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
 
 /**
@@ -30,7 +31,7 @@ public final class OrderedSender {
   /** The wait for room of the first message; null if no call has been refused for it. */
   private RoomWait wait;
 
-  private record Entry(String path, String json, CompletableFuture<Answer> answer) {}
+  private record Entry(String path, Payload json, CompletableFuture<Answer> answer) {}
 
   OrderedSender(MessageSender sender) {
     this.sender = sender;
@@ -62,7 +63,7 @@ public final class OrderedSender {
 
   private synchronized List<Entry> nextBatch() {
     List<Entry> batch = new ArrayList<>();
-    int chars = 0;
+    long chars = 0;
     while (!waiting.isEmpty() && (batch.isEmpty() || fits(waiting.peek(), batch, chars))) {
       chars += waiting.peek().json().length();
       batch.add(waiting.poll());
@@ -73,7 +74,7 @@ public final class OrderedSender {
     return batch;
   }
 
-  private boolean fits(Entry next, List<Entry> batch, int chars) {
+  private boolean fits(Entry next, List<Entry> batch, long chars) {
     return !sendsSingly
         && batch.size() < MAX_BATCH
         && chars + next.json().length() <= MAX_BATCH_CHARS

@@ -11,16 +11,16 @@ import com.google.gson.stream.JsonToken;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.Transport;
+import selaras.client.http.wire.Payload;
 import selaras.client.json.PlainJson;
 
 /**
@@ -125,8 +125,9 @@ public final class TransactionalQueues {
 
   /** Sends a message outside of a transaction. Blocks while it waits for room. */
   public CompletableFuture<Answer> send(Outgoing message) {
-    ApiCall call = ApiCall.post(message.path(), message.body());
-    return untilRoom(() -> transport.send(call.withRequestId(), timeouts));
+    ApiCall call = MessageSender.call(message.path(), List.of(MessageSender.entry(message)));
+    return untilRoom(
+        () -> transport.send(call.withRequestId(), timeouts).thenApply(it -> it.part(0)));
   }
 
   /** Makes a call as {@link RoomWait#repeat} does, for the timeout of a call. */
@@ -179,26 +180,27 @@ public final class TransactionalQueues {
       List<Outgoing> messages,
       List<MessageLease> received,
       CallTimeouts ofSmallCall) {
-    StringJoiner body = new StringJoiner(",", "{", "}");
+    List<Payload> lists = new ArrayList<>();
     if (!messages.isEmpty()) {
-      body.add(list("messages", messages.stream().map(TransactionalQueues::entry)));
+      lists.add(list("messages", messages.stream().map(TransactionalQueues::entry)));
     }
     if (!received.isEmpty()) {
-      body.add(list("receipts", received.stream().map(it -> it.transacted().toString())));
+      lists.add(
+          list("receipts", received.stream().map(it -> Payload.of(it.transacted().toString()))));
     }
-    String text = body.toString();
-    Duration extra = PER_MEBIBYTE.multipliedBy(text.length() >> 20);
+    Payload body = MessageSender.joined("{", lists, "}");
+    Duration extra = PER_MEBIBYTE.multipliedBy(body.length() >> 20);
     return transport.send(
-        new ApiCall(method, path, text),
+        new ApiCall(method, path, body),
         CallTimeouts.of(
             ofSmallCall.total().plus(extra.multipliedBy(3)), ofSmallCall.beforeNext().plus(extra)));
   }
 
-  private static String list(String member, Stream<String> entries) {
-    return entries.collect(Collectors.joining(",", "\"" + member + "\":[", "]"));
+  private static Payload list(String member, Stream<Payload> entries) {
+    return MessageSender.joined("\"" + member + "\":[", entries.toList(), "]");
   }
 
-  private static String entry(Outgoing message) {
+  private static Payload entry(Outgoing message) {
     JsonObject members = message.options().message(JsonNull.INSTANCE);
     members.addProperty(message.isTopic() ? "topic" : "queue", message.queue());
     return MessageSender.entry(message.json(), members);

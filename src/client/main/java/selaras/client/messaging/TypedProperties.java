@@ -6,8 +6,10 @@ import com.google.gson.JsonPrimitive;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import selaras.link.PushedMessage;
 
 /** Converts the properties of a message between Java's values and the JSON of the API. */
 public final class TypedProperties {
@@ -96,20 +98,32 @@ public final class TypedProperties {
 
   /** Returns the properties of a message as the API shows it. */
   public static Map<String, Object> of(JsonObject message) {
-    if (!(message.get(MEMBER) instanceof JsonObject members)) {
+    return of(listOf(message));
+  }
+
+  static Map<String, Object> of(List<PushedMessage.Property> all) {
+    if (all.isEmpty()) {
       return Map.of();
     }
     Map<String, Object> properties = new LinkedHashMap<>();
-    members.asMap().forEach((name, json) -> properties.put(name, value(json)));
+    all.forEach(it -> properties.put(it.name(), value(it.type(), it.text())));
     return Collections.unmodifiableMap(properties);
   }
 
-  private static Object value(JsonElement json) {
+  static List<PushedMessage.Property> listOf(JsonObject message) {
+    return message.get(MEMBER) instanceof JsonObject members
+        ? members.entrySet().stream().map(it -> property(it.getKey(), it.getValue())).toList()
+        : List.of();
+  }
+
+  private static PushedMessage.Property property(String name, JsonElement json) {
     if (json instanceof JsonObject typed) {
-      return value(typed.get("type").getAsString(), typed.get("value").getAsString());
+      return new PushedMessage.Property(
+          name, typed.get("type").getAsString(), typed.get("value").getAsString());
     }
     JsonPrimitive plain = json.getAsJsonPrimitive();
-    return value(
+    return new PushedMessage.Property(
+        name,
         plain.isBoolean() ? "boolean" : plain.isNumber() ? "number" : "string",
         plain.getAsString());
   }

@@ -20,6 +20,7 @@ import selaras.access.Places;
 import selaras.access.PrincipalShare;
 import selaras.async.Futures;
 import selaras.async.RepeatedTask;
+import selaras.async.Together;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
@@ -130,6 +131,8 @@ public final class LongPolls implements AutoCloseable {
 
   /** What the consumers of one line share. One that holds groups waits for messages of its own. */
   private record Wish(Optional<Selector> selector, Optional<ConsumerName> holder) {
+    static final Wish ANY = new Wish(Optional.empty(), Optional.empty());
+
     static Wish of(Consume command) {
       return new Wish(
           command.selector(),
@@ -224,6 +227,25 @@ public final class LongPolls implements AutoCloseable {
   }
 
   /**
+   * Lets a poll for the waiting consumers follow a call that is about to store messages, in the
+   * same round trip. They then get the messages as soon as their sender gets its response.
+   */
+  public void messagesComing(String name) {
+    if (!Together.isActive()) {
+      return;
+    }
+    List<Runnable> begun = new ArrayList<>();
+    synchronized (lock) {
+      WaitingLine line = closed ? null : linesOf(name).get(Wish.ANY);
+      if (line != null) {
+        line.signal();
+        line.begin(batchMax).ifPresent(poll -> begun.add(() -> startPoll(name, line, poll)));
+      }
+    }
+    begun.forEach(Runnable::run);
+  }
+
+  /**
    * Polls each queue that a consumer waits for, and removes the waiting lines of the other queues.
    */
   private void pollAll() {
@@ -248,7 +270,8 @@ public final class LongPolls implements AutoCloseable {
   private void pollIfDue(String name, WaitingLine line) {
     synchronized (lock) {
       if (!closed) {
-        line.begin(batchMax).ifPresent(poll -> polls.execute(() -> startPoll(name, line, poll)));
+        line.begin(batchMax)
+            .ifPresent(poll -> Together.later(() -> startPoll(name, line, poll), polls));
       }
     }
   }
@@ -282,7 +305,9 @@ public final class LongPolls implements AutoCloseable {
     synchronized (lock) {
       found = line.end(poll, deliveries);
     }
-    found.handed().forEach(handed -> callbacks.execute(() -> deliverIfConnected(name, handed)));
+    found
+        .handed()
+        .forEach(handed -> Together.later(() -> deliverIfConnected(name, handed), callbacks));
     returnToQueue(name, found.left());
     pollIfDue(name, line);
   }

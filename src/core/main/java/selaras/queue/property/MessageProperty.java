@@ -60,7 +60,10 @@ public record MessageProperty(PropertyType type, String text, String label) {
     int bytes = 0;
     for (Map.Entry<String, MessageProperty> each : properties.entrySet()) {
       MessageProperty property = each.getValue();
-      bytes += (each.getKey() + property.label + property.text).getBytes(UTF_8).length;
+      bytes +=
+          each.getKey().getBytes(UTF_8).length
+              + property.label.getBytes(UTF_8).length
+              + property.text.getBytes(UTF_8).length;
     }
     return bytes;
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import selaras.async.Futures;
 import selaras.queue.Consume;
@@ -18,7 +19,6 @@ import selaras.queue.policy.StandbyException;
 import selaras.queue.search.Searches;
 import selaras.queue.search.Searches.Offered;
 import selaras.selector.Selector;
-import selaras.store.redis.LuaScript;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
 import selaras.temporary.TemporaryName;
@@ -34,6 +34,11 @@ final class ConsumeCall {
    * not match its selector.
    */
   private static final int ROUNDS_MAX = 100;
+
+  private static final String VERB = "consume";
+
+  /** The number of values in an answer of the script before those of its messages. */
+  private static final int BEFORE_MESSAGES = 3;
 
   private final String queue;
   private final Consume command;
@@ -167,7 +172,7 @@ final class ConsumeCall {
    * Runs the script that delivers at most {@code max} messages; with zero, only messages that the
    * partition remembers for this request.
    *
-   * @param selection see {@code consuming.lua}
+   * @param selection see {@code consume.lua}
    */
   private CompletableFuture<Offered> lease(Partition partition, int max, String selection) {
     Duration lease = command.visibility().orElse(definition.visibility());
@@ -182,24 +187,41 @@ final class ConsumeCall {
     common.add(definition.maxDeliveriesOnReturn());
     common.add(selection);
     common.addAll(consumerArgs(partition));
-    LuaScript script = QueueScripts.CONSUME;
-    List<String> keys = List.of();
-    if (request.sent()) {
-      script = QueueScripts.CONSUME_REMEMBERED;
-      common.add(request.rememberMillis());
-      common.add(command.waits());
-      keys = List.of(partitions.answerKey(partition, "consume", request, 0));
-    }
+    common.add(request.rememberMillis());
+    common.add(request.sent());
+    common.add(command.waits());
+    common.add(mayBatch(partition, max));
     String drawn = command.pollId().map(WithdrawCall::tokenOf).orElseGet(RequestId::random);
     String mark = command.consumer().map(it -> it.name().mark()).orElse(command.watcher());
     String token = command.owner().mark(mark + drawn);
     return ask(
         partition,
-        new ScriptCall(script, partitions.commonKeys(partition), common, keys, List.of(token)));
+        key ->
+            new ScriptCall(
+                QueueScripts.CONSUME,
+                partitions.commonKeys(partition),
+                common,
+                List.of(key),
+                List.of(token)));
   }
 
   /**
-   * Returns the arguments {@code mark}, {@code turns} and {@code groups} of {@code consuming.lua}.
+   * Returns whether the messages may be leased as a batch. Calls for single messages gain more by
+   * sharing their commands, and the answer to a plain request id has to keep the messages.
+   */
+  private boolean mayBatch(Partition partition, int max) {
+    return max > 1
+        && partitions.mayWriteCompactly()
+        && !command.autoAck()
+        && command.selector().isEmpty()
+        && command.watcher().isEmpty()
+        && !definition.policy().hasSingleConsumer()
+        && (!request.sent()
+            || RememberedAnswers.isKeptInSeries(partitions.answerKey(partition, VERB, request, 0)));
+  }
+
+  /**
+   * Returns the arguments {@code mark}, {@code turns} and {@code groups} of {@code consume.lua}.
    * They tell the consumers of a program apart only if need be, since equal calls share a script.
    */
   private List<String> consumerArgs(Partition partition) {
@@ -234,51 +256,34 @@ final class ConsumeCall {
         .orElse("one");
   }
 
-  private CompletableFuture<Offered> ask(Partition partition, ScriptCall call) {
+  private CompletableFuture<Offered> ask(Partition partition, Function<String, ScriptCall> call) {
     return partitions
-        .run(partition, call)
+        .runOnceWithKey(partition, VERB, request, call)
         .thenCompose(
-            reply ->
-                reply instanceof List<?> all && "passed".equals(all.getFirst())
-                    ? answered(partition, all.get(2), ((Long) all.get(1)).intValue())
-                    : "later".equals(reply) ? ask(partition, call) : answered(partition, reply, 0));
+            reply -> {
+              List<?> answer = (List<?>) reply;
+              boolean hasMadeDeadLetters = answer.get(2).equals(1L);
+              CompletableFuture<Offered> result =
+                  answer.getFirst().equals("later")
+                      ? ask(partition, call)
+                      : CompletableFuture.completedFuture(read(partition, answer));
+              return hasMadeDeadLetters
+                  ? deadLetters.move(partition, definition).thenCompose(moved -> result)
+                  : result;
+            });
   }
 
-  private CompletableFuture<Offered> answered(Partition partition, Object reply, int gone) {
-    Offered result = new Offered(gone, !"call again".equals(reply));
-    if (reply instanceof List<?> all && "dead letters".equals(all.getFirst())) {
-      read(partition, all.subList(1, all.size()));
-      return deadLetters.move(partition, definition).thenApply(moved -> result);
+  private Offered read(Partition partition, List<?> answer) {
+    Object outcome = answer.getFirst();
+    RememberedAnswers.checkNotSuperseded(outcome);
+    boolean isUnconfirmed = outcome.equals("unconfirmed");
+    if ((isUnconfirmed || outcome.equals("standby")) && command.consumer().isPresent()) {
+      throw new StandbyException(isUnconfirmed);
     }
-    if (result.isDone()) {
-      read(partition, reply);
+    isInFlightLimitReached |= outcome.equals("too many in flight");
+    if (answer.size() > BEFORE_MESSAGES) {
+      taken.addAll(PackedMessage.parse(partition, answer.subList(BEFORE_MESSAGES, answer.size())));
     }
-    return CompletableFuture.completedFuture(result);
-  }
-
-  private void read(Partition partition, Object reply) {
-    RememberedAnswers.checkNotSuperseded(reply);
-    if ("standby".equals(reply) || "unconfirmed".equals(reply)) {
-      if (command.consumer().isPresent()) {
-        throw new StandbyException("unconfirmed".equals(reply));
-      }
-    } else if ("too many in flight".equals(reply)) {
-      isInFlightLimitReached = true;
-    } else {
-      taken.addAll(deliveries(partition, reply));
-    }
-  }
-
-  /** Parses one message, a list of several, or an empty text for none. */
-  static List<Delivery> deliveries(Partition partition, Object reply) {
-    if (reply instanceof List<?> several) {
-      return several.stream().map(one -> PackedMessage.parse(partition, joined(one))).toList();
-    }
-    String one = (String) reply;
-    return one.isEmpty() ? List.of() : List.of(PackedMessage.parse(partition, one));
-  }
-
-  private static String joined(Object shown) {
-    return shown instanceof List<?> parts ? parts.get(0) + (String) parts.get(1) : (String) shown;
+    return new Offered(((Long) answer.get(1)).intValue(), !outcome.equals("call again"));
   }
 }

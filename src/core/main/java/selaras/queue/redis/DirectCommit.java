@@ -135,16 +135,14 @@ final class DirectCommit {
               var refusal = new TransactionOutcome.NotLatest(partition.queue());
               partitions.add(partition);
               checks.add(new Check(countLatest(partition, those), those.size(), refusal));
-              changes.add(queues.settling().ack(partition, those, RequestId.ofNode()));
+              changes.add(
+                  queues.settling().ack(partition, those, PartitionKeys.none(partition), 0));
             });
   }
 
   private static ScriptCall countLatest(Partition partition, List<Receipt> those) {
-    List<String> args = new ArrayList<>();
-    those.forEach(receipt -> args.add(receipt.messageId().sequence()));
-    those.forEach(receipt -> args.add(receipt.delivery() + ":" + receipt.token() + ":"));
     return new ScriptCall(
-        QueueScripts.COUNT_LATEST, List.of(PartitionKeys.part(partition, "meta")), args);
+        QueueScripts.COUNT_LATEST, PartitionKeys.of(partition), List.of(SettleCalls.runs(those)));
   }
 
   /** A proxy can hide that Redis has hash slots, until a script needs several of them. */
@@ -162,8 +160,7 @@ final class DirectCommit {
       return completedFuture(Optional.empty());
     }
     Partition only = partitions.iterator().next();
-    return send(
-        PartitionKeys.answer(only, "commit", id.scoped()), PartitionKeys.part(only, "none"));
+    return send(PartitionKeys.answer(only, "commit", id.scoped()), PartitionKeys.none(only));
   }
 
   private CompletableFuture<Optional<TransactionOutcome>> send(String outcome, String open) {

@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.annotations.SerializedName;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import selaras.queue.Delivery;
@@ -22,10 +25,11 @@ import selaras.queue.property.PropertyType;
 import selaras.queue.search.ReadyMessage;
 import selaras.queue.transaction.TransactedMessage;
 import selaras.store.redis.LuaScript;
+import selaras.store.redis.StoredText;
 
 /**
  * The only class that knows how a message is packed for Redis. {@code message.lua} is its
- * counterpart in the scripts, and describes the forms: label, content, extras and shown.
+ * counterpart in the scripts, and describes the forms: content, extras and shown.
  */
 final class PackedMessage {
   private static final int DIGEST_DIGITS = 12;
@@ -58,19 +62,26 @@ final class PackedMessage {
     }
 
     private static Extras parse(String text, MessageTerms terms) {
-      String[] lines = text.split("\n");
-      if (lines.length == 1) {
+      int end = text.indexOf('\n');
+      if (end < 0) {
         return new Extras(TraceContext.ofText(text), Map.of(), terms);
       }
       Map<String, MessageProperty> properties = new LinkedHashMap<>();
-      for (int i = 1; i < lines.length; i++) {
-        String[] words = lines[i].split(";", -1);
-        PropertyType type = PropertyType.named(words[1]).orElseThrow();
+      Optional<TraceContext> trace = TraceContext.ofText(text.substring(0, end));
+      while (end >= 0) {
+        int nameAt = end + 1;
+        int typeAt = text.indexOf(';', nameAt) + 1;
+        int labelAt = text.indexOf(';', typeAt) + 1;
+        int valueAt = text.indexOf(';', labelAt) + 1;
+        end = text.indexOf('\n', valueAt);
         properties.put(
-            unescaped(words[0]),
-            new MessageProperty(type, unescaped(words[3]), unescaped(words[2])));
+            unescaped(text.substring(nameAt, typeAt - 1)),
+            new MessageProperty(
+                PropertyType.named(text.substring(typeAt, labelAt - 1)).orElseThrow(),
+                unescaped(text.substring(valueAt, end < 0 ? text.length() : end)),
+                unescaped(text.substring(labelAt, valueAt - 1))));
       }
-      return new Extras(TraceContext.ofText(lines[0]), properties, terms);
+      return new Extras(trace, properties, terms);
     }
 
     /**
@@ -85,13 +96,13 @@ final class PackedMessage {
       properties.forEach(
           (name, it) ->
               text.append('\n')
-                  .append(
-                      String.join(
-                          ";",
-                          escaped(name),
-                          it.type().word(),
-                          escaped(it.label()),
-                          escaped(it.text()))));
+                  .append(escaped(name))
+                  .append(';')
+                  .append(it.type().word())
+                  .append(';')
+                  .append(escaped(it.label()))
+                  .append(';')
+                  .append(escaped(it.text())));
       return text.toString();
     }
 
@@ -159,51 +170,89 @@ final class PackedMessage {
     }
   }
 
-  /** Returns the label of a message. Unless the message has moved, each call draws another one. */
-  static String label(NewMessage message) {
-    return label(message.origin().map(MessageOrigin::random).orElseGet(RequestId::random), message);
+  /**
+   * Returns the random part of an id. Unless the message has moved, each call draws another one.
+   */
+  static String random(NewMessage message) {
+    return message.origin().map(MessageOrigin::random).orElseGet(RequestId::unique);
   }
 
-  static String label(String random, NewMessage message) {
-    String extras = Extras.of(message).text();
-    return extras.isEmpty() ? random : random + " " + extras;
+  static String extras(NewMessage message) {
+    return Extras.of(message).text();
   }
 
-  static String content(NewMessage message) {
-    String key = message.key().orElse("");
-    return key.getBytes(UTF_8).length + ":" + key + message.body();
+  /**
+   * @param isCompact whether bytes are stored as such, and not in Base64
+   */
+  static Object content(NewMessage message, boolean isCompact) {
+    String start = message.key().map(key -> key.getBytes(UTF_8).length + ":" + key).orElse("0:");
+    return isCompact ? StoredText.compact(start, message.body()) : start + message.body();
   }
 
-  /** Parses a message as the scripts show it. The token is empty unless it was just consumed. */
+  /** Parses a message as the scripts show it. */
   static Delivery parse(Partition partition, String shown) {
-    String[] fields = shown.split(":", 8);
-    String sequence = fields[0];
-    int deliveries = Integer.parseInt(fields[1]);
-    String token = fields[2];
+    String[] fields = shown.split(":", 5);
     String[] firstAndExtras = fields[3].split(" ", 2);
-    String random = fields[4];
-    long producedMillis = Long.parseLong(fields[5]);
-    String keyAndText = fields[7];
-    int textAt = charsOf(keyAndText, Integer.parseInt(fields[6]));
+    var head =
+        new Head(
+            fields[0], Integer.parseInt(fields[1]), fields[2], Long.parseLong(firstAndExtras[0]));
+    return delivery(
+        partition, head, firstAndExtras.length == 1 ? "" : firstAndExtras[1], fields[4]);
+  }
 
-    MessageId id = new MessageId(partition.index(), sequence, random);
-    Extras extras = Extras.parse(firstAndExtras.length == 1 ? "" : firstAndExtras[1]);
+  /** Parses the messages in an answer of {@code consume.lua}, from their token on. */
+  static List<Delivery> parse(Partition partition, List<?> columns) {
+    String token = (String) columns.get(0);
+    String[] sequences = ((String) columns.get(1)).split(" ");
+    long[] deliveries = numbers(columns.get(2));
+    long[] firsts = numbers(columns.get(3));
+    List<?> extras = (List<?>) columns.get(4);
+    List<?> packed = (List<?>) columns.get(5);
+    List<Delivery> all = new ArrayList<>(sequences.length);
+    for (int i = 0; i < sequences.length; i++) {
+      var head =
+          new Head(
+              sequences[i],
+              (int) deliveries[i % deliveries.length],
+              token,
+              firsts[i % firsts.length]);
+      all.add(delivery(partition, head, (String) extras.get(i), (String) packed.get(i)));
+    }
+    return all;
+  }
+
+  private static long[] numbers(Object text) {
+    return Arrays.stream(((String) text).split(" ")).mapToLong(Long::parseLong).toArray();
+  }
+
+  /** What the scripts tell of a delivery. The token is empty unless it was just consumed. */
+  private record Head(String sequence, int deliveries, String token, long firstMillis) {}
+
+  private static Delivery delivery(
+      Partition partition, Head head, String extrasText, String packed) {
+    int producedAt = packed.indexOf(':') + 1;
+    int lengthAt = packed.indexOf(':', producedAt) + 1;
+    int keyAt = packed.indexOf(':', lengthAt) + 1;
+    int textAt = endOf(packed, keyAt, Integer.parseInt(packed, lengthAt, keyAt - 1, 10));
+    MessageId id =
+        new MessageId(partition.index(), head.sequence(), packed.substring(0, producedAt - 1));
+    Extras extras = Extras.parse(extrasText);
     Optional<String> key =
-        textAt == 0 ? Optional.empty() : Optional.of(keyAndText.substring(0, textAt));
+        textAt == keyAt ? Optional.empty() : Optional.of(packed.substring(keyAt, textAt));
     return new Delivery(
         new Message(
             id.toString(),
-            keyAndText.substring(textAt),
+            packed.substring(textAt),
             key,
             extras.trace(),
             extras.properties(),
             extras.terms()),
-        new Receipt(id, deliveries, token),
-        producedMillis,
-        Long.parseLong(firstAndExtras[0]));
+        new Receipt(id, head.deliveries(), head.token()),
+        Long.parseLong(packed, producedAt, lengthAt - 1, 10),
+        head.firstMillis());
   }
 
-  /** Parses a message of {@code listing.lua}. Its name is that of {@code next-selected.lua}. */
+  /** Parses a message of {@code listing.lua}. Its name is that of {@code take.lua}. */
   static ReadyMessage ready(String sequence, double rank, String extras) {
     Extras parsed = Extras.parse(extras);
     Map<String, Object> values = new HashMap<>();
@@ -216,9 +265,9 @@ final class PackedMessage {
         values);
   }
 
-  /** Converts a length in bytes of UTF-8 to a length in characters. */
-  private static int charsOf(String text, int bytes) {
-    int chars = 0;
+  /** Returns where a part of a text ends that has so many bytes in UTF-8. */
+  private static int endOf(String text, int from, int bytes) {
+    int chars = from;
     for (int left = bytes; left > 0; ) {
       int point = text.codePointAt(chars);
       left -= point < 0x80 ? 1 : point < 0x800 ? 2 : point < 0x10000 ? 3 : 4;

@@ -22,7 +22,7 @@ final class PartitionKeys {
 
   /** Returns the keys of {@code prelude.lua}, without a key for an answer. */
   static List<String> of(Partition partition) {
-    return with(partition, prefix(partition) + NONE);
+    return with(partition, none(partition));
   }
 
   /**
@@ -31,6 +31,11 @@ final class PartitionKeys {
    */
   static List<String> of(Partition partition, String verb, String requestId) {
     return with(partition, answer(partition, verb, requestId));
+  }
+
+  /** Returns the key that is never written. */
+  static String none(Partition partition) {
+    return prefix(partition) + NONE;
   }
 
   /** Returns the key with this name in {@code prelude.lua}. */

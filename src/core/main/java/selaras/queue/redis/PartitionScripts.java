@@ -1,22 +1,21 @@
 package selaras.queue.redis;
 
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import selaras.async.Futures;
+import selaras.input.NumberedId;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
 import selaras.store.StoreUnavailableException;
+import selaras.store.UpgradeGate;
+import selaras.store.UpgradeLevel;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
 import selaras.store.redis.RememberedAnswers;
@@ -30,59 +29,69 @@ import selaras.store.redis.ScriptCall;
  * queue without calls uses no memory but for the names of its keys.
  */
 public final class PartitionScripts {
-  private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
-
-  /**
-   * The maximum number of calls whose answers share a hash. Redis removes an expired hash in one
-   * step and executes no other command meanwhile: with 36,000 answers this took up to 144 ms.
-   */
-  static final int ANSWERS_MAX = 1_000;
-
   /** The maximum number of partitions with known keys. One more partition clears them. */
   static final int KNOWN_MAX = 4_096;
-
-  /**
-   * The common keys of the calls on a partition that begin in the same second.
-   *
-   * @param calls the number of these calls
-   */
-  private record CommonKeys(long second, AtomicInteger calls, List<String> names) {
-    boolean areOver(long now) {
-      return second != now || calls.incrementAndGet() > ANSWERS_MAX;
-    }
-  }
 
   private final RedisScripts scripts;
   private final int callsMax;
   private final RememberedAnswers answers;
-  private final LongSupplier nanos;
+  private final UpgradeGate upgrade;
   private final Map<String, Integer> calls = new ConcurrentHashMap<>();
-  private final String node = RequestId.random();
-  private final AtomicLong hashes = new AtomicLong();
-  private final Map<Partition, CommonKeys> known = new ConcurrentHashMap<>();
+  private final OwnSeries series = new OwnSeries();
+  private final Map<Partition, List<String>> known = new ConcurrentHashMap<>();
 
   /**
    * @param callsMax the maximum number of calls in flight for one queue
    */
-  public PartitionScripts(RedisScripts scripts, int callsMax, RememberedAnswers answers) {
-    this(scripts, callsMax, answers, System::nanoTime);
+  public PartitionScripts(RedisScripts scripts, int callsMax, UpgradeGate upgrade) {
+    this.scripts = scripts;
+    this.callsMax = callsMax;
+    this.upgrade = upgrade;
+    this.answers = new RememberedAnswers(() -> upgrade.wasOpen(UpgradeLevel.RELEASE_0_4));
   }
 
   /** Creates the scripts of a cluster whose nodes are all upgraded. */
   public PartitionScripts(RedisScripts scripts, int callsMax) {
-    this(scripts, callsMax, System::nanoTime);
+    this(scripts, callsMax, level -> true);
   }
 
-  PartitionScripts(RedisScripts scripts, int callsMax, LongSupplier nanos) {
-    this(scripts, callsMax, new RememberedAnswers(() -> true), nanos);
+  /**
+   * Returns whether all nodes can read batches of leases, and messages that are stored as bytes.
+   */
+  boolean mayWriteCompactly() {
+    return upgrade.wasOpen(UpgradeLevel.RELEASE_0_5);
   }
 
-  private PartitionScripts(
-      RedisScripts scripts, int callsMax, RememberedAnswers answers, LongSupplier nanos) {
-    this.answers = answers;
-    this.scripts = scripts;
-    this.callsMax = callsMax;
-    this.nanos = nanos;
+  /**
+   * Runs a script that remembers its answer, so that a retry has no effect of its own.
+   *
+   * @param call builds the call, given the keys of the answers to the parts of the request
+   */
+  CompletableFuture<Object> runOnce(
+      Partition partition,
+      String verb,
+      RequestId request,
+      Function<IntFunction<String>, CompletableFuture<ScriptCall>> call) {
+    if (request.sent()) {
+      return call.apply(part -> answerKey(partition, verb, request, part))
+          .thenCompose(its -> run(partition, its));
+    }
+    NumberedId id = series.begin();
+    String key =
+        answers.reference(PartitionKeys.answer(partition, verb, id.series() + id.number()), id);
+    return Futures.begun(() -> call.apply(onlyPart -> key))
+        .thenCompose(its -> run(partition, its))
+        .whenComplete((reply, failure) -> series.end(id));
+  }
+
+  /** Does the same for a call that has one answer, and is built at once. */
+  CompletableFuture<Object> runOnceWithKey(
+      Partition partition, String verb, RequestId request, Function<String, ScriptCall> call) {
+    return runOnce(
+        partition,
+        verb,
+        request,
+        keys -> CompletableFuture.completedFuture(call.apply(keys.apply(0))));
   }
 
   CompletableFuture<Object> run(Partition partition, ScriptCall call) {
@@ -142,24 +151,12 @@ public final class PartitionScripts {
     return failure instanceof QueueBusyException || failure instanceof StoreUnavailableException;
   }
 
-  /**
-   * Returns the keys 1 to 13 of a script that carries out several calls, as described in {@code
-   * together.lua}. The last one is a hash that remembers the answers to calls which this node may
-   * retry. A new hash begins after a second or {@value #ANSWERS_MAX} calls.
-   */
+  /** Returns the keys of {@code prelude.lua}, for a script that carries out several calls. */
   List<String> commonKeys(Partition partition) {
-    long now = Math.floorDiv(nanos.getAsLong(), SECOND_NANOS);
-    CommonKeys keys = known.get(partition);
-    if (keys == null || keys.areOver(now)) {
-      List<String> names = new ArrayList<>(PartitionKeys.of(partition));
-      names.add(PartitionKeys.part(partition, "recent:" + node + ":" + hashes.incrementAndGet()));
-      keys = new CommonKeys(now, new AtomicInteger(1), List.copyOf(names));
-      if (known.size() >= KNOWN_MAX) {
-        known.clear();
-      }
-      known.put(partition, keys);
+    if (known.size() >= KNOWN_MAX) {
+      known.clear();
     }
-    return keys.names;
+    return known.computeIfAbsent(partition, PartitionKeys::of);
   }
 
   /** Starts the call, unless the limit is reached. The call counts until its future is complete. */

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import selaras.queue.HiddenQueue;
 import selaras.queue.NewMessage;
@@ -20,6 +21,7 @@ import selaras.queue.ProduceOutcome.TooLarge;
 import selaras.queue.QueueDefinition;
 import selaras.store.RequestSupersededException;
 import selaras.store.redis.Fences;
+import selaras.store.redis.LuaScript;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
 
@@ -27,6 +29,14 @@ import selaras.store.redis.ScriptCall;
 final class ProduceCall {
   /** A size below the limits that queues have in practice, even if their definition changes. */
   private static final int SURELY_ACCEPTED_BYTES = 1 << 10;
+
+  private static final String VERB = "produce";
+  private static final Limits NO_LIMITS = new Limits(Integer.MAX_VALUE, 0);
+
+  /**
+   * @param bytesMax 0 for no limit
+   */
+  private record Limits(int depthMax, long bytesMax) {}
 
   private final String queue;
   private final Produce command;
@@ -69,7 +79,7 @@ final class ProduceCall {
                 Chunks.inTurn(
                     indexes,
                     i -> Chunks.chars(message(i)),
-                    those -> send(partition, those, depthMax)))
+                    those -> send(partition, those, new Limits(depthMax, bytesMax))))
         .thenApply(done -> List.of(outcomes));
   }
 
@@ -130,7 +140,9 @@ final class ProduceCall {
     byPartition()
         .forEach(
             (partition, indexes) -> {
-              ScriptCall store = call(partition, indexes, Integer.MAX_VALUE, 0).join();
+              ScriptCall store =
+                  call(partition, indexes, NO_LIMITS, List.of(PartitionKeys.none(partition)))
+                      .join();
               steps.add(
                   new Step(
                       partition, indexes.size(), roomCall(partition), noRoomFor(indexes), store));
@@ -157,55 +169,47 @@ final class ProduceCall {
     return parts;
   }
 
-  private CompletableFuture<Void> send(Partition partition, List<Integer> indexes, int depthMax) {
-    Supplier<CompletableFuture<String[]>> usual =
-        () ->
-            call(partition, indexes, depthMax, bytesMax).thenCompose(call -> run(partition, call));
-    return numberedCall(partition, indexes, depthMax)
-        .map(
-            call ->
-                run(partition, call)
-                    .thenCompose(
-                        answers ->
-                            answers.length < indexes.size() // an earlier attempt was a usual one
-                                ? usual.get()
-                                : CompletableFuture.completedFuture(answers)))
-        .orElseGet(usual)
+  private CompletableFuture<Void> send(Partition partition, List<Integer> indexes, Limits limits) {
+    boolean isWhole = hasOneAnswer(partition, indexes);
+    return run(partition, indexes, limits, isWhole)
+        .thenCompose(
+            answers ->
+                isWhole
+                        && answers.length
+                            < indexes.size() // an earlier attempt had an answer for each
+                    ? run(partition, indexes, limits, false)
+                    : CompletableFuture.completedFuture(answers))
         .thenAccept(answers -> read(partition, indexes, answers));
   }
 
-  private CompletableFuture<String[]> run(Partition partition, ScriptCall call) {
-    return partitions.run(partition, call).thenApply(reply -> ((String) reply).split(","));
+  private CompletableFuture<String[]> run(
+      Partition partition, List<Integer> indexes, Limits limits, boolean isWhole) {
+    return partitions
+        .runOnce(
+            partition,
+            VERB,
+            request,
+            keys ->
+                call(
+                    partition,
+                    indexes,
+                    limits,
+                    isWhole ? List.of(keys.apply(0)) : answerKeys(partition, indexes, keys)))
+        .thenApply(reply -> ((String) reply).split(","));
   }
 
   /**
-   * Builds the call of the script that remembers one answer for all messages, if it can be used.
-   * Its key is that of the first message, which therefore must be accepted in every attempt that
-   * stores any.
+   * Returns whether one answer is remembered for all messages. A client may repeat a call with
+   * other messages in the place of refused ones, unless the call is in a series. The key is that of
+   * the first message, which therefore must be accepted in every attempt that stores any.
    */
-  private Optional<ScriptCall> numberedCall(
-      Partition partition, List<Integer> indexes, int depthMax) {
-    if (!request.sent()
-        || indexes.getFirst() != 0
-        || mayBeRefusedAlone(message(0))
-        || !needsNoChecks(indexes)) {
-      return Optional.empty();
-    }
-    String key = partitions.answerKey(partition, "produce", request, 0);
-    if (!RememberedAnswers.isKeptInSeries(key)) {
-      return Optional.empty();
-    }
-
-    boolean isByKey = definition.ordering() == Ordering.KEY;
-    return Optional.of(
-        new ScriptCall(
-            HiddenQueue.isOne(queue)
-                ? QueueScripts.PUBLISH_NUMBERED
-                : QueueScripts.PRODUCE_NUMBERED,
-            partitions.commonKeys(partition),
-            List.of(indexes.size(), depthMax, isByKey, bytesMax, request.rememberMillis()),
-            List.of(key),
-            args(indexes)));
+  private boolean hasOneAnswer(Partition partition, List<Integer> indexes) {
+    return !request.sent()
+        || (indexes.getFirst() == 0
+            && !mayBeRefusedAlone(message(0))
+            && command.fence().isEmpty()
+            && !anyHas(indexes, it -> !it.delay().isZero() || it.dedupId().isPresent())
+            && RememberedAnswers.isKeptInSeries(partitions.answerKey(partition, VERB, request, 0)));
   }
 
   /** Returns whether a lower limit of the size could refuse this message, and accept another. */
@@ -213,76 +217,73 @@ final class ProduceCall {
     return outcomes.length > 1 && message.bytes() > SURELY_ACCEPTED_BYTES;
   }
 
-  /** Builds the call of the script. Most calls are plain, and take the shorter script. */
+  /** Builds the call of the script, as {@code sending.lua} describes it. */
   private CompletableFuture<ScriptCall> call(
-      Partition partition, List<Integer> indexes, int depthMax, long bytes) {
-    List<String> commonKeys = partitions.commonKeys(partition);
-    boolean isByKey = definition.ordering() == Ordering.KEY;
-    List<Object> args = args(indexes);
-    boolean isTopic = HiddenQueue.isOne(queue);
-    if (!request.sent() && needsNoChecks(indexes)) {
-      List<?> common = List.of(indexes.size(), depthMax, isByKey, bytes);
-      return CompletableFuture.completedFuture(
-          new ScriptCall(
-              isTopic ? QueueScripts.PUBLISH : QueueScripts.PRODUCE,
-              commonKeys,
-              common,
-              List.of(),
-              args));
-    }
-    indexes.forEach(i -> args.add(message(i).delay().toMillis()));
+      Partition partition, List<Integer> indexes, Limits limits, List<String> answerKeys) {
+    boolean hasDedupIds = anyHas(indexes, it -> it.dedupId().isPresent());
+    boolean hasDelays =
+        hasDedupIds || anyHas(indexes, it -> !it.delay().isZero()); // so that more calls are alike
     List<?> common =
         List.of(
             indexes.size(),
-            depthMax,
-            isByKey,
-            bytes,
+            indexes.size() / answerKeys.size(),
+            limits.depthMax(),
+            limits.bytesMax(),
+            definition.ordering() == Ordering.KEY,
             request.rememberMillis(),
-            definition.dedupWindow().toMillis());
+            hasDedupIds ? definition.dedupWindow().toMillis() : 0,
+            hasDelays);
+    List<String> keys = new ArrayList<>(answerKeys);
+    if (hasDedupIds) {
+      indexes.forEach(i -> keys.add(dedupKey(partition, message(i))));
+    }
+    LuaScript script = HiddenQueue.isOne(queue) ? QueueScripts.PUBLISH : QueueScripts.PRODUCE;
     return fences
-        .call(
-            isTopic ? QueueScripts.PUBLISH_CHECKED : QueueScripts.PRODUCE_CHECKED,
-            commonKeys,
-            common,
-            command.fence())
-        .thenApply(call -> call.with(keys(partition, indexes), args));
+        .call(script, partitions.commonKeys(partition), common, command.fence())
+        .thenApply(call -> call.with(keys, args(indexes, hasDelays)));
   }
 
-  private boolean needsNoChecks(List<Integer> indexes) {
-    return command.fence().isEmpty()
-        && indexes.stream()
-            .map(this::message)
-            .allMatch(message -> message.delay().isZero() && message.dedupId().isEmpty());
+  private boolean anyHas(List<Integer> indexes, Predicate<NewMessage> feature) {
+    for (int i : indexes) {
+      if (feature.test(message(i))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private NewMessage message(int index) {
     return command.messages().get(index);
   }
 
-  /** Returns the label of each message, then the content of each. */
-  private List<Object> args(List<Integer> indexes) {
+  private List<Object> args(List<Integer> indexes, boolean hasDelays) {
+    boolean isCompact = partitions.mayWriteCompactly();
     List<Object> args = new ArrayList<>();
-    indexes.forEach(i -> args.add(PackedMessage.label(message(i))));
-    indexes.forEach(i -> args.add(PackedMessage.content(message(i))));
+    indexes.forEach(i -> args.add(PackedMessage.random(message(i))));
+    indexes.forEach(i -> args.add(PackedMessage.extras(message(i))));
+    indexes.forEach(i -> args.add(PackedMessage.content(message(i), isCompact)));
+    if (hasDelays) {
+      indexes.forEach(i -> args.add(message(i).delay().toMillis()));
+    }
     return args;
   }
 
-  private List<String> keys(Partition partition, List<Integer> indexes) {
-    List<String> keys = new ArrayList<>();
-    for (int i : indexes) {
-      keys.add(
-          message(i)
-              .origin()
-              .map(from -> PartitionKeys.answer(partition, "produce", RequestId.ofMove(from)))
-              .orElseGet(() -> partitions.answerKey(partition, "produce", request, i)));
-    }
-    for (int i : indexes) {
-      keys.add(
-          message(i).dedupId().isPresent()
-              ? PartitionKeys.dedup(partition, message(i))
-              : keys.get(keys.size() - indexes.size()));
-    }
-    return keys;
+  private List<String> answerKeys(
+      Partition partition, List<Integer> indexes, IntFunction<String> ofRequest) {
+    return indexes.stream()
+        .map(
+            i ->
+                message(i)
+                    .origin()
+                    .map(from -> PartitionKeys.answer(partition, VERB, RequestId.ofMove(from)))
+                    .orElseGet(() -> ofRequest.apply(i)))
+        .toList();
+  }
+
+  private static String dedupKey(Partition partition, NewMessage message) {
+    return message.dedupId().isPresent()
+        ? PartitionKeys.dedup(partition, message)
+        : PartitionKeys.none(partition);
   }
 
   private void read(Partition partition, List<Integer> indexes, String[] answers) {

@@ -11,16 +11,10 @@ final class QueueScripts {
   static final int DUE_AT_ONCE = 256;
 
   static final LuaScript PRODUCE = LuaScript.load("queue/produce");
-  static final LuaScript PRODUCE_CHECKED = LuaScript.load("queue/produce-checked");
-  static final LuaScript PRODUCE_NUMBERED = LuaScript.load("queue/produce-numbered");
-  static final LuaScript PUBLISH_NUMBERED = LuaScript.load("topic/publish-numbered");
   static final LuaScript PUBLISH = LuaScript.load("topic/publish");
-  static final LuaScript PUBLISH_CHECKED = LuaScript.load("topic/publish-checked");
   static final LuaScript TOPIC_ROOM =
       LuaScript.load("transaction/topic-room").alsoWhenFull().expendable();
   static final LuaScript CONSUME = LuaScript.load("queue/consume").alsoWhenFull();
-  static final LuaScript CONSUME_REMEMBERED =
-      LuaScript.load("queue/consume-remembered").alsoWhenFull();
   static final LuaScript ACK = LuaScript.load("queue/ack").alsoWhenFull();
   static final LuaScript NACK = LuaScript.load("queue/nack").alsoWhenFull();
   static final LuaScript EXTEND = LuaScript.load("queue/extend").alsoWhenFull();

@@ -4,6 +4,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import selaras.input.NumberedId;
 import selaras.queue.MessageOrigin;
 import selaras.queue.QueueLimits;
@@ -33,7 +34,7 @@ record RequestId(String id, boolean sent, Duration rememberFor) {
 
   /** Returns a new id, for the retries of this node. */
   static RequestId ofNode() {
-    return new RequestId("n:" + random(), false, OWN_ATTEMPTS);
+    return new RequestId("n:" + unique(), false, OWN_ATTEMPTS);
   }
 
   /**
@@ -41,7 +42,7 @@ record RequestId(String id, boolean sent, Duration rememberFor) {
    * each attempt; the commit remembers its outcome itself.
    */
   static RequestId ofDirectCommit(String id) {
-    return new RequestId("d:" + id, false, Duration.ofMillis(1));
+    return new RequestId("d:" + id, false, Duration.ZERO);
   }
 
   /**
@@ -78,6 +79,11 @@ record RequestId(String id, boolean sent, Duration rememberFor) {
 
   long rememberMillis() {
     return rememberFor.toMillis();
+  }
+
+  /** Returns 64 random bits in hexadecimal, which are unique but no secret. */
+  static String unique() {
+    return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
   }
 
   /** Returns 64 random bits in hexadecimal, which are unique and impossible to guess. */

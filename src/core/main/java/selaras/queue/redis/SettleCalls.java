@@ -57,7 +57,7 @@ final class SettleCalls {
       String queue, QueueDefinition definition, Receipt receipt, LeaseCommand command) {
     Partition partition = new Partition(queue, receipt.messageId().partition());
     RequestId request = RequestId.of(command.requestId(), limits);
-    List<Object> args = new ArrayList<>(List.of(request.rememberMillis(), request.sent()));
+    List<Object> args = new ArrayList<>(List.of(request.rememberMillis()));
     args.add(receipt.messageId().sequence());
     args.add(receipt.delivery());
     args.add(receipt.token());
@@ -93,11 +93,14 @@ final class SettleCalls {
           }
           case LeaseCommand.HandBack back -> QueueScripts.HAND_BACK;
         };
-    List<String> keys = List.of(partitions.answerKey(partition, script.name(), request, 0));
     return partitions
-        .run(
+        .runOnceWithKey(
             partition,
-            new ScriptCall(script, partitions.commonKeys(partition), List.of(), keys, args))
+            script.name(),
+            request,
+            key ->
+                new ScriptCall(
+                    script, partitions.commonKeys(partition), List.of(), List.of(key), args))
         .thenApply(SettleCalls::outcome)
         .thenCompose(
             outcome ->
@@ -162,7 +165,11 @@ final class SettleCalls {
       RequestId request,
       LeaseOutcome[] outcomes) {
     return partitions
-        .run(partition, ack(partition, receipts.values(), request))
+        .runOnceWithKey(
+            partition,
+            QueueScripts.ACK.name(),
+            request,
+            key -> ack(partition, receipts.values(), key, request.rememberMillis()))
         .thenAccept(
             reply -> {
               var answers = Arrays.asList(((String) reply).split(",")).iterator();
@@ -175,22 +182,31 @@ final class SettleCalls {
             });
   }
 
-  ScriptCall ack(Partition partition, Collection<Receipt> receipts, RequestId request) {
-    List<String> keys = List.of();
-    List<String> args = new ArrayList<>();
-    if (request.sent()) {
-      keys = List.of(partitions.answerKey(partition, QueueScripts.ACK.name(), request, 0));
-      args.add("");
-    } else {
-      args.add(request.id());
-    }
-    receipts.forEach(receipt -> args.add(receipt.messageId().sequence()));
-    receipts.forEach(receipt -> args.add(receipt.delivery() + ":" + receipt.token() + ":"));
+  ScriptCall ack(
+      Partition partition, Collection<Receipt> receipts, String answerKey, long rememberMillis) {
     return new ScriptCall(
         QueueScripts.ACK,
         partitions.commonKeys(partition),
-        List.of(receipts.size(), limits.rememberFor().toMillis()),
-        keys,
-        args);
+        List.of(rememberMillis),
+        List.of(answerKey),
+        List.of(runs(receipts)));
+  }
+
+  /** Returns receipts as the function {@code runs} of {@code meta.lua} reads them. */
+  static String runs(Collection<Receipt> receipts) {
+    StringBuilder text = new StringBuilder();
+    Receipt before = null;
+    for (Receipt it : receipts) {
+      if (before != null
+          && before.delivery() == it.delivery()
+          && before.token().equals(it.token())) {
+        text.setCharAt(text.length() - 1, ' ');
+      } else {
+        text.append(it.delivery()).append(':').append(it.token()).append(':');
+      }
+      text.append(it.messageId().sequence()).append(';');
+      before = it;
+    }
+    return text.toString();
   }
 }

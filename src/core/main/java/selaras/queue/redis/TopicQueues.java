@@ -192,20 +192,20 @@ public final class TopicQueues {
     return places;
   }
 
-  private static List<Object> args(
+  private List<Object> args(
       QueueDefinition definition,
       int depthMax,
       long bytesMax,
       boolean dropsOldest,
       List<TopicCopy> copies) {
     boolean isByKey = definition.ordering() == Ordering.KEY;
-    List<Object> args =
-        new ArrayList<>(List.of(copies.size(), depthMax, isByKey, bytesMax, dropsOldest));
+    List<Object> args = new ArrayList<>(List.of(depthMax, bytesMax, isByKey, dropsOldest));
     for (TopicCopy copy : copies) {
       NewMessage message = copy.message();
       args.add(copy.original().sequence());
-      args.add(PackedMessage.label(copy.original().random(), message));
-      args.add(PackedMessage.content(message));
+      args.add(copy.original().random());
+      args.add(PackedMessage.extras(message));
+      args.add(PackedMessage.content(message, catalog.mayWriteCompactly()));
       args.add(message.delay().isZero() ? 0 : copy.publishedMillis() + message.delay().toMillis());
     }
     return args;
@@ -217,8 +217,8 @@ public final class TopicQueues {
       return CompletableFuture.failedFuture(failure);
     }
     List<Object> args = new ArrayList<>(call.args());
-    args.set(1, Math.min((Integer) args.get(1), DEPTH_WHEN_FULL));
-    args.set(4, false); // the queue itself is not full, and drops nothing
+    args.set(0, Math.min((Integer) args.get(0), DEPTH_WHEN_FULL));
+    args.set(3, false); // the queue itself is not full, and drops nothing
     return scripts.run(new ScriptCall(COPY_WHEN_FULL, call.keys(), args));
   }
 }

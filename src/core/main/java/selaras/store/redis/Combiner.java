@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import selaras.async.Futures;
+import selaras.async.Together;
 
 /**
  * Combines the calls of many threads into batches. Calls that arrive while no further batch may
@@ -36,6 +37,21 @@ abstract class Combiner<C, R> {
   private final Executor callbacks;
   private final Queue<Call<C, R>> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicInteger asyncWaiting = new AtomicInteger();
+
+  @SuppressWarnings("ThreadLocalUsage") // each server has calls of its own
+  private final ThreadLocal<Queue<Deferred<C, R>>> deferred =
+      ThreadLocal.withInitial(ConcurrentLinkedQueue::new);
+
+  /** A call that waits for the others of its thread; see {@link Together}. */
+  private record Deferred<C, R>(C what, CompletableFuture<R> result) {
+    void end(R with, Throwable failure) {
+      if (failure == null) {
+        result.complete(with);
+      } else {
+        result.completeExceptionally(failure);
+      }
+    }
+  }
 
   /**
    * @param inFlightMax the maximum number of batches in flight
@@ -86,11 +102,39 @@ abstract class Combiner<C, R> {
    * Starts these calls, in their order, without waiting for the calls of others. If a batch may
    * start now, this thread runs the calls itself and returns completed futures, which saves waking
    * another thread; that costs more than most calls. Otherwise the executor completes the futures.
+   * A thread that begins calls {@link Together} runs them later.
    *
    * @param maxWait how long a call may wait to begin; a call that is late fails with a {@link
    *     TimeoutException} when its turn in a batch comes
    */
   List<CompletableFuture<R>> begin(List<? extends C> all, Duration maxWait) {
+    if (!Together.isActive()) {
+      return beginNow(all, maxWait);
+    }
+    List<Deferred<C, R>> its =
+        all.stream().map(what -> new Deferred<C, R>(what, new CompletableFuture<>())).toList();
+    Queue<Deferred<C, R>> ofThread = deferred.get();
+    ofThread.addAll(its);
+    Together.later(() -> beginDeferred(ofThread, maxWait), Runnable::run);
+    return its.stream().map(Deferred::result).toList();
+  }
+
+  /** Starts all calls that a thread has deferred so far. Their callbacks may defer further ones. */
+  private void beginDeferred(Queue<Deferred<C, R>> ofThread, Duration maxWait) {
+    List<Deferred<C, R>> all = new ArrayList<>();
+    for (Deferred<C, R> next = ofThread.poll(); next != null; next = ofThread.poll()) {
+      all.add(next);
+    }
+    if (!all.isEmpty()) {
+      var begun = beginNow(all.stream().map(Deferred::what).toList(), maxWait).iterator();
+      for (Deferred<C, R> each : all) {
+        CompletableFuture<R> result = begun.next();
+        Together.later(() -> result.whenComplete(each::end), Runnable::run);
+      }
+    }
+  }
+
+  private List<CompletableFuture<R>> beginNow(List<? extends C> all, Duration maxWait) {
     if (asyncWaiting.addAndGet(all.size()) > ASYNC_MAX) {
       asyncWaiting.addAndGet(-all.size());
       return all.stream().map(what -> runOverLimit(what, maxWait)).toList();

@@ -23,12 +23,12 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code -- Uses queue/prelude, queue/clock} is replaced by these files, except those that
  *       the script has already.
- *   <li>{@code -- Replaces queue/producing} says that this file takes the place of another, which
- *       is then left out.
  *   <li>{@code -- Calls queue/give-back} adds another script as a function. It has the name of its
  *       file, takes KEYS and ARGV, and returns what that script returns. Its inner functions are
  *       created only when it is called, so a script that is rarely needed costs little.
  * </ul>
+ *
+ * <p>A script and those that it calls share the table {@code NOTES}.
  *
  * @param name the path of the file under {@code selaras/}; the keys of some remembered answers
  *     contain it
@@ -38,15 +38,15 @@ import java.util.stream.Stream;
  */
 public record LuaScript(String name, String source, String digest, boolean isExpendable) {
   private static final Pattern USES =
-      Pattern.compile("^ *-- Uses +([a-z]+/.*)\\R", Pattern.MULTILINE);
-  private static final Pattern REPLACES =
-      Pattern.compile("^-- Replaces +([a-z]+/.*)$", Pattern.MULTILINE);
+      Pattern.compile("^-- Uses +([a-z]+/.*)\\R", Pattern.MULTILINE);
   private static final Pattern CALLS =
       Pattern.compile("^-- Calls +([a-z]+/.*)$", Pattern.MULTILINE);
 
   /** Reads {@code selaras/<name>.lua}. A missing file means a broken build and throws at once. */
   public static LuaScript load(String name) {
-    return new LuaScript(name, assembled(name), false);
+    String source = assembled(name);
+    return new LuaScript(
+        name, source.contains("NOTES[") ? "local NOTES = {}\n" + source : source, false);
   }
 
   private LuaScript(String name, String source, boolean isExpendable) {
@@ -89,7 +89,7 @@ public record LuaScript(String name, String source, String digest, boolean isExp
       return "";
     }
     String text = read(name);
-    REPLACES.matcher(text).results().flatMap(LuaScript::names).forEach(included::add);
+
     return USES.matcher(text)
         .replaceAll(
             line ->

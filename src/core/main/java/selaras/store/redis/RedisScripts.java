@@ -106,7 +106,7 @@ public final class RedisScripts {
   }
 
   private static Object decoded(Object reply) {
-    return BuilderFactory.AGGRESSIVE_ENCODED_OBJECT.build(RedisServer.requireSuccess(reply));
+    return StoredText.read(RedisServer.requireSuccess(reply));
   }
 
   private CompletableFuture<Object> afterFailure(Throwable failure, ScriptCall call) {
@@ -135,7 +135,7 @@ public final class RedisScripts {
   }
 
   private Object execute(CommandArguments command) {
-    return send(new CommandObject<>(command, BuilderFactory.AGGRESSIVE_ENCODED_OBJECT));
+    return StoredText.read(send(new CommandObject<>(command, BuilderFactory.RAW_OBJECT)));
   }
 
   /**

@@ -7,8 +7,8 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 
 /**
- * A call of a Lua script. Its arguments are texts, numbers and booleans; the script receives the
- * latter as {@code 1} and {@code 0}.
+ * A call of a Lua script. Its arguments are texts, bytes, numbers and booleans; the script receives
+ * the latter as {@code 1} and {@code 0}.
  *
  * <p>Redis can run calls with arguments of their own in one batch, if all else is equal. Each call
  * gets the result that it would get if the calls ran one after the other. The script receives the
@@ -68,7 +68,10 @@ public record ScriptCall(
   int chars() {
     int chars = 0;
     for (Object arg : sharesScript() ? ownArgs : args) {
-      chars += arg instanceof String text ? text.length() : 0;
+      chars +=
+          arg instanceof String text
+              ? text.length()
+              : arg instanceof byte[] bytes ? bytes.length : 0;
     }
     return chars;
   }

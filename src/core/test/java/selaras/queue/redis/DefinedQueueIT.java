@@ -261,7 +261,7 @@ class DefinedQueueIT extends QueueOnTwoNodes {
    */
   @Test
   void produce_someRefusedOrTooLarge_othersAreStoredOnce() {
-    var large = RedisQueues.message('"' + "x".repeat(3_000) + '"', "a");
+    var large = RedisQueues.message('"' + "-".repeat(3_000) + '"', "a");
     var messages = List.of(large, NewMessage.REFUSED, RedisQueues.message("1", "a"));
     for (Optional<Fence> fence :
         List.of(Optional.<Fence>empty(), Optional.of(new Fence(orders, 7)))) {
@@ -321,7 +321,7 @@ class DefinedQueueIT extends QueueOnTwoNodes {
   void produce_limitsOfTheQueue_eachMessageForItself() {
     here.define(orders, with(3, 2, 2, 300));
     List<NewMessage> messages =
-        Stream.of("1", '"' + "x".repeat(200) + '"', "2", "3")
+        Stream.of("1", '"' + "-".repeat(200) + '"', "2", "3")
             .map(body -> new NewMessage(body, Optional.empty(), Duration.ZERO, Optional.empty()))
             .toList();
 
@@ -367,7 +367,7 @@ class DefinedQueueIT extends QueueOnTwoNodes {
   @Test
   void deadLetters_pageCutShortByItsBytes_theNextOneGoesOnThere() {
     here.define(orders, RedisQueues.DEFAULTS.placed(2, Ordering.FIFO));
-    String large = '"' + "x".repeat(600) + '"';
+    String large = '"' + "-".repeat(600) + '"';
     for (int sent = 0; sent < 12; sent++) {
       here.produce(orders, RedisQueues.message(large, "key-" + sent));
     }

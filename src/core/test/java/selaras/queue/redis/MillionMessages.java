@@ -159,7 +159,7 @@ final class MillionMessages {
   }
 
   private void awaitNoAnswers() {
-    while (!queues.store.call(redis -> redis.keys("selaras:q:*:recent:*")).isEmpty()) {
+    while (!queues.store.call(redis -> redis.keys("selaras:q:*:answer:*:n:*")).isEmpty()) {
       Pause.millis(500);
     }
   }

@@ -3,7 +3,6 @@ package selaras.queue.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,10 +16,8 @@ import selaras.queue.QueueBusyException;
 import selaras.store.StoreUnavailableException;
 
 class PartitionScriptsTest {
-  private static final Partition ORDERS = new Partition("orders", 0);
 
-  private long nanos = Duration.ofMinutes(-1).toNanos();
-  private final PartitionScripts partitions = new PartitionScripts(null, 1, () -> nanos);
+  private final PartitionScripts partitions = new PartitionScripts(null, 1);
 
   private static final RuntimeException BUSY = new QueueBusyException("busy");
   private static final RuntimeException DOWN = new StoreUnavailableException("down", false, null);
@@ -98,33 +95,6 @@ class PartitionScriptsTest {
 
   private static CompletableFuture<String> failing(List<String> nothing) {
     return CompletableFuture.completedFuture(nothing.iterator().next());
-  }
-
-  @Test
-  void commonKeys_samePartition_sameKeysForASecond() {
-    List<String> keys = partitions.commonKeys(ORDERS);
-    assertThat(keys).hasSize(13).startsWith(PartitionKeys.of(ORDERS).toArray(String[]::new));
-    nanos += Duration.ofMillis(999).toNanos();
-    assertThat(partitions.commonKeys(ORDERS)).isSameAs(keys);
-
-    nanos += Duration.ofMillis(1).toNanos();
-    assertThat(partitions.commonKeys(ORDERS).subList(0, 11)).isEqualTo(keys.subList(0, 11));
-    assertThat(partitions.commonKeys(ORDERS).get(12)).isNotEqualTo(keys.get(12));
-  }
-
-  @Test
-  void commonKeys_manyCallsInASecond_fewAnswersBehindOneKey() {
-    List<String> keys = partitions.commonKeys(ORDERS);
-    for (int call = 2; call <= PartitionScripts.ANSWERS_MAX; call++) {
-      assertThat(partitions.commonKeys(ORDERS)).isSameAs(keys);
-    }
-    assertThat(partitions.commonKeys(ORDERS).get(12)).isNotEqualTo(keys.get(12));
-  }
-
-  @Test
-  void commonKeys_anotherNode_remembersApart() {
-    assertThat(new PartitionScripts(null, 1, () -> nanos).commonKeys(ORDERS).get(12))
-        .isNotEqualTo(partitions.commonKeys(ORDERS).get(12));
   }
 
   @Test

@@ -24,7 +24,11 @@ class PlainCostIT extends QueueOnOneNode {
     // sweep raise the counter by which a loss is noticed
     int forLosses = 6 + 6 + 5;
     int forBytesAndRetries = 3 + 1;
-    assertThat(sum(cheapest) - forLosses - forBytesAndRetries)
+    // both consumes, the acknowledgement and the sweep look for batches
+    int forBatches = 4;
+    // a command asks one question, and the node remembers its calls like those of clients
+    int forPlainScripts = 6;
+    assertThat(sum(cheapest) - forLosses - forBytesAndRetries - forBatches - forPlainScripts)
         .as("%s", cheapest)
         .isLessThanOrEqualTo(65);
   }

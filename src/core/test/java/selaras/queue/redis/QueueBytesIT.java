@@ -23,7 +23,7 @@ import selaras.testing.RealRedis;
 
 /** The limits of queues in bytes, and the memory that sends leave for other work. */
 final class QueueBytesIT {
-  private static final String KILOBYTE = "\"" + "x".repeat(1_000) + "\"";
+  private static final String KILOBYTE = "\"" + "-".repeat(1_000) + "\"";
 
   private final AtomicLong used = new AtomicLong();
   private final RealRedis redis = RealRedis.inMemory();

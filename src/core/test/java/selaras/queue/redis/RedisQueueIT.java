@@ -7,13 +7,17 @@ import static selaras.queue.LeaseOutcome.NOT_LATEST;
 
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.params.SetParams;
 import selaras.access.Capacity;
 import selaras.access.PrincipalShare;
+import selaras.input.NumberedId;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
@@ -25,6 +29,7 @@ import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueStats;
 import selaras.queue.Receipt;
+import selaras.store.redis.RememberedAnswers;
 import selaras.testing.Eventually;
 
 class RedisQueueIT extends QueueOnOneNode {
@@ -66,7 +71,7 @@ class RedisQueueIT extends QueueOnOneNode {
 
   @Test
   void consume_batchReachesItsBytes_endsWithThatMessage() {
-    String big = '"' + "x".repeat(600) + '"';
+    String big = '"' + "-".repeat(600) + '"';
     IntStream.range(0, 3).forEach(i -> queues.produce(orders, big));
 
     assertThat(queues.takeBodies(orders)).hasSize(2);
@@ -306,40 +311,31 @@ class RedisQueueIT extends QueueOnOneNode {
     assertThat(queues.ack(orders, second)).isEqualTo(DONE);
   }
 
-  @Test
-  void consume_nodesOwnRetry_sameMessagesReadFromTheStore() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void consume_nodesOwnRetry_sameMessagesReadFromTheStore(boolean asBatch) {
     produce(3);
-    Partition partition = new Partition(orders, 0);
-    List<String> keys = new PartitionScripts(null, 1).commonKeys(partition);
-    List<String> args =
-        List.of("30000", "2", "1000", "3", "20", "1", "0", "3", "", "", "", "", "aa");
 
-    List<?> first = (List<?>) queues.store.scripts().runAndWait(QueueScripts.CONSUME, keys, args);
+    List<Delivery> deliveries = firstCallOfNode(asBatch);
 
-    List<Delivery> deliveries = ConsumeCall.deliveries(partition, first.get(0));
     assertThat(RedisQueues.bodies(deliveries)).containsExactly("0", "1");
-    assertThat(queues.store.scripts().runAndWait(QueueScripts.CONSUME, keys, args))
-        .isEqualTo(first);
+    assertThat(firstCallOfNode(asBatch)).isEqualTo(deliveries);
     queues.ack(orders, deliveries.get(0));
-    List<?> left = (List<?>) queues.store.scripts().runAndWait(QueueScripts.CONSUME, keys, args);
-    assertThat(ConsumeCall.deliveries(partition, left.get(0))).containsExactly(deliveries.get(1));
+    assertThat(firstCallOfNode(asBatch)).containsExactly(deliveries.get(1));
   }
 
-  @Test
-  void consume_longMessages_arriveWhole_alsoInTheNodesOwnRetry() {
-    List<String> bodies = List.of("1".repeat(300), "2".repeat(300), "3");
-    bodies.forEach(body -> queues.produce(orders, body));
+  private List<Delivery> firstCallOfNode(boolean asBatch) {
     Partition partition = new Partition(orders, 0);
-    List<String> keys = new PartitionScripts(null, 1).commonKeys(partition);
-    List<String> args =
-        List.of("30000", "3", "1000", "3", "20", "1", "0", "3", "", "", "", "", "aa");
-
-    List<?> first = (List<?>) queues.store.scripts().runAndWait(QueueScripts.CONSUME, keys, args);
-    List<?> again = (List<?>) queues.store.scripts().runAndWait(QueueScripts.CONSUME, keys, args);
-
-    List<Delivery> deliveries = ConsumeCall.deliveries(partition, first.get(0));
-    assertThat(RedisQueues.bodies(deliveries)).isEqualTo(bodies);
-    assertThat(ConsumeCall.deliveries(partition, again.get(0))).isEqualTo(deliveries);
+    List<String> keys = new ArrayList<>(PartitionKeys.of(partition));
+    keys.add(
+        new RememberedAnswers(() -> true)
+            .reference(PartitionKeys.answer(partition, "consume", "n:1"), new NumberedId("n:", 1)));
+    List<?> args =
+        List.of(
+            30_000, 2, 1000, 3, 20, 1, 0, 3, "", "", "", "", 10_000, false, false, asBatch, "aa");
+    List<?> answers = (List<?>) queues.store.scripts().runAndWait(QueueScripts.CONSUME, keys, args);
+    List<?> answer = (List<?>) answers.getFirst();
+    return PackedMessage.parse(partition, answer.subList(3, answer.size()));
   }
 
   /** Nodes of two releases share one Redis while the nodes are restarted one by one. */

@@ -27,7 +27,6 @@ import selaras.queue.property.MessageProperty;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.RedisStore;
-import selaras.store.redis.RememberedAnswers;
 
 /**
  * The queues on a real Redis with small limits, and short names for what the tests do with them.
@@ -77,8 +76,7 @@ final class RedisQueues implements AutoCloseable {
 
   RedisQueues(RedisSettings settings, QueueLimits limits, MemoryBudget memory) {
     store = new RedisStore(settings, answers);
-    scripts =
-        new PartitionScripts(store.scripts(), 108, new RememberedAnswers(() -> areAllUpgraded));
+    scripts = new PartitionScripts(store.scripts(), 108, level -> areAllUpgraded);
     catalog = new RedisQueueCatalog(store, scripts, limits, PrincipalShare.WHOLE, memory);
     work =
         new RedisWorkQueue(

@@ -38,7 +38,7 @@ final class Inbox implements Recipient {
   static final long FOREVER = Long.MAX_VALUE / 2;
 
   private static final Logger LOG = System.getLogger("selaras.jms");
-  private static final int MAX_POLL = 100;
+  private static final int MAX_POLL = Pace.MAX_AHEAD;
   private static final Duration MAX_POLL_WAIT = Duration.ofSeconds(5);
 
   /** How long after its response a node counts as well, so that a poll may wait there at once. */
@@ -53,7 +53,7 @@ final class Inbox implements Recipient {
   private static final long MAX_PATIENCE_NANOS = 60_000_000_000L;
 
   /** No poll is sent while so many acknowledgements are on their way. */
-  private static final int MAX_ACKNOWLEDGING = 200;
+  private static final int MAX_ACKNOWLEDGING = 2 * Pace.MAX_AHEAD;
 
   private final Object monitor;
   private final Messaging messaging;
@@ -372,7 +372,7 @@ final class Inbox implements Recipient {
   private void endPoll(List<Handover> arrived, boolean hasNotLooked) {
     PollState ended = poll;
     poll = PollState.NONE;
-    wasLastPollFull = arrived.size() >= pollSize;
+    wasLastPollFull = arrived.size() >= Math.min(pollSize, MessageSource.MAX_BATCH);
     if (ended == PollState.OVERTAKING) {
       giveBack(arrived);
       return;

@@ -13,6 +13,7 @@ import selaras.access.Caller;
 import selaras.access.Tokens;
 import selaras.web.http.BodyReader;
 import selaras.web.http.Call;
+import selaras.web.http.LargeMessages;
 import selaras.web.http.Problem;
 import selaras.web.http.RequestLimits;
 import selaras.web.tls.TlsSettings;
@@ -30,6 +31,7 @@ public class AccessChecks {
   @Inject private Tokens tokens;
   @Inject private CallRateLimiter rates;
   @Inject private RequestLimits limits;
+  @Inject private LargeMessages largeMessages;
   @Inject private TlsSettings tls;
   @Inject private RefusedRequests refusals;
   private Authenticator authenticator;
@@ -67,6 +69,21 @@ public class AccessChecks {
     HttpServletRequest request = call.request();
     PathKind kind = PathKind.of(call.path());
     kind.addHeaders(response);
+    check(call, kind);
+    if (isServedByContainer(request, kind) && request.getMethod().equals("OPTIONS")) {
+      response.setHeader("Allow", METHODS);
+      return false;
+    }
+    return true;
+  }
+
+  /** Does the same for a call that has come over the link. */
+  public void admit(Call call) {
+    check(call, PathKind.API);
+  }
+
+  private void check(Call call, PathKind kind) {
+    HttpServletRequest request = call.request();
     try {
       checkMethod(request, kind);
       checkEncryption(request, kind);
@@ -79,11 +96,6 @@ public class AccessChecks {
       refusals.count(refusal.status());
       throw refusal;
     }
-    if (isServedByContainer(request, kind) && request.getMethod().equals("OPTIONS")) {
-      response.setHeader("Allow", METHODS);
-      return false;
-    }
-    return true;
   }
 
   /**
@@ -136,8 +148,11 @@ public class AccessChecks {
    * BodyReader} applies the limit while it reads.
    */
   private void checkLength(Call call) {
-    int limit = limits.bodyBytes(call.path());
     long bytes = call.request().getContentLengthLong();
+    if (bytes > limits.bodyBytes() || call.request().getHeader("Transfer-Encoding") != null) {
+      largeMessages.makeRoom(call);
+    }
+    int limit = limits.bodyBytes(call.path()) + call.extraBodyBytes();
     if (bytes > limit) {
       throw Problem.tooLarge("body", bytes, limit);
     }

@@ -25,6 +25,8 @@ public final class Body extends Members {
   /** An oversized body may have one value for so many bytes of the usual limit. */
   private static final int BYTES_PER_VALUE = 4;
 
+  private static final int MAX_BYTES_PER_CHAR = 3;
+
   final JsonObject json;
 
   /**
@@ -33,9 +35,14 @@ public final class Body extends Members {
    */
   private final boolean hasEscapes;
 
-  private Body(JsonObject json, boolean hasEscapes, String prefix, Call call) {
+  /** Whether the body has no escapes, and is so short that no part of it can be too large. */
+  private final boolean isPlainAndShort;
+
+  private Body(
+      JsonObject json, boolean hasEscapes, boolean isPlainAndShort, String prefix, Call call) {
     super(prefix, call);
     this.hasEscapes = hasEscapes;
+    this.isPlainAndShort = isPlainAndShort;
     this.json = json;
   }
 
@@ -54,7 +61,9 @@ public final class Body extends Members {
           "too large",
           "body: has more than " + maxValues + " JSON values; send fewer messages");
     }
-    return new Body(parseObject(text), text.indexOf('\\') >= 0, "", call);
+    boolean hasEscapes = text.indexOf('\\') >= 0;
+    boolean isShort = text.length() <= call.limits().valueBytes() / MAX_BYTES_PER_CHAR;
+    return new Body(parseObject(text), hasEscapes, isShort && !hasEscapes, "", call);
   }
 
   private static JsonObject parseObject(String text) {
@@ -161,7 +170,7 @@ public final class Body extends Members {
 
   private Body object(String member, JsonValue value) {
     if (value instanceof JsonObject object) {
-      return new Body(object, hasEscapes, prefix + member + ".", call);
+      return new Body(object, hasEscapes, isPlainAndShort, prefix + member + ".", call);
     }
     throw invalid(member, "must be a JSON object");
   }
@@ -206,7 +215,9 @@ public final class Body extends Members {
     if (object.json.size() > max) {
       throw invalid(member, "must have at most " + max + " members");
     }
-    checkValue(prefix + member, object.json.toString(), any -> false);
+    if (!isPlainAndShort) {
+      checkValue(prefix + member, object.json.toString(), any -> false);
+    }
     Map<String, T> values = new LinkedHashMap<>();
     object.json.forEach(
         (name, value) -> {
@@ -306,9 +317,33 @@ public final class Body extends Members {
     if (value == null) {
       throw invalid(member, "is required");
     }
+    List<String> contents = call.attachments().map(it -> it.contents).orElse(List.of());
+    if (!contents.isEmpty()) {
+      return checkSize(
+          prefix + member,
+          attached(member, contents.get(number(member, 0, contents.size() - 1))),
+          mayBeLarger);
+    }
     return value instanceof JsonString string && !hasEscapes
         ? checkSize(prefix + member, '"' + string.getString() + '"', mayBeLarger)
         : checkValue(prefix + member, value.toString(), mayBeLarger);
+  }
+
+  /** Returns an attached JSON text as it would be written. A string usually needs no parser. */
+  private String attached(String member, String json) {
+    if (JsonStrings.isWritten(json)) {
+      return json;
+    }
+    if (depth(json) >= call.limits().jsonDepth()) {
+      throw invalid(member, "nested deeper than " + call.limits().jsonDepth() + " levels");
+    }
+    try {
+      return checkValue(prefix + member, parseAll(json).toString(), any -> true);
+    } catch (Problem refusal) {
+      throw refusal;
+    } catch (RuntimeException e) {
+      throw invalid(member, "malformed JSON, or a number out of bounds");
+    }
   }
 
   /** Returns the member, or empty if it is missing or null. */

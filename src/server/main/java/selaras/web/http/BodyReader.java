@@ -61,7 +61,12 @@ public class BodyReader {
   @Inject
   BodyReader(RequestLimits limits) {
     this.limits = limits;
-    this.arriving = bytesOfHeap(ARRIVING_DIVISOR, limits.bodyBytes(RequestLimits.TRANSACTIONS));
+    this.arriving =
+        bytesOfHeap(
+            ARRIVING_DIVISOR,
+            Math.max(
+                limits.bodyBytes(RequestLimits.TRANSACTIONS),
+                limits.bodyBytes() + LargeMessages.inBase64(LargeMessages.MAX_BYTES)));
     this.parsing = bytesOfHeap(PARSING_DIVISOR, limits.bodyBytes());
   }
 
@@ -101,13 +106,17 @@ public class BodyReader {
     long start = System.nanoTime();
     long length = request.getContentLengthLong();
     try {
-      long cutOff = limits.bodyBytes(call.path()) + 1L;
+      long cutOff = limitOf(call) + 1L;
       int maxBytes = (int) (length < 0 ? cutOff : Math.min(length, cutOff));
       return readAll(request.getInputStream(), maxBytes, start);
     } catch (IOException e) {
       checkTimeout(start);
       throw Problem.clientGone();
     }
+  }
+
+  private int limitOf(Call call) {
+    return limits.bodyBytes(call.path()) + call.extraBodyBytes;
   }
 
   private static void checkSize(byte[] bytes, int limit) {
@@ -121,9 +130,7 @@ public class BodyReader {
    * Call#releaseBody}. The limit applies to the compressed and to the uncompressed bytes.
    */
   private String text(byte[] sent, Call call) {
-    byte[] bytes =
-        uncompressed(
-            sent, call.request().getHeader("Content-Encoding"), limits.bodyBytes(call.path()));
+    byte[] bytes = uncompressed(sent, call.request().getHeader("Content-Encoding"), limitOf(call));
     reserveHeap(bytes.length, call);
     try {
       return Utf8.decode(bytes);

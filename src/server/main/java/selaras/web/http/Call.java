@@ -5,6 +5,7 @@ import jakarta.json.JsonValue;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.NotFoundException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import selaras.access.Caller;
@@ -45,6 +46,9 @@ public final class Call {
 
   boolean isOversized;
 
+  /** By how much the body may exceed its usual limit. */
+  int extraBodyBytes;
+
   private final HttpServletRequest request;
   private final BodyReader bodies;
   private final ClientConnection connection;
@@ -52,6 +56,7 @@ public final class Call {
   private String query;
   private Query parameters;
   private Caller caller;
+  private Attachments attachments;
 
   public Call(HttpServletRequest request, ClientConnection connection, BodyReader bodies) {
     this.request = request;
@@ -230,7 +235,10 @@ public final class Call {
     return bodies.read(this);
   }
 
-  /** Returns whether the body is over the usual limit, as only that of a transaction may be. */
+  /**
+   * Returns whether the body is over the usual limit, as only that of a transaction or a large
+   * message may be.
+   */
   public boolean isOversized() {
     return isOversized;
   }
@@ -247,8 +255,23 @@ public final class Call {
     return outcome;
   }
 
+  /** Notes that the call has come over the link. */
+  public void attach(Attachments its) {
+    attachments = its;
+  }
+
+  /** Returns the attachments, if the call has come over the link. */
+  public Optional<Attachments> attachments() {
+    return Optional.ofNullable(attachments);
+  }
+
   public ClientConnection connection() {
     return connection;
+  }
+
+  /** Returns by how many bytes the body may exceed its usual limit; see {@link LargeMessages}. */
+  public int extraBodyBytes() {
+    return extraBodyBytes;
   }
 
   RequestLimits limits() {

@@ -1,6 +1,7 @@
 package selaras.web.http;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -45,6 +46,9 @@ public interface ClientConnection {
    * @param answer a future that is completed before the response is written
    */
   default void cancelOnHangup(CompletableFuture<?> answer) {}
+
+  /** Sets how long a read may wait for the client, if the server lets that be changed. */
+  default void allowSilence(Duration time) {}
 
   /** The part of the server that has the connections. */
   interface Source {

@@ -2,10 +2,10 @@ package selaras.web.http;
 
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import jakarta.servlet.http.HttpServletResponse;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import selaras.async.Throttle;
 
 /**
@@ -71,7 +71,7 @@ public class RequestLog {
    * Returns the action that writes the line of the access log when the call has ended. It no longer
    * needs the request, which may serve another call by then.
    */
-  public Runnable accessLine(Call call, HttpServletResponse response) {
+  public Runnable accessLine(Call call, IntSupplier status) {
     if (!settings.logsAll()) {
       return () -> {};
     }
@@ -79,7 +79,7 @@ public class RequestLog {
     return () -> {
       String who = address + " " + (call.principal().isEmpty() ? "-" : call.principal());
       long nanos = System.nanoTime() - call.beganNanos;
-      ACCESS.log(Level.INFO, "{0}", line(who + " " + what(call), response.getStatus(), nanos));
+      ACCESS.log(Level.INFO, "{0}", line(who + " " + what(call), status.getAsInt(), nanos));
     };
   }
 

@@ -52,6 +52,10 @@ final class BatchEntries<T> {
     return values.stream().map(value -> value == null ? refused : value).toList();
   }
 
+  boolean hasRefused() {
+    return values.contains(null);
+  }
+
   /**
    * Executes the entries, unless all are refused already, and returns the result of each in the
    * order of the request. If all entries are refused for the same reason, fails with the problem of

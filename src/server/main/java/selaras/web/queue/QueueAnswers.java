@@ -1,7 +1,9 @@
 package selaras.web.queue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import selaras.link.PushedMessage;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseOutcome;
@@ -123,6 +125,27 @@ final class QueueAnswers {
         .with("receipt", delivery.receipt().toString())
         .with("deliveries", delivery.deliveries());
     return withTrace(answer, delivery.message());
+  }
+
+  static PushedMessage pushed(Delivery delivery) {
+    Message message = delivery.message();
+    List<PushedMessage.Property> properties = new ArrayList<>(message.properties().size());
+    message
+        .properties()
+        .forEach(
+            (name, it) ->
+                properties.add(new PushedMessage.Property(name, it.type().word(), it.text())));
+    return new PushedMessage(
+        message.id(),
+        delivery.receipt().toString(),
+        delivery.deliveries(),
+        message.key().orElse(""),
+        message.terms().priority(),
+        message.terms().expiresMillis(),
+        message.trace().map(TraceContext::traceparent).orElse(""),
+        message.trace().map(TraceContext::tracestate).orElse(""),
+        properties,
+        message.body());
   }
 
   static JsonAnswer withMessage(JsonAnswer answer, Message message) {

@@ -32,7 +32,9 @@ import selaras.queue.property.MessageSize;
 import selaras.queue.transaction.Transactions;
 import selaras.selector.Selector;
 import selaras.store.UpgradeGate;
+import selaras.web.http.Attachments;
 import selaras.web.http.Body;
+import selaras.web.http.LargeMessages;
 import selaras.web.http.Members;
 import selaras.web.http.Problem;
 import selaras.web.http.Query;
@@ -71,15 +73,19 @@ class QueueRequests {
   @Inject private QueueLimits limits;
   @Inject private ConsumerLimits consumers;
   @Inject private RequestLimits api;
+  @Inject private LargeMessages largeMessages;
   @Inject private UpgradeGate upgrade;
 
   static Produce produce(List<NewMessage> messages, Body body) {
     return new Produce(messages, body.requestId(), body.fence(), body.call().owner());
   }
 
-  NewMessage message(Body body) {
+  /**
+   * @param queue the queue that gets the message; empty for a topic
+   */
+  NewMessage message(Body body, Optional<String> queue) {
     return new NewMessage(
-        body.anyJson("message", json -> MessageSize.fits(json, Map.of(), api.valueBytes())),
+        body.anyJson("message", json -> fits(json, queue)),
         body.optionalName("key"),
         delay(body),
         body.optionalName("dedup_id"),
@@ -88,6 +94,13 @@ class QueueRequests {
         trace(body),
         properties(body),
         terms(body));
+  }
+
+  private boolean fits(String json, Optional<String> queue) {
+    return MessageSize.fits(json, Map.of(), api.valueBytes())
+        || queue
+            .filter(it -> MessageSize.fits(json, Map.of(), largeMessages.limitOf(it)))
+            .isPresent();
   }
 
   private MessageTerms terms(Body body) {
@@ -123,12 +136,12 @@ class QueueRequests {
    * for each entry, so an invalid one only refuses its entry. An invalid delay_ms, priority or
    * ttl_ms is a fault of the calling program and refuses the whole request.
    */
-  BatchEntries<NewMessage> messages(Body body) {
+  BatchEntries<NewMessage> messages(Body body, Optional<String> queue) {
     body.refuseTogetherWith("messages", OF_ONE_MESSAGE);
     List<Body> entries = body.objects("messages", limits.batchMax());
     entries.forEach(this::delay);
     entries.forEach(this::terms);
-    return BatchEntries.of(entries, this::message);
+    return BatchEntries.of(entries, entry -> message(entry, queue));
   }
 
   /** Reads a consume call whose selector and held messages may be too long for a URL. */
@@ -292,7 +305,9 @@ class QueueRequests {
       throw Problem.badMember("poll_id", "goes with neither dead nor delay_ms");
     }
     List<Body.Name> except =
-        body.has("except") ? body.uncheckedNames("except", limits.batchMax()) : List.of();
+        body.has("except")
+            ? body.uncheckedNames("except", Math.max(consumers.creditMax(), limits.batchMax()))
+            : List.of();
     return new Consume.Withdrawal(
         body.name("poll_id"),
         except.stream().map(QueueRequests::messageOf).toList(),
@@ -325,7 +340,10 @@ class QueueRequests {
         visibility(body).orElse(other.visibility()),
         body.count("depth_max", other.depthMax(), UNLIMITED),
         body.count("in_flight_max", other.inFlightMax(), UNLIMITED),
-        body.count("message_max_bytes", other.messageBytes(), api.valueBytes()),
+        body.count(
+            "message_max_bytes",
+            other.messageBytes(),
+            Math.max(api.valueBytes(), LargeMessages.MAX_BYTES)),
         body.time("dedup_window_ms", limits.visibilityMax()).orElse(other.dedupWindow()),
         body.timeOrZero("retention_ms", MOST_RETENTION),
         deadLetterQueue,
@@ -352,9 +370,14 @@ class QueueRequests {
     return id;
   }
 
-  /** Returns the maximum number of messages that a consumer requests. */
+  /**
+   * Returns the maximum number of messages that a consumer requests. On the link, its credit may be
+   * more.
+   */
   int max(Query query) {
-    return query.count("max", 1, limits.batchMax());
+    int credit = query.call().attachments().map(Attachments::credit).orElse(0);
+    return Math.max(
+        query.count("max", 1, limits.batchMax()), Math.min(credit, consumers.creditMax()));
   }
 
   /** Returns the maximum number of entries in a list. */

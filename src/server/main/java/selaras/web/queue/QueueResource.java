@@ -26,6 +26,7 @@ import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
 import selaras.queue.LeaseOutcome;
+import selaras.queue.ProduceOutcome;
 import selaras.queue.WorkQueue;
 import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.RecentConsumers;
@@ -65,7 +66,14 @@ public class QueueResource {
   public CompletionStage<JsonAnswer> produce(Body body) {
     String queue = body.call().name();
     return sending.send(
-        body, QueueAnswers.success(queue), false, command -> queues.produce(queue, command));
+        body,
+        QueueAnswers.success(queue),
+        false,
+        command -> {
+          CompletableFuture<List<ProduceOutcome>> stored = queues.produce(queue, command);
+          longPolls.messagesComing(queue);
+          return stored;
+        });
   }
 
   @GET
@@ -101,7 +109,10 @@ public class QueueResource {
         .thenApply(
             all -> {
               boolean isActive = command.consumer().isPresent() && signs.hasSingleConsumer(queue);
-              return QueueAnswers.consumed(queue, command, all)
+              call.attachments()
+                  .ifPresent(link -> link.push(all.stream().map(QueueAnswers::pushed).toList()));
+              return QueueAnswers.consumed(
+                      queue, command, call.attachments().isPresent() ? List.of() : all)
                   .with("active", isActive ? true : null);
             })
         .exceptionallyCompose(
@@ -148,6 +159,16 @@ public class QueueResource {
     }
     BatchEntries<String> receipts = requests.receipts(body);
     Optional<String> requestId = body.requestId();
+    if (body.call().attachments().isPresent() && !receipts.hasRefused()) {
+      return queues
+          .ackAll(queue, receipts.values(REFUSED), requestId)
+          .thenCompose(
+              outcomes ->
+                  outcomes.contains(LeaseOutcome.NOT_LATEST)
+                      ? results(queue, receipts, () -> CompletableFuture.completedFuture(outcomes))
+                      : CompletableFuture.completedFuture(
+                          QueueAnswers.success(queue))); // on the link, it holds for all
+    }
     return results(
         queue, receipts, () -> queues.ackAll(queue, receipts.values(REFUSED), requestId));
   }
@@ -167,6 +188,7 @@ public class QueueResource {
   /** Returns the messages of a {@code receipt}, of {@code receipts} or of a {@code poll_id}. */
   @POST
   @Path("/nack/{queue}")
+  @FastPath
   @RequiresRole(Role.CLIENT)
   @Reads(
       body =

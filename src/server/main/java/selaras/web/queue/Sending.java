@@ -4,6 +4,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
@@ -46,13 +47,14 @@ public class Sending {
       JsonAnswer answer,
       boolean isTopic,
       Function<Produce, CompletableFuture<List<ProduceOutcome>>> store) {
+    Optional<String> queue = isTopic ? Optional.empty() : Optional.of(body.call().name());
     if (!body.isList("messages", "message")) {
-      NewMessage message = requests.message(body);
+      NewMessage message = requests.message(body, queue);
       answer.withJson("message", message.body());
       return store(body, QueueRequests.produce(List.of(message), body), store)
           .thenApply(outcomes -> stored(answer, outcomes.getFirst(), isTopic));
     }
-    BatchEntries<NewMessage> messages = requests.messages(body);
+    BatchEntries<NewMessage> messages = requests.messages(body, queue);
     Produce command = QueueRequests.produce(messages.values(NewMessage.REFUSED), body);
     return messages
         .run(

@@ -134,7 +134,7 @@ public class TransactionsResource {
     Map<String, Integer> sizes = new HashMap<>();
     for (Body entry : entries(body, MESSAGES)) {
       String queue = destination(entry, messages.size());
-      NewMessage message = requests.message(entry);
+      NewMessage message = requests.message(entry, entry.optionalName("queue"));
       int limit = sizes.computeIfAbsent(queue, this::messageBytes);
       if (!message.fits(limit)) {
         throw Problem.tooLarge("messages[" + messages.size() + "].message", message.bytes(), limit);

@@ -18,19 +18,19 @@ import selaras.client.http.wire.Dialer.Route;
  * as much of it as the socket takes; the thread of {@link SocketWatch} does the rest. Neither waits
  * for the other.
  */
-final class Connection {
+final class Connection implements Carrier {
   /**
    * Behind one address, only a new connection leads to another node. So a server error or the
    * response of another service ends a connection, unless it is younger than this, which limits the
    * new ones while all nodes fail.
    */
-  private static final long MIN_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  static final long MIN_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** The age after which a connection is replaced, so that a busy client follows its name. */
-  private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(5);
+  static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private static final int REQUEST_TIMEOUT = 408;
-  private static final int SERVER_ERROR = 500;
+  static final int SERVER_ERROR = 500;
 
   private final Route route;
   private final ConnectionPool pool;
@@ -69,7 +69,7 @@ final class Connection {
   /** Starts to watch the socket. */
   void open() throws IOException {
     idleSince = System.nanoTime();
-    key = watch.add(route.link().channel(), this);
+    key = watch.add(route.conduit().channel(), this);
   }
 
   long idleSince() {
@@ -81,17 +81,17 @@ final class Connection {
   }
 
   boolean isOpen() {
-    return route.link().channel().isOpen();
+    return route.conduit().channel().isOpen();
   }
 
-  /** See {@link Exchange#distrust}. */
-  void distrust(long since) {
-    pool.distrust(this, since);
+  @Override
+  public void distrust(long since) {
+    pool.distrust(peer(), since);
   }
 
-  /** See {@link Exchange#avoidPeer}. */
-  void avoidPeer() {
-    pool.avoid(this);
+  @Override
+  public void avoidPeer() {
+    pool.avoid(peer());
     if (idleSince - opened >= MIN_AGE_NANOS) {
       pool.closeIfIdle(this);
     }
@@ -125,7 +125,7 @@ final class Connection {
   /** Returns false if the rest of the request has to wait for the socket. */
   private boolean write(Use use) throws IOException {
     try {
-      use.isWritten = route.link().write(use.unwritten);
+      use.isWritten = route.conduit().write(use.unwritten);
       return use.isWritten;
     } catch (ClosedChannelException | SSLException e) {
       throw e;
@@ -141,15 +141,15 @@ final class Connection {
     watch.wakeUp();
   }
 
-  /** Continues on the thread of the watch when the socket is ready. */
-  void ready(SelectionKey its, ByteBuffer buffer) {
+  @Override
+  public void ready(SelectionKey its, ByteBuffer buffer) {
     try {
       Use use = current.get();
       if (use != null && its.isWritable() && write(use)) {
         its.interestOps(SelectionKey.OP_READ);
       }
       if (its.isReadable()) {
-        boolean isOpen = route.link().read(buffer.clear());
+        boolean isOpen = route.conduit().read(buffer.clear());
         received(buffer.flip(), isOpen);
       }
     } catch (IOException | RuntimeException | Error e) {
@@ -201,6 +201,9 @@ final class Connection {
       idleSince = System.nanoTime();
       use.isReusable = isOpen && use.reader.isReusable() && isWorthKeeping(response.get());
       leave(use);
+      if (use.reader.offersLink()) {
+        pool.links.offered(use.exchange.request);
+      }
       use.exchange.response().complete(response.get());
     } else if (!isOpen) {
       fail(new EOFException("the connection ended before the response"));
@@ -212,7 +215,7 @@ final class Connection {
     if (response.status() < SERVER_ERROR) {
       return age < MAX_AGE_NANOS && response.status() != REQUEST_TIMEOUT;
     }
-    pool.avoid(this);
+    pool.avoid(peer());
     return age < MIN_AGE_NANOS;
   }
 
@@ -229,7 +232,7 @@ final class Connection {
 
   /** Closes the connection and fails its exchange. */
   void fail(Throwable why) {
-    route.link().close();
+    route.conduit().close();
     watch.wakeUp(); // which releases the socket
     pool.closed(this);
     Use use = current.getAndSet(null);

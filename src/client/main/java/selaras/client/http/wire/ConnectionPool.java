@@ -2,6 +2,7 @@ package selaras.client.http.wire;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.util.Deque;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +20,7 @@ import selaras.client.http.wire.WireClient.Urgency;
  */
 final class ConnectionPool implements AutoCloseable {
   /** Nodes and balancers close connections that were idle for a minute or so. */
-  private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+  static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /**
    * How many connections are opened at the same time. Each takes a thread, for long if the name
@@ -28,6 +29,8 @@ final class ConnectionPool implements AutoCloseable {
   private static final int MAX_DIALS = 16;
 
   private static final int IDLE_THREAD_SECONDS = 10;
+
+  final LinkPool links;
 
   private final Address node;
   private final Dialer dialer;
@@ -45,6 +48,7 @@ final class ConnectionPool implements AutoCloseable {
     this.watch = watch;
     this.dials = executor(threads);
     this.urgentDials = executor(threads);
+    this.links = new LinkPool(this, dialer, watch, dials);
   }
 
   private static ThreadPoolExecutor executor(ThreadFactory threads) {
@@ -64,7 +68,14 @@ final class ConnectionPool implements AutoCloseable {
     return node;
   }
 
+  /** Sends an exchange over a link if one is open that takes it, and else by HTTP. */
   void send(Exchange exchange, Urgency urgency, boolean mayReuse) {
+    if (!mayReuse || !links.send(exchange)) {
+      sendByHttp(exchange, urgency, mayReuse);
+    }
+  }
+
+  void sendByHttp(Exchange exchange, Urgency urgency, boolean mayReuse) {
     if (mayReuse && sendOnIdle(exchange)) {
       return;
     }
@@ -118,7 +129,7 @@ final class ConnectionPool implements AutoCloseable {
   }
 
   private Connection open() throws IOException {
-    Connection opened = new Connection(dialer.open(), this, watch);
+    Connection opened = new Connection(dialer.open(false), this, watch);
     all.add(opened);
     try {
       if (closed) {
@@ -144,13 +155,13 @@ final class ConnectionPool implements AutoCloseable {
     all.remove(connection);
   }
 
-  /** Makes new connections prefer other addresses than that of this one. */
-  void avoid(Connection connection) {
-    dialer.avoid(connection.peer());
+  /** Makes new connections prefer other addresses than this one. */
+  void avoid(InetAddress peer) {
+    dialer.avoid(peer);
   }
 
   /** See {@link Exchange#distrust}. */
-  void distrust(Connection silent, long since) {
+  void distrust(InetAddress silent, long since) {
     avoid(silent);
     closeIdleBefore(since);
   }
@@ -158,6 +169,7 @@ final class ConnectionPool implements AutoCloseable {
   /** Closes the connections that have been idle for too long. */
   void sweep(long now) {
     closeIdleBefore(now - MAX_IDLE_NANOS);
+    links.sweep(now);
   }
 
   private void closeIdleBefore(long time) {
@@ -179,6 +191,7 @@ final class ConnectionPool implements AutoCloseable {
     closed = true;
     dials.shutdownNow();
     urgentDials.shutdownNow();
+    links.close();
     unconnected.forEach(exchange -> notSent(exchange, "the client is closed", null));
     all.forEach(connection -> connection.fail(new IOException("the client is closed")));
     idle.clear();

@@ -51,7 +51,7 @@ final class Dialer {
    *
    * @param endsAtProxy whether a proxy reads the requests, as opposed to a tunnel
    */
-  record Route(Link link, InetAddress peer, boolean endsAtProxy) {}
+  record Route(Conduit conduit, InetAddress peer, boolean endsAtProxy) {}
 
   Dialer(Address node, Network network) {
     this.node = node;
@@ -67,15 +67,21 @@ final class Dialer {
     }
   }
 
-  /** Blocks until a connection is open. */
-  Route open() throws IOException {
+  /**
+   * Blocks until a connection is open.
+   *
+   * @param isForLink whether a proxy has to give it a tunnel, also without TLS
+   */
+  Route open(boolean isForLink) throws IOException {
     ProxySelector selector = network.proxies();
     URI origin = URI.create(node.origin());
     List<Proxy> proxies = selector == null ? null : selector.select(origin);
     IOException failure = null;
     for (Proxy proxy : proxies == null || proxies.isEmpty() ? List.of(Proxy.NO_PROXY) : proxies) {
       try {
-        return proxy.type() == Proxy.Type.HTTP ? openThrough(proxy) : openDirectly(proxy);
+        return proxy.type() == Proxy.Type.HTTP
+            ? openThrough(proxy, isForLink)
+            : openDirectly(proxy);
       } catch (IOException e) {
         failure = e;
         if (proxy.type() == Proxy.Type.HTTP) {
@@ -87,9 +93,20 @@ final class Dialer {
     throw failure;
   }
 
-  private Route openThrough(Proxy proxy) throws IOException {
+  private Route openThrough(Proxy proxy, boolean isForLink) throws IOException {
     InetSocketAddress address = (InetSocketAddress) proxy.address();
-    return open(address.getHostString(), address.getPort(), true);
+    Route route = open(address.getHostString(), address.getPort(), true);
+    if (!isForLink || !route.endsAtProxy()) {
+      return route;
+    }
+    try (SocketWait wait = new SocketWait()) {
+      wait.limit("tunnel", MAX_HANDSHAKE);
+      tunnel(route.conduit(), wait);
+      return new Route(route.conduit(), route.peer(), false);
+    } catch (IOException | RuntimeException e) {
+      route.conduit().close();
+      throw e;
+    }
   }
 
   private Route openDirectly(Proxy unused) throws IOException {
@@ -111,7 +128,7 @@ final class Dialer {
       try {
         return node.isSecure()
             ? new Route(secure(channel, isProxy, wait), peer, false)
-            : new Route(new PlainLink(channel), peer, isProxy);
+            : new Route(new PlainConduit(channel), peer, isProxy);
       } catch (IOException | RuntimeException | Error e) {
         avoid(peer);
         channel.close();
@@ -120,16 +137,17 @@ final class Dialer {
     }
   }
 
-  private Link secure(SocketChannel channel, boolean isProxy, SocketWait wait) throws IOException {
+  private Conduit secure(SocketChannel channel, boolean isProxy, SocketWait wait)
+      throws IOException {
     if (isProxy) {
       wait.limit("tunnel", MAX_HANDSHAKE);
-      tunnel(new PlainLink(channel), wait);
+      tunnel(new PlainConduit(channel), wait);
     }
     wait.limit("TLS handshake", MAX_HANDSHAKE);
-    return TlsLink.open(channel, node, network.tls(), wait);
+    return TlsConduit.open(channel, node, network.tls(), wait);
   }
 
-  private void tunnel(Link proxy, SocketWait wait) throws IOException {
+  private void tunnel(Conduit proxy, SocketWait wait) throws IOException {
     String target = node.hostAndPort();
     String text =
         "CONNECT "
@@ -144,7 +162,7 @@ final class Dialer {
       wait.until(proxy.channel(), SelectionKey.OP_WRITE);
     }
     ResponseReader reader = ResponseReader.ofTunnel();
-    ByteBuffer bytes = ByteBuffer.allocate(Link.READ_BYTES);
+    ByteBuffer bytes = ByteBuffer.allocate(Conduit.READ_BYTES);
     while (reader.status().isEmpty()) {
       wait.until(proxy.channel(), SelectionKey.OP_READ);
       if (!proxy.read(bytes.clear())) {

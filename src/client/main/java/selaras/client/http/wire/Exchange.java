@@ -13,7 +13,7 @@ public final class Exchange {
   final Function<byte[], CompletionStage<?>> events;
 
   private final CompletableFuture<Response> response = new CompletableFuture<>();
-  private volatile Connection connection;
+  private volatile Carrier connection;
   private volatile boolean isReused;
   private volatile long begun;
   private final AtomicBoolean hasReceived = new AtomicBoolean();
@@ -39,7 +39,7 @@ public final class Exchange {
     return response;
   }
 
-  void begin(Connection its, boolean wasIdle) {
+  void begin(Carrier its, boolean wasIdle) {
     begun = System.nanoTime();
     isReused = wasIdle;
     connection = its;
@@ -61,7 +61,7 @@ public final class Exchange {
 
   /** Reports that the response came from the wrong server, so another connection may do better. */
   public void avoidPeer() {
-    Connection its = connection;
+    Carrier its = connection;
     if (its != null) {
       its.avoidPeer();
     }
@@ -73,7 +73,7 @@ public final class Exchange {
    * that have not responded since this request was sent are closed.
    */
   public void distrust() {
-    Connection its = connection;
+    Carrier its = connection;
     if (its != null) {
       its.distrust(begun);
     }

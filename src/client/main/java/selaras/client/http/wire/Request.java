@@ -4,17 +4,38 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.util.Map;
+import selaras.link.Frame;
 
 /**
  * An HTTP request.
  *
  * @param path the encoded path with its query, after the base path of the node
  * @param fields further header fields, whose values must not contain line breaks
- * @param body the JSON body, or an empty string
+ * @param credit see {@link selaras.link.Frame.Ask}
  */
-public record Request(String method, String path, Map<String, String> fields, String body) {
+public record Request(
+    String method, String path, Map<String, String> fields, Payload body, int credit) {
   /** Firewalls for web applications refuse a request without this field. */
   static final String USER_AGENT = "User-Agent: selaras-java";
+
+  /**
+   * @param body the JSON body, or an empty string
+   */
+  public Request(String method, String path, Map<String, String> fields, String body) {
+    this(method, path, fields, Payload.of(body), 0);
+  }
+
+  /** Returns the request as a call of the link. */
+  Frame.Ask asFrame(int id) {
+    return new Frame.Ask(
+        id,
+        method,
+        path,
+        fields.getOrDefault("Authorization", ""),
+        body.indexed(),
+        body.contents(),
+        credit);
+  }
 
   /**
    * Returns the bytes of the request.
@@ -22,7 +43,7 @@ public record Request(String method, String path, Map<String, String> fields, St
    * @param isForProxy whether a proxy reads it, which needs the whole address in the first line
    */
   ByteBuffer encode(Address node, boolean isForProxy) {
-    byte[] content = body.getBytes(UTF_8);
+    byte[] content = body.text().getBytes(UTF_8);
     StringBuilder head = new StringBuilder(method).append(' ');
     head.append(isForProxy ? node.origin() : "").append(node.basePath()).append(path);
     head.append(" HTTP/1.1\r\nHost: ").append(node.hostField());

@@ -1,6 +1,17 @@
 package selaras.client.http.wire;
 
+import java.util.List;
 import java.util.Optional;
+import selaras.link.PushedMessage;
 
-/** An HTTP response. */
-public record Response(int status, Optional<String> retryAfter, String body) {}
+/**
+ * A response by HTTP or over the link.
+ *
+ * @param pushed the messages that the link has carried beside the body
+ */
+public record Response(
+    int status, Optional<String> retryAfter, String body, List<PushedMessage> pushed) {
+  public Response(int status, Optional<String> retryAfter, String body) {
+    this(status, retryAfter, body, List.of());
+  }
+}

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import selaras.link.Frame;
 
 /** The status line and the header fields of a response that this client needs, line by line. */
 final class ResponseHead {
@@ -22,6 +23,7 @@ final class ResponseHead {
   private int length = -1;
   private String type = "";
   private String retryAfter;
+  private boolean offersLink;
 
   ResponseHead(String statusLine) throws ProtocolException {
     if (!statusLine.startsWith("HTTP/1.") || !hasStatus(statusLine)) {
@@ -65,6 +67,7 @@ final class ResponseHead {
       case "connection" -> closes |= lowerCase(value).contains("close");
       case "content-type" -> type = lowerCase(value);
       case "retry-after" -> retryAfter = value;
+      case "selaras-link" -> offersLink = value.contains(Frame.PROTOCOL);
       default -> {}
     }
   }
@@ -107,6 +110,10 @@ final class ResponseHead {
   static int chunkSize(String line) throws ProtocolException {
     int end = line.indexOf(';');
     return number((end < 0 ? line : line.substring(0, end)).strip(), 16);
+  }
+
+  boolean offersLink() {
+    return offersLink;
   }
 
   int status() {

@@ -81,6 +81,11 @@ final class ResponseReader {
     return hasHead() ? Optional.of(head.status()) : Optional.empty();
   }
 
+  /** Returns whether the complete response says that its node has the link. */
+  boolean offersLink() {
+    return head.offersLink();
+  }
+
   private boolean hasHead() {
     return next != Part.STATUS_LINE && next != Part.FIELD;
   }

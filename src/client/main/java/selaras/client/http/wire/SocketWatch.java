@@ -40,7 +40,7 @@ final class SocketWatch implements AutoCloseable {
     threads.newThread(() -> run(sweep)).start();
   }
 
-  SelectionKey add(SocketChannel channel, Connection connection) throws IOException {
+  SelectionKey add(SocketChannel channel, Carrier connection) throws IOException {
     SelectionKey key = channel.register(selector, SelectionKey.OP_READ, connection);
     selector.wakeup();
     return key;
@@ -51,12 +51,12 @@ final class SocketWatch implements AutoCloseable {
   }
 
   private void run(LongConsumer sweep) {
-    ByteBuffer buffer = ByteBuffer.allocate(Link.READ_BYTES);
+    ByteBuffer buffer = ByteBuffer.allocate(Conduit.READ_BYTES);
     long swept = System.nanoTime();
     try {
       while (selector.isOpen()) {
         Thread.interrupted(); // each select would return at once
-        selector.select(key -> ((Connection) key.attachment()).ready(key, buffer), SWEEP_MILLIS);
+        selector.select(key -> ((Carrier) key.attachment()).ready(key, buffer), SWEEP_MILLIS);
         long now = System.nanoTime();
         if (now - swept >= TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS)) {
           swept = now;

@@ -4,7 +4,7 @@
  * times the processor time, cannot be told to leave a pooled connection, and cannot be closed on
  * Java 17.
  *
- * <p>{@code WireClient -> ConnectionPool -> Connection -> Link}. The caller's thread writes a
+ * <p>{@code WireClient -> ConnectionPool -> Connection -> Conduit}. The caller's thread writes a
  * request, and the one thread of {@code SocketWatch} reads all responses. All that blocks is in
  * {@code Dialer}, which opens connections on threads of the pool.
  */

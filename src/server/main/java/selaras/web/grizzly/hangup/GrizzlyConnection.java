@@ -6,8 +6,10 @@ import java.lang.reflect.Method;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.glassfish.grizzly.Closeable;
 import org.glassfish.grizzly.filterchain.FilterChain;
 import org.glassfish.grizzly.http.server.Request;
@@ -100,6 +102,11 @@ public record GrizzlyConnection(Closeable exchange, NIOConnection connection, Ha
         }
       }
     }
+  }
+
+  @Override
+  public void allowSilence(Duration time) {
+    connection.setReadTimeout(time.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override

@@ -16,8 +16,8 @@ import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
-/** A link with TLS, whose peer has shown a trusted certificate for the host of the node. */
-final class TlsLink implements Link {
+/** A conduit with TLS, whose peer has shown a trusted certificate for the host of the node. */
+final class TlsConduit implements Conduit {
   private final SocketChannel channel;
   private final SSLEngine engine;
 
@@ -30,7 +30,7 @@ final class TlsLink implements Link {
   /** The bytes before the position are the start of a record. */
   private ByteBuffer incoming;
 
-  private TlsLink(SocketChannel channel, SSLEngine engine) {
+  private TlsConduit(SocketChannel channel, SSLEngine engine) {
     this.channel = channel;
     this.engine = engine;
     int size = engine.getSession().getPacketBufferSize();
@@ -39,11 +39,11 @@ final class TlsLink implements Link {
   }
 
   /** Blocks until the handshake on a connected socket is done. */
-  static TlsLink open(SocketChannel channel, Address node, SSLContext context, SocketWait wait)
+  static TlsConduit open(SocketChannel channel, Address node, SSLContext context, SocketWait wait)
       throws IOException {
-    TlsLink link = new TlsLink(channel, engine(node, context));
-    link.shakeHands(wait);
-    return link;
+    TlsConduit conduit = new TlsConduit(channel, engine(node, context));
+    conduit.shakeHands(wait);
+    return conduit;
   }
 
   private static SSLEngine engine(Address node, SSLContext context) {
@@ -122,10 +122,7 @@ final class TlsLink implements Link {
   }
 
   private boolean flush() throws IOException {
-    if (outgoing.hasRemaining()) {
-      channel.write(outgoing);
-    }
-    return !outgoing.hasRemaining();
+    return SocketWrites.write(channel, outgoing);
   }
 
   /** Decrypts all complete records, since the selector would not report those that are left. */
@@ -171,6 +168,6 @@ final class TlsLink implements Link {
         writing.unlock();
       }
     }
-    Link.super.close();
+    Conduit.super.close();
   }
 }

@@ -8,7 +8,7 @@ import java.nio.channels.SocketChannel;
  * The bytes of a connection, plain or by TLS. No method blocks, and an interrupt has no effect. One
  * thread may read while another one writes.
  */
-interface Link {
+interface Conduit {
   /** The room that {@link #read} needs, which is enough for the largest TLS record. */
   int READ_BYTES = 64 << 10;
 

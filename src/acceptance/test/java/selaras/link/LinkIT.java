@@ -1,0 +1,212 @@
+package selaras.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static selaras.link.RawLink.ask;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import selaras.client.http.Authority;
+import selaras.testing.Api;
+import selaras.testing.Eventually;
+import selaras.testing.SingleNode;
+
+/** The link of a real node, frame by frame. */
+class LinkIT {
+  private static final Duration BOUND = Duration.ofSeconds(60);
+  private static final String ONE = "{\"messages\":[{\"message\":0}]}";
+
+  private final Api node = SingleNode.api();
+  private final String name = "link-" + UUID.randomUUID();
+  private final String produce = "/queue/produce/" + name;
+  private final String consume = "/queue/consume/" + name;
+  private final RawLink link = new RawLink(SingleNode.httpPort(), "");
+
+  LinkIT() throws IOException {}
+
+  @AfterEach
+  void close() throws IOException {
+    link.close();
+    node.send("DELETE", 1, "/queue/" + name, "application/json", "");
+  }
+
+  @Test
+  void waitingCall_delaysNoLaterOne_andGetsItsMessagePushed() throws IOException {
+    link.send(ask(1, "GET", consume + "?wait_ms=60000", ""));
+    assertThat(link.call(ask(2, "GET", consume + "-other", "")).id()).isEqualTo(2);
+
+    link.send(ask(3, "POST", produce, ONE, "{ \"a\": \"\\u00e9\" }"));
+
+    Frame.Push push = link.next(Frame.Push.class);
+    assertThat(push.id()).isEqualTo(1);
+    assertThat(push.message().json()).isEqualTo("{\"a\":\"é\"}");
+  }
+
+  @Test
+  void credit_letsACallGetMoreThanABatch() throws IOException {
+    String hundred =
+        "{\"messages\":[" + String.join(",", Collections.nCopies(100, "{\"message\":1}")) + "]}";
+    node.post(1, produce, hundred).ok();
+    node.post(1, produce, hundred).ok();
+
+    link.call(new Frame.Ask(1, "GET", consume + "?max=100", "", "", List.of(), 150));
+
+    assertThat(node.get(1, "/queue/stats/" + name).json().getInt("in_flight")).isEqualTo(150);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\"a\",\"b\":\"c\"", "{", "\"\\ud800\"", "\"a\nb\"", "1 2"})
+  void contentThatIsNoJson_isRefused(String content) throws IOException {
+    Frame.Reply reply = link.call(ask(1, "POST", produce, ONE, content));
+
+    assertThat(reply.status()).isEqualTo(400);
+    assertThat(reply.json()).contains("messages[0].message");
+  }
+
+  @Test
+  void callOfAnotherOperation_isDeclined() throws IOException {
+    assertThat(link.call(ask(1, "GET", "/status", "")).status()).isEqualTo(Frame.Reply.DECLINED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void waitForALock_endsWithItsCallOrItsLink(boolean breaks) throws IOException {
+    String lock = "{\"resource_id\":\"%s\",\"holder_id\":\"%s\",\"wait_ms\":120000}";
+    assertThat(link.call(ask(1, "POST", "/lock", lock.formatted(name, "first"))).status())
+        .isEqualTo(200);
+    link.send(ask(2, "POST", "/lock", lock.formatted(name, "second")));
+    Eventually.holds(
+        "it waits", BOUND, () -> node.get(1, "/lock/" + name).text().contains("second"));
+
+    if (breaks) {
+      link.close();
+    } else {
+      link.send(new Frame.Cancel(2));
+    }
+
+    Eventually.holds(
+        "it has left", BOUND, () -> !node.get(1, "/lock/" + name).text().contains("second"));
+    assertThat(node.get(1, "/lock/" + name).text()).as("the holder").contains("first");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "82ff00000001000000000000",
+        "8185000000000300000001",
+        "8285000000006300000001",
+        "82050300000001"
+      })
+  void wrongOrHugeFrame_endsOnlyItsLink(String hex) throws IOException {
+    try (RawLink wrong = new RawLink(SingleNode.httpPort(), "")) {
+      wrong.write(ByteBuffer.wrap(HexFormat.of().parseHex(hex)));
+
+      assertThatThrownBy(() -> wrong.next(Frame.Reply.class))
+          .isInstanceOfAny(EOFException.class, SocketException.class);
+    }
+    assertThat(link.call(ask(1, "POST", produce, ONE, "1")).status()).isEqualTo(200);
+  }
+
+  @Test
+  void clientThatReadsNothing_keepsNoOtherFromItsMessages() throws IOException {
+    String value =
+        "{\"key\":\"%s\",\"ttl_ms\":60000,\"value\":\"%s\"}".formatted(name, "-".repeat(1_000_000));
+    node.post(1, "/cache", value).ok();
+    try (RawLink deaf = new RawLink(SingleNode.httpPort(), "")) {
+      deaf.send(
+          IntStream.range(0, 1_000)
+              .mapToObj(id -> ask(id, "GET", "/cache/" + name, ""))
+              .toArray(Frame[]::new));
+
+      for (int id = 0; id < 50; id++) {
+        assertThat(link.call(ask(id, "POST", produce, ONE, "1")).status()).isEqualTo(200);
+        assertThat(link.call(ask(id, "GET", consume + "?ack=auto", "")).status()).isEqualTo(200);
+      }
+    }
+  }
+
+  @Test
+  void largeMessage_needsItsQueuesConsent_andArrivesWhole() throws IOException {
+    byte[] bytes = new byte[16 << 20];
+    new Random(1).nextBytes(bytes);
+    String json = '"' + Base64.getEncoder().encodeToString(bytes) + '"';
+    String three = '"' + json.substring(1, 1 + (4 << 20) - 400) + '"';
+    assertThat(node.post(1, produce, "{\"message\":" + three + "}").status()).isEqualTo(413);
+    node.send("PUT", 1, "/queue/" + name, "application/json", "{\"message_max_bytes\":16777216}")
+        .ok();
+
+    node.post(1, produce, "{\"messages\":[{\"message\":" + json + "}]}").ok();
+    link.send(ask(1, "GET", consume + "?ack=auto", ""));
+
+    assertThat(link.next(Frame.Push.class).message().json().equals(json)).isTrue();
+  }
+
+  @Test
+  void pageInABrowser_getsNoLink() throws IOException {
+    try (RawLink page = new RawLink(SingleNode.httpPort(), "Origin: http://localhost\r\n")) {
+      assertThat(page.head).startsWith("HTTP/1.1 403");
+    }
+  }
+
+  @Test
+  void webSocketOfTheJdk_isServedOverTls() throws Exception {
+    CompletableFuture<Frame> reply = new CompletableFuture<>();
+    WebSocket.Listener listener =
+        new WebSocket.Listener() {
+          @Override
+          public CompletionStage<?> onBinary(WebSocket socket, ByteBuffer data, boolean isLast) {
+            try {
+              if (FrameCodec.decode(ByteBuffer.allocate(data.remaining()).put(data).flip())
+                  instanceof Frame.Reply it) {
+                reply.complete(it);
+              }
+            } catch (IOException e) {
+              reply.completeExceptionally(e);
+            }
+            socket.request(1);
+            return null;
+          }
+        };
+    try (HttpClient client =
+        HttpClient.newBuilder()
+            .sslContext(Authority.read(SingleNode.certificate().pem()).context())
+            .build()) {
+      WebSocket socket =
+          client
+              .newWebSocketBuilder()
+              .subprotocols(Frame.PROTOCOL)
+              .buildAsync(
+                  URI.create("wss://localhost:" + SingleNode.httpsPort() + Frame.PATH), listener)
+              .get(60, TimeUnit.SECONDS);
+
+      socket
+          .sendBinary(
+              FrameCodec.encode(ask(7, "POST", produce, ONE, '"' + "-".repeat(100_000) + '"')),
+              true)
+          .join();
+
+      assertThat(((Frame.Reply) reply.get(60, TimeUnit.SECONDS)).status()).isEqualTo(200);
+      socket.abort();
+    }
+  }
+}

@@ -1,0 +1,154 @@
+package selaras.client.http.wire;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The links to one node. A link is opened in the background after the node has offered it in
+ * responses, so no call waits for one, and nodes of release 0.4 are never asked. A node serves the
+ * calls of a link one after the other, so kinds of calls that are made side by side each have their
+ * own. Safe for use by many threads.
+ */
+final class LinkPool implements AutoCloseable {
+  private static final Logger LOG = System.getLogger("selaras.client");
+
+  /** A program that makes fewer calls than this needs no link. */
+  private static final int FIRST_OFFERS = 3;
+
+  /** The pauses between attempts to open a link that is refused, or breaks soon. */
+  private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final long MAX_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+  private final ConnectionPool pool;
+  private final Dialer dialer;
+  private final SocketWatch watch;
+  private final Executor dials;
+  private final Set<NodeLink> all = ConcurrentHashMap.newKeySet();
+  private final List<Lane> lanes =
+      List.of(
+          new Lane("/lock", "/unlock"),
+          new Lane("/cache"),
+          new Lane("/queue/produce/", "/queue/consume/", "/transactions/"),
+          new Lane("/queue/ack/", "/queue/nack/"),
+          new Lane("/topic/publish/"));
+  private volatile boolean isClosed;
+
+  /** The link for the calls whose paths have some beginnings. */
+  private static final class Lane {
+    final String[] starts;
+    volatile NodeLink link;
+    private int offers;
+    private boolean isOpening;
+    private long pauseNanos;
+    private long lastAttempt;
+
+    Lane(String... starts) {
+      this.starts = starts;
+    }
+
+    synchronized boolean beginOpening() {
+      long now = System.nanoTime();
+      offers = Math.min(offers + 1, FIRST_OFFERS);
+      boolean isNeeded = !isOpening && offers == FIRST_OFFERS && (link == null || link.isRetired());
+      if (!isNeeded
+          || (pauseNanos > 0
+              && now - lastAttempt < (link == null ? pauseNanos : FIRST_PAUSE_NANOS))) {
+        return false;
+      }
+      pauseNanos =
+          link == null
+              ? Math.max(FIRST_PAUSE_NANOS, Math.min(2 * pauseNanos, MAX_PAUSE_NANOS))
+              : FIRST_PAUSE_NANOS;
+      lastAttempt = now;
+      isOpening = true;
+      return true;
+    }
+
+    /**
+     * @param opened null after a failure
+     */
+    synchronized void endOpening(NodeLink opened) {
+      link = opened;
+      isOpening = false;
+    }
+  }
+
+  LinkPool(ConnectionPool pool, Dialer dialer, SocketWatch watch, Executor dials) {
+    this.pool = pool;
+    this.dialer = dialer;
+    this.watch = watch;
+    this.dials = dials;
+  }
+
+  /** Returns null for a request that no link serves. */
+  private Lane laneOf(Request request) {
+    for (Lane lane : lanes) {
+      for (String start : lane.starts) {
+        if (request.path().startsWith(start)) {
+          return lane;
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Returns false if the exchange has to be sent by HTTP. */
+  boolean send(Exchange exchange) {
+    Lane lane = laneOf(exchange.request);
+    NodeLink link = lane == null ? null : lane.link;
+    return link != null && link.send(exchange);
+  }
+
+  /** Notes that the response to a request has offered the link. */
+  void offered(Request request) {
+    Lane lane = laneOf(request);
+    if (lane != null && lane.beginOpening()) {
+      try {
+        dials.execute(() -> lane.endOpening(open(request)));
+      } catch (RejectedExecutionException e) {
+        LOG.log(Level.TRACE, "the client is closed", e);
+      }
+    }
+  }
+
+  /** Returns null if there is no link to be had. */
+  private NodeLink open(Request request) {
+    NodeLink link = null;
+    try {
+      Dialer.Route route = dialer.open(true);
+      link = new NodeLink(route, pool, watch, all::remove);
+      all.add(link);
+      if (isClosed) {
+        throw new IOException("the client is closed");
+      }
+      ByteBuffer early = LinkHandshake.run(route.conduit(), pool.node(), request.fields());
+      link.open(early);
+      return link;
+    } catch (IOException | RuntimeException e) {
+      LOG.log(Level.DEBUG, "{0} is called by HTTP, without a link: {1}", pool.node().origin(), e);
+      if (link != null) {
+        link.fail(e);
+      }
+      return null;
+    }
+  }
+
+  void sweep(long now) {
+    all.forEach(link -> link.sweep(now));
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    all.forEach(link -> link.fail(new IOException("the client is closed")));
+  }
+}

@@ -1,0 +1,295 @@
+package selaras.client.http.wire;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.SelectionKey;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import selaras.client.http.wire.WireClient.Urgency;
+import selaras.link.Frame;
+import selaras.link.FrameCodec;
+import selaras.link.FrameParts;
+import selaras.link.PushedMessage;
+import selaras.link.WebSocketReader;
+import selaras.link.WebSockets;
+
+/**
+ * A link to a node, for many exchanges at a time. The threads of the callers write their calls, and
+ * the thread of {@link SocketWatch} reads all replies.
+ *
+ * <p>A link is never closed under open calls, since the node would end their waits. One that is
+ * silent or old is retired instead: it gets no new calls, and is closed after its last one. Safe
+ * for use by many threads.
+ */
+final class NodeLink implements Carrier {
+  /** A larger request has a connection of its own, and delays no other. */
+  private static final int MAX_REQUEST_CHARS = 256 << 10;
+
+  /** Half as many as a node takes, which also counts cancelled calls for a while. */
+  private static final int MAX_CALLS = 1_000;
+
+  private static final int MAX_PUSHED = 10_000;
+  private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(6);
+
+  private final Dialer.Route route;
+  private final ConnectionPool pool;
+  private final SocketWatch watch;
+  private final Consumer<NodeLink> onClosed;
+  private final long opened = System.nanoTime();
+  private final AtomicInteger ids = new AtomicInteger();
+  private final Map<Integer, Pending> calls = new ConcurrentHashMap<>();
+  private final FrameParts parts = new FrameParts();
+  private final WebSocketReader reader =
+      new WebSocketReader(Frame.MAX_PART_BYTES, false, this::received);
+
+  /** Guards the frames that the socket has not taken yet. */
+  private final ReentrantLock writing = new ReentrantLock();
+
+  private final Deque<ByteBuffer> unwritten = new ArrayDeque<>();
+  private volatile boolean isBackedUp;
+  private volatile SelectionKey key;
+  private volatile List<String> operations = List.of();
+  private volatile long lastHeard = opened;
+  private volatile long lastUsed = opened;
+
+  /** Whether it gets no calls until the node has said something, and since when. */
+  private volatile boolean isInDoubt = true;
+
+  private volatile long doubtedSince = opened;
+  private volatile boolean isRetired;
+  private volatile boolean isClosed;
+
+  private record Pending(Exchange exchange, List<PushedMessage> pushed) {}
+
+  NodeLink(
+      Dialer.Route route, ConnectionPool pool, SocketWatch watch, Consumer<NodeLink> onClosed) {
+    this.route = route;
+    this.pool = pool;
+    this.watch = watch;
+    this.onClosed = onClosed;
+  }
+
+  /** Starts to watch the socket, after the bytes that have come with the handshake. */
+  void open(ByteBuffer early) throws IOException {
+    doubtedSince = System.nanoTime();
+    reader.read(early);
+    key = watch.add(route.conduit().channel(), this);
+  }
+
+  boolean isRetired() {
+    return isRetired;
+  }
+
+  /** Returns false if the exchange has to be sent by HTTP. */
+  boolean send(Exchange exchange) {
+    if (isRetired
+        || isInDoubt
+        || isBackedUp
+        || calls.size() >= MAX_CALLS
+        || !takes(exchange.request)) {
+      return false;
+    }
+    int id = ids.incrementAndGet();
+    ByteBuffer frame = FrameCodec.encode(exchange.request.asFrame(id));
+    exchange.begin(this, true);
+    lastUsed = System.nanoTime();
+    calls.put(id, new Pending(exchange, new ArrayList<>()));
+    if (isRetired && calls.remove(id) != null) {
+      return false;
+    }
+    write(WebSockets.BINARY, frame);
+    exchange
+        .response()
+        .whenComplete(
+            (response, failure) -> {
+              if (failure != null && calls.remove(id) != null) {
+                write(WebSockets.BINARY, FrameCodec.encode(new Frame.Cancel(id)));
+              }
+            });
+    return true;
+  }
+
+  private boolean takes(Request request) {
+    if (exceedsLimit(request)) {
+      return false;
+    }
+    int queryAt = request.path().indexOf('?');
+    String path = queryAt < 0 ? request.path() : request.path().substring(0, queryAt);
+    String operation = request.method() + " " + path;
+    return operations.contains(operation)
+        || operations.contains(operation.substring(0, operation.lastIndexOf('/') + 1));
+  }
+
+  private static boolean exceedsLimit(Request request) {
+    return request.body().length() + request.path().length() > MAX_REQUEST_CHARS;
+  }
+
+  private void write(int opcode, ByteBuffer payload) {
+    ByteBuffer message = WebSockets.ofClient(opcode, payload);
+    try {
+      writing.lock();
+      try {
+        unwritten.add(message);
+        if (!isBackedUp) {
+          flush();
+        }
+      } finally {
+        writing.unlock();
+      }
+    } catch (IOException | RuntimeException e) {
+      fail(e);
+    }
+  }
+
+  private void flush() throws IOException {
+    while (!unwritten.isEmpty() && route.conduit().write(unwritten.peek())) {
+      unwritten.poll();
+    }
+    if (isBackedUp == unwritten.isEmpty()) {
+      isBackedUp = !unwritten.isEmpty();
+      key.interestOps(SelectionKey.OP_READ | (isBackedUp ? SelectionKey.OP_WRITE : 0));
+      watch.wakeUp();
+    }
+  }
+
+  @Override
+  public void ready(SelectionKey its, ByteBuffer buffer) {
+    try {
+      if (its.isWritable()) {
+        writing.lock();
+        try {
+          flush();
+        } finally {
+          writing.unlock();
+        }
+      }
+      if (its.isReadable()) {
+        boolean isOpen = route.conduit().read(buffer.clear());
+        reader.read(buffer.flip());
+        if (!isOpen) {
+          throw new EOFException("the link was closed by the node");
+        }
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      fail(e); // the thread has to live on for the other sockets
+    }
+  }
+
+  private void received(int opcode, ByteBuffer payload) throws IOException {
+    lastHeard = System.nanoTime();
+    isInDoubt = false;
+    switch (opcode) {
+      case WebSockets.BINARY -> receivedPart(payload);
+      case WebSockets.PING -> {
+        if (!isBackedUp) {
+          write(WebSockets.PONG, payload);
+        }
+      }
+      case WebSockets.CLOSE -> throw new EOFException("the link was closed by the node");
+      default -> {} // a pong is only a sign of life
+    }
+  }
+
+  private void receivedPart(ByteBuffer payload) throws ProtocolException {
+    Pending call = calls.get(FrameCodec.idOf(payload));
+    if (call != null) {
+      call.exchange().received();
+    }
+    Frame frame = parts.join(payload);
+    if (frame instanceof Frame.Welcome welcome) {
+      operations = welcome.operations();
+    } else if (frame instanceof Frame.Push push && call != null) {
+      if (call.pushed().size() == MAX_PUSHED) {
+        throw new ProtocolException("the node pushes more than " + MAX_PUSHED + " messages");
+      }
+      call.pushed().add(push.message());
+    } else if (frame instanceof Frame.Reply reply && calls.remove(reply.id()) != null) {
+      replied(call, reply);
+    }
+  }
+
+  private void replied(Pending call, Frame.Reply reply) {
+    if (reply.isLeaving()) {
+      isRetired = true;
+    }
+    if (reply.status() >= Connection.SERVER_ERROR) {
+      avoidPeer();
+    }
+    if (reply.status() == Frame.Reply.DECLINED) {
+      pool.sendByHttp(call.exchange(), Urgency.NORMAL, true);
+    } else {
+      Optional<String> retryAfter = Optional.of(reply.retryAfter()).filter(it -> !it.isEmpty());
+      call.exchange()
+          .response()
+          .complete(new Response(reply.status(), retryAfter, reply.json(), call.pushed()));
+    }
+  }
+
+  @Override
+  public void distrust(long since) {
+    pool.distrust(route.peer(), since);
+    doubt(System.nanoTime());
+  }
+
+  private void doubt(long now) {
+    if (!isInDoubt && !isClosed) {
+      doubtedSince = now;
+      isInDoubt = true;
+      write(WebSockets.PING, ByteBuffer.allocate(0));
+    }
+  }
+
+  @Override
+  public void avoidPeer() {
+    pool.avoid(route.peer());
+    if (System.nanoTime() - opened >= Connection.MIN_AGE_NANOS) {
+      isRetired = true;
+    }
+  }
+
+  /** Pings a quiet link, which keeps it open in proxies, and ends one that is no longer of use. */
+  void sweep(long now) {
+    if (key == null) {
+      return;
+    }
+    boolean isIdle = calls.isEmpty() && now - lastUsed >= ConnectionPool.MAX_IDLE_NANOS;
+    boolean isSilent = isInDoubt && now - doubtedSince >= MAX_SILENCE_NANOS;
+    if (isIdle || isSilent || now - opened >= Connection.MAX_AGE_NANOS) {
+      isRetired = true;
+    }
+    if (isRetired && calls.isEmpty()) {
+      write(WebSockets.CLOSE, ByteBuffer.allocate(0));
+      fail(new ClosedChannelException());
+    } else if (now - lastHeard >= PING_NANOS) {
+      doubt(now);
+    }
+  }
+
+  /** Closes the link and fails its exchanges. */
+  void fail(Throwable why) {
+    isRetired = true;
+    isClosed = true;
+    route.conduit().close();
+    watch.wakeUp(); // which releases the socket
+    onClosed.accept(this);
+    for (Integer id : List.copyOf(calls.keySet())) {
+      Pending call = calls.remove(id);
+      if (call != null) {
+        call.exchange().response().completeExceptionally(why);
+      }
+    }
+  }
+}

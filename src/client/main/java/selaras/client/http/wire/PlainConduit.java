@@ -1,0 +1,18 @@
+package selaras.client.http.wire;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+
+/** A conduit without TLS. */
+record PlainConduit(SocketChannel channel) implements Conduit {
+  @Override
+  public boolean write(ByteBuffer bytes) throws IOException {
+    return SocketWrites.write(channel, bytes);
+  }
+
+  @Override
+  public boolean read(ByteBuffer into) throws IOException {
+    return channel.read(into) >= 0;
+  }
+}

@@ -1,0 +1,77 @@
+package selaras.async;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Executor;
+
+/**
+ * Lets a thread begin several calls before any of them is sent, so that they share a round trip.
+ * While the thread runs the work, whoever would send something defers that to its end.
+ *
+ * <p>Thread-safe. If the thread blocks, another one can {@link #release} what it has deferred.
+ */
+public final class Together {
+  private static final ThreadLocal<Together> CURRENT = new ThreadLocal<>();
+
+  private final Deque<Runnable> deferred = new ArrayDeque<>();
+  private boolean isReleased;
+
+  /** Runs the work, and then all that was deferred, also by the deferred tasks. */
+  public void run(Runnable work) {
+    CURRENT.set(this);
+    try {
+      work.run();
+    } finally {
+      try {
+        runDeferred();
+      } finally {
+        CURRENT.remove();
+      }
+    }
+  }
+
+  /** Returns whether the calling thread is in {@link #run}. */
+  public static boolean isActive() {
+    return CURRENT.get() != null;
+  }
+
+  /** Defers a task if the calling thread is in {@link #run}, and else passes it to an executor. */
+  public static void later(Runnable task, Executor otherwise) {
+    Together current = CURRENT.get();
+    if (current == null || !current.add(task)) {
+      otherwise.execute(task);
+    }
+  }
+
+  /** Runs what the calling thread has deferred, since it is about to wait for a result. */
+  static void beforeWait() {
+    Together current = CURRENT.get();
+    if (current != null) {
+      current.runDeferred();
+    }
+  }
+
+  /** Passes the deferred tasks to an executor, and lets no more be deferred. */
+  public void release(Executor threads) {
+    synchronized (this) {
+      isReleased = true;
+    }
+    for (Runnable task = next(); task != null; task = next()) {
+      threads.execute(task);
+    }
+  }
+
+  private void runDeferred() {
+    for (Runnable task = next(); task != null; task = next()) {
+      task.run();
+    }
+  }
+
+  private synchronized boolean add(Runnable task) {
+    return !isReleased && deferred.add(task);
+  }
+
+  private synchronized Runnable next() {
+    return deferred.poll();
+  }
+}

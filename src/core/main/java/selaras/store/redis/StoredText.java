@@ -1,0 +1,87 @@
+package selaras.store.redis;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * Converts between texts and the values in Redis. A text that ends with a long JSON string in
+ * Base64 can be stored with the bytes that this string stands for. They follow the byte 255, which
+ * is in no UTF-8. Every reply of a script is read back as the very same text.
+ */
+public final class StoredText {
+  private static final byte BYTES_FOLLOW = (byte) 0xFF;
+
+  /**
+   * The length below which bytes would save too little, and by which most other texts are known.
+   */
+  private static final int MIN_DIGITS = 64;
+
+  private StoredText() {}
+
+  /** Returns the argument of a script for a text that ends with a JSON value. */
+  public static Object compact(String start, String json) {
+    byte[] bytes = mayBeBase64(json) ? decoded(json) : null;
+    if (bytes == null) {
+      return start + json;
+    }
+    byte[] head = start.getBytes(UTF_8);
+    return ByteBuffer.allocate(head.length + 1 + bytes.length)
+        .put(head)
+        .put(BYTES_FOLLOW)
+        .put(bytes)
+        .array();
+  }
+
+  private static boolean mayBeBase64(String json) {
+    int digits = json.length() - 2;
+    if (digits < MIN_DIGITS || digits % 4 != 0 || json.charAt(0) != '"') {
+      return false;
+    }
+    for (int i = 1; i < MIN_DIGITS - 2; i++) {
+      char c = json.charAt(i);
+      if (c >= 128 || !(Character.isLetterOrDigit(c) || c == '+' || c == '/')) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns null unless the bytes would be encoded as this string again. */
+  private static byte[] decoded(String json) {
+    try {
+      byte[] bytes = Base64.getDecoder().decode(json.substring(1, json.length() - 1));
+      byte[] end = Arrays.copyOfRange(bytes, bytes.length - bytes.length % 3, bytes.length);
+      return json.endsWith(Base64.getEncoder().encodeToString(end) + '"') ? bytes : null;
+    } catch (IllegalArgumentException noBase64) {
+      return null;
+    }
+  }
+
+  /** Returns a reply with texts in the place of its values. */
+  static Object read(Object reply) {
+    if (reply instanceof List<?> several) {
+      List<Object> all = new ArrayList<>(several.size());
+      for (Object one : several) {
+        all.add(read(one));
+      }
+      return all;
+    }
+    return reply instanceof byte[] value ? text(value) : reply;
+  }
+
+  private static String text(byte[] value) {
+    // the JDK finds a character many times as fast as a loop finds a byte
+    int at = new String(value, ISO_8859_1).indexOf(Byte.toUnsignedInt(BYTES_FOLLOW));
+    if (at < 0) {
+      return new String(value, UTF_8);
+    }
+    byte[] bytes = Arrays.copyOfRange(value, at + 1, value.length);
+    return new String(value, 0, at, UTF_8) + '"' + Base64.getEncoder().encodeToString(bytes) + '"';
+  }
+}

@@ -1,2 +1,0 @@
--- produce-checked.lua for a topic.
--- Uses    topic/publishing, queue/produce-checked

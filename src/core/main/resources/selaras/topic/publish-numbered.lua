@@ -1,2 +1,0 @@
--- produce-numbered.lua for a topic.
--- Uses    topic/publishing, queue/produce-numbered

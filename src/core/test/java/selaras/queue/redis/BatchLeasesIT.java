@@ -1,0 +1,100 @@
+package selaras.queue.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static selaras.queue.LeaseOutcome.DONE;
+import static selaras.queue.LeaseOutcome.NOT_LATEST;
+
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import selaras.queue.Delivery;
+import selaras.queue.LeaseOutcome;
+import selaras.queue.Partition;
+import selaras.testing.Pause;
+
+/** Messages that are leased as a batch behave as if each had its own lease. */
+class BatchLeasesIT extends QueueOnOneNode {
+  private static final Duration LONG = Duration.ofMinutes(5);
+
+  @Test
+  void runsInAnyOrder_areAcknowledgedOnce_andLeaveNothing() {
+    produce(6);
+    List<Delivery> all = queues.consume(orders, 6, LONG);
+
+    assertThat(ack(all.subList(2, 4))).containsExactly(DONE, DONE);
+    assertThat(ack(all.subList(4, 6))).containsExactly(DONE, DONE);
+    assertThat(queues.admin.stats(orders).inFlight()).isEqualTo(2);
+    assertThat(has("leased")).isFalse();
+    assertThat(ack(List.of(all.get(1), all.get(1), all.get(2), all.get(0))))
+        .containsExactly(DONE, NOT_LATEST, NOT_LATEST, DONE);
+
+    assertThat(List.of("batches", "leased", "meta", "body")).noneMatch(this::has);
+    assertThat(queues.admin.stats(orders).inFlight()).isZero();
+  }
+
+  @Test
+  void oneIsReturned_theOthersKeepTheirReceipts() {
+    produce(3);
+    List<Delivery> all = queues.consume(orders, 3, LONG);
+
+    assertThat(queues.nack(orders, all.get(1), Duration.ZERO)).isEqualTo(DONE);
+
+    assertThat(queues.takeBodies(orders)).containsExactly("1");
+    assertThat(ack(all)).containsExactly(DONE, NOT_LATEST, DONE);
+  }
+
+  @Test
+  void shortLeaseAfterALongOne_endsAtItsOwnTime() {
+    produce(5);
+    queues.consume(orders, 2, LONG);
+    queues.consume(orders, 2, Duration.ofMillis(1));
+    Pause.millis(5);
+
+    assertThat(queues.admin.stats(orders).inFlight()).isEqualTo(2);
+    assertThat(queues.consume(orders, 5, LONG)).map(Delivery::deliveries).containsExactly(2, 2, 1);
+  }
+
+  @Test
+  void nodesOfTheLastRelease_meetNeitherBatchesNorBytes() {
+    String bytes = '"' + Base64.getEncoder().encodeToString(new byte[300]) + '"';
+    queues.areAllUpgraded = false;
+    try {
+      queues.produce(orders, bytes);
+      assertThat(queues.takeBodies(orders)).containsExactly(bytes);
+      assertThat(has("batches")).isFalse();
+      assertThat(storedBytes()).isGreaterThan(400);
+    } finally {
+      queues.areAllUpgraded = true;
+    }
+    long before = storedBytes();
+
+    queues.produce(orders, bytes);
+
+    assertThat(storedBytes() - before).isEqualTo(before - bytes.length() + 1 + 300);
+    assertThat(queues.takeBodies(orders)).containsExactly(bytes);
+    assertThat(has("batches")).isTrue();
+  }
+
+  private List<LeaseOutcome> ack(List<Delivery> deliveries) {
+    return queues
+        .work
+        .ackAll(
+            orders,
+            deliveries.stream().map(it -> it.receipt().toString()).toList(),
+            Optional.empty())
+        .join();
+  }
+
+  private long storedBytes() {
+    String bodies = PartitionKeys.part(new Partition(orders, 0), "body");
+    return queues.store.call(
+        redis -> redis.hkeys(bodies).stream().mapToLong(it -> redis.hstrlen(bodies, it)).sum());
+  }
+
+  private boolean has(String part) {
+    return queues.store.call(
+        redis -> redis.exists(PartitionKeys.part(new Partition(orders, 0), part)));
+  }
+}

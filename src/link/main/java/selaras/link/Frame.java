@@ -1,0 +1,76 @@
+package selaras.link;
+
+import java.util.List;
+
+/** What a client and a node send each other. All frames of one call have the id of that call. */
+public sealed interface Frame {
+  /** The subprotocol of WebSocket, with the version of these frames. */
+  String PROTOCOL = "selaras.v1";
+
+  /** The header of a response by which a node offers the link. Its value is {@link #PROTOCOL}. */
+  String OFFER = "Selaras-Link";
+
+  /** The path at which a link is opened. */
+  String PATH = "/link";
+
+  /** The maximum size of a frame of a client. A larger call is sent by HTTP. */
+  int MAX_CALL_BYTES = 1 << 20;
+
+  /** The maximum size of a frame of a node. A larger one is sent in parts. */
+  int MAX_PART_BYTES = 32 << 10;
+
+  int id();
+
+  /**
+   * The first frame of a node.
+   *
+   * @param operations those that the link serves, like {@code POST /lock}. One that ends with a
+   *     slash is followed by a name
+   */
+  record Welcome(List<String> operations) implements Frame {
+    @Override
+    public int id() {
+      return 0;
+    }
+  }
+
+  /**
+   * A call of the HTTP API.
+   *
+   * @param target the encoded path with its query
+   * @param authorization the value of the header of this name, or empty
+   * @param json the body, or empty
+   * @param contents the JSON texts of the messages to send. If there are any, each member {@code
+   *     message} of the body is the index of one
+   * @param credit for a consume call, how many messages may be pushed if that is more than its
+   *     {@code max}
+   */
+  record Ask(
+      int id,
+      String method,
+      String target,
+      String authorization,
+      String json,
+      List<String> contents,
+      int credit)
+      implements Frame {}
+
+  /** Says that nobody waits for the reply to a call any more. */
+  record Cancel(int id) implements Frame {}
+
+  /** A message for a consume call. All of them come before its reply. */
+  record Push(int id, PushedMessage message) implements Frame {}
+
+  /**
+   * The response that ends a call.
+   *
+   * @param status that of HTTP, or {@link #DECLINED}
+   * @param retryAfter the value of the header of this name, or empty
+   * @param isLeaving whether the node is about to stop, so that the link should get no more calls
+   */
+  record Reply(int id, int status, String retryAfter, boolean isLeaving, String json)
+      implements Frame {
+    /** The status of a call that was not carried out, and has to be sent by HTTP. */
+    public static final int DECLINED = 0;
+  }
+}

@@ -1,0 +1,44 @@
+package selaras.web.http;
+
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import selaras.queue.QueueCatalog;
+import selaras.queue.QueueDefinition;
+import selaras.store.StoreUnavailableException;
+
+/** Tells which queues take messages over the usual limits of a request. Thread-safe. */
+@Singleton
+public class LargeMessages {
+  /** The size that every queue may allow its messages. */
+  public static final int MAX_BYTES = 16 << 20;
+
+  private static final String PRODUCE = "/queue/produce/";
+
+  @Inject private QueueCatalog catalog;
+  @Inject private RequestLimits limits;
+
+  /** Returns the maximum size of a message for a queue, if it is over the usual limit; else 0. */
+  public int limitOf(String queue) {
+    return catalog
+        .definition(queue)
+        .map(QueueDefinition::messageBytes)
+        .filter(bytes -> bytes > limits.valueBytes())
+        .orElse(0);
+  }
+
+  /** Adds room for one such message to the limit of a call that produces. Blocks. */
+  public void makeRoom(Call call) {
+    if (call.path().startsWith(PRODUCE)) {
+      try {
+        String queue = PercentEncoding.decode("queue", call.path().substring(PRODUCE.length()));
+        call.extraBodyBytes = inBase64(Math.min(limitOf(queue), MAX_BYTES));
+      } catch (StoreUnavailableException e) {
+        throw ProblemMapper.problem(e);
+      }
+    }
+  }
+
+  static int inBase64(int bytes) {
+    return bytes / 3 * 4;
+  }
+}

@@ -1,0 +1,28 @@
+package selaras.web.link;
+
+import java.util.concurrent.CompletableFuture;
+import selaras.web.http.ClientConnection;
+
+/** A call of a link that has no reply yet. Its client hangs up by cancelling it. Thread-safe. */
+final class OpenCall implements ClientConnection {
+  private final CompletableFuture<Void> hungUp = new CompletableFuture<>();
+
+  void hangUp() {
+    hungUp.complete(null);
+  }
+
+  @Override
+  public boolean isOpen() {
+    return !hungUp.isDone();
+  }
+
+  @Override
+  public boolean isConnected() {
+    return isOpen();
+  }
+
+  @Override
+  public void cancelOnHangup(CompletableFuture<?> answer) {
+    hungUp.thenRun(() -> answer.cancel(false));
+  }
+}

@@ -1,0 +1,136 @@
+package selaras.web.link;
+
+import jakarta.annotation.PreDestroy;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.WebConnection;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import selaras.access.Capacity;
+import selaras.access.Owner;
+import selaras.access.Places;
+import selaras.access.PrincipalShare;
+import selaras.async.ElasticExecutor;
+import selaras.async.RepeatedTask;
+import selaras.async.Throttle;
+import selaras.lifecycle.NodeState;
+import selaras.link.Frame;
+import selaras.web.http.BodyReader;
+import selaras.web.http.Call;
+import selaras.web.http.Problem;
+
+/** All links of this node, with their limits and their threads. Thread-safe. */
+@Singleton
+public class OpenLinks {
+  /** How long a link may say nothing. A client pings, or closes a link that it does not use. */
+  private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
+
+  private static final Duration MAX_HANDSHAKE = Duration.ofSeconds(10);
+
+  /** How long the thread that reads a link may serve calls. Two checks come within that time. */
+  private static final Duration BLOCKED_AFTER = Duration.ofMillis(100);
+
+  /** The size of the heap divided by this number is how many characters may wait for all links. */
+  private static final int UNWRITTEN_DIVISOR = 8;
+
+  /** Read and write. A link has one thread that reads, and at times one that writes. */
+  final ExecutorService threads =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("link-", 1).factory());
+
+  /** Serve the calls of links whose threads were blocked. */
+  final ElasticExecutor servers = new ElasticExecutor("link-calls");
+
+  final AtomicLong unwrittenChars = new AtomicLong();
+  final BodyReader bodies;
+
+  private final boolean areAllowed;
+  private final Places places;
+  private final Set<ServedLink> open = ConcurrentHashMap.newKeySet();
+  private final ScheduledExecutorService timer = RepeatedTask.timer("link-watch");
+  private final Throttle refusals = new Throttle(Duration.ofMinutes(1), System.nanoTime());
+
+  @Inject
+  OpenLinks(LinkLimits limits, PrincipalShare share, BodyReader bodies, NodeState state) {
+    this.bodies = bodies;
+    this.areAllowed = limits.linksMax() > 0;
+    this.places = new Places(Capacity.ofNode("links", limits.linksMax(), share));
+    state.closeConnectionsBy(() -> open.forEach(ServedLink::close));
+    RepeatedTask.every(
+        BLOCKED_AFTER.dividedBy(2), "the check for blocked links", this::relieveBlocked, timer);
+  }
+
+  public boolean areAllowed() {
+    return areAllowed;
+  }
+
+  /** Makes a link of the connection of a call, when its response has been sent. */
+  public void open(Call call, Frame.Welcome welcome, CallServer server)
+      throws IOException, ServletException {
+    Owner owner = call.owner();
+    places
+        .take(owner)
+        .ifPresent(
+            reached -> {
+              throw Problem.tooMany(reached);
+            });
+    CompletableFuture<WebConnection> upgraded = new CompletableFuture<>();
+    var handshake = LinkRequest.Handshake.of(call.request());
+    CompletableFuture<Void> destroyed = new CompletableFuture<>();
+    upgraded
+        .orTimeout(MAX_HANDSHAKE.toSeconds(), TimeUnit.SECONDS)
+        .thenCompose(connection -> serve(connection, handshake, welcome, server, destroyed))
+        .whenComplete((ended, failure) -> places.giveBack(owner));
+    call.connection().allowSilence(MAX_SILENCE);
+    LinkUpgrade upgrade = call.request().upgrade(LinkUpgrade.class);
+    upgrade.upgraded.thenAccept(upgraded::complete);
+    upgrade.destroyed.thenAccept(destroyed::complete);
+  }
+
+  private CompletableFuture<Void> serve(
+      WebConnection connection,
+      LinkRequest.Handshake handshake,
+      Frame.Welcome welcome,
+      CallServer server,
+      CompletableFuture<Void> destroyed) {
+    try {
+      ServedLink link = new ServedLink(connection, handshake, server, this);
+      open.add(link);
+      destroyed.thenRun(link::close);
+      return link.start(welcome).thenRun(() -> open.remove(link));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns whether so much is not written that no link takes further calls. */
+  boolean areFull() {
+    return unwrittenChars.get() >= Runtime.getRuntime().maxMemory() / UNWRITTEN_DIVISOR;
+  }
+
+  boolean mayLogRefusal() {
+    return refusals.allows(System.nanoTime());
+  }
+
+  private void relieveBlocked() {
+    long before = System.nanoTime() - BLOCKED_AFTER.toNanos();
+    open.forEach(link -> link.relieveIfBlocked(before));
+  }
+
+  @PreDestroy
+  void close() {
+    timer.shutdownNow();
+    open.forEach(ServedLink::close);
+    threads.shutdownNow();
+    servers.close();
+  }
+}

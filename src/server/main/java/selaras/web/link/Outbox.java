@@ -1,0 +1,232 @@
+package selaras.web.link;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import selaras.link.Frame;
+import selaras.link.FrameCodec;
+import selaras.link.FrameParts;
+import selaras.link.PushedMessage;
+import selaras.link.WebSockets;
+
+/**
+ * What a link has yet to write. The replies take turns, so that a long one delays no short one, and
+ * those that wait share a write. One thread at a time writes. Thread-safe.
+ */
+final class Outbox {
+  /** The characters that may wait for one link, before its further calls are declined. */
+  private static final long MAX_CHARS = 8 << 20;
+
+  private static final int TURN_BYTES = Frame.MAX_PART_BYTES + WebSockets.MAX_HEAD_BYTES;
+
+  private final OutputStream out;
+  private final Executor writers;
+  private final AtomicLong charsOfAllLinks;
+  private final Runnable onFailure;
+
+  /** Only the thread that writes uses the buffer. */
+  private final ByteBuffer buffer = ByteBuffer.allocate(2 * TURN_BYTES);
+
+  private final Deque<Parcel> waiting = new ArrayDeque<>();
+  private long chars;
+  private ByteBuffer pong;
+  private boolean isWriting;
+  private boolean isClosed;
+
+  /** The thread that is going to call {@link #flush}, or null. */
+  private Thread holder;
+
+  /** The frames of one call, which are encoded when their turn has come. */
+  private static final class Parcel {
+    final Frame last;
+    final Iterator<PushedMessage> messages;
+    final long chars;
+    final Runnable atEnd;
+    private ByteBuffer current = ByteBuffer.allocate(0);
+    private boolean isAtLast;
+
+    Parcel(List<PushedMessage> messages, Frame last, Runnable atEnd) {
+      this.last = last;
+      this.messages = messages.iterator();
+      this.atEnd = atEnd;
+      long all = last instanceof Frame.Reply reply ? reply.json().length() : 0;
+      for (PushedMessage message : messages) {
+        all += message.json().length();
+        for (PushedMessage.Property property : message.properties()) {
+          all += property.text().length();
+        }
+      }
+      this.chars = all;
+    }
+
+    boolean isDone() {
+      return isAtLast && !current.hasRemaining();
+    }
+
+    ByteBuffer next() {
+      if (!current.hasRemaining()) {
+        isAtLast = !messages.hasNext();
+        current = FrameCodec.encode(isAtLast ? last : new Frame.Push(last.id(), messages.next()));
+      }
+      return FrameParts.next(last.id(), current);
+    }
+  }
+
+  /**
+   * @param writers has a thread for each link that writes
+   */
+  Outbox(OutputStream out, Executor writers, AtomicLong charsOfAllLinks, Runnable onFailure) {
+    this.out = out;
+    this.writers = writers;
+    this.charsOfAllLinks = charsOfAllLinks;
+    this.onFailure = onFailure;
+  }
+
+  /**
+   * Adds the frames of a call. Does not block.
+   *
+   * @param atEnd runs when they are written or the link has ended
+   */
+  void add(List<PushedMessage> messages, Frame last, Runnable atEnd) {
+    Parcel parcel = new Parcel(messages, last, atEnd);
+    boolean isLate;
+    synchronized (this) {
+      count(parcel.chars);
+      isLate = isClosed;
+      if (!isLate) {
+        waiting.add(parcel);
+      }
+    }
+    if (isLate) {
+      end(parcel);
+    } else {
+      writeSoon();
+    }
+  }
+
+  /** Answers a ping. Only the latest one needs an answer. */
+  void pong(ByteBuffer ping) {
+    synchronized (this) {
+      pong = ByteBuffer.allocate(ping.remaining()).put(ping).flip();
+    }
+    writeSoon();
+  }
+
+  synchronized boolean isFull() {
+    return chars >= MAX_CHARS;
+  }
+
+  /** Lets what the calling thread adds wait for its {@link #flush}. */
+  synchronized void hold() {
+    holder = Thread.currentThread();
+  }
+
+  /** Ends the hold, and writes on the calling thread unless another one does. */
+  void flush() {
+    endHold();
+    if (beginWriting()) {
+      write();
+    }
+  }
+
+  /** Ends the hold of a thread that is blocked. */
+  void release() {
+    endHold();
+    writeSoon();
+  }
+
+  private synchronized void endHold() {
+    holder = null;
+  }
+
+  private void writeSoon() {
+    if (beginWriting()) {
+      writers.execute(this::write);
+    }
+  }
+
+  private synchronized boolean beginWriting() {
+    boolean begins = !isWriting && holder != Thread.currentThread() && hasMore();
+    isWriting |= begins;
+    return begins;
+  }
+
+  private boolean hasMore() {
+    return !isClosed && (pong != null || !waiting.isEmpty());
+  }
+
+  private synchronized boolean goesOn() {
+    isWriting = hasMore();
+    return isWriting;
+  }
+
+  private void write() {
+    List<Parcel> ending = new ArrayList<>();
+    do {
+      try {
+        fill(ending);
+        out.write(buffer.array(), 0, buffer.position());
+        out.flush();
+      } catch (IOException | RuntimeException e) {
+        onFailure.run();
+      } finally {
+        ending.forEach(this::end);
+        ending.clear();
+      }
+    } while (goesOn());
+  }
+
+  private void fill(List<Parcel> ending) {
+    buffer.clear();
+    synchronized (this) {
+      if (pong != null) {
+        WebSockets.putOfNode(buffer, WebSockets.PONG, pong);
+        pong = null;
+      }
+    }
+    for (Parcel next; buffer.remaining() >= TURN_BYTES && (next = poll()) != null; ) {
+      ending.add(next);
+      do {
+        WebSockets.putOfNode(buffer, WebSockets.BINARY, next.next());
+      } while (buffer.remaining() >= TURN_BYTES && !next.isDone());
+      if (!next.isDone() && putBack(next)) {
+        ending.removeLast();
+      }
+    }
+  }
+
+  private synchronized Parcel poll() {
+    return waiting.poll();
+  }
+
+  private synchronized boolean putBack(Parcel parcel) {
+    return !isClosed && waiting.add(parcel);
+  }
+
+  private void end(Parcel parcel) {
+    count(-parcel.chars);
+    parcel.atEnd.run();
+  }
+
+  private synchronized void count(long more) {
+    chars += more;
+    charsOfAllLinks.addAndGet(more);
+  }
+
+  /** Drops what is not written. */
+  void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
+    for (Parcel next = poll(); next != null; next = poll()) {
+      end(next);
+    }
+  }
+}

@@ -1,0 +1,221 @@
+package selaras.web.link;
+
+import jakarta.servlet.http.WebConnection;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.System.Logger.Level;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import selaras.async.Together;
+import selaras.link.Frame;
+import selaras.link.FrameCodec;
+import selaras.link.WebSocketReader;
+import selaras.link.WebSockets;
+import selaras.web.http.Attachments;
+import selaras.web.http.Call;
+
+/** One link: reads its frames, and has its calls served. Thread-safe. */
+final class ServedLink {
+  private static final System.Logger LOG = System.getLogger(ServedLink.class.getName());
+
+  /** The calls of a link whose replies are not written. A client sends further ones by HTTP. */
+  private static final int MAX_CALLS = 2_000;
+
+  /** The calls that have not begun, after which a link is not read for a while. */
+  private static final int MAX_PASSED_ON = 32;
+
+  private static final int MAX_TOGETHER = 32;
+  private static final int READ_BYTES = 32 << 10;
+
+  /** After a thread was blocked, the calls are left to other threads for this long. */
+  private static final Duration CAUTION = Duration.ofSeconds(3);
+
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+
+  private final WebConnection connection;
+  private final InputStream in;
+  private final Outbox outbox;
+  private final LinkRequest.Handshake handshake;
+  private final CallServer server;
+  private final OpenLinks links;
+  private final Map<Integer, OpenCall> calls = new ConcurrentHashMap<>();
+  private final Semaphore unwritten = new Semaphore(MAX_CALLS);
+  private final Semaphore passedOn = new Semaphore(MAX_PASSED_ON);
+  private final Queue<Runnable> arrived = new ConcurrentLinkedQueue<>();
+  private final ByteBuffer buffer = ByteBuffer.allocate(READ_BYTES);
+  private final WebSocketReader reader =
+      new WebSocketReader(Frame.MAX_CALL_BYTES, true, this::received);
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+  /** The work of the thread that reads, while it serves calls; else null. */
+  private final AtomicReference<Serving> serving = new AtomicReference<>();
+
+  private volatile long cautiousUntil = System.nanoTime();
+
+  private record Serving(Together together, long since) {}
+
+  ServedLink(
+      WebConnection connection, LinkRequest.Handshake handshake, CallServer server, OpenLinks links)
+      throws IOException {
+    this.connection = connection;
+    this.in = connection.getInputStream();
+    this.outbox =
+        new Outbox(connection.getOutputStream(), links.threads, links.unwrittenChars, this::close);
+    this.handshake = handshake;
+    this.server = server;
+    this.links = links;
+  }
+
+  /** Starts the link, and returns its end. */
+  CompletableFuture<Void> start(Frame.Welcome welcome) {
+    outbox.add(List.of(), welcome, () -> {});
+    links.threads.execute(this::read);
+    return ended;
+  }
+
+  /** Reads and serves until the link ends, or another thread has taken over. */
+  private void read() {
+    try {
+      while (!ended.isDone()) {
+        if (arrived.isEmpty()) {
+          int count = in.read(buffer.array());
+          if (count < 0) {
+            throw new EOFException();
+          }
+          reader.read(buffer.clear().limit(count));
+        } else if (System.nanoTime() - cautiousUntil < 0) {
+          passOn();
+        } else if (!serveHere()) {
+          return;
+        }
+      }
+    } catch (IOException | InterruptedException | RuntimeException | Error e) {
+      boolean isWrong = e instanceof ProtocolException;
+      if (isWrong && links.mayLogRefusal()) {
+        LOG.log(
+            Level.WARNING, "the link of {0} is closed: {1}", handshake.address(), e.getMessage());
+      }
+      LOG.log(Level.DEBUG, "a link has ended", e);
+      close();
+    }
+  }
+
+  private void received(int opcode, ByteBuffer payload) throws IOException {
+    switch (opcode) {
+      case WebSockets.BINARY -> received(FrameCodec.decode(payload));
+      case WebSockets.PING -> outbox.pong(payload);
+      case WebSockets.CLOSE -> throw new EOFException();
+      default -> {} // a pong needs no answer
+    }
+  }
+
+  private void received(Frame frame) throws ProtocolException {
+    if (frame instanceof Frame.Cancel) {
+      OpenCall call = calls.get(frame.id());
+      if (call != null) {
+        call.hangUp();
+      }
+    } else if (frame instanceof Frame.Ask ask) {
+      OpenCall call = new OpenCall();
+      if (!unwritten.tryAcquire() || calls.putIfAbsent(ask.id(), call) != null) {
+        throw new ProtocolException("it has over " + MAX_CALLS + " open calls, or two with one id");
+      }
+      if (ended.isDone()) {
+        call.hangUp();
+      }
+      arrived.add(() -> serve(ask, call));
+    } else {
+      throw new ProtocolException("it has sent a frame of a node");
+    }
+  }
+
+  /** Returns false if this thread was blocked for so long that another one reads now. */
+  private boolean serveHere() {
+    Serving own = new Serving(new Together(), System.nanoTime());
+    serving.set(own);
+    outbox.hold();
+    own.together()
+        .run(
+            () -> {
+              Runnable next;
+              for (int i = 0;
+                  i < MAX_TOGETHER && serving.get() == own && (next = arrived.poll()) != null;
+                  i++) {
+                next.run();
+              }
+            });
+    outbox.flush();
+    return serving.compareAndSet(own, null);
+  }
+
+  private void passOn() throws InterruptedException, IOException {
+    if (!passedOn.tryAcquire(MAX_PAUSE.toSeconds(), TimeUnit.SECONDS)) {
+      throw new IOException("no thread has served a call");
+    }
+    Runnable call = arrived.poll();
+    links.servers.execute(
+        () -> {
+          passedOn.release();
+          if (call != null) {
+            call.run();
+          }
+        });
+  }
+
+  /** Lets another thread go on if the one that reads has been serving since before this time. */
+  void relieveIfBlocked(long before) {
+    Serving blocked = serving.get();
+    if (blocked != null && blocked.since() - before < 0 && serving.compareAndSet(blocked, null)) {
+      cautiousUntil = System.nanoTime() + CAUTION.toNanos();
+      blocked.together().release(links.servers);
+      outbox.release();
+      links.threads.execute(this::read);
+    }
+  }
+
+  private void serve(Frame.Ask ask, OpenCall open) {
+    Attachments attachments = new Attachments(ask.contents(), ask.credit());
+    CallServer.Replies replies =
+        (reply, atEnd) -> {
+          calls.remove(reply.id());
+          outbox.add(
+              attachments.pushed(),
+              reply,
+              () -> {
+                unwritten.release();
+                atEnd.run();
+              });
+        };
+    if (!open.isOpen() || outbox.isFull() || links.areFull()) {
+      replies.send(new Frame.Reply(ask.id(), Frame.Reply.DECLINED, "", false, ""), () -> {});
+      return;
+    }
+    Call call = new Call(new LinkRequest(handshake, ask), open, links.bodies);
+    call.attach(attachments);
+    server.serve(ask.id(), call, replies);
+  }
+
+  /** Ends the link, and cancels the calls that wait. */
+  void close() {
+    if (ended.complete(null)) {
+      calls.values().forEach(OpenCall::hangUp);
+      outbox.close();
+      try {
+        connection.close();
+      } catch (Exception e) {
+        LOG.log(Level.DEBUG, "a link was not closed", e);
+      }
+    }
+  }
+}

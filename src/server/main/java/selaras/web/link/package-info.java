@@ -1,0 +1,11 @@
+/**
+ * The node's end of the link: a WebSocket over which a client makes the calls of the fast path.
+ *
+ * <p>One thread reads a link and serves its calls itself, since waking another one costs more than
+ * most calls. The calls that it reads at once share a round trip to Redis. If it is blocked for
+ * long, another thread takes over, so that no call waits for another one to time out.
+ *
+ * <p>Only threads that belong to a link write to it. So a client that reads nothing blocks no
+ * other, and its link ends after the server's timeout for writes.
+ */
+package selaras.web.link;
