@@ -1,7 +1,6 @@
 package selaras.client;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,19 +14,18 @@ import selaras.client.exceptions.PartlySentException;
 import selaras.client.exceptions.UnavailableException;
 import selaras.client.exceptions.UnknownOutcomeException;
 import selaras.client.http.Answer;
-import selaras.client.http.ApiCall;
-import selaras.client.http.CallTimeouts;
+import selaras.client.http.wire.Payload;
 import selaras.client.lease.LockFence;
+import selaras.client.messaging.MessageSender;
 import selaras.client.messaging.RoomWait;
 
-/**
- * Sends messages. Each call has a request id, so a message is stored once even if several nodes
- * receive the call.
- */
+/** Sends the objects of a program as messages, and reports refusals by exceptions. */
 final class Producer {
   private final ClientParts parts;
+  private final MessageSender sender;
 
-  Producer(ClientParts parts) {
+  Producer(ClientParts parts, MessageSender sender) {
+    this.sender = sender;
     this.parts = parts;
   }
 
@@ -40,8 +38,18 @@ final class Producer {
   }
 
   String send(String path, Object message, SendOptions options) {
-    return ServiceCalls.successful(produce(path, json(message, options), options.fence()))
-        .string("message_id");
+    Answer answer = produce(path, List.of(entry(message, options)), options.fence()).part(0);
+    for (String member : List.of("member", "detail")) {
+      if (answer.body().has(member)) { // the caller knows nothing of a batch
+        answer.body().addProperty(member, answer.string(member).replace("messages[0].", ""));
+      }
+    }
+    return ServiceCalls.successful(answer).string("message_id");
+  }
+
+  private Answer produce(String path, List<Payload> entries, Optional<LockFence> fence) {
+    return ServiceCalls.await(
+        sender.sendWhenRoom(path, entries, fence.map(ClientParts::fenceJson)));
   }
 
   <T> List<String> sendAll(
@@ -50,11 +58,11 @@ final class Producer {
     if (messages.isEmpty()) {
       return List.of();
     }
-    JsonArray batch = new JsonArray();
+    List<Payload> batch = new ArrayList<>();
     Set<Optional<LockFence>> fences = new HashSet<>();
     for (T message : messages) {
       SendOptions its = options.apply(message);
-      batch.add(json(message, its));
+      batch.add(entry(message, its));
       fences.add(its.fence());
     }
     if (fences.size() > 1) {
@@ -63,21 +71,8 @@ final class Producer {
     return sendBatch(path, batch, fences.iterator().next());
   }
 
-  private JsonObject json(Object message, SendOptions options) {
-    return options.toMessageOptions().message(parts.json(message));
-  }
-
-  /**
-   * Makes a call until its queue has room for a message. Returns the response, of whatever kind.
-   */
-  private Answer produce(String path, JsonObject body, Optional<LockFence> fence) {
-    fence.ifPresent(its -> body.add("fence", ClientParts.fenceJson(its)));
-    ServiceCalls calls = parts.calls();
-    ApiCall call = ApiCall.post(path, body);
-    return ServiceCalls.await(
-        RoomWait.repeat(
-            calls.timeout(),
-            () -> calls.send(call.withRequestId(), CallTimeouts.of(calls.timeout()))));
+  private Payload entry(Object message, SendOptions options) {
+    return MessageSender.entry(parts.json(message).toString(), options.toMessageOptions());
   }
 
   /**
@@ -85,7 +80,7 @@ final class Producer {
    * refused all messages for the same reason, so the result of each message has to be checked.
    * Those that found no room are sent again.
    */
-  private List<String> sendBatch(String path, JsonArray batch, Optional<LockFence> fence) {
+  private List<String> sendBatch(String path, List<Payload> batch, Optional<LockFence> fence) {
     String[] ids = new String[batch.size()];
     List<Integer> open = IntStream.range(0, ids.length).boxed().toList();
     while (true) {
@@ -115,13 +110,10 @@ final class Producer {
   }
 
   private Answer produceSome(
-      String path, JsonArray batch, List<Integer> which, Optional<LockFence> fence) {
-    JsonArray some = new JsonArray();
-    which.forEach(i -> some.add(batch.get(i)));
-    JsonObject body = new JsonObject();
-    body.add("messages", some);
+      String path, List<Payload> batch, List<Integer> which, Optional<LockFence> fence) {
+    List<Payload> some = which.stream().map(batch::get).toList();
     try {
-      return produce(path, body, fence);
+      return produce(path, some, fence);
     } catch (UnavailableException e) {
       // the others are stored, so the caller must not take the whole batch for unsent
       throw which.size() < batch.size() ? new UnknownOutcomeException(e.getMessage(), e) : e;

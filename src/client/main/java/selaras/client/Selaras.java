@@ -75,11 +75,12 @@ public final class Selaras implements AutoCloseable {
     this.parts = parts;
     this.locker = new Locker(parts);
     this.readThrough = new ReadThrough(parts);
-    this.producer = new Producer(parts);
+
     Options options = parts.options();
     this.messaging =
         new Messaging(
             transport, parts.delayedTasks(), parts.clock(), options.lease(), options.timeout());
+    this.producer = new Producer(parts, messaging.sender());
     this.workers = new QueueWorkers(parts, messaging);
     this.temporaries =
         new TemporaryLeases(

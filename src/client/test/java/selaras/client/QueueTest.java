@@ -81,8 +81,8 @@ final class QueueTest {
     assertThat(selaras.send("mails", new Mail("ann"), later)).isNotEmpty();
     assertThat(queue.requests("produce").get(0))
         .matches(
-            "/queue/produce/mails \\{\"message\":\\{\"to\":\"ann\"},\"key\":\"k\","
-                + "\"dedup_id\":\"d\",\"delay_ms\":2000,\"request_id\":\"\\w{32}\"}");
+            "/queue/produce/mails \\{\"messages\":\\[\\{\"message\":\\{\"to\":\"ann\"},\"key\":\"k\","
+                + "\"dedup_id\":\"d\",\"delay_ms\":2000}],\"request_id\":\"\\w{32}\"}");
   }
 
   @Test

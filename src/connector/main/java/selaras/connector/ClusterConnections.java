@@ -102,7 +102,7 @@ final class ClusterConnections implements AutoCloseable {
       List<URI> nodes, Optional<String> token, Optional<Path> authority, Duration timeout) {
     Cluster cluster = new Cluster(nodes, token, authority);
     return new TransactedCalls(
-        new TransactionalQueues(to(nodes, token, authority), timeout),
+        new TransactionalQueues(to(nodes, token, authority), delayedTasks, timeout),
         () -> !isClosed() && PayaraRecovery.isPayara(),
         unanswered,
         () -> recovered.add(cluster),

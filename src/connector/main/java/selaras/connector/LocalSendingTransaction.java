@@ -119,10 +119,10 @@ final class LocalSendingTransaction implements LocalTransaction {
       return;
     }
     try {
-      if (!branch.isWatched() && branch.needsRecentNodes()) {
-        calls.get().commitAtOnce(branch.id(), branch.work());
+      if (branch.isWatched()) {
+        calls.get().commitHidden(branch.id(), branch.work());
       } else {
-        calls.get().commitLocal(branch.id(), branch.work(), branch.isWatched());
+        calls.get().commitAtOnce(branch.id(), branch.work());
       }
     } catch (XAException e) {
       branch.giveBack();

@@ -91,7 +91,7 @@ class KeptConnectionTest {
     threadHas(OUTER, Status.STATUS_ACTIVE);
     kept.send("orders", "2");
     commit(OUTER, first);
-    assertThat(service.bodies.get(2)).contains("\"message\":2").doesNotContain("\"message\":1");
+    assertThat(service.bodies.get(1)).contains("\"message\":2").doesNotContain("\"message\":1");
   }
 
   @Test

@@ -140,13 +140,10 @@ class SendingTransactionTest {
   }
 
   @Test
-  void commit_inOnePhase_doesBoth() throws Exception {
+  void commit_inOnePhase_isOneCall() throws Exception {
     sendInTransaction();
     transaction.commit(XID, true);
-    assertThat(service.calls)
-        .containsExactly(
-            "PUT /transactions/" + ID + "?coordinator=xa&when_full=keep",
-            "POST /transactions/" + ID + "/commit?coordinator=xa");
+    assertThat(service.calls).containsExactly("POST /queue/produce/orders");
   }
 
   @Test
@@ -175,12 +172,10 @@ class SendingTransactionTest {
     service.refuses("POST", 403, "forbidden");
     sendInTransaction();
     fails(XAException.XA_RBROLLBACK, () -> transaction.commit(XID, true));
-    assertThat(service.calls).endsWith("DELETE /transactions/" + ID + "?coordinator=xa");
 
     service.isSilentTo("POST");
     sendInTransaction();
     fails(XAException.XA_HEURHAZ, () -> transaction.commit(XID, true));
-    assertThat(service.calls).endsWith("DELETE /transactions/" + ID + "?coordinator=xa");
   }
 
   @Test

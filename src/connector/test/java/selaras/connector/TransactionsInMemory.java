@@ -38,7 +38,7 @@ final class TransactionsInMemory implements Transport {
   TransactedCalls calls(DelayedTasks tasks, BooleanSupplier isRunning) {
     AtomicBoolean isRecovered = new AtomicBoolean();
     return new TransactedCalls(
-        new TransactionalQueues(this, Duration.ofSeconds(1)),
+        new TransactionalQueues(this, tasks, Duration.ofSeconds(1)),
         isRunning,
         new UnansweredCalls(tasks, isRunning),
         () -> isRecovered.set(true),

@@ -103,6 +103,13 @@ class XaSpecificationTest {
     connection.send("orders", "1");
   }
 
+  private void sendAndStoreEarly() throws Exception {
+    container.transaction.status = Status.STATUS_ACTIVE;
+    startAndSend();
+    container.transaction.beginsCommit();
+    xa.end(XID, TMSUCCESS);
+  }
+
   private static void fails(int code, ThrowingCallable step) {
     assertThat(catchThrowableOfType(XAException.class, step).errorCode).isEqualTo(code);
   }
@@ -282,7 +289,7 @@ class XaSpecificationTest {
     connection.send("bills", "2");
     assertThat(service.calls).isEmpty();
     local.commit();
-    assertThat(service.calls).hasSize(2).first().asString().contains("?coordinator=local");
+    assertThat(service.calls).singleElement().asString().startsWith("POST /transactions/local-");
     assertThat(service.bodies.get(0)).contains("orders", "bills");
   }
 
@@ -310,7 +317,7 @@ class XaSpecificationTest {
     local.begin();
     connection.send("orders", "1");
     assertThatThrownBy(local::commit).hasMessageContaining("all messages or none");
-    service.refuses("PUT", 429, "queue full");
+    service.refuses("POST", 429, "queue full");
     local.begin();
     connection.send("orders", "1");
     assertThatThrownBy(local::commit).hasMessageContainingAll("no message was sent", "queue full");
@@ -340,8 +347,7 @@ class XaSpecificationTest {
   void commit_inOnePhaseRefusedButBegun_isNotReportedAsRolledBack() throws Exception {
     service.refuses("POST", 429, "too many requests");
     service.refuses("DELETE", 409, "transaction ended");
-    startAndSend();
-    xa.end(XID, TMSUCCESS);
+    sendAndStoreEarly();
     xa.commit(XID, true);
     assertThat(service.calls).endsWith("POST " + PATH + "/commit?coordinator=xa").hasSize(4);
 
@@ -354,8 +360,7 @@ class XaSpecificationTest {
   void commit_inOnePhaseRefusedAndRollbackUnanswered_outcomeIsUnknown() throws Exception {
     service.refuses("POST", 429, "too many requests");
     service.isSilentTo("DELETE");
-    startAndSend();
-    xa.end(XID, TMSUCCESS);
+    sendAndStoreEarly();
     fails(XAException.XA_HEURHAZ, () -> xa.commit(XID, true));
   }
 

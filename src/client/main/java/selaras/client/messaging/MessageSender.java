@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,9 +19,9 @@ import selaras.client.http.wire.Payload;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
 
 /**
- * Sends messages without blocking. Small messages that several threads send to one destination at
- * about the same time share a call. Each call has a request id, so its messages are stored once
- * even if several nodes receive it. Safe for use by many threads.
+ * Makes every call that sends messages outside of a transaction. Small messages that several
+ * threads send to one destination at about the same time share a call. Each call has a request id,
+ * so its messages are stored once even if several nodes receive it. Safe for use by many threads.
  */
 public final class MessageSender {
   /** The characters of a message that shares a call. A hundred fit into the body of a request. */
@@ -42,8 +43,7 @@ public final class MessageSender {
     this.timeouts = timeouts;
   }
 
-  /** Sends a message, and returns the response for it. */
-  public CompletableFuture<Answer> send(Outgoing message) {
+  private CompletableFuture<Answer> send(Outgoing message) {
     String path = message.path();
     Payload entry = entry(message);
     if (entry.length() > MAX_SHARED_CHARS) {
@@ -59,9 +59,22 @@ public final class MessageSender {
     return SharedCalls.ofBlockedCallers(delayedTasks, entries -> send(path, entries));
   }
 
-  /** Does the same, but blocks while it waits for room, as {@link RoomWait#repeat} does. */
+  /**
+   * Sends a message, and returns the response for it. Waits for room as {@link RoomWait#repeat}
+   * does.
+   */
   public CompletableFuture<Answer> sendWhenRoom(Outgoing message) {
     return RoomWait.repeat(timeouts.total(), () -> send(message));
+  }
+
+  /**
+   * Does the same for entries that have a call of their own.
+   *
+   * @param fence the member of this name
+   */
+  public CompletableFuture<Answer> sendWhenRoom(
+      String path, List<Payload> entries, Optional<JsonObject> fence) {
+    return RoomWait.repeat(timeouts.total(), () -> send(path, entries, fence));
   }
 
   RoomWait newWait() {
@@ -79,7 +92,12 @@ public final class MessageSender {
 
   /** Returns a message as an entry of a batch. Its content is not parsed. */
   static Payload entry(Outgoing message) {
-    return entry(message.json(), message.options().message(JsonNull.INSTANCE));
+    return entry(message.json(), message.options());
+  }
+
+  /** Does the same for a content that is valid JSON. */
+  public static Payload entry(String json, MessageOptions options) {
+    return entry(json, options.message(JsonNull.INSTANCE));
   }
 
   /** Returns the members of a message, with this content in the place of theirs. */
@@ -100,12 +118,15 @@ public final class MessageSender {
     return new Payload(template.toString(), contents);
   }
 
-  /** Makes even one message a batch, since the response then does not repeat its content. */
-  static ApiCall call(String path, List<Payload> entries) {
-    return new ApiCall("POST", path, joined("{\"messages\":[", entries, "]}"));
+  CompletableFuture<Answer> send(String path, List<Payload> entries) {
+    return send(path, entries, Optional.empty());
   }
 
-  CompletableFuture<Answer> send(String path, List<Payload> entries) {
-    return transport.send(call(path, entries).withRequestId(), timeouts);
+  /** Makes even one message a batch, since the response then does not repeat its content. */
+  private CompletableFuture<Answer> send(
+      String path, List<Payload> entries, Optional<JsonObject> fence) {
+    String end = fence.map(it -> "],\"fence\":" + it + "}").orElse("]}");
+    ApiCall call = new ApiCall("POST", path, joined("{\"messages\":[", entries, end));
+    return transport.send(call.withRequestId(), timeouts);
   }
 }

@@ -50,7 +50,7 @@ public final class Messaging {
     this.ofWorkers = new Heartbeats(transport, delayedTasks, false);
     this.ofSessions =
         new Heartbeats(transport, delayedTasks, lease.compareTo(LONGEST_LEASE_WITH_TAKEOVER) <= 0);
-    this.transactions = new TransactionalQueues(transport, timeout.dividedBy(3));
+    this.transactions = new TransactionalQueues(transport, delayedTasks, timeout.dividedBy(3));
     this.sender = new MessageSender(transport, delayedTasks, CallTimeouts.of(timeout));
   }
 

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
+import selaras.client.http.DelayedTasks;
 import selaras.client.http.Transport;
 import selaras.client.http.wire.Payload;
 import selaras.client.json.PlainJson;
@@ -53,16 +54,18 @@ public final class TransactionalQueues {
   private final Transport transport;
   private final CallTimeouts timeouts;
   private final CallTimeouts timeoutsWhenDecided;
+  private final MessageSender sender;
   private volatile Limit limit;
 
   /**
    * @param beforeNext how long a node may take to respond, before another node is called too. A
    *     call fails after three times as long, unless it ends a transaction
    */
-  public TransactionalQueues(Transport transport, Duration beforeNext) {
+  public TransactionalQueues(Transport transport, DelayedTasks delayedTasks, Duration beforeNext) {
     this.transport = transport;
     Duration total = beforeNext.multipliedBy(3);
     this.timeouts = CallTimeouts.of(total, beforeNext);
+    this.sender = new MessageSender(transport, delayedTasks, timeouts);
     this.timeoutsWhenDecided =
         CallTimeouts.of(total.compareTo(DECIDED) > 0 ? total : DECIDED, beforeNext);
   }
@@ -125,9 +128,7 @@ public final class TransactionalQueues {
 
   /** Sends a message outside of a transaction. Blocks while it waits for room. */
   public CompletableFuture<Answer> send(Outgoing message) {
-    ApiCall call = MessageSender.call(message.path(), List.of(MessageSender.entry(message)));
-    return untilRoom(
-        () -> transport.send(call.withRequestId(), timeouts).thenApply(it -> it.part(0)));
+    return sender.sendWhenRoom(message);
   }
 
   /** Makes a call as {@link RoomWait#repeat} does, for the timeout of a call. */

@@ -91,12 +91,6 @@ public final class Branch {
     return isFirst;
   }
 
-  /** Returns whether only nodes of 0.4 or later take this work. These can commit it in one call. */
-  public boolean needsRecentNodes() {
-    return work.receivedCount() > 0
-        || work.messages().stream().anyMatch(it -> !it.options().properties().isEmpty());
-  }
-
   /** Adds a task that runs before the received messages are given back, once. */
   public synchronized void beforeRedelivery(Runnable task) {
     beforeRedelivery.add(task);

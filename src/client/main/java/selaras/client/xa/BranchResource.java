@@ -287,11 +287,10 @@ public class BranchResource implements QueueXaResource {
 
   private void commitAlone(Branch branch) throws XAException {
     try {
-      if (!branch.isStored() && branch.needsRecentNodes()) {
-        calls.get().commitAtOnce(branch.id(), branch.work());
-      } else if (!branch.work().isEmpty()) {
-        branch.store(calls.get());
+      if (branch.isStored()) {
         calls.get().commitAlone(branch.id());
+      } else {
+        calls.get().commitAtOnce(branch.id(), branch.work());
       }
     } catch (XAException e) {
       branch.giveBack();

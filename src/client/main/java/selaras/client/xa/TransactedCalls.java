@@ -133,14 +133,12 @@ public final class TransactedCalls {
 
   /**
    * Prepares and commits a transaction that no container recovers; otherwise like {@link
-   * #commitAlone}.
-   *
-   * @param isHidden whether the messages stay hidden until {@link #show}
+   * #commitAlone}. The messages stay hidden until {@link #show}.
    */
-  public void commitLocal(String id, TransactedWork work, boolean isHidden) throws XAException {
+  public void commitHidden(String id, TransactedWork work) throws XAException {
     work.stopExtending();
     prepare(id, queues.prepareLocal(id, work), Answer::isSuccess);
-    commitAlone(id, isHidden ? queues.decide(id) : queues.commit(id));
+    commitAlone(id, queues.decide(id));
   }
 
   /** Commits work that was not prepared, in one call; otherwise like {@link #commitAlone}. */

@@ -71,7 +71,8 @@ class TransactedSessionTest {
 
   private final SessionTransactions transactions =
       new SessionTransactions(
-          new TransactionalQueues(new Watched(), Duration.ofSeconds(1)),
+          new TransactionalQueues(
+              new Watched(), cluster.client.messaging().delayedTasks(), Duration.ofSeconds(1)),
           cluster.client.messaging().delayedTasks());
 
   @BeforeEach
