@@ -84,6 +84,14 @@ class LinkIT {
   }
 
   @Test
+  void contentOfTwoMessages_isRefused() throws IOException {
+    Frame.Reply reply =
+        link.call(ask(1, "POST", produce, "{\"messages\":[{\"message\":0},{\"message\":0}]}", "1"));
+
+    assertThat(reply.json()).contains("messages[1].message", "is the index of a content");
+  }
+
+  @Test
   void callOfAnotherOperation_isDeclined() throws IOException {
     assertThat(link.call(ask(1, "GET", "/status", "")).status()).isEqualTo(Frame.Reply.DECLINED);
   }
@@ -146,6 +154,24 @@ class LinkIT {
   }
 
   @Test
+  void clientThatConsumesAndReadsNothing_losesItsLink() throws IOException {
+    String large = "{\"message\":\"%s\"}".formatted("-".repeat(1_000_000));
+    try (RawLink deaf = new RawLink(SingleNode.httpPort(), "")) {
+      deaf.send(
+          IntStream.range(0, 90)
+              .mapToObj(id -> ask(id, "GET", consume + "?wait_ms=60000", ""))
+              .toArray(Frame[]::new));
+      for (int i = 0; i < 90; i++) {
+        node.post(1, produce, large).ok();
+      }
+
+      assertThat(link.call(ask(1, "POST", produce, ONE, "1")).status()).isEqualTo(200);
+      assertThatThrownBy(() -> deaf.next(Frame.Cancel.class))
+          .isInstanceOfAny(EOFException.class, SocketException.class);
+    }
+  }
+
+  @Test
   void largeMessage_needsItsQueuesConsent_andArrivesWhole() throws IOException {
     byte[] bytes = new byte[16 << 20];
     new Random(1).nextBytes(bytes);
@@ -171,6 +197,7 @@ class LinkIT {
   @Test
   void webSocketOfTheJdk_isServedOverTls() throws Exception {
     CompletableFuture<Frame> reply = new CompletableFuture<>();
+    CompletableFuture<Integer> closeCode = new CompletableFuture<>();
     WebSocket.Listener listener =
         new WebSocket.Listener() {
           @Override
@@ -186,6 +213,12 @@ class LinkIT {
             socket.request(1);
             return null;
           }
+
+          @Override
+          public CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
+            closeCode.complete(code);
+            return null;
+          }
         };
     try (HttpClient client =
         HttpClient.newBuilder()
@@ -196,7 +229,7 @@ class LinkIT {
               .newWebSocketBuilder()
               .subprotocols(Frame.PROTOCOL)
               .buildAsync(
-                  URI.create("wss://localhost:" + SingleNode.httpsPort() + Frame.PATH), listener)
+                  URI.create("wss://127.0.0.1:" + SingleNode.httpsPort() + Frame.PATH), listener)
               .get(60, TimeUnit.SECONDS);
 
       socket
@@ -206,7 +239,8 @@ class LinkIT {
           .join();
 
       assertThat(((Frame.Reply) reply.get(60, TimeUnit.SECONDS)).status()).isEqualTo(200);
-      socket.abort();
+      socket.sendClose(WebSocket.NORMAL_CLOSURE, "").join();
+      assertThat(closeCode.get(60, TimeUnit.SECONDS)).as("no abnormal end").isNotEqualTo(1006);
     }
   }
 }

@@ -2,13 +2,10 @@
 -- Uses    queue/batches, queue/report, queue/discard, store/answers
 -- Calls   queue/next-of-keys
 -- KEYS    of each call: the key of the remembered answer
--- ARGV    of each call: its receipts, as the function runs in meta.lua reads them
+-- ARGV    of each call: how long its answer is remembered, in ms; its receipts, as runs in meta.lua reads them
 -- Returns for each call a text with commas between the results: for each message 'done', or 'not latest' if the
 --         receipt is not that of the latest delivery. Or 'superseded' for the whole call
-local answer_ms = ARGV[1] -- how long the answers are remembered
-local RECEIPTS = 1 -- the number of arguments before those of the first call
-
-local calls = #ARGV - RECEIPTS
+local calls = #ARGV / 2
 local known = recall_answers(KEYS, PARTITION_KEYS + 1, #KEYS)
 local has_batches = redis.call('EXISTS', BATCHES) == 1
 
@@ -18,7 +15,7 @@ local singles, claims = {}, {} -- the other sequences; and for each its receipt 
 
 for call = 1, calls do
   local words, count = {}, 0
-  for receipt, token, seqs in runs(known[call] and '' or ARGV[RECEIPTS + call]) do
+  for receipt, token, seqs in runs(known[call] and '' or ARGV[calls + call]) do
     local rest = has_batches and is_first_delivery(receipt) and batch_without(token, seqs)
     if rest == '' then
       redis.call('HDEL', BATCHES, token)
@@ -80,7 +77,7 @@ local out = {}
 for call = 1, calls do
   local kept = known[call]
   if not kept then
-    keep_answer(KEYS[PARTITION_KEYS + call], cmsgpack.pack(results[call]), answer_ms)
+    keep_answer(KEYS[PARTITION_KEYS + call], cmsgpack.pack(results[call]), ARGV[call])
   end
   out[call] = kept == 'superseded' and kept or table.concat(kept and cmsgpack.unpack(kept) or results[call], ',')
 end

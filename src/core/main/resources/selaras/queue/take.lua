@@ -129,7 +129,8 @@ local function open_ready(terms, calls)
         local oldest = redis.call('ZRANGE', AGAIN, '0', '0', 'WITHSCORES')
         back, back_score = oldest[1] or false, tonumber(oldest[2])
       end
-      local seq, it = fresh[at], nil
+      local seq = fresh[at]
+      local it
       if not (seq or back) or up_to and not (seq and tonumber(seq) <= up_to or back and back_score <= up_to) then
         return nil
       elseif seq and not (back and back_score < tonumber(seq)) then

@@ -1,6 +1,6 @@
 -- Commits a transaction that was not prepared. It runs other scripts as its steps: first the checks, which return a
--- number and change no message, then those that produce and acknowledge. The outcome is remembered even if a check fails,
--- so that no late attempt commits what its caller takes for rolled back.
+-- number and change no message, then those that produce and acknowledge. The outcome is remembered even if a check
+-- fails, so that no late attempt commits what its caller takes for rolled back.
 -- Calls   transaction/queue-room, transaction/topic-room, transaction/count-latest
 -- Calls   queue/produce, topic/publish, queue/ack
 -- KEYS    after the first two, those of each step

@@ -72,5 +72,9 @@ public sealed interface Frame {
       implements Frame {
     /** The status of a call that was not carried out, and has to be sent by HTTP. */
     public static final int DECLINED = 0;
+
+    public static Reply declined(int id) {
+      return new Reply(id, DECLINED, "", false, "");
+    }
   }
 }

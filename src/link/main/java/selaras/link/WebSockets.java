@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.concurrent.ThreadLocalRandom;
 
 /** The handshake of WebSocket, and the writing of its messages (RFC 6455). */
 public final class WebSockets {
@@ -33,12 +33,15 @@ public final class WebSockets {
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+  /** Whoever can foresee a mask can choose the bytes that a proxy sees. */
+  private static final SecureRandom RANDOM = new SecureRandom();
+
   private WebSockets() {}
 
   /** Returns a value for the header {@code Sec-WebSocket-Key}. */
   public static String newKey() {
     byte[] key = new byte[16];
-    ThreadLocalRandom.current().nextBytes(key);
+    RANDOM.nextBytes(key);
     return Base64.getEncoder().encodeToString(key);
   }
 
@@ -56,7 +59,7 @@ public final class WebSockets {
   /** Returns a message of a client, whose payload is masked. */
   public static ByteBuffer ofClient(int opcode, ByteBuffer payload) {
     ByteBuffer out = ByteBuffer.allocate(MAX_HEAD_BYTES + payload.remaining());
-    int mask = ThreadLocalRandom.current().nextInt();
+    int mask = RANDOM.nextInt();
     putHead(out, opcode, payload.remaining(), MASKED);
     int from = out.putInt(mask).position();
     applyMask(out.put(payload).flip(), from, out.limit(), mask);

@@ -202,7 +202,7 @@ public class FastPathDispatcher {
           .toCompletableFuture();
     } catch (InvocationTargetException e) {
       return CompletableFuture.failedFuture(e.getCause());
-    } catch (ReflectiveOperationException | RuntimeException e) {
+    } catch (ReflectiveOperationException | RuntimeException | Error e) {
       return CompletableFuture.failedFuture(e);
     }
   }

@@ -33,7 +33,7 @@ class LinkCalls implements CallServer {
   public void serve(int id, Call call, Replies replies) {
     Optional<FastPathDispatcher.Route> route = fastPath.findOnLink(call);
     if (route.isEmpty()) {
-      replies.send(new Frame.Reply(id, Frame.Reply.DECLINED, "", false, ""), () -> {});
+      replies.send(Frame.Reply.declined(id), () -> {});
       return;
     }
     try {

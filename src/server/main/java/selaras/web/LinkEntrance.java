@@ -63,9 +63,10 @@ class LinkEntrance {
                 .contains(Frame.PROTOCOL);
     if (!isHandshake) {
       throw Problem.of(
-          426,
-          "upgrade required",
-          "this path needs a WebSocket with the subprotocol " + Frame.PROTOCOL);
+              426,
+              "upgrade required",
+              "this path needs a WebSocket with the subprotocol " + Frame.PROTOCOL)
+          .header("Sec-WebSocket-Version", WebSockets.VERSION);
     }
   }
 }

@@ -187,9 +187,9 @@ final class SettleCalls {
     return new ScriptCall(
         QueueScripts.ACK,
         partitions.commonKeys(partition),
-        List.of(rememberMillis),
+        List.of(),
         List.of(answerKey),
-        List.of(runs(receipts)));
+        List.of(rememberMillis, runs(receipts)));
   }
 
   /** Returns receipts as the function {@code runs} of {@code meta.lua} reads them. */

@@ -77,6 +77,12 @@ class BatchLeasesIT extends QueueOnOneNode {
     assertThat(has("batches")).isTrue();
   }
 
+  private void produce(int count) {
+    for (int i = 0; i < count; i++) {
+      queues.produce(orders, Integer.toString(i));
+    }
+  }
+
   private List<LeaseOutcome> ack(List<Delivery> deliveries) {
     return queues
         .work
@@ -89,8 +95,9 @@ class BatchLeasesIT extends QueueOnOneNode {
 
   private long storedBytes() {
     String bodies = PartitionKeys.part(new Partition(orders, 0), "body");
-    return queues.store.call(
-        redis -> redis.hkeys(bodies).stream().mapToLong(it -> redis.hstrlen(bodies, it)).sum());
+    return queues.store.call(redis -> redis.hkeys(bodies)).stream()
+        .mapToLong(it -> queues.store.call(redis -> redis.hstrlen(bodies, it)))
+        .sum();
   }
 
   private boolean has(String part) {

@@ -24,7 +24,7 @@ final class PaceTest {
   void ahead_growsWithTheMessagesTaken_upToALimit() {
     assertThat(aheadAfter(8, 1_000, 10)).isZero();
     assertThat(aheadAfter(10, 1_000, 10)).isEqualTo(10);
-    assertThat(aheadAfter(1_000, 1_000, 10)).isEqualTo(200);
+    assertThat(aheadAfter(1_000, 1_000, 10)).isEqualTo(500);
   }
 
   @Test

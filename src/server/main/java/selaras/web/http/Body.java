@@ -319,10 +319,11 @@ public final class Body extends Members {
     }
     List<String> contents = call.attachments().map(it -> it.contents).orElse(List.of());
     if (!contents.isEmpty()) {
-      return checkSize(
-          prefix + member,
-          attached(member, contents.get(number(member, 0, contents.size() - 1))),
-          mayBeLarger);
+      int index = number(member, 0, contents.size() - 1);
+      if (!call.attachments().orElseThrow().claim(index, prefix + member)) {
+        throw invalid(member, "is the index of a content that another message has");
+      }
+      return checkSize(prefix + member, attached(member, contents.get(index)), mayBeLarger);
     }
     return value instanceof JsonString string && !hasEscapes
         ? checkSize(prefix + member, '"' + string.getString() + '"', mayBeLarger)

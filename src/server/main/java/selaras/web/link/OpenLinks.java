@@ -40,9 +40,6 @@ public class OpenLinks {
   /** How long the thread that reads a link may serve calls. Two checks come within that time. */
   private static final Duration BLOCKED_AFTER = Duration.ofMillis(100);
 
-  /** The size of the heap divided by this number is how many characters may wait for all links. */
-  private static final int UNWRITTEN_DIVISOR = 8;
-
   /** Read and write. A link has one thread that reads, and at times one that writes. */
   final ExecutorService threads =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("link-", 1).factory());
@@ -114,7 +111,7 @@ public class OpenLinks {
 
   /** Returns whether so much is not written that no link takes further calls. */
   boolean areFull() {
-    return unwrittenChars.get() >= Runtime.getRuntime().maxMemory() / UNWRITTEN_DIVISOR;
+    return unwrittenChars.get() >= Outbox.MAX_CHARS_OF_ALL;
   }
 
   boolean mayLogRefusal() {

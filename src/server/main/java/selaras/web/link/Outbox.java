@@ -24,12 +24,15 @@ final class Outbox {
   /** The characters that may wait for one link, before its further calls are declined. */
   private static final long MAX_CHARS = 8 << 20;
 
+  /** The same for all links together. */
+  static final long MAX_CHARS_OF_ALL = Runtime.getRuntime().maxMemory() / 8;
+
   private static final int TURN_BYTES = Frame.MAX_PART_BYTES + WebSockets.MAX_HEAD_BYTES;
 
   private final OutputStream out;
   private final Executor writers;
   private final AtomicLong charsOfAllLinks;
-  private final Runnable onFailure;
+  private final Runnable endLink;
 
   /** Only the thread that writes uses the buffer. */
   private final ByteBuffer buffer = ByteBuffer.allocate(2 * TURN_BYTES);
@@ -39,6 +42,9 @@ final class Outbox {
   private ByteBuffer pong;
   private boolean isWriting;
   private boolean isClosed;
+
+  /** Whether the client has sent a Close, which is answered before the link ends. */
+  private boolean isClosing;
 
   /** The thread that is going to call {@link #flush}, or null. */
   private Thread holder;
@@ -82,11 +88,11 @@ final class Outbox {
   /**
    * @param writers has a thread for each link that writes
    */
-  Outbox(OutputStream out, Executor writers, AtomicLong charsOfAllLinks, Runnable onFailure) {
+  Outbox(OutputStream out, Executor writers, AtomicLong charsOfAllLinks, Runnable endLink) {
     this.out = out;
     this.writers = writers;
     this.charsOfAllLinks = charsOfAllLinks;
-    this.onFailure = onFailure;
+    this.endLink = endLink;
   }
 
   /**
@@ -96,6 +102,11 @@ final class Outbox {
    */
   void add(List<PushedMessage> messages, Frame last, Runnable atEnd) {
     Parcel parcel = new Parcel(messages, last, atEnd);
+    if (isFull()
+        && parcel.chars > TURN_BYTES
+        && charsOfAllLinks.get() + parcel.chars >= MAX_CHARS_OF_ALL) {
+      endLink.run(); // calls that were taken earlier would otherwise use up the room of all links
+    }
     boolean isLate;
     synchronized (this) {
       count(parcel.chars);
@@ -117,6 +128,18 @@ final class Outbox {
       pong = ByteBuffer.allocate(ping.remaining()).put(ping).flip();
     }
     writeSoon();
+  }
+
+  /** Answers the Close of the client, and then ends the link. */
+  void answerClose() {
+    synchronized (this) {
+      isClosing = true;
+    }
+    writeSoon();
+  }
+
+  private synchronized boolean isClosing() {
+    return isClosing;
   }
 
   synchronized boolean isFull() {
@@ -159,7 +182,7 @@ final class Outbox {
   }
 
   private boolean hasMore() {
-    return !isClosed && (pong != null || !waiting.isEmpty());
+    return !isClosed && (pong != null || isClosing || !waiting.isEmpty());
   }
 
   private synchronized boolean goesOn() {
@@ -171,11 +194,19 @@ final class Outbox {
     List<Parcel> ending = new ArrayList<>();
     do {
       try {
-        fill(ending);
+        boolean isLast = isClosing();
+        if (isLast) {
+          WebSockets.putOfNode(buffer.clear(), WebSockets.CLOSE, ByteBuffer.allocate(0));
+        } else {
+          fill(ending);
+        }
         out.write(buffer.array(), 0, buffer.position());
         out.flush();
-      } catch (IOException | RuntimeException e) {
-        onFailure.run();
+        if (isLast) {
+          endLink.run();
+        }
+      } catch (IOException | RuntimeException | Error e) {
+        endLink.run();
       } finally {
         ending.forEach(this::end);
         ending.clear();

@@ -115,7 +115,7 @@ final class ServedLink {
     switch (opcode) {
       case WebSockets.BINARY -> received(FrameCodec.decode(payload));
       case WebSockets.PING -> outbox.pong(payload);
-      case WebSockets.CLOSE -> throw new EOFException();
+      case WebSockets.CLOSE -> outbox.answerClose();
       default -> {} // a pong needs no answer
     }
   }
@@ -191,19 +191,27 @@ final class ServedLink {
           calls.remove(reply.id());
           outbox.add(
               attachments.pushed(),
-              reply,
+              isRead(ask) && reply.json().length() > Frame.MAX_PART_BYTES && outbox.isFull()
+                  ? Frame.Reply.declined(ask.id())
+                  : reply,
               () -> {
                 unwritten.release();
                 atEnd.run();
               });
         };
     if (!open.isOpen() || outbox.isFull() || links.areFull()) {
-      replies.send(new Frame.Reply(ask.id(), Frame.Reply.DECLINED, "", false, ""), () -> {});
+      replies.send(Frame.Reply.declined(ask.id()), () -> {});
       return;
     }
     Call call = new Call(new LinkRequest(handshake, ask), open, links.bodies);
     call.attach(attachments);
     server.serve(ask.id(), call, replies);
+  }
+
+  /** Returns whether a call changes nothing, so that it can be declined after it was served. */
+  private static boolean isRead(Frame.Ask ask) {
+    return ask.target().startsWith("/cache/")
+        && (ask.method().equals("GET") || ask.target().equals("/cache/get"));
   }
 
   /** Ends the link, and cancels the calls that wait. */

@@ -91,6 +91,9 @@ final class LinkPool implements AutoCloseable {
 
   /** Returns null for a request that no link serves. */
   private Lane laneOf(Request request) {
+    if (request.credit() == 0 && request.path().startsWith("/queue/consume/")) {
+      return null; // its caller reads the messages as JSON, and the link would push them
+    }
     for (Lane lane : lanes) {
       for (String start : lane.starts) {
         if (request.path().startsWith(start)) {

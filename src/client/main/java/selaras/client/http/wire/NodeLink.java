@@ -64,6 +64,7 @@ final class NodeLink implements Carrier {
   private volatile List<String> operations = List.of();
   private volatile long lastHeard = opened;
   private volatile long lastUsed = opened;
+  private volatile long lastWritten = opened;
 
   /** Whether it gets no calls until the node has said something, and since when. */
   private volatile boolean isInDoubt = true;
@@ -139,6 +140,7 @@ final class NodeLink implements Carrier {
 
   private void write(int opcode, ByteBuffer payload) {
     ByteBuffer message = WebSockets.ofClient(opcode, payload);
+    lastWritten = System.nanoTime();
     try {
       writing.lock();
       try {
@@ -275,6 +277,8 @@ final class NodeLink implements Carrier {
       fail(new ClosedChannelException());
     } else if (now - lastHeard >= PING_NANOS) {
       doubt(now);
+    } else if (now - lastWritten >= PING_NANOS) {
+      write(WebSockets.PING, ByteBuffer.allocate(0)); // a node ends a link that says nothing
     }
   }
 
