@@ -14,32 +14,16 @@ needs wrk, curl, Maven, a JDK >= 21, and what payara/cluster.sh needs; Artemis u
 environment (default)
   SYNC (yes)        no: neither side waits for the disk
   SECONDS_EACH (1)  how long each load lasts
-  WARM_UP (5)       how many turns of all loads come before, since the code has to be compiled
+  WARM_UP (10)      how many turns of all loads come before, since the code has to be compiled
   TURNS (5)         how often each is measured
   LOADS             some of: $ALL_LOADS
   HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399): the first of each; Artemis uses the port after Redis's
 EOF
 }
 
-. "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
-ALL_LOADS='send-1 send-16 transact-1 listen-1 listen-16 topic-3 request-1'
-if [ -n "${QUICK:-}" ]; then WARM_UP=1 TURNS=2; fi
-SYNC=${SYNC:-yes} SECONDS_EACH=${SECONDS_EACH:-1} WARM_UP=${WARM_UP:-5} TURNS=${TURNS:-5} LOADS=${LOADS:-$ALL_LOADS}
+. "$(dirname "${BASH_SOURCE[0]}")/beside-broker.sh"
+SYNC=${SYNC:-yes}
 ARTEMIS_PORT=$((REDIS_PORT + 1))
-export QUEUE_DEPTH_MAX=10000000
-
-title() {
-  case $1 in
-    send-1) echo 'send, 1 thread' ;;
-    send-16) echo 'send, 16 threads' ;;
-    transact-1) echo 'send in transactions of 100' ;;
-    listen-1) echo 'a listener, 1 session' ;;
-    listen-16) echo 'a listener, 16 sessions' ;;
-    topic-3) echo 'a topic with three durable subscribers' ;;
-    request-1) echo 'request and reply' ;;
-    *) fail "no such load: $1" ;;
-  esac
-}
 
 downloaded() { tr : '\n' <"$HOME_DIR/artemis/downloads" | grep "$1\$" | paste -sd:; } # END of the names
 
@@ -67,17 +51,10 @@ artemis_down() { [ ! -s "$HOME_DIR/artemis/pid" ] || kill -9 "$(cat "$HOME_DIR/a
 journal() { sed -n "s/.*<journal-$1>\(.*\)<.*/\1/p" "$HOME_DIR/artemis/broker/etc/broker.xml"; } # SETTING
 
 programs_up() {
-  local target=$HERE/../target api nodes
-  api=$(downloaded 'jakarta.jms-api.*jar')
-  nodes=$(selaras_url 1),$(selaras_url 2),$(selaras_url 3)
-  "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$api" "$HERE/JmsSpeed.java"
-  start_program selaras "$JAVA" -cp "$HOME_DIR/program:$api:$target/selaras-jms.jar" JmsSpeed \
-    selaras.jms.SelarasConnectionFactory "$nodes"
+  start_jms_program selaras "$(selaras_urls)"
   start_program artemis "$JAVA" --enable-native-access=ALL-UNNAMED -cp "$HOME_DIR/program:$(downloaded jar)" JmsSpeed \
     org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory "tcp://127.0.0.1:$ARTEMIS_PORT"
 }
-
-turn() { ask "$2" 300 "${1/-/ } $SECONDS_EACH"; }     # LOAD selaras|artemis: messages/s
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 case $SYNC in
@@ -85,23 +62,11 @@ case $SYNC in
   no) export REDIS_OPTS='--appendfsync no' ;;
   *) fail "SYNC must be yes or no: $SYNC" ;;
 esac
-for load in $LOADS; do title "$load" >/dev/null; done
-[ -e "$HERE/../target/selaras-jms.jar" ] || fail 'build first: mvn -DskipTests package'
+check_loads
 prepare beside-artemis programs artemis selaras
 artemis_up
 selaras_up
 programs_up
-for ((pass = 0; pass < WARM_UP; pass++)); do
-  for load in $LOADS; do in_turns 1 "warm-$load" 'selaras artemis' turn "$load"; done
-done
-
-echo "$(machine); sync to disk: $SYNC; $TURNS turns of $SECONDS_EACH s. $SPREAD"
-echo "The journal of Artemis is $(journal type), with a buffer timeout of $(journal buffer-timeout) ns."
-echo
-echo '| messages/s | Selaras | Artemis | Selaras / Artemis |'
-echo '|---|---|---|---|'
-for load in $LOADS; do
-  in_turns "$TURNS" "$load" 'selaras artemis' turn "$load"
-  echo "| $(title "$load") | $(figure "$load-selaras") | $(figure "$load-artemis") |" \
-    "$(ratio "$load-selaras" "$load-artemis") |"
-done
+echo "Sync to disk: $SYNC. The journal of Artemis is $(journal type), with a buffer timeout of" \
+  "$(journal buffer-timeout) ns."
+compare artemis Artemis

@@ -4,8 +4,8 @@
 # Selaras, with TLS for callers and between its nodes and with tokens, shows what these cost. The table is on stdout.
 #
 # Selaras is an HTTP/JSON API, so etcd is called through its JSON gateway: the comparison is between two
-# HTTP clients. The gateway is a gRPC client inside etcd, whose cost a gRPC caller would not have; it is not
-# measured. The rest favours etcd: each connection has one lease for the whole run, granted before the
+# HTTP clients. The gateway is a gRPC client inside etcd, whose cost a gRPC caller would not have; the
+# part from_java measures that too. The rest favours etcd: each connection has one lease for the whole run, granted before the
 # measurement, and nothing renews it; a caller without a lease needs two more calls for a lock. The lock
 # call is etcd's own; a transaction that creates a key has no queue, and was not clearly faster in short
 # runs. Both write their log with fsync, to the same disk.
@@ -16,13 +16,13 @@ set -euo pipefail
 usage() {
   cat <<EOF
 usage: jmeter/beside-etcd.sh >table.md
-needs wrk, etcd (Debian: apt install wrk etcd-server), curl, openssl, a JDK >= 21, and what payara/cluster.sh needs
+needs wrk, etcd (Debian: apt install wrk etcd-server), curl, openssl, Maven, a JDK >= 21, and what payara/cluster.sh needs
 environment (default)
   QUICK=1     two minutes instead of twenty, to see that it works; the figures mean little
   TURNS (7)  SECONDS_EACH (3)  of each load
   CONNECTIONS ('50 10 1')  PLACES ('leader follower')  to which node the calls go
   ROUNDS (5)  how often the leader is killed, paused and stopped
-  PARTS (throughput protection switches hand_over neighbour fail_overs)  what to measure
+  PARTS (cold throughput from_java protection switches hand_over neighbour fail_overs)  what to measure
   NEIGHBOUR   a command that keeps the machine busy until it gets SIGTERM; without one, that part is left out
   HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399)  ETCD_PORT (23791): the first of each; the
               second cluster uses the ports from ten higher, and HTTPS from twenty higher
@@ -32,14 +32,14 @@ EOF
 . "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
 ETCD_PORT=${ETCD_PORT:-23791}     # the members talk to each other ten ports higher
 if [ -z "${QUICK:-}" ]; then
-  ROUNDS=${ROUNDS:-5} TURNS=${TURNS:-7} MEASURE=${SECONDS_EACH:-3} WARM_UPS=10 FIRST_LOAD=150 CHAINS=20
+  ROUNDS=${ROUNDS:-5} TURNS=${TURNS:-7} MEASURE=${SECONDS_EACH:-3} WARM_UPS=10 FIRST_LOAD=150 CHAINS=20 COLD_QUARTERS=16
 else
-  ROUNDS=${ROUNDS:-1} TURNS=2 MEASURE=1 WARM_UPS=1 FIRST_LOAD=0 CHAINS=2
+  ROUNDS=${ROUNDS:-1} TURNS=2 MEASURE=1 WARM_UPS=1 FIRST_LOAD=0 CHAINS=2 COLD_QUARTERS=1
 fi
 CALLERS=51                        # BesideEtcd: 50 waiters and a holder
 CONNECTIONS=${CONNECTIONS:-50 10 1} PLACES=${PLACES:-leader follower}
 WARM_UP_SECONDS=6
-PARTS=${PARTS:-throughput protection switches hand_over neighbour fail_overs}
+PARTS=${PARTS:-cold throughput from_java protection switches hand_over neighbour fail_overs}
 
 # --- the systems: up, down, url N, leads N, pid N, start N --------------------------------------
 
@@ -129,6 +129,28 @@ throughput() {
   for place in $PLACES; do
     for c in $CONNECTIONS; do in_turns "$TURNS" "$place-$c" 'selaras etcd' locks_at "$place" "$c"; done
   done
+}
+
+cold() { # calls/s in each quarter of a minute after the start; it has to be the first part
+  local quarter
+  for ((quarter = 0; quarter < COLD_QUARTERS; quarter++)); do
+    MAY_FAIL=100 locks selaras "$(leader selaras)" 50 15 | cut -d' ' -f1 >>"$RESULTS/cold"
+  done
+}
+
+java_turn() { ask "$2" 120 "$1 $MEASURE"; }           # THREADS SYSTEM: calls/s
+
+from_java() {
+  local jars system threads
+  mvn -q -f "$HERE/etcd/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$HOME_DIR/jars" >&2
+  jars=$HOME_DIR/program:$HERE/../target/selaras-client.jar:$(cat "$HOME_DIR/jars")
+  "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$jars" "$HERE/LockSpeed.java"
+  for system in selaras etcd; do
+    start_program $system "$JAVA" -cp "$jars" LockSpeed $system "$("${system}_url" "$(leader $system)")"
+  done
+  in_turns "$WARM_UPS" warm-java 'selaras etcd' java_turn 50
+  for threads in 50 1; do in_turns "$TURNS" java-$threads 'selaras etcd' java_turn $threads; done
+  programs_down
 }
 
 protection() {
@@ -233,6 +255,11 @@ table() {
           "$(figures "$place-$c-etcd")" "$(ratio "$place-$c-selaras" "$place-$c-etcd")"
     done
   done
+  for c in 50 1; do
+    [ ! -e "$RESULTS/java-$c-selaras" ] ||
+      row "from Java, on the leader, threads: $c" "$(figure "java-$c-selaras") | – | –" \
+        "$(figure "java-$c-etcd") | – | –" "$(ratio "java-$c-selaras" "java-$c-etcd")"
+  done
   [ ! -e "$RESULTS/neighbour-selaras" ] ||
     row 'beside a busy neighbour, on the leader, connections: 1' "$(figures neighbour-selaras)" \
       "$(figures neighbour-etcd)" "$(ratio neighbour-selaras neighbour-etcd)"
@@ -243,6 +270,7 @@ table() {
   spread_row "leader killed: $worst" KILL 100
   spread_row "leader paused for 5 s: $worst" STOP 100
   spread_row "leader stopped cleanly: $worst" TERM 100
+  [ ! -e "$RESULTS/cold" ] || printf '\nCalls/s in each 15 s after the start: %s\n' "$(paste -sd' ' "$RESULTS/cold")"
   threads_table switches 'a quiet machine'
   threads_table neighbour 'a busy machine'
 }
@@ -263,9 +291,10 @@ threads_table() { # RESULT WHERE
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 need etcd etcd-server
-prepare beside-etcd neighbour etcd selaras protected
+prepare beside-etcd programs neighbour etcd selaras protected
 etcd_up
 selaras_up
+if [[ $PARTS = cold* ]]; then cold; FIRST_LOAD=0 PARTS=${PARTS#cold}; fi
 locks_at leader 50 etcd >/dev/null
 for place in $PLACES; do warm selaras "$place"; done
 for part in $PARTS; do "$part"; done

@@ -1,0 +1,179 @@
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+
+/**
+ * Uses a broker as fast as it allows, with persistent messages of 1 KB. Each line of the input has
+ * a load, a number of sessions and a number of seconds, and gets one line with the messages a
+ * second. Each session has its own connection.
+ *
+ * <p>The load is {@code send}, {@code transact} (sends 100 at a time), {@code listen} (takes a
+ * backlog), {@code topic} (one publisher, and a durable subscriber for each session) or {@code
+ * request} (each request waits for its reply). The program ends with an error if a message does not
+ * arrive.
+ */
+final class MessageLoads {
+  static final String TEXT = "message ".repeat(128);
+  static final long MAX_WAIT_SECONDS = 120;
+
+  private static final int AT_A_TIME = 100;
+  private static final int BACKLOG = 30_000;
+
+  /** Something that a load repeats. */
+  interface Step {
+    void run() throws Exception;
+  }
+
+  /** The sessions of one load. Each step returns when the broker has confirmed it. */
+  interface Broker {
+    /** Returns a step that sends messages to the queue. */
+    Step sender(int atOnce) throws Exception;
+
+    /** Adds a listener to the queue, and returns a step that starts it. */
+    Step listener(Consumer<String> onText) throws Exception;
+
+    void subscribe(String name, Consumer<String> onText) throws Exception;
+
+    Step publisher() throws Exception;
+
+    /** Starts a server, and returns a step that sends it a request and waits for the reply. */
+    Step caller() throws Exception;
+
+    /** Closes all sessions, after their last messages are acknowledged. */
+    void closeSessions() throws Exception;
+  }
+
+  private final Broker broker;
+  private final long nanos;
+  private final LongAdder arrived = new LongAdder();
+
+  private MessageLoads(Broker broker, long nanos) {
+    this.broker = broker;
+    this.nanos = nanos;
+  }
+
+  /** Answers the lines of the input, until it ends. */
+  static void serve(Broker broker) throws Exception {
+    BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
+    for (String line; (line = input.readLine()) != null; ) {
+      String[] words = line.split(" ");
+      var turn = new MessageLoads(broker, TimeUnit.SECONDS.toNanos(Long.parseLong(words[2])));
+      try {
+        System.out.printf("%.0f%n", turn.rate(words[0], Integer.parseInt(words[1])));
+      } finally {
+        broker.closeSessions();
+      }
+    }
+  }
+
+  private double rate(String load, int sessions) throws Exception {
+    return switch (load) {
+      case "send" -> send(sessions, 1);
+      case "transact" -> send(sessions, AT_A_TIME);
+      case "listen" -> listen(sessions);
+      case "topic" -> publish(sessions);
+      case "request" -> request();
+      default -> throw new IllegalArgumentException(load);
+    };
+  }
+
+  private double send(int sessions, int atOnce) throws Exception {
+    List<Callable<Integer>> senders = new ArrayList<>();
+    for (int i = 0; i < sessions; i++) {
+      Step sender = broker.sender(atOnce);
+      senders.add(() -> repeat(sender) * atOnce);
+    }
+    int sent = 0;
+    long begun = System.nanoTime();
+    try (ExecutorService threads = Executors.newFixedThreadPool(sessions)) {
+      for (Future<Integer> count : threads.invokeAll(senders)) {
+        sent += count.get();
+      }
+    }
+    double rate = perSecond(sent, begun);
+    take(1, sent);
+    return rate;
+  }
+
+  private double listen(int sessions) throws Exception {
+    Step sender = broker.sender(AT_A_TIME);
+    for (int sent = 0; sent < BACKLOG; sent += AT_A_TIME) {
+      sender.run();
+    }
+    return take(sessions, BACKLOG);
+  }
+
+  /** Takes messages from the queue. The time includes the closing, which acknowledges the last. */
+  private double take(int sessions, int count) throws Exception {
+    broker.closeSessions();
+    List<Step> starts = new ArrayList<>();
+    for (int i = 0; i < sessions; i++) {
+      starts.add(broker.listener(this::count));
+    }
+    long begun = System.nanoTime();
+    for (Step start : starts) {
+      start.run();
+    }
+    await(count);
+    broker.closeSessions();
+    return perSecond(count, begun);
+  }
+
+  private double publish(int subscribers) throws Exception {
+    for (int i = 0; i < subscribers; i++) {
+      broker.subscribe("reader-" + i, this::count);
+    }
+    Step publisher = broker.publisher();
+    long begun = System.nanoTime();
+    int published = repeat(publisher);
+    await(published * subscribers);
+    return perSecond(published, begun);
+  }
+
+  private double request() throws Exception {
+    Step caller = broker.caller();
+    long begun = System.nanoTime();
+    return perSecond(repeat(caller), begun);
+  }
+
+  private void count(String text) {
+    if (TEXT.equals(text)) {
+      arrived.increment();
+    }
+  }
+
+  /** Repeats a step for the time of the turn, and returns how often it ran. */
+  private int repeat(Step step) throws Exception {
+    int count = 0;
+    for (long end = System.nanoTime() + nanos; System.nanoTime() < end; count++) {
+      step.run();
+    }
+    return count;
+  }
+
+  private void await(int messages) throws InterruptedException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
+    while (arrived.sum() < messages) { // polls, so that a listener need not wake a thread
+      check(System.nanoTime() < end);
+      Thread.sleep(2);
+    }
+  }
+
+  static void check(boolean hasArrived) {
+    if (!hasArrived) {
+      throw new IllegalStateException("a message has not arrived");
+    }
+  }
+
+  private static double perSecond(int count, long begun) {
+    return count * 1e9 / (System.nanoTime() - begun);
+  }
+}

@@ -1,0 +1,129 @@
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.MessageProperties;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/**
+ * Runs {@link MessageLoads} on the quorum queues of RabbitMQ, with its own client. The argument is
+ * the port of a node on this machine. Each send waits for its confirm, and each message is
+ * acknowledged. Several messages at a time wait for their confirms together. A topic is an exchange
+ * of the type fanout, and replies come on a second quorum queue.
+ */
+final class RabbitSpeed implements MessageLoads.Broker {
+  /** As many messages as the provider of Selaras fetches ahead. */
+  private static final int PREFETCH = 500;
+
+  private static final String TOPIC = "news";
+
+  private final ConnectionFactory factory = new ConnectionFactory();
+  private final List<Channel> channels = new ArrayList<>();
+
+  public static void main(String[] arguments) throws Exception {
+    RabbitSpeed broker = new RabbitSpeed();
+    broker.factory.setHost("127.0.0.1");
+    broker.factory.setPort(Integer.parseInt(arguments[0]));
+    MessageLoads.serve(broker);
+  }
+
+  @Override
+  public MessageLoads.Step sender(int atOnce) throws Exception {
+    return sending(openFor("speed"), "", "speed", atOnce);
+  }
+
+  @Override
+  public MessageLoads.Step listener(Consumer<String> onText) throws Exception {
+    Channel channel = openFor("speed");
+    return () -> listen(channel, "speed", onText);
+  }
+
+  @Override
+  public void subscribe(String name, Consumer<String> onText) throws Exception {
+    Channel channel = openFor(name);
+    channel.exchangeDeclare(TOPIC, "fanout", true);
+    channel.queueBind(name, TOPIC, "");
+    listen(channel, name, onText);
+  }
+
+  @Override
+  public MessageLoads.Step publisher() throws Exception {
+    return sending(open(), TOPIC, "", 1);
+  }
+
+  @Override
+  public MessageLoads.Step caller() throws Exception {
+    Channel server = openFor("requests");
+    Channel caller = openFor("replies");
+    MessageLoads.Step reply = sending(server, "", "replies", 1);
+    MessageLoads.Step request = sending(caller, "", "requests", 1);
+    Semaphore replies = new Semaphore(0);
+    listen(server, "requests", text -> unchecked(reply));
+    listen(caller, "replies", text -> replies.release());
+    return () -> {
+      request.run();
+      MessageLoads.check(replies.tryAcquire(MessageLoads.MAX_WAIT_SECONDS, TimeUnit.SECONDS));
+    };
+  }
+
+  private static void unchecked(MessageLoads.Step step) {
+    try {
+      step.run();
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static MessageLoads.Step sending(Channel channel, String exchange, String key, int atOnce)
+      throws IOException {
+    channel.confirmSelect();
+    return () -> {
+      for (int i = 0; i < atOnce; i++) {
+        channel.basicPublish(
+            exchange, key, MessageProperties.PERSISTENT_BASIC, MessageLoads.TEXT.getBytes(UTF_8));
+      }
+      channel.waitForConfirmsOrDie(MessageLoads.MAX_WAIT_SECONDS * 1000);
+    };
+  }
+
+  private static void listen(Channel channel, String queue, Consumer<String> onText)
+      throws IOException {
+    channel.basicQos(PREFETCH);
+    channel.basicConsume(
+        queue,
+        false,
+        (tag, message) -> {
+          // first, since the load closes the channel once it has seen its last message
+          channel.basicAck(message.getEnvelope().getDeliveryTag(), false);
+          onText.accept(new String(message.getBody(), UTF_8));
+        },
+        tag -> {});
+  }
+
+  private Channel openFor(String queue) throws IOException, TimeoutException {
+    Channel channel = open();
+    channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
+    return channel;
+  }
+
+  private Channel open() throws IOException, TimeoutException {
+    channels.add(factory.newConnection().createChannel());
+    return channels.getLast();
+  }
+
+  @Override
+  public void closeSessions() throws IOException, TimeoutException {
+    for (Channel channel : channels) {
+      channel.close();
+      channel.getConnection().close();
+    }
+    channels.clear();
+  }
+}

@@ -1,0 +1,57 @@
+# shellcheck shell=bash
+# shellcheck source-path=SCRIPTDIR
+# What the comparisons with brokers share: the loads of MessageLoads.java, the program for Selaras, and the table.
+. "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
+ALL_LOADS='send-1 send-16 transact-1 listen-1 listen-16 topic-3 request-1'
+if [ -n "${QUICK:-}" ]; then WARM_UP=1 TURNS=2; fi
+SECONDS_EACH=${SECONDS_EACH:-1} WARM_UP=${WARM_UP:-10} TURNS=${TURNS:-5} LOADS=${LOADS:-$ALL_LOADS}
+export QUEUE_DEPTH_MAX=10000000
+
+title() {
+  case $1 in
+    send-1) echo 'send, 1 thread' ;;
+    send-16) echo 'send, 16 threads' ;;
+    transact-1) echo 'send 100 at a time' ;;
+    listen-1) echo 'a listener, 1 session' ;;
+    listen-16) echo 'a listener, 16 sessions' ;;
+    topic-3) echo 'a topic with three durable subscribers' ;;
+    request-1) echo 'request and reply' ;;
+    *) fail "no such load: $1" ;;
+  esac
+}
+
+check_loads() {
+  local load
+  for load in $LOADS; do title "$load" >/dev/null; done
+  [ -e "$HERE/../target/selaras-jms.jar" ] || fail 'build first: mvn -DskipTests package'
+}
+
+selaras_urls() { echo "$(selaras_url 1),$(selaras_url 2),$(selaras_url 3)"; }
+
+start_jms_program() { # NAME URLS: JmsSpeed.java with the provider of Selaras
+  local target=$HERE/../target api
+  api=$("$JAVA_HOME/bin/jar" tf "$target/run/payara-micro.jar" | grep jakarta.jms-api)
+  if [ ! -e "$HOME_DIR/$api" ]; then
+    (cd "$HOME_DIR" && "$JAVA_HOME/bin/jar" xf "$target/run/payara-micro.jar" "$api")
+    "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$HOME_DIR/$api" "$HERE"/{MessageLoads,JmsSpeed}.java
+  fi
+  start_program "$1" "$JAVA" -cp "$HOME_DIR/program:$HOME_DIR/$api:$target/selaras-jms.jar" JmsSpeed \
+    selaras.jms.SelarasConnectionFactory "$2"
+}
+
+turn() { ask "$2" 300 "${1/-/ } $SECONDS_EACH"; }     # LOAD PROGRAM: messages/s
+
+compare() { # PROGRAM TITLE: of the broker
+  local pass load
+  for ((pass = 0; pass < WARM_UP; pass++)); do
+    for load in $LOADS; do in_turns 1 "warm-$load" "selaras $1" turn "$load"; done
+  done
+  echo "$(machine); $TURNS turns of $SECONDS_EACH s. $SPREAD"
+  echo
+  echo "| messages/s | Selaras | $2 | Selaras / $2 |"
+  echo '|---|---|---|---|'
+  for load in $LOADS; do
+    in_turns "$TURNS" "$load" "selaras $1" turn "$load"
+    echo "| $(title "$load") | $(figure "$load-selaras") | $(figure "$load-$1") | $(ratio "$load-selaras" "$load-$1") |"
+  done
+}
