@@ -116,8 +116,11 @@ final class SqsAccessIT {
     assertThat(IntStream.range(0, 50).map(i -> hasty("ListQueues").status()))
         .startsWith(200)
         .contains(429);
-    assertThat(hasty("DeleteMessage").text()).contains("<Code>MissingParameter</Code>");
-    assertThat(hasty("ListQueues").text()).contains("<Code>RequestThrottled</Code>");
+    // One call a second is let through, so a single call would show nothing.
+    assertThat(IntStream.range(0, 10).mapToObj(i -> hasty("DeleteMessage").text()))
+        .allMatch(text -> text.contains("<Code>MissingParameter</Code>"));
+    assertThat(IntStream.range(0, 10).mapToObj(i -> hasty("ListQueues").text()))
+        .anyMatch(text -> text.contains("<Code>RequestThrottled</Code>"));
   }
 
   private static Answer hasty(String action) {
