@@ -104,17 +104,18 @@ end_recording() {
 
 # make_calls PORT: sends the calls on one connection. The last one closes it.
 make_calls() {
-  local n end=$((SECONDS + 20)) answers
+  local n end=$((SECONDS + 20)) answers id
   exec 3<>"/dev/tcp/127.0.0.1/$1"
   cat <&3 >/dev/null &
   answers=$!
   for ((n = 1; n <= RECORDED_ROUNDS; n++)); do
-    print_call lock "{\"resource_id\":\"r$n\",\"holder_id\":\"a\"}"
-    print_call queue/produce/q "{\"message\":\"$n\"}"
+    id="\"request_id\":\"series~class-archive-01~$n"    # clients number their calls
+    print_call lock "{\"resource_id\":\"r$n\",\"holder_id\":\"a\",${id}1\"}"
+    print_call queue/produce/q "{\"message\":\"$n\",${id}2\"}"
     print_call queue/consume/q
     print_call cache "{\"key\":\"$n\",\"value\":$n}"
     print_call "cache/$n"
-    print_call unlock "{\"resource_id\":\"r$n\",\"holder_id\":\"a\"}"
+    print_call unlock "{\"resource_id\":\"r$n\",\"holder_id\":\"a\",${id}3\"}"
   done >&3
   printf 'GET /locks HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' >&3
   while kill -0 $answers 2>/dev/null && [ $SECONDS -lt $end ]; do sleep 0.1; done
