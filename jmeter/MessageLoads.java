@@ -62,6 +62,13 @@ final class MessageLoads {
 
   /** Answers the lines of the input, until it ends. */
   static void serve(Broker broker) throws Exception {
+    // the threads of a client would keep a program alive that has failed
+    Thread.currentThread()
+        .setUncaughtExceptionHandler(
+            (thread, failure) -> {
+              failure.printStackTrace();
+              System.exit(1);
+            });
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
     for (String line; (line = input.readLine()) != null; ) {
       String[] words = line.split(" ");

@@ -3,6 +3,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.MessageProperties;
+import com.rabbitmq.client.impl.ForgivingExceptionHandler;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,8 @@ final class RabbitSpeed implements MessageLoads.Broker {
     RabbitSpeed broker = new RabbitSpeed();
     broker.factory.setHost("127.0.0.1");
     broker.factory.setPort(Integer.parseInt(arguments[0]));
+    // a handler may still be at work when its load closes the connection
+    broker.factory.setExceptionHandler(new ForgivingExceptionHandler());
     MessageLoads.serve(broker);
   }
 
@@ -119,9 +122,8 @@ final class RabbitSpeed implements MessageLoads.Broker {
   }
 
   @Override
-  public void closeSessions() throws IOException, TimeoutException {
+  public void closeSessions() throws IOException {
     for (Channel channel : channels) {
-      channel.close();
       channel.getConnection().close();
     }
     channels.clear();
