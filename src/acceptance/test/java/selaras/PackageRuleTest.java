@@ -38,14 +38,10 @@ final class PackageRuleTest {
     "selaras.lock.table",
     "selaras.queue",
     "selaras.queue.consumer",
-    "selaras.queue.pace",
-    "selaras.history",
-    "selaras.queue.inspection",
     "selaras.queue.policy",
     "selaras.queue.property",
     "selaras.queue.transaction",
     "selaras.cache",
-    "selaras.schedule",
     "selaras.store",
     "selaras.temporary",
     "selaras.topic",
@@ -57,7 +53,6 @@ final class PackageRuleTest {
     "selaras..grizzly..",
     "selaras..jersey..",
     "selaras.webhook.http..",
-    "selaras.schedule.cron..",
     "selaras.access.jwt..",
     "selaras..prometheus.."
   };
@@ -168,11 +163,6 @@ final class PackageRuleTest {
   }
 
   @Test
-  void cronUtils_isKnownInOnePackage() {
-    isKnownOnlyIn("selaras.schedule.cron", "com.cronutils..");
-  }
-
-  @Test
   void nimbus_isKnownInOnePackage() {
     isKnownOnlyIn("selaras.access.jwt", "com.nimbusds..");
   }
@@ -237,8 +227,6 @@ final class PackageRuleTest {
             "selaras.client.lease",
             "selaras.client.memory",
             "selaras.client.messaging",
-            "selaras.client.queue",
-            "selaras.client.schedule",
             "selaras.client.xa",
             "selaras.connector..")
         .check(CLASSES);

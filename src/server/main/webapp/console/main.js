@@ -1,8 +1,5 @@
 /** Connects the parts of the page to the status of the node. */
 
-import './queue-page.js';
-import './events.js';
-import './schedules.js';
 import './topics.js';
 import { addressOf, showNodes } from './nodes.js';
 import { clock, el, write } from './text.js';
@@ -12,7 +9,6 @@ import { isPaused, setPaused } from './polling.js';
 import { showCache } from './cache.js';
 import { showLockSums } from './locks.js';
 import { showQueueSums } from './queues.js';
-import { shownQueue } from './view.js';
 import { showServers } from './servers.js';
 import { announce } from './journal.js';
 import { announceChanges, announceRevocations } from './changes.js';
@@ -40,7 +36,7 @@ function onSnapshot(snapshot) {
 
 function show(snapshot) {
   const node = snapshot.status.node_id;
-  document.title = `${shownQueue ?? node} · Selaras`;
+  document.title = `${node} · Selaras`;
   write(document.getElementById('here'), `${node} · ${snapshot.status.version}`);
   showConnection('live', 'live');
   announceChanges(snapshot);

@@ -100,14 +100,8 @@ final class OpenApiIT {
     JsonObject operation = item.getJsonObject(method);
     Ids ids = prepare(form.name());
     String address = ids.replaceIn(address(path, document.parameters(item, operation)));
-    String sent = body == JsonValue.NULL ? "" : body.toString();
     if (method.equals("delete") && path.startsWith("/queue/dead/")) {
       address = withDeadLetter(address, ids.receipt());
-    }
-    if (!method.equals("get") && path.startsWith("/queues/{queue}/messages")) {
-      String leased = ids.receipt().split("\\.")[0];
-      address = address.replaceAll("(message_id=)[^&]*", "$1" + leased);
-      sent = sent.replaceAll("0-2-\\w+", leased);
     }
     if (path.startsWith("/cache-watch/")) {
       address = "/cache-watch/" + post("/cache-watch", "{'capacity':1}").string("watch_id");
@@ -115,7 +109,8 @@ final class OpenApiIT {
     if (document.isStream(operation)) {
       follow(address);
     } else {
-      HttpCall call = new HttpCall(method.toUpperCase(Locale.ROOT), address, ids.replaceIn(sent));
+      String text = body == JsonValue.NULL ? "" : body.toString();
+      HttpCall call = new HttpCall(method.toUpperCase(Locale.ROOT), address, ids.replaceIn(text));
       check(call, call.send(api.sending(form)), operation);
     }
   }
@@ -190,8 +185,6 @@ final class OpenApiIT {
     // fails for a moment after the queue was deleted, but then no example needs the queue
     api.send("PUT", 1, "/queue/invoices", "application/json", "{}");
     api.send("PUT", 1, "/topic/orders", "application/json", "{}").ok();
-    String schedule = "{\"cron\":\"@yearly\",\"queue\":\"reports\",\"message\":1}";
-    api.send("PUT", 1, "/schedule/nightly", "application/json", schedule).ok();
     String webhook = "{\"url\":\"https://hooks.example.com/\"}";
     api.send("PUT", 1, "/queue/bills/webhook", "application/json", webhook).ok();
     String transaction = "{\"messages\":[{\"queue\":\"transfers\",\"message\":1}]}";

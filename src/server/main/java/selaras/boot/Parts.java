@@ -1,11 +1,5 @@
 package selaras.boot;
 
-import selaras.history.redis.RedisHistoryStore;
-import selaras.history.EventJournal;
-import selaras.history.QueueHistory;
-import selaras.history.HistoryStore;
-import selaras.queue.inspection.redis.RedisMessageInspector;
-import selaras.queue.inspection.MessageInspector;
 import static selaras.store.UpgradeLevel.RELEASE_0_4;
 
 import jakarta.enterprise.inject.Produces;
@@ -58,11 +52,8 @@ import selaras.queue.QueueLimits;
 import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.Settlements;
-import selaras.queue.pace.QueueControls;
-import selaras.queue.pace.redis.RedisQueueControls;
 import selaras.queue.policy.MemoryBudget;
 import selaras.queue.redis.MessageCounter;
-import selaras.queue.redis.PartitionCalls;
 import selaras.queue.redis.PartitionScripts;
 import selaras.queue.redis.QueueNotifications;
 import selaras.queue.redis.RedisLiveNodes;
@@ -75,14 +66,6 @@ import selaras.queue.redis.RedisUpgradeGate;
 import selaras.queue.redis.RedisWorkQueue;
 import selaras.queue.redis.TopicQueues;
 import selaras.queue.transaction.TransactionKeeper;
-import selaras.schedule.ScheduleOutlet;
-import selaras.schedule.ScheduleStore;
-import selaras.schedule.Scheduler;
-import selaras.schedule.Schedules;
-import selaras.schedule.Timetables;
-import selaras.schedule.cron.CronTimetables;
-import selaras.schedule.redis.RedisScheduleOutlet;
-import selaras.schedule.redis.RedisScheduleStore;
 import selaras.store.TripsFile;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisMode;
@@ -259,7 +242,7 @@ final class Parts {
   /** Runs the tasks of the queues, each on a thread of its own, so that none delays another. */
   final ScheduledExecutorService queueTimer =
       Executors.newScheduledThreadPool(
-          9, Thread.ofPlatform().daemon().name("queue-tasks-", 1).factory());
+          7, Thread.ofPlatform().daemon().name("queue-tasks-", 1).factory());
 
   final TransactionKeeper transactionKeeper = new TransactionKeeper(transactions);
 
@@ -289,45 +272,6 @@ final class Parts {
   final LongPolls longPolls =
       new LongPolls(
           workQueue, queueNotifications, consumerLimits, queueLimits.batchMax(), share, callbacks);
-
-  private final PartitionCalls partitionCalls =
-      new PartitionCalls(queueCatalog, workQueue, queueLimits);
-
-  @Produces @Singleton
-  final QueueControls queueControls =
-      new RedisQueueControls(store.scripts(), queueCatalog, partitionCalls, upgradeGate);
-
-  @Produces @Singleton
-  final MessageInspector inspector =
-      new RedisMessageInspector(
-          queueCatalog, partitionCalls, queueControls, queueAdmin, queueLimits.batchBytes());
-
-  // history
-
-  private final HistoryStore historyStore = new RedisHistoryStore(store);
-
-  @Produces @Singleton
-  final QueueHistory queueHistory = new QueueHistory(historyStore, settings.historyInterval);
-
-  @Produces @Singleton
-  final EventJournal eventJournal = new EventJournal(historyStore, self, System::currentTimeMillis);
-
-  // schedules
-
-  @Produces @Singleton final Timetables timetables = new CronTimetables();
-
-  private final ScheduleStore scheduleStore =
-      new RedisScheduleStore(
-          store.scripts(), Capacity.ofCluster("schedules", settings.schedulesMax, share));
-
-  private final ScheduleOutlet scheduleOutlet =
-      new RedisScheduleOutlet(workQueue, partitionCalls, queueControls);
-
-  @Produces @Singleton
-  final Schedules schedules = new Schedules(scheduleStore, scheduleOutlet, timetables, upgradeGate);
-
-  @Produces @Singleton
-  final Scheduler scheduler = new Scheduler(scheduleStore, scheduleOutlet, timetables, schedules);
 
   // topics
 

@@ -221,8 +221,6 @@ final class Settings extends ConfigReader {
 
   final int temporariesMax = number("queue.temporaries.max", 1, 1_000_000);
 
-  final int schedulesMax = number("queue.schedules.max", 1, 100_000);
-
   final TopicLimits topics =
       new TopicLimits(
           number("topic.topics.max", 1, 100_000), number("topic.subscriptions.max", 1, 1_000));
@@ -285,7 +283,6 @@ final class Settings extends ConfigReader {
 
   /** The time between two rounds of housekeeping. */
   final Duration sweepInterval = millis("queue.sweep.interval_ms");
-  final Duration historyInterval = millis("queue.history.interval_ms");
 
   /** The time after which a node that no longer announces itself loses its queues. */
   final Duration memberSilence = memberSilence();

@@ -13,7 +13,6 @@ abstract class ClusterContract
         QueueCases,
         SelectionCases,
         SettingsCases,
-        PaceCases,
         TopicCases,
         TemporaryCases,
         TransactionCases,

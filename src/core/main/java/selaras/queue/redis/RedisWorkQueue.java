@@ -2,6 +2,7 @@ package selaras.queue.redis;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -102,12 +103,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
 
   @Override
   public CompletableFuture<List<ProduceOutcome>> produce(String queue, Produce command) {
-    return produceUnlessInReserve(queue, command, RequestId.of(command.requestId(), limits));
-  }
-
-  /** Produces messages, unless Redis has only the memory left that it keeps for other work. */
-  CompletableFuture<List<ProduceOutcome>> produceUnlessInReserve(
-      String queue, Produce command, RequestId request) {
+    RequestId request = RequestId.of(command.requestId(), limits);
     return catalog.memory().isDownToReserve()
         ? ask(queue, command, request).thenApply(RedisWorkQueue::unlessNew)
         : produce(queue, command, request);
@@ -361,14 +357,12 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   @Override
   public int giveBack(Partition partition) {
     QueueDefinition definition = catalog.definition(partition.queue()).orElse(limits.defaults());
-    Object moved =
-        partitions.runAndWait(
-            QueueScripts.GIVE_BACK,
-            partition,
-            QueueScripts.DUE_AT_ONCE,
-            definition.maxDeliveriesOnReturn(),
-            definition.retention().isZero() ? "" : definition.retention().toMillis(),
-            definition.policy().pace().keyLimitsText());
+    List<Object> args =
+        new ArrayList<>(List.of(QueueScripts.DUE_AT_ONCE, definition.maxDeliveriesOnReturn()));
+    if (!definition.retention().isZero()) {
+      args.add(definition.retention().toMillis());
+    }
+    Object moved = partitions.runAndWait(QueueScripts.GIVE_BACK, partition, args.toArray());
     return ((Long) moved).intValue();
   }
 }

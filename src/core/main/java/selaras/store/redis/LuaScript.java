@@ -44,7 +44,7 @@ public record LuaScript(String name, String source, String digest, boolean isExp
 
   /** Reads {@code selaras/<name>.lua}. A missing file means a broken build and throws at once. */
   public static LuaScript load(String name) {
-    String source = assembled(name, Set.of());
+    String source = assembled(name);
     return new LuaScript(
         name, source.contains("NOTES[") ? "local NOTES = {}\n" + source : source, false);
   }
@@ -71,20 +71,16 @@ public record LuaScript(String name, String source, String digest, boolean isExp
     return new LuaScript(name, source, digest, true);
   }
 
-  /**
-   * @param outer the scripts that are functions at this place already, and are not added again
-   */
-  private static String assembled(String name, Set<String> outer) {
+  private static String assembled(String name) {
     String source = withUsed(name, new HashSet<>());
-    Set<String> visible = new HashSet<>(outer);
-    StringBuilder functions = new StringBuilder();
-    for (String called : CALLS.matcher(source).results().flatMap(LuaScript::names).toList()) {
-      if (!visible.contains(called)) {
-        functions.append(function(called, visible));
-        visible.add(called);
-      }
-    }
-    return functions + source;
+    return CALLS
+            .matcher(source)
+            .results()
+            .flatMap(LuaScript::names)
+            .distinct()
+            .map(LuaScript::function)
+            .collect(Collectors.joining())
+        + source;
   }
 
   /** Returns the text of a file with the files that it uses, or nothing if it is included. */
@@ -105,12 +101,12 @@ public record LuaScript(String name, String source, String digest, boolean isExp
     return Stream.of(line.group(1).split(", "));
   }
 
-  private static String function(String name, Set<String> outer) {
+  private static String function(String name) {
     String word = name.substring(name.lastIndexOf('/') + 1).replace('-', '_');
     return "local function "
         + word
         + "(KEYS, ARGV) -- luacheck: ignore 431 432/KEYS 432/ARGV\n"
-        + assembled(name, outer)
+        + assembled(name)
         + "end\n";
   }
 

@@ -36,13 +36,10 @@ public class VerbatimPaths extends HttpServerProbe.Adapter implements ServletCon
       List.of(
           "/cache/",
           "/cache-watch/",
-          "/events",
           "/lock/",
           "/queue/",
           "/locks",
           "/queues",
-          "/schedule/",
-          "/schedules",
           "/semaphore/",
           "/session/",
           "/subscriptions",

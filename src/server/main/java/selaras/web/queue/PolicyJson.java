@@ -12,8 +12,7 @@ import selaras.web.http.Problem;
 final class PolicyJson {
   static final String MEMBERS =
       "retry_immediate retry_delay_ms retry_factor retry_delay_max_ms retry_jitter_percent"
-          + " group_order single_active_consumer depth_max_bytes "
-          + PaceJson.MEMBERS;
+          + " group_order single_active_consumer depth_max_bytes";
 
   private PolicyJson() {}
 
@@ -22,8 +21,7 @@ final class PolicyJson {
         retry(body, limits.defaults().policy().retry(), limits.delayMax()),
         body.has("group_order") ? body.flag("group_order") : !body.has("ordering"),
         body.flag("single_active_consumer"),
-        body.optionalNumber("depth_max_bytes", 0, QueuePolicy.MAX_BYTES).orElse(0),
-        PaceJson.read(body));
+        body.optionalNumber("depth_max_bytes", 0, QueuePolicy.MAX_BYTES).orElse(0));
   }
 
   private static RetryPolicy retry(Body body, RetryPolicy other, Duration max) {
@@ -56,7 +54,7 @@ final class PolicyJson {
 
   static JsonAnswer write(JsonAnswer answer, QueuePolicy policy) {
     RetryPolicy retry = policy.retry();
-    answer
+    return answer
         .with("retry_immediate", retry.immediate())
         .with("retry_delay_ms", retry.first().toMillis())
         .with("retry_factor", retry.factor())
@@ -65,6 +63,5 @@ final class PolicyJson {
         .with("group_order", policy.keepsGroups())
         .with("single_active_consumer", policy.hasSingleConsumer())
         .withPositive("depth_max_bytes", policy.bytesMax());
-    return PaceJson.write(answer, policy.pace());
   }
 }

@@ -17,12 +17,8 @@ final class QueueAdminAnswers {
 
   /** Adds the statistics of a queue to a response. */
   static JsonAnswer stats(JsonAnswer answer, QueueStats stats) {
-    answer.withAll(stats).members().remove("pacing");
     return answer
-        .withFlag("paused", stats.pacing().isPaused())
-        .withPositive("held_ms", stats.pacing().heldMs())
-        .withPositive("throttled_keys", stats.pacing().throttledKeys())
-        .withPositive("cancelled", stats.pacing().cancelled())
+        .withAll(stats)
         .with("produced_per_second", roundToTenths(stats.producedPerSecond()))
         .with("delivered_per_second", roundToTenths(stats.deliveredPerSecond()))
         .with("acknowledged_per_second", roundToTenths(stats.acknowledgedPerSecond()));
@@ -49,8 +45,8 @@ final class QueueAdminAnswers {
         .with("messages", letters.stream().map(QueueAdminAnswers::dead).toList());
   }
 
-  /** Describes a message with its deliveries and its age. */
-  static JsonAnswer peeked(PeekedMessage peeked) {
+  /** Describes a message that a consumer could receive now. */
+  private static JsonAnswer peeked(PeekedMessage peeked) {
     JsonAnswer answer =
         QueueAnswers.withMessage(new JsonAnswer(), peeked.message())
             .with("deliveries", peeked.deliveries())

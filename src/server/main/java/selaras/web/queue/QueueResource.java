@@ -1,8 +1,5 @@
 package selaras.web.queue;
 
-import selaras.store.UpgradeLevel;
-import selaras.store.UpgradeGate;
-import selaras.queue.policy.ConsumerName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -59,7 +56,6 @@ public class QueueResource {
   @Inject private Sending sending;
   @Inject private RecentConsumers consumers;
   @Inject private ConsumerSigns signs;
-  @Inject private UpgradeGate upgrade;
 
   /** Stores one {@code message}, or several {@code messages}. */
   @POST
@@ -102,8 +98,7 @@ public class QueueResource {
   private CompletionStage<JsonAnswer> deliver(Call call, Consume command) {
     String queue = call.unlessForeign(call.name());
     Duration wait = requests.wait(call.query());
-    RecentConsumers.Identity caller = ConsumersResource.identity(call, "poll");
-    consumers.note(queue, command.consumer().map(it -> caller.named(it.name())).orElse(caller));
+    consumers.note(queue, ConsumersResource.identity(call, "poll"));
     CompletableFuture<List<Delivery>> deliveries =
         wait.isZero()
             ? queues.consume(queue, command)
@@ -135,12 +130,8 @@ public class QueueResource {
   @Reads(body = "consumer takeover closed")
   public CompletionStage<JsonAnswer> heartbeat(Body body) {
     String queue = body.call().name();
-    ConsumerName consumer = QueueRequests.consumer(body);
-    if (upgrade.wasOpen(UpgradeLevel.RELEASE_0_5)) { // one that hangs asks for no messages
-      consumers.note(queue, ConsumersResource.identity(body.call(), "poll").named(consumer));
-    }
     return signs
-        .heartbeat(queue, consumer, body.flag("closed"))
+        .heartbeat(queue, QueueRequests.consumer(body), body.flag("closed"))
         .thenApply(done -> QueueAnswers.success(queue));
   }
 

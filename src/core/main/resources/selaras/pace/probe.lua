@@ -1,2 +1,0 @@
--- Does nothing. A Redis with hash slots refuses it if its keys are in several.
-return #KEYS

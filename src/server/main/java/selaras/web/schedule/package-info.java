@@ -1,2 +1,0 @@
-/** The HTTP API of schedules. */
-package selaras.web.schedule;
