@@ -23,6 +23,8 @@ import selaras.cli.terminal.Terminal;
     synopsisSubcommandLabel = "COMMAND")
 public final class RedisCommands {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration ROUND = Duration.ofSeconds(5);
+  private static final Duration AFTER_FIRST = Duration.ofMillis(400);
   private static final Duration PAUSE = Duration.ofMillis(250);
 
   private final Terminal terminal;
@@ -58,8 +60,7 @@ public final class RedisCommands {
   }
 
   private ClusterSurvey survey() {
-    return ClusterSurvey.take(
-        connection, ClusterSurvey.QUICK, ClusterSurvey.TIMEOUT, ClusterSurvey.AFTER_FIRST);
+    return ClusterSurvey.take(connection, ClusterSurvey.QUICK, ROUND, AFTER_FIRST);
   }
 
   private NodeReport witness() {

@@ -22,6 +22,7 @@ import selaras.cli.terminal.Terminal;
             + "%nIt waits for three minutes at most, or for --timeout.")
 public final class WaitReadyCommand implements Runnable {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration ROUND = Duration.ofSeconds(5);
   private static final Duration PAUSE = Duration.ofMillis(250);
 
   private final Terminal terminal;
@@ -41,11 +42,10 @@ public final class WaitReadyCommand implements Runnable {
   @Override
   public void run() {
     Duration timeout = connection.timeoutOr(TIMEOUT);
-    Duration round = Collections.min(List.of(ClusterSurvey.TIMEOUT, timeout));
+    Duration round = Collections.min(List.of(ROUND, timeout));
     long begun = System.nanoTime();
     while (true) {
-      ClusterSurvey survey =
-          ClusterSurvey.take(connection, ClusterSurvey.READY, round, ClusterSurvey.AFTER_FIRST);
+      ClusterSurvey survey = ClusterSurvey.take(connection, ClusterSurvey.READY, round, round);
       if (survey.refusal().isPresent()) {
         throw survey.refusal().get();
       }

@@ -10,7 +10,6 @@ import picocli.CommandLine.Parameters;
 import selaras.cli.connection.ClusterCalls;
 import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.Confirmation;
-import selaras.cli.terminal.Counts;
 import selaras.cli.terminal.ExitStatus;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
@@ -41,12 +40,12 @@ public final class QueueCommands {
   }
 
   /** Returns the path of a call about a queue; the verb may be empty. */
-  public static String path(String verb, String queue) {
+  static String path(String verb, String queue) {
     return "/queue/" + (verb.isEmpty() ? "" : verb + "/") + ClusterCalls.lastSegment(queue);
   }
 
   /** Returns the definition of a queue. Other calls take a misspelt name for an empty queue. */
-  public static JsonObject existing(ClusterCalls cluster, String queue) {
+  private JsonObject existing(String queue) {
     return cluster
         .find(path("", queue))
         .orElseThrow(
@@ -84,12 +83,12 @@ public final class QueueCommands {
 
   @Command(description = "Shows the definition of a queue.")
   void show(@Parameters(paramLabel = QUEUE) String queue) {
-    TextTable.writeMembers(terminal, existing(cluster, queue));
+    TextTable.writeMembers(terminal, existing(queue));
   }
 
   @Command(description = "Shows the numbers and rates of a queue's messages.")
   void stats(@Parameters(paramLabel = QUEUE) String queue) {
-    existing(cluster, queue);
+    existing(queue);
     TextTable.writeMembers(terminal, cluster.get(path("stats", queue)));
   }
 
@@ -124,7 +123,7 @@ public final class QueueCommands {
               description = "How many (10).")
           int count,
       @Mixin SelectorOption selector) {
-    existing(cluster, queue);
+    existing(queue);
     TextTable table =
         new TextTable(terminal)
             .column("ID", "message_id")
@@ -156,7 +155,7 @@ public final class QueueCommands {
       @Parameters(paramLabel = QUEUE) String queue,
       @Option(names = "--count", paramLabel = "N", description = "Lists only the first N.")
           Long count) {
-    existing(cluster, queue);
+    existing(queue);
     TextTable table =
         new TextTable(terminal)
             .column("ID", "message_id")
@@ -187,7 +186,7 @@ public final class QueueCommands {
               names = "--to-origin",
               description = "Moves the dead letters of other queues from here back to those.")
           boolean toOrigin) {
-    existing(cluster, queue);
+    existing(queue);
     // a limit, because messages that fail again would keep this loop going
     long dead =
         id == null
@@ -205,7 +204,7 @@ public final class QueueCommands {
       moved += JsonFields.number(answer, "redriven");
     } while (moved < dead && JsonFields.number(answer, "redriven") > 0);
     answer.addProperty("redriven", moved);
-    terminal.result(answer, "redrove " + Counts.of(moved, "dead letter"));
+    terminal.result(answer, "redrove " + counted(moved, "dead letter"));
   }
 
   /** What a purge deletes instead of the messages. */
@@ -228,7 +227,7 @@ public final class QueueCommands {
     if (choice.all && (choice.dead || choice.id != null)) {
       throw CommandFailure.usage("--all goes with neither --dead nor --id");
     }
-    existing(cluster, queue);
+    existing(queue);
     boolean dead = choice.dead || choice.id != null;
     String subject =
         dead ? "all dead letters" : choice.all ? "all messages and dead letters" : "all messages";
@@ -247,7 +246,7 @@ public final class QueueCommands {
     terminal.result(
         answer,
         "deleted "
-            + Counts.of(JsonFields.number(answer, "purged"), dead ? "dead letter" : "message"));
+            + counted(JsonFields.number(answer, "purged"), dead ? "dead letter" : "message"));
   }
 
   @Command(description = "Deletes a queue with its messages.")
@@ -255,5 +254,9 @@ public final class QueueCommands {
     confirmation.require(terminal, "delete the queue " + queue + " with its messages");
     terminal.progress("deleting...");
     terminal.result(cluster.delete(path("", queue)), "deleted the queue " + queue);
+  }
+
+  static String counted(long number, String thing) {
+    return number + " " + thing + (number == 1 ? "" : "s");
   }
 }

@@ -17,7 +17,7 @@ public final class InputLines {
   private final InputStream in;
   private long number;
 
-  public InputLines(InputStream in) {
+  InputLines(InputStream in) {
     this.in = in;
   }
 

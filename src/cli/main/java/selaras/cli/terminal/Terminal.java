@@ -57,11 +57,6 @@ public final class Terminal {
     return json;
   }
 
-  /** Returns whether a person reads the output. */
-  public boolean isInteractive() {
-    return interactive.getAsBoolean();
-  }
-
   public InputLines input() {
     return new InputLines(in);
   }
