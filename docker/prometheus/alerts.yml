@@ -132,6 +132,15 @@ groups:
           summary: "messages of the topic {{ $labels.topic }} have waited {{ $value | humanizeDuration }} for the queue {{ $labels.queue }}"
           description: Consume the queue before the topic is full too. See docs/topics.md#when-a-queue-is-full.
 
+      - alert: SelarasScheduleLate
+        expr: max by (job, cluster, namespace, env, schedule) (selaras_schedule_late_seconds) > 60
+        for: 1m
+        keep_firing_for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "the schedule {{ $labels.schedule }} is late by {{ $value | humanizeDuration }}"
+          description: Read the error of the schedule; its queue may be full. See docs/pace.md#a-schedule-is-late.
+
       - alert: SelarasQueueNotConsumed
         expr: max by (job, cluster, namespace, env, queue) (selaras_queue_oldest_age_seconds) > 300
         for: 1m

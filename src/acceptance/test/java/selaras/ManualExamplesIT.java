@@ -67,6 +67,7 @@ final class ManualExamplesIT {
         "docs/cli.md",
         "docs/java.md",
         "docs/locks.md",
+        "docs/pace.md",
         "docs/queue.md",
         "docs/selaras.py",
         "docs/sqs.md"

@@ -38,10 +38,12 @@ final class PackageRuleTest {
     "selaras.lock.table",
     "selaras.queue",
     "selaras.queue.consumer",
+    "selaras.queue.pace",
     "selaras.queue.policy",
     "selaras.queue.property",
     "selaras.queue.transaction",
     "selaras.cache",
+    "selaras.schedule",
     "selaras.store",
     "selaras.temporary",
     "selaras.topic",
@@ -53,6 +55,7 @@ final class PackageRuleTest {
     "selaras..grizzly..",
     "selaras..jersey..",
     "selaras.webhook.http..",
+    "selaras.schedule.cron..",
     "selaras.access.jwt..",
     "selaras..prometheus.."
   };
@@ -163,6 +166,11 @@ final class PackageRuleTest {
   }
 
   @Test
+  void cronUtils_isKnownInOnePackage() {
+    isKnownOnlyIn("selaras.schedule.cron", "com.cronutils..");
+  }
+
+  @Test
   void nimbus_isKnownInOnePackage() {
     isKnownOnlyIn("selaras.access.jwt", "com.nimbusds..");
   }
@@ -227,6 +235,8 @@ final class PackageRuleTest {
             "selaras.client.lease",
             "selaras.client.memory",
             "selaras.client.messaging",
+            "selaras.client.queue",
+            "selaras.client.schedule",
             "selaras.client.xa",
             "selaras.connector..")
         .check(CLASSES);

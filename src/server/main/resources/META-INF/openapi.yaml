@@ -22,6 +22,7 @@ tags:
   - {name: sessions, description: One heartbeat for many locks}
   - {name: queue, description: "At least once, first in, first out"}
   - {name: topic, description: One message for many queues}
+  - {name: schedule, description: Messages at certain times}
   - {name: temporary, description: "Temporary queues and topics, and named subscriptions"}
   - {name: cache, description: Coherent copies of values in Redis}
   - {name: node, description: Status of this node and its view of the others}
@@ -952,6 +953,140 @@ paths:
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
+  /queue/pace/{queue}:
+    parameters: [{name: queue, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: mails}]
+    post:
+      tags: [queue]
+      operationId: setPace
+      summary: Set the rates of a queue and the limits of its keys
+      description: >-
+        For the role operator.
+        It replaces these members of the definition, and leaves the others. The queue is created if it does not exist.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/Pace"}
+            examples:
+              hundredASecond: {value: {rate: 100}}
+              unlimited: {value: {}}
+      responses:
+        "200":
+          description: The pace of the queue
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/PaceSet"}
+              example: {success: true, queue: orders, rate: 100, rate_window_ms: 1000, rate_burst: 10}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /queue/pause/{queue}:
+    parameters: [{name: queue, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: mails}]
+    post:
+      tags: [queue]
+      operationId: pauseQueue
+      summary: Stop the deliveries of a queue
+      description: >-
+        For the role operator.
+        Producers go on, and leased messages can be settled. The queue is created if it does not exist.
+      responses:
+        "200":
+          description: The queue is paused
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/QueueControlled"}
+              example: {success: true, queue: orders}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /queue/hold/{queue}:
+    parameters: [{$ref: "#/components/parameters/queue"}]
+    post:
+      tags: [queue]
+      operationId: hold
+      summary: Stop the deliveries of a queue or of one key for a time
+      description: >-
+        For the role client.
+        A longer hold stays as it is. The message of a receipt goes back to its place, and its delivery does not count.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [hold_ms]
+              properties:
+                hold_ms: {type: integer, format: int64, minimum: 1, maximum: 43200000}
+                key: {type: string, maxLength: 256, description: missing for the whole queue}
+                receipt: {type: string}
+                request_id: {$ref: "#/components/schemas/Name"}
+            examples:
+              oneKey: {value: {hold_ms: 1000, key: customer-7}}
+      responses:
+        "200":
+          description: The queue or the key is held
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/QueueControlled"}
+              example: {success: true, queue: orders}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /queue/resume/{queue}:
+    parameters: [{name: queue, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: mails}]
+    post:
+      tags: [queue]
+      operationId: resumeQueue
+      summary: End the pause and the hold of a queue, or the hold of one key
+      description: >-
+        For the role operator.
+      parameters:
+        - {name: key, in: query, description: missing for the whole queue, schema: {$ref: "#/components/schemas/Name"}}
+      responses:
+        "200":
+          description: The queue or the key delivers again
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/QueueControlled"}
+              example: {success: true, queue: orders}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /queue/cancel/{queue}:
+    parameters: [{$ref: "#/components/parameters/queue"}]
+    post:
+      tags: [queue]
+      operationId: cancel
+      summary: Remove a message that no consumer has
+      description: >-
+        For the role client.
+        Give either message_id or name.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                message_id: {type: string}
+                name: {type: string, maxLength: 256, description: the latest message with this name}
+                request_id: {$ref: "#/components/schemas/Name"}
+            examples:
+              byName: {value: {name: reminder-7}}
+      responses:
+        "200":
+          description: Whether the message was cancelled
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Cancelled"}
+              example: {success: true, queue: orders, cancelled: false, reason: not_found}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
   /queue/peek/{queue}:
     parameters: [{$ref: "#/components/parameters/queue"}]
     get:
@@ -1241,6 +1376,156 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Topics"}
               example: {success: true, topics: [{topic: orders, depth: 0, depth_max: 100000, published: 7, subscriptions: [{queue: billing, state: ok, backlog: 0, oldest_age_ms: 0}]}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /schedule/{schedule}:
+    parameters: [{$ref: "#/components/parameters/schedule"}]
+    put:
+      tags: [schedule]
+      operationId: declareSchedule
+      summary: Create a schedule or change it
+      description: >-
+        For the role operator.
+        Give cron or every_ms, and queue or topic. The same definition again changes nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ScheduleDefinition"}
+            examples:
+              nightly: {value: {cron: "30 2 * * *", zone: Europe/Berlin, queue: reports, message: {kind: daily}}}
+      responses:
+        "200":
+          description: The schedule existed
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Schedule"}
+              example: {success: true, schedule: nightly, cron: "30 2 * * *", zone: Europe/Berlin, queue: reports, message: {kind: daily}, missed: once, missed_after_ms: 60000, skip_while_open: false, paused: false, next_at: 1798507800000, sent: 0, late_ms: 0}
+        "201":
+          description: The schedule is new
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Schedule"}
+              example: {success: true, schedule: nightly, cron: "30 2 * * *", zone: Europe/Berlin, queue: reports, message: {kind: daily}, missed: once, missed_after_ms: 60000, skip_while_open: false, paused: false, next_at: 1798507800000, sent: 0, late_ms: 0}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+    get:
+      tags: [schedule]
+      operationId: getSchedule
+      summary: Read a schedule with its next and last times
+      description: >-
+        For the role reader.
+      responses:
+        "200":
+          description: The schedule
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Schedule"}
+              example: {success: true, schedule: nightly, cron: "30 2 * * *", zone: Europe/Berlin, queue: reports, message: {kind: daily}, missed: once, missed_after_ms: 60000, skip_while_open: false, paused: false, next_at: 1798507800000, sent: 0, late_ms: 0}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      tags: [schedule]
+      operationId: deleteSchedule
+      summary: Delete a schedule
+      description: >-
+        For the role operator.
+        Its messages stay. The call succeeds also if there is no such schedule.
+      responses:
+        "200":
+          description: There is no such schedule any more
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ScheduleChanged"}
+              example: {success: true, schedule: nightly, removed: true}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /schedule/pause/{schedule}:
+    parameters: [{$ref: "#/components/parameters/schedule"}]
+    post:
+      tags: [schedule]
+      operationId: pauseSchedule
+      summary: Stop a schedule
+      description: >-
+        For the role operator.
+      responses:
+        "200":
+          description: The paused schedule
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Schedule"}
+              example: {success: true, schedule: nightly, cron: "30 2 * * *", zone: Europe/Berlin, queue: reports, message: {kind: daily}, missed: once, missed_after_ms: 60000, skip_while_open: false, paused: true, sent: 0, late_ms: 0}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /schedule/resume/{schedule}:
+    parameters: [{$ref: "#/components/parameters/schedule"}]
+    post:
+      tags: [schedule]
+      operationId: resumeSchedule
+      summary: Let a paused schedule go on
+      description: >-
+        For the role operator.
+        The times of the pause give no messages.
+      responses:
+        "200":
+          description: The running schedule
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Schedule"}
+              example: {success: true, schedule: nightly, cron: "30 2 * * *", zone: Europe/Berlin, queue: reports, message: {kind: daily}, missed: once, missed_after_ms: 60000, skip_while_open: false, paused: false, next_at: 1798507800000, sent: 0, late_ms: 0}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /schedule/run/{schedule}:
+    parameters: [{$ref: "#/components/parameters/schedule"}]
+    post:
+      tags: [schedule]
+      operationId: runSchedule
+      summary: Send the message of a schedule now
+      description: >-
+        For the role operator.
+        The schedule may be paused. Its times stay as they are.
+      parameters:
+        - {name: request_id, in: query, schema: {$ref: "#/components/schemas/Name"}}
+      responses:
+        "200":
+          description: The message is stored
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ScheduleChanged"}
+              example: {success: true, schedule: nightly, message_id: 0-1-57c68840ccfd287a}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /schedules:
+    get:
+      tags: [schedule]
+      operationId: listSchedules
+      summary: List the schedules, by name
+      description: >-
+        For the role reader.
+      parameters:
+        - {name: max, in: query, description: schedules on a page, schema: {type: integer, minimum: 1, maximum: 100, default: 100}, example: 10}
+        - {name: after, in: query, description: the last name of the previous page, schema: {type: string}}
+      responses:
+        "200":
+          description: A page of schedules
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Schedules"}
+              example: {success: true, schedules: [{schedule: nightly, cron: "30 2 * * *", zone: Europe/Berlin, queue: reports, message: {kind: daily}, missed: once, missed_after_ms: 60000, skip_while_open: false, paused: true, sent: 0, late_ms: 0}]}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
@@ -2129,6 +2414,7 @@ components:
   securitySchemes:
     bearer: {type: http, scheme: bearer, description: "a static token, or a signed one (MicroProfile JWT)"}
   parameters:
+    schedule: {name: schedule, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: nightly}
     consume_wait_ms: {name: wait_ms, in: query, description: milliseconds to wait for a message, schema: {type: integer, minimum: 0, maximum: 3600000, default: 0}, example: 100}
     consume_visibility_ms: {name: visibility_ms, in: query, description: milliseconds of the lease, schema: {type: integer, minimum: 1, maximum: 43200000, default: 30000}}
     consume_max: {name: max, in: query, description: largest number of messages, schema: {type: integer, minimum: 1, maximum: 100, default: 1}}
@@ -2483,6 +2769,7 @@ components:
       properties:
         message: {$ref: "#/components/schemas/Payload"}
         key: {type: string, maxLength: 256, description: in a queue ordered by key, messages of one key are delivered in order}
+        name: {type: string, maxLength: 256, description: "it replaces the message with this name unless that is leased, and can be cancelled by it; not with dedup_id"}
         delay_ms: {type: integer, format: int64, minimum: 0, maximum: 31622400000, default: 0, description: milliseconds until it can be delivered}
         priority: {type: integer, minimum: 0, maximum: 9, default: 4, description: it is delivered before all ready messages of its partition with a lower priority}
         ttl_ms: {type: integer, format: int64, minimum: 0, maximum: 3153600000000, default: 0, description: "milliseconds after which it is no longer delivered, and is removed; 0 for never"}
@@ -2636,6 +2923,7 @@ components:
         traceparent: {$ref: "#/components/schemas/Traceparent"}
         tracestate: {$ref: "#/components/schemas/Tracestate"}
         properties: {$ref: "#/components/schemas/Properties"}
+        name: {type: string, description: the name that its producer gave it}
         priority: {$ref: "#/components/schemas/Priority"}
         expires_at: {$ref: "#/components/schemas/ExpiresAt"}
     Consumed:
@@ -2652,6 +2940,7 @@ components:
         traceparent: {$ref: "#/components/schemas/Traceparent"}
         tracestate: {$ref: "#/components/schemas/Tracestate"}
         properties: {$ref: "#/components/schemas/Properties"}
+        name: {type: string, description: the name that its producer gave it}
         priority: {$ref: "#/components/schemas/Priority"}
         expires_at: {$ref: "#/components/schemas/ExpiresAt"}
         status: {type: string, enum: [empty]}
@@ -2685,6 +2974,10 @@ components:
         acknowledged: {type: integer, format: int64}
         expired: {type: integer, format: int64, description: messages removed at the end of their time to live}
         dropped: {type: integer, format: int64, description: messages removed to make room for the copies of a topic}
+        cancelled: {type: integer, format: int64, description: "messages that were cancelled or replaced; missing for none"}
+        paused: {type: boolean, description: missing unless the queue is paused}
+        held_ms: {type: integer, format: int64, description: "for how long the queue is still held; missing if it is not"}
+        throttled_keys: {type: integer, format: int64, description: "keys whose messages wait for their rate or the end of a hold; missing for none"}
         produced_per_second: {type: number}
         delivered_per_second: {type: number}
         acknowledged_per_second: {type: number}
@@ -2724,6 +3017,7 @@ components:
               traceparent: {$ref: "#/components/schemas/Traceparent"}
               tracestate: {$ref: "#/components/schemas/Tracestate"}
               properties: {$ref: "#/components/schemas/Properties"}
+              name: {type: string, description: the name that its producer gave it}
               priority: {$ref: "#/components/schemas/Priority"}
               expires_at: {$ref: "#/components/schemas/ExpiresAt"}
     Webhook:
@@ -2758,6 +3052,14 @@ components:
         single_active_consumer: {type: boolean, description: whether all consumers but one stand by}
         depth_max_bytes: {type: integer, format: int64, minimum: 0, description: "about how many bytes the messages of a partition may have; by default its share of queue.memory.percent"}
         dead_letter_queue: {type: string, description: the queue that receives the dead letters}
+        rate: {$ref: "#/components/schemas/Rate"}
+        rate_window_ms: {$ref: "#/components/schemas/RateWindowMs"}
+        rate_burst: {$ref: "#/components/schemas/RateBurst"}
+        key_rate: {$ref: "#/components/schemas/KeyRate"}
+        key_rate_window_ms: {$ref: "#/components/schemas/KeyRateWindowMs"}
+        key_rate_burst: {$ref: "#/components/schemas/KeyRateBurst"}
+        key_in_flight_max: {$ref: "#/components/schemas/KeyInFlightMax"}
+        key_turns: {$ref: "#/components/schemas/KeyTurns"}
         request_id: {$ref: "#/components/schemas/Name"}
     Defined:
       type: object
@@ -2783,6 +3085,122 @@ components:
         single_active_consumer: {type: boolean}
         depth_max_bytes: {type: integer, format: int64}
         dead_letter_queue: {type: string}
+        rate: {$ref: "#/components/schemas/Rate"}
+        rate_window_ms: {$ref: "#/components/schemas/RateWindowMs"}
+        rate_burst: {$ref: "#/components/schemas/RateBurst"}
+        key_rate: {$ref: "#/components/schemas/KeyRate"}
+        key_rate_window_ms: {$ref: "#/components/schemas/KeyRateWindowMs"}
+        key_rate_burst: {$ref: "#/components/schemas/KeyRateBurst"}
+        key_in_flight_max: {$ref: "#/components/schemas/KeyInFlightMax"}
+        key_turns: {$ref: "#/components/schemas/KeyTurns"}
+    Rate: {type: integer, minimum: 1, maximum: 1000000000, description: "deliveries of the whole queue in each window; missing for no limit"}
+    RateWindowMs: {type: integer, format: int64, minimum: 1, maximum: 2678400000, description: "the window of rate; 1000 by default"}
+    RateBurst: {type: integer, minimum: 1, description: "deliveries at once after a quiet time; by default those of 100 ms, and at least 1"}
+    KeyRate: {type: integer, minimum: 1, maximum: 1000000000, description: "deliveries of each key in each window; missing for no limit"}
+    KeyRateWindowMs: {type: integer, format: int64, minimum: 1, maximum: 2678400000, description: "the window of key_rate; 1000 by default"}
+    KeyRateBurst: {type: integer, minimum: 1, description: "like rate_burst, for each key"}
+    KeyInFlightMax: {type: integer, minimum: 1, description: "leased messages of each key; missing for no limit"}
+    KeyTurns: {type: boolean, description: "whether the keys deliver one after the other; by default they do if keys have a limit"}
+    Pace:
+      type: object
+      properties:
+        rate: {$ref: "#/components/schemas/Rate"}
+        rate_window_ms: {$ref: "#/components/schemas/RateWindowMs"}
+        rate_burst: {$ref: "#/components/schemas/RateBurst"}
+        key_rate: {$ref: "#/components/schemas/KeyRate"}
+        key_rate_window_ms: {$ref: "#/components/schemas/KeyRateWindowMs"}
+        key_rate_burst: {$ref: "#/components/schemas/KeyRateBurst"}
+        key_in_flight_max: {$ref: "#/components/schemas/KeyInFlightMax"}
+        key_turns: {$ref: "#/components/schemas/KeyTurns"}
+    PaceSet:
+      type: object
+      required: [success, queue]
+      properties:
+        success: {$ref: "#/components/schemas/Success"}
+        queue: {type: string}
+        rate: {$ref: "#/components/schemas/Rate"}
+        rate_window_ms: {$ref: "#/components/schemas/RateWindowMs"}
+        rate_burst: {$ref: "#/components/schemas/RateBurst"}
+        key_rate: {$ref: "#/components/schemas/KeyRate"}
+        key_rate_window_ms: {$ref: "#/components/schemas/KeyRateWindowMs"}
+        key_rate_burst: {$ref: "#/components/schemas/KeyRateBurst"}
+        key_in_flight_max: {$ref: "#/components/schemas/KeyInFlightMax"}
+        key_turns: {$ref: "#/components/schemas/KeyTurns"}
+    QueueControlled:
+      type: object
+      required: [success, queue]
+      properties:
+        success: {$ref: "#/components/schemas/Success"}
+        queue: {type: string}
+        returned: {type: boolean, description: "after a hold with a receipt: false if the receipt was not the latest"}
+    Cancelled:
+      type: object
+      required: [success, queue, cancelled]
+      properties:
+        success: {$ref: "#/components/schemas/Success"}
+        queue: {type: string}
+        cancelled: {type: boolean}
+        reason: {type: string, enum: [in_flight, not_found], description: why it was not cancelled}
+    ScheduleDefinition:
+      type: object
+      required: [message]
+      properties:
+        cron: {type: string, maxLength: 256, description: "five fields, or six with the seconds first"}
+        zone: {type: string, description: "the time zone of cron, such as Europe/Berlin; UTC by default"}
+        every_ms: {type: integer, format: int64, minimum: 1000, maximum: 31622400000, description: "the times are the multiples of this since 1970"}
+        queue: {$ref: "#/components/schemas/Name"}
+        topic: {$ref: "#/components/schemas/Name"}
+        message: {$ref: "#/components/schemas/Payload"}
+        key: {$ref: "#/components/schemas/Name"}
+        priority: {$ref: "#/components/schemas/Priority"}
+        ttl_ms: {type: integer, format: int64, minimum: 0, description: the time to live of each message}
+        properties: {$ref: "#/components/schemas/Properties"}
+        missed: {type: string, enum: [once, all, skip], default: once, description: "whether times that were missed in a row give one message, one each, or none"}
+        missed_after_ms: {type: integer, format: int64, minimum: 1000, default: 60000, description: by how much a time must be late to count as missed}
+        skip_while_open: {type: boolean, default: false, description: whether a time is skipped while the latest message is still in its queue}
+        paused: {type: boolean, description: "missing to leave the schedule paused or running, as it is"}
+    Schedule:
+      type: object
+      description: "all that was declared, under the same names, and the state. Times are in milliseconds since 1970"
+      required: [schedule, missed, missed_after_ms, skip_while_open, paused, sent, late_ms]
+      properties:
+        success: {$ref: "#/components/schemas/Success"}
+        schedule: {type: string}
+        cron: {type: string}
+        zone: {type: string}
+        every_ms: {type: integer, format: int64}
+        queue: {$ref: "#/components/schemas/Name"}
+        topic: {$ref: "#/components/schemas/Name"}
+        message: {$ref: "#/components/schemas/Payload"}
+        key: {$ref: "#/components/schemas/Name"}
+        priority: {$ref: "#/components/schemas/Priority"}
+        ttl_ms: {type: integer, format: int64}
+        properties: {$ref: "#/components/schemas/Properties"}
+        missed: {type: string, enum: [once, all, skip]}
+        missed_after_ms: {type: integer, format: int64}
+        skip_while_open: {type: boolean}
+        paused: {type: boolean}
+        next_at: {type: integer, format: int64, description: missing while it is paused}
+        last_at: {type: integer, format: int64, description: the time of the latest message}
+        last_message_id: {type: string}
+        skipped_at: {type: integer, format: int64, description: "the latest time that gave no message, or the first of several in a row"}
+        sent: {type: integer, format: int64, description: the number of its messages}
+        late_ms: {type: integer, format: int64, description: for how long the next time has been due}
+        error: {type: string, description: "why the message of that time was refused; the nodes keep trying"}
+    ScheduleChanged:
+      type: object
+      required: [success, schedule]
+      properties:
+        success: {$ref: "#/components/schemas/Success"}
+        schedule: {type: string}
+        removed: {type: boolean}
+        message_id: {type: string}
+    Schedules:
+      type: object
+      required: [success, schedules]
+      properties:
+        success: {$ref: "#/components/schemas/Success"}
+        schedules: {type: array, items: {$ref: "#/components/schemas/Schedule"}}
     TransactedWork:
       type: object
       properties:
@@ -2878,6 +3296,7 @@ components:
               traceparent: {$ref: "#/components/schemas/Traceparent"}
               tracestate: {$ref: "#/components/schemas/Tracestate"}
               properties: {$ref: "#/components/schemas/Properties"}
+              name: {type: string, description: the name that its producer gave it}
               priority: {$ref: "#/components/schemas/Priority"}
               expires_at: {$ref: "#/components/schemas/ExpiresAt"}
     Queues:

@@ -2,7 +2,7 @@
 
 import { call, segment } from './api.js';
 import { attempt } from './journal.js';
-import { duration, el, number } from './text.js';
+import { duration, el, number, time } from './text.js';
 
 const FACTS = [
   ['partitions', 'Partitions', number],
@@ -15,6 +15,10 @@ const FACTS = [
   ['dedup_window_ms', 'Duplicates are dropped for', time],
   ['retention_ms', 'Retention', (millis) => (millis === 0 ? 'forever' : time(millis))],
   ['dead_letter_queue', 'Dead letters move to', String],
+  ['rate', 'Rate', (messages, all) => rate(messages, all.rate_window_ms, all.rate_burst)],
+  ['key_rate', 'Rate of a key', (messages, all) => rate(messages, all.key_rate_window_ms, all.key_rate_burst)],
+  ['key_in_flight_max', 'In flight of a key at most', number],
+  ['key_turns', 'Keys take turns', (does) => (does ? 'yes' : 'no')],
 ];
 const PROTOCOLS = { poll: 'polls', subscribe: 'subscribes', sqs: 'polls by SQS' };
 
@@ -62,14 +66,13 @@ function fill(list, path, itemsOf) {
   });
 }
 
-/** A time that was set, without rounding. */
-function time(millis) {
-  return millis % 1_000 === 0 && (millis < 3_600_000 || millis % 3_600_000 === 0) ? duration(millis) : `${number(millis)} ms`;
+function rate(messages, windowMillis, burst) {
+  return `${number(messages)} in ${time(windowMillis)}, ${number(burst)} at once`;
 }
 
 function facts(answer) {
   return FACTS.filter(([name]) => answer[name] !== undefined).map(([name, label, format]) =>
-    el('div', {}, el('dt', {}, label), el('dd', { 'data-fact': name }, format(answer[name]))));
+    el('div', {}, el('dt', {}, label), el('dd', { 'data-fact': name }, format(answer[name], answer))));
 }
 
 function consumerItems(answer) {

@@ -1,5 +1,6 @@
 /** Connects the parts of the page to the status of the node. */
 
+import './schedules.js';
 import './topics.js';
 import { addressOf, showNodes } from './nodes.js';
 import { clock, el, write } from './text.js';

@@ -39,8 +39,14 @@ export function showQueueSums(queues) {
 
 /** Why messages stay in a queue, or nothing while they move on. The manual has a row for each of these. */
 function trouble(queue) {
+  if (queue.paused || queue.held_ms > 0) {
+    return queue.paused ? 'paused' : `held for ${duration(queue.held_ms)}`;
+  }
   if (queue.dead > 0 && queue.delivered_per_second > 0 && queue.acknowledged_per_second === 0) {
     return 'consumers fail: read the dead letters';
+  }
+  if (queue.throttled_keys > 0) {
+    return `${count(queue.throttled_keys, 'key waits', 'keys wait')} for a rate or a hold`;
   }
   if (queue.depth > 0 && queue.oldest_age_ms > LONG_MILLIS && queue.delivered_per_second === 0) {
     return queue.in_flight > 0 ? 'consumers hold messages and ask for no more' : 'nobody consumes';
@@ -72,6 +78,7 @@ function createRow({ queue }) {
   const figure = (label, name) => cell(label, { className: `figure ${name}` });
   const head = rowHead(queue);
   head.append(el('small', { className: 'why' }));
+  const toggle = action('', '', () => stopOrResume(queue, toggle.dataset.verb), 'toggle');
   return row(
     head,
     figure('Depth', 'depth'),
@@ -85,6 +92,7 @@ function createRow({ queue }) {
       action('Details', `Details of ${queue}`, () => openDetails(queue, refresh)),
       action('Peek', `Peek into ${queue}`, () => openMessages(queue)),
       action('Dead letters', `Dead letters of ${queue}`, () => openDead(queue, refresh)),
+      toggle,
       action('Purge…', `Purge ${queue}`, () => purge(queue), 'danger')));
 }
 
@@ -100,6 +108,22 @@ function updateRow(tr, queue) {
   put('in', number(queue.produced_per_second));
   put('out', number(queue.delivered_per_second));
   tr.querySelector('.dead').classList.toggle('alarming', queue.dead > 0);
+  const toggle = tr.querySelector('.toggle');
+  const verb = queue.paused || queue.held_ms > 0 ? 'Resume' : 'Pause';
+  write(toggle, verb === 'Pause' ? 'Pause…' : verb);
+  toggle.dataset.verb = verb;
+  toggle.setAttribute('aria-label', `${verb} ${queue.queue}`);
+}
+
+async function stopOrResume(queue, verb) {
+  const text = 'No consumer gets a message until the queue is resumed. Producers go on.';
+  if (verb === 'Resume' || await confirm({ title: `Pause ${queue}?`, text, verb })) {
+    await attempt(`${verb} of ${queue}`, async () => {
+      await call('POST', `/queue/${verb.toLowerCase()}/${segment(queue)}`, {});
+      return `Queue ${queue} ${verb.toLowerCase()}d`;
+    });
+    refresh();
+  }
 }
 
 async function purge(queue) {

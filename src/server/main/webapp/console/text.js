@@ -46,6 +46,11 @@ function units(millis) {
   return minutes > 0 ? `${minutes} min ${seconds % 60} s` : `${seconds} s`;
 }
 
+/** A time that was set, without rounding. */
+export function time(millis) {
+  return millis % 1_000 === 0 && (millis < 3_600_000 || millis % 3_600_000 === 0) ? duration(millis) : `${number(millis)} ms`;
+}
+
 export function count(amount, one, many) {
   return `${number(amount)} ${amount === 1 ? one : many}`;
 }

@@ -292,6 +292,47 @@ final class ConsoleIT {
     api.send("DELETE", here, "/topic/" + topic, "application/json", "").ok();
   }
 
+  @Test
+  void queue_showsItsRate_andIsPausedAndResumed() {
+    String queue = fresh("paced");
+    api.post(here, "/queue/pace/" + queue, "{\"rate\":5,\"rate_window_ms\":60000}").ok();
+    search(queue);
+    String row = "#queues [data-key='" + queue + "'] ";
+
+    browser.await(row + ".toggle", "Pause").click();
+    browser.await("#confirm-yes", "Pause").click();
+    browser.await(row + ".why", "paused");
+    browser.await(row + ".toggle", "Resume").click();
+    browser.await(row + ".toggle", "Pause");
+    assertThat(api.get(here, "/queue/stats/" + queue).json()).doesNotContainKey("paused");
+
+    browser.await(row + "button", "Details").click();
+    browser.await("[data-fact=rate]", "1 at once");
+    browserLoggedNoErrors();
+  }
+
+  @Test
+  void schedule_isShown_paused_run_andDeleted() {
+    String name = fresh("nightly");
+    String definition = "{\"cron\":\"30 2 1 1 *\",\"queue\":\"" + name + "\",\"message\":1}";
+    api.send("PUT", here, "/schedule/" + name, "application/json", definition).ok();
+    String row = "#schedules [data-key='" + name + "'] ";
+
+    browser.await(row + ".when", "30 2 1 1 * (UTC)");
+    browser.picture("schedules");
+    browser.await(row + ".toggle", "Pause").click();
+    browser.await(row + ".next", "paused");
+    browser.await(row + "button", "Run now").click();
+    browser.await("#confirm-yes", "Run").click();
+    browser.await(row + ".sent", "1");
+    browser.await(row + "button", "Delete").click();
+    browser.await("#confirm-yes", "Delete").click();
+    browser.await("#journal", "Schedule " + name + " deleted");
+
+    api.get(here, "/schedule/" + name).problem(404);
+    browserLoggedNoErrors();
+  }
+
   private void search(String text) {
     browser.one("#queue-search").sendKeys(text);
   }

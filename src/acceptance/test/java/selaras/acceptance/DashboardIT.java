@@ -116,6 +116,8 @@ final class DashboardIT {
     }
     String queue = "seen-" + node;
     api.send("PUT", node, "/topic/seen/subscriptions/" + queue, "application/json", "{}");
+    String schedule = "{\"cron\":\"@yearly\",\"queue\":\"seen-1\",\"message\":1}";
+    api.send("PUT", node, "/schedule/seen", "application/json", schedule);
     post(api, node, "/queue/produce/" + queue, "{'message':1}");
     api.get(node, "/queue/consume/" + queue + "?ack=auto");
     post(api, node, "/cache", "{'key':'seen-%d','value':1}", node % 3);

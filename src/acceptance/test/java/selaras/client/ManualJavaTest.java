@@ -34,6 +34,7 @@ final class ManualJavaTest {
       """
       import static selaras.client.LockSpec.exclusive;
       import java.time.Duration;
+      import java.time.ZoneId;
       import java.util.List;
       import java.util.Map;
       import java.util.Optional;
@@ -41,6 +42,8 @@ final class ManualJavaTest {
       import java.util.logging.Logger;
       import selaras.client.*;
       import selaras.client.exceptions.*;
+      import selaras.client.queue.*;
+      import selaras.client.schedule.*;
       import selaras.client.value.*;
       import selaras.localnode.LocalNode;
 
@@ -82,6 +85,7 @@ final class ManualJavaTest {
   @CsvSource({
     "../README.md, 17",
     "java.md, 17",
+    "pace.md, 17",
     "spring.md, 17",
     "jms.md, 17",
     "jakarta-ee.md, 21",

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import selaras.connector.Overseer.Report;
 import selaras.connector.desk.Edges;
 import selaras.connector.desk.Mapped;
+import selaras.connector.desk.Timed;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
 import selaras.testing.Ports;
@@ -65,7 +66,7 @@ class MessageDrivenBeanIT {
             "target/selaras.rar",
             BeanServer.pack("desk.war", DeskApplication.classes()),
             BeanServer.pack("edges.war", Edges.class, Edges.Ending.class, Edges.Apart.class),
-            BeanServer.pack("old.war", Mapped.class));
+            BeanServer.pack("old.war", Mapped.class, Timed.class));
   }
 
   @BeforeEach
@@ -124,6 +125,17 @@ class MessageDrivenBeanIT {
         "the message is sent on",
         BOUND,
         () -> Questions.take(cluster.api(), "desk-mapped").equals(List.of("hello")));
+  }
+
+  @Test
+  void bean_withAPaceAndASchedule_hasDeclaredThem() {
+    assertThat(cluster.api().get(1, "/queue/timed").ok().number("rate")).isEqualTo(7);
+    cluster.api().post(1, "/schedule/run/timed", "").ok();
+
+    Eventually.holds(
+        "the message is sent on",
+        BOUND,
+        () -> Questions.take(cluster.api(), "desk-timed").equals(List.of("tick")));
   }
 
   @Test

@@ -21,6 +21,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import selaras.client.Selaras;
 import selaras.client.SendOptions;
+import selaras.testing.Answer;
 import selaras.testing.TestCluster;
 
 /**
@@ -63,6 +64,7 @@ final class SpringApplicationIT {
     }
 
     @QueueWorker(queue = "orders")
+    @ScheduledMessage(name = "stocktaking", cron = "0 0 29 2 *", zone = "Asia/Jakarta")
     void pack(Order order) {
       System.out.println("packed " + order);
       Thread.ofPlatform().start(context::close);
@@ -89,6 +91,8 @@ final class SpringApplicationIT {
     }
     assertThat(text(said)).contains("packed Order[id=o-1, books=3]");
     assertThat(program.exitValue()).as(text(said)).isZero();
+    Answer schedule = TestCluster.shared().api().get(1, "/schedule/stocktaking").ok();
+    assertThat(schedule.text()).contains("\"zone\":\"Asia/Jakarta\",\"queue\":\"orders\"");
   }
 
   private static String text(Path file) throws IOException {

@@ -185,6 +185,8 @@ final class OpenApiIT {
     // fails for a moment after the queue was deleted, but then no example needs the queue
     api.send("PUT", 1, "/queue/invoices", "application/json", "{}");
     api.send("PUT", 1, "/topic/orders", "application/json", "{}").ok();
+    String schedule = "{\"cron\":\"@yearly\",\"queue\":\"reports\",\"message\":1}";
+    api.send("PUT", 1, "/schedule/nightly", "application/json", schedule).ok();
     String webhook = "{\"url\":\"https://hooks.example.com/\"}";
     api.send("PUT", 1, "/queue/bills/webhook", "application/json", webhook).ok();
     String transaction = "{\"messages\":[{\"queue\":\"transfers\",\"message\":1}]}";

@@ -6,6 +6,8 @@ import com.google.gson.JsonPrimitive;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import selaras.client.exceptions.RefusedException;
@@ -13,15 +15,17 @@ import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.messaging.BrowsedMessage;
 import selaras.client.messaging.MessageBrowser;
+import selaras.client.queue.Cancellation;
 import selaras.client.queue.FailedMessage;
+import selaras.client.queue.QueuePace;
 import selaras.client.queue.QueueSettings;
 import selaras.client.queue.QueueStatistics;
 import selaras.client.queue.ReceivedMessage;
 
 /**
- * The operation of a queue: its settings, its statistics and its dead letters. If the nodes require
- * a token, {@link #define} and {@link #redrive} need one of the role operator. Safe for use by many
- * threads.
+ * The operation of a queue: its settings, its pace, its statistics and its dead letters. If the
+ * nodes require a token, {@link #define}, {@link #setPace}, {@link #pause}, {@link #resume} and
+ * {@link #redrive} need one of the role operator. Safe for use by many threads.
  */
 public final class ManagedQueue {
   private static final int PAGE = 100;
@@ -45,9 +49,74 @@ public final class ManagedQueue {
    *     order
    */
   public void define(QueueSettings settings) {
+    parts.calls().call(ApiCall.put("/queue/" + name, body(settings.members())).withRequestId());
+  }
+
+  /**
+   * Replaces the rates of the queue and the limits of its keys, and leaves its other settings. The
+   * queue is created if it does not exist.
+   *
+   * @throws RefusedException if a limit is invalid
+   */
+  public void setPace(QueuePace pace) {
+    post("pace", pace.members());
+  }
+
+  /** Stops the deliveries to all consumers until {@link #resume}. Producers go on. */
+  public void pause() {
+    post("pause", Map.of());
+  }
+
+  /** Ends the pause and the hold of the queue. */
+  public void resume() {
+    post("resume", Map.of());
+  }
+
+  /** Ends the hold of one key. */
+  public void resumeKey(String key) {
+    String path = "/queue/resume/" + name + "?key=" + ClientParts.segment("key", key);
+    parts.calls().call(ApiCall.post(path, new JsonObject()));
+  }
+
+  /**
+   * Stops the deliveries to all consumers for a time. A longer hold stays as it is. A handler
+   * throws a {@link selaras.client.queue.HoldException} instead, which also returns its message.
+   */
+  public void hold(Duration time) {
+    post("hold", Map.of("hold_ms", time.toMillis()));
+  }
+
+  /** Does the same for the messages of one key. */
+  public void holdKey(String key, Duration time) {
+    post("hold", Map.of("hold_ms", time.toMillis(), "key", key));
+  }
+
+  /** Removes a message, unless a consumer is handling it. */
+  public Cancellation cancel(String id) {
+    return cancel("message_id", id);
+  }
+
+  private Cancellation cancel(String member, String value) {
+    ApiCall call = ApiCall.post("/queue/cancel/" + name, body(Map.of(member, value)));
+    Answer answer = parts.calls().call(call.withRequestId());
+    return answer.body().get("cancelled").getAsBoolean()
+        ? Cancellation.CANCELLED
+        : Cancellation.valueOf(answer.string("reason").toUpperCase(Locale.ROOT));
+  }
+
+  /** Does the same with the latest message that has this {@linkplain SendOptions#withName name}. */
+  public Cancellation cancelNamed(String messageName) {
+    return cancel("name", messageName);
+  }
+
+  private void post(String verb, Map<String, Object> members) {
+    parts.calls().call(ApiCall.post("/queue/" + verb + "/" + name, body(members)));
+  }
+
+  private static JsonObject body(Map<String, Object> members) {
     JsonObject body = new JsonObject();
-    settings.members().forEach((member, value) -> body.add(member, json(value)));
-    parts.calls().call(ApiCall.put("/queue/" + name, body).withRequestId());
+    members.forEach((member, value) -> body.add(member, json(value)));
+    return body;
   }
 
   private static JsonPrimitive json(Object value) {
@@ -72,7 +141,9 @@ public final class ManagedQueue {
         all.number("produced"),
         all.number("delivered"),
         all.number("acknowledged"),
-        all.body().has("expired") ? all.number("expired") : 0);
+        all.body().has("expired") ? all.number("expired") : 0,
+        all.body().has("cancelled") ? all.number("cancelled") : 0,
+        all.body().has("paused") && all.body().get("paused").getAsBoolean());
   }
 
   /**

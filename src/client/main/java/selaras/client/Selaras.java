@@ -27,6 +27,7 @@ import selaras.client.http.Transport;
 import selaras.client.lease.SleepAwareClock;
 import selaras.client.messaging.Messaging;
 import selaras.client.queue.ReceivedMessage;
+import selaras.client.schedule.ManagedSchedules;
 import selaras.client.temporary.NamedSubscription;
 import selaras.client.temporary.Temporary;
 import selaras.client.temporary.TemporaryLeases;
@@ -550,6 +551,11 @@ public final class Selaras implements AutoCloseable {
   /** Returns the operation of a queue: its settings, its statistics and its dead letters. */
   public ManagedQueue queue(String name) {
     return new ManagedQueue(parts, name);
+  }
+
+  /** Returns the schedules of the cluster, to declare, read or change them. */
+  public ManagedSchedules schedules() {
+    return new ManagedSchedules(parts.calls()::call, parts::json);
   }
 
   /**

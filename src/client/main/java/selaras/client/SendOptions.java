@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import selaras.client.lease.LockFence;
 import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.TypedProperties;
@@ -21,6 +22,7 @@ import selaras.client.messaging.TypedProperties;
  * @param priority from 0 to 9; a message overtakes all waiting ones with a lower priority
  * @param timeToLive the time after which the message is no longer delivered; zero for no limit
  * @param fence the lock whose holder sends the message
+ * @param name a later message with this name replaces this one while it waits
  */
 public record SendOptions(
     Optional<String> key,
@@ -30,7 +32,8 @@ public record SendOptions(
     Map<String, Object> properties,
     int priority,
     Duration timeToLive,
-    Optional<LockFence> fence) {
+    Optional<LockFence> fence,
+    Optional<String> name) {
   private static final SendOptions DEFAULTS =
       new SendOptions(Optional.empty(), Duration.ZERO, Optional.empty());
 
@@ -39,6 +42,19 @@ public record SendOptions(
     trace = Map.copyOf(trace);
     properties = TypedProperties.copyOf(properties);
     MessageOptions.check(priority, timeToLive);
+  }
+
+  /** Creates options without a name. */
+  public SendOptions(
+      Optional<String> key,
+      Duration delay,
+      Optional<String> dedupId,
+      Map<String, String> trace,
+      Map<String, Object> properties,
+      int priority,
+      Duration timeToLive,
+      Optional<LockFence> fence) {
+    this(key, delay, dedupId, trace, properties, priority, timeToLive, fence, Optional.empty());
   }
 
   /** Creates options with the default priority and without a time to live. */
@@ -78,12 +94,13 @@ public record SendOptions(
   /** Returns a copy with a key. */
   public SendOptions withKey(String key) {
     return new SendOptions(
-        Optional.of(key), delay, dedupId, trace, properties, priority, timeToLive, fence);
+        Optional.of(key), delay, dedupId, trace, properties, priority, timeToLive, fence, name);
   }
 
   /** Returns a copy with a delay. */
   public SendOptions withDelay(Duration delay) {
-    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive, fence);
+    return new SendOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, fence, name);
   }
 
   /**
@@ -92,7 +109,7 @@ public record SendOptions(
    */
   public SendOptions withDedupId(String dedupId) {
     return new SendOptions(
-        key, delay, Optional.of(dedupId), trace, properties, priority, timeToLive, fence);
+        key, delay, Optional.of(dedupId), trace, properties, priority, timeToLive, fence, name);
   }
 
   /**
@@ -100,7 +117,8 @@ public record SendOptions(
    * the message gets the context of the sending thread.
    */
   public SendOptions withTrace(Map<String, String> trace) {
-    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive, fence);
+    return new SendOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, fence, name);
   }
 
   /**
@@ -123,7 +141,8 @@ public record SendOptions(
         TypedProperties.merged(properties, more),
         priority,
         timeToLive,
-        fence);
+        fence,
+        name);
   }
 
   /**
@@ -132,7 +151,8 @@ public record SendOptions(
    * @throws IllegalArgumentException if it is not from 0 to 9
    */
   public SendOptions withPriority(int priority) {
-    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive, fence);
+    return new SendOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, fence, name);
   }
 
   /**
@@ -142,7 +162,8 @@ public record SendOptions(
    * @throws IllegalArgumentException if it is negative
    */
   public SendOptions withTimeToLive(Duration timeToLive) {
-    return new SendOptions(key, delay, dedupId, trace, properties, priority, timeToLive, fence);
+    return new SendOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, fence, name);
   }
 
   /**
@@ -151,10 +172,20 @@ public record SendOptions(
    */
   public SendOptions withFence(LockFence fence) {
     return new SendOptions(
-        key, delay, dedupId, trace, properties, priority, timeToLive, Optional.of(fence));
+        key, delay, dedupId, trace, properties, priority, timeToLive, Optional.of(fence), name);
+  }
+
+  /**
+   * Returns a copy with a name. The message replaces an earlier one with this name, unless a
+   * consumer is handling that one, and can be cancelled by it. It cannot have a deduplication id.
+   */
+  public SendOptions withName(String name) {
+    return new SendOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, fence, Optional.of(name));
   }
 
   MessageOptions toMessageOptions() {
-    return new MessageOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
+    return new MessageOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, OptionalLong.empty(), name);
   }
 }

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import selaras.client.Selaras;
 import selaras.client.messaging.MessageSource;
 
 /**
@@ -71,10 +73,9 @@ final class ActiveBean {
     Optional<String> token = properties.tokenOrDefault();
     Optional<Path> authority = properties.authorityOrDefault().map(Path::of);
     var nodes = Property.addresses("nodes", properties.nodesOrDefault());
-    open =
-        feed.open(
-            () -> connections.client(nodes, token, authority),
-            () -> connections.after(Duration.ZERO, () -> reopen(current)));
+    Supplier<Selaras> client = () -> connections.client(nodes, token, authority);
+    open = feed.open(client, () -> connections.after(Duration.ZERO, () -> reopen(current)));
+    BeanDeclarations.of(properties).declare(client, open.queue());
     ActivationSettings settings = ActivationSettings.of(properties, open.queue());
     MessageSource queue = connections.queue(settings, token, authority);
     consumer =
@@ -94,7 +95,7 @@ final class ActiveBean {
       loggedFailure = failure.toString();
       LOG.log(
           Level.WARNING,
-          "{0} has no subscription yet, and keeps trying: {1}",
+          "{0} cannot consume yet, and keeps trying: {1}",
           factory.getActivationName(),
           failure.getMessage());
     }

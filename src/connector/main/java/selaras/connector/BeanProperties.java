@@ -29,6 +29,13 @@ public abstract class BeanProperties implements ActivationSpec, Serializable {
   private String pollWait = "2000";
   private String requestTimeout = "3000";
   private String stopTimeout = "10000";
+  private String pace;
+  private String schedule;
+  private String scheduleName;
+  private String scheduleZone = "UTC";
+  private String scheduleMessage = "{}";
+  private String scheduleMissed = "once";
+  private String scheduleSkipWhileOpen = "false";
 
   protected BeanProperties() {}
 
@@ -48,6 +55,7 @@ public abstract class BeanProperties implements ActivationSpec, Serializable {
   @Override
   public void validate() throws InvalidPropertyException {
     ActivationSettings.of(this, "");
+    BeanDeclarations.of(this);
     if (tokenOrDefault().isPresent()) {
       Property.text("token", tokenOrDefault().get());
     }
@@ -213,5 +221,68 @@ public abstract class BeanProperties implements ActivationSpec, Serializable {
   /** Sets how long a deactivation waits for running beans, in milliseconds; 0 to 10 minutes. */
   public void setStopTimeout(String value) {
     stopTimeout = value;
+  }
+
+  public String getPace() {
+    return pace;
+  }
+
+  /** Sets the pace of the queue, such as {@code rate=100/s, keyRate=5/min}. */
+  public void setPace(String value) {
+    pace = value;
+  }
+
+  public String getSchedule() {
+    return schedule;
+  }
+
+  /** Sets the cron expression of a schedule that sends to the queue. */
+  public void setSchedule(String value) {
+    schedule = value;
+  }
+
+  public String getScheduleName() {
+    return scheduleName;
+  }
+
+  /** Sets the name of the schedule; that of the queue by default. */
+  public void setScheduleName(String value) {
+    scheduleName = value;
+  }
+
+  public String getScheduleZone() {
+    return scheduleZone;
+  }
+
+  /** Sets the time zone of the schedule. */
+  public void setScheduleZone(String value) {
+    scheduleZone = value;
+  }
+
+  public String getScheduleMessage() {
+    return scheduleMessage;
+  }
+
+  /** Sets the content of each message of the schedule, as JSON. */
+  public void setScheduleMessage(String value) {
+    scheduleMessage = value;
+  }
+
+  public String getScheduleMissed() {
+    return scheduleMissed;
+  }
+
+  /** Sets what missed times give: {@code once}, {@code all} or {@code skip}. */
+  public void setScheduleMissed(String value) {
+    scheduleMissed = value;
+  }
+
+  public String getScheduleSkipWhileOpen() {
+    return scheduleSkipWhileOpen;
+  }
+
+  /** Sets whether a time is skipped while the latest message is still in the queue. */
+  public void setScheduleSkipWhileOpen(String value) {
+    scheduleSkipWhileOpen = value;
   }
 }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.TypedProperties;
 
@@ -20,6 +21,7 @@ import selaras.client.messaging.TypedProperties;
  * @param properties the typed properties, which filters of topics read and the consumer gets
  * @param priority from 0 to 9; a message overtakes all waiting ones with a lower priority
  * @param timeToLive the time after which the message is no longer delivered; zero for no limit
+ * @param name a later message with this name replaces this one while it waits
  */
 public record DeliveryOptions(
     Optional<String> key,
@@ -28,7 +30,8 @@ public record DeliveryOptions(
     Map<String, String> trace,
     Map<String, Object> properties,
     int priority,
-    Duration timeToLive) {
+    Duration timeToLive,
+    Optional<String> name) {
   private static final DeliveryOptions DEFAULTS =
       new DeliveryOptions(Optional.empty(), Duration.ZERO, Optional.empty());
 
@@ -42,6 +45,18 @@ public record DeliveryOptions(
     if (delay.isNegative()) {
       throw new IllegalArgumentException("delay: " + delay + "; must not be negative");
     }
+  }
+
+  /** Creates options without a name. */
+  public DeliveryOptions(
+      Optional<String> key,
+      Duration delay,
+      Optional<String> dedupId,
+      Map<String, String> trace,
+      Map<String, Object> properties,
+      int priority,
+      Duration timeToLive) {
+    this(key, delay, dedupId, trace, properties, priority, timeToLive, Optional.empty());
   }
 
   /** Creates options without properties and a time to live, and with the default priority. */
@@ -63,18 +78,18 @@ public record DeliveryOptions(
   /** Returns a copy with a key. */
   public DeliveryOptions withKey(String key) {
     return new DeliveryOptions(
-        Optional.of(key), delay, dedupId, trace, properties, priority, timeToLive);
+        Optional.of(key), delay, dedupId, trace, properties, priority, timeToLive, name);
   }
 
   /** Returns a copy with a delay. */
   public DeliveryOptions withDelay(Duration delay) {
-    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
+    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive, name);
   }
 
   /** Returns a copy with a deduplication id. */
   public DeliveryOptions withDedupId(String dedupId) {
     return new DeliveryOptions(
-        key, delay, Optional.of(dedupId), trace, properties, priority, timeToLive);
+        key, delay, Optional.of(dedupId), trace, properties, priority, timeToLive, name);
   }
 
   /**
@@ -82,7 +97,7 @@ public record DeliveryOptions(
    * the message gets the context of the sending thread.
    */
   public DeliveryOptions withTrace(Map<String, String> trace) {
-    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
+    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive, name);
   }
 
   /**
@@ -98,7 +113,14 @@ public record DeliveryOptions(
   /** Returns a copy with more properties; see {@link #withProperty}. */
   public DeliveryOptions withProperties(Map<String, ?> more) {
     return new DeliveryOptions(
-        key, delay, dedupId, trace, TypedProperties.merged(properties, more), priority, timeToLive);
+        key,
+        delay,
+        dedupId,
+        trace,
+        TypedProperties.merged(properties, more),
+        priority,
+        timeToLive,
+        name);
   }
 
   /**
@@ -107,7 +129,7 @@ public record DeliveryOptions(
    * @throws IllegalArgumentException if it is not from 0 to 9
    */
   public DeliveryOptions withPriority(int priority) {
-    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
+    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive, name);
   }
 
   /**
@@ -117,10 +139,20 @@ public record DeliveryOptions(
    * @throws IllegalArgumentException if it is negative
    */
   public DeliveryOptions withTimeToLive(Duration timeToLive) {
-    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
+    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive, name);
+  }
+
+  /**
+   * Returns a copy with a name. The message replaces an earlier one with this name, unless a
+   * consumer is handling that one, and can be cancelled by it. It cannot have a deduplication id.
+   */
+  public DeliveryOptions withName(String name) {
+    return new DeliveryOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, Optional.of(name));
   }
 
   MessageOptions toMessageOptions() {
-    return new MessageOptions(key, delay, dedupId, trace, properties, priority, timeToLive);
+    return new MessageOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, OptionalLong.empty(), name);
   }
 }

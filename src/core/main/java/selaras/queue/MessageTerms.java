@@ -1,19 +1,31 @@
 package selaras.queue;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
- * The priority of a message, and how long it lives. The store turns a time to live into the time of
- * the expiry, which the message then keeps wherever it moves.
+ * The priority of a message, how long it lives, and its name. The store turns a time to live into
+ * the time of the expiry, which the message then keeps wherever it moves.
  *
  * @param priority from 0 to 9; a message is delivered before all ready ones with a lower priority
  * @param timeToLive of a message that has not been stored yet; zero for no limit
  * @param expiresMillis when a stored message expires, in milliseconds since 1970 by the clock of
  *     the store; zero for never
+ * @param name a later message with this name replaces this one, unless this one is leased
  */
-public record MessageTerms(int priority, Duration timeToLive, long expiresMillis) {
+public record MessageTerms(
+    int priority, Duration timeToLive, long expiresMillis, Optional<String> name) {
   public static final int MAX_PRIORITY = 9;
   public static final MessageTerms DEFAULT = of(4, Duration.ZERO);
+
+  /** Creates the terms of a message without a name. */
+  public MessageTerms(int priority, Duration timeToLive, long expiresMillis) {
+    this(priority, timeToLive, expiresMillis, Optional.empty());
+  }
+
+  public MessageTerms named(Optional<String> other) {
+    return new MessageTerms(priority, timeToLive, expiresMillis, other);
+  }
 
   /** Returns the terms of a new message. */
   public static MessageTerms of(int priority, Duration timeToLive) {

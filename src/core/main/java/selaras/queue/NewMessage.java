@@ -76,7 +76,9 @@ public record NewMessage(
     return MessageSize.fits(body, properties, limit);
   }
 
-  /** Creates a message that moves from another queue. */
+  /**
+   * Creates a message that moves from another queue. It gives up its name, and so replaces none.
+   */
   public static NewMessage moved(Message message, Partition from) {
     return new NewMessage(
         message.body(),
@@ -87,14 +89,17 @@ public record NewMessage(
         false,
         message.trace(),
         message.properties(),
-        message.terms());
+        message.terms().named(Optional.empty()));
   }
 
   /**
-   * Returns the text that selects the partition: the key, else the deduplication id, else the
-   * origin, else the given text.
+   * Returns the text that selects the partition: the key, else the name, else the deduplication id,
+   * else the origin, else the given text.
    */
   public String routingKey(String otherwise) {
-    return key.or(() -> dedupId).or(() -> origin.map(MessageOrigin::toString)).orElse(otherwise);
+    return key.or(terms::name)
+        .or(() -> dedupId)
+        .or(() -> origin.map(MessageOrigin::toString))
+        .orElse(otherwise);
   }
 }

@@ -19,6 +19,7 @@ package selaras.queue;
  * @param dropped messages ever removed to make room for the copies of a topic
  * @param producedPerSecond messages produced per second; like the next two rates, zero until the
  *     totals have been sampled once
+ * @param pacing what holds deliveries back
  */
 public record QueueStats(
     long depth,
@@ -34,9 +35,29 @@ public record QueueStats(
     long dropped,
     double producedPerSecond,
     double deliveredPerSecond,
-    double acknowledgedPerSecond) {
+    double acknowledgedPerSecond,
+    Pacing pacing) {
+  /**
+   * @param isPaused whether an operator has stopped the deliveries
+   * @param heldMs for how long a hold still stops them
+   * @param throttledKeys the keys whose ready messages wait for their rate or the end of a hold
+   * @param cancelled messages ever cancelled or replaced
+   */
+  public record Pacing(boolean isPaused, long heldMs, long throttledKeys, long cancelled) {
+    public static final Pacing NONE = new Pacing(false, 0, 0, 0);
+
+    Pacing plus(Pacing other) {
+      return new Pacing(
+          isPaused || other.isPaused,
+          Math.max(heldMs, other.heldMs),
+          throttledKeys + other.throttledKeys,
+          cancelled + other.cancelled);
+    }
+  }
+
   /** The statistics of a queue that was never used. */
-  public static final QueueStats NONE = new QueueStats(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+  public static final QueueStats NONE =
+      new QueueStats(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Pacing.NONE);
 
   /**
    * Returns the sum of these statistics and those of another partition. The age is the greater one
@@ -57,6 +78,7 @@ public record QueueStats(
         dropped + other.dropped,
         producedPerSecond + other.producedPerSecond,
         deliveredPerSecond + other.deliveredPerSecond,
-        acknowledgedPerSecond + other.acknowledgedPerSecond);
+        acknowledgedPerSecond + other.acknowledgedPerSecond,
+        pacing.plus(other.pacing));
   }
 }

@@ -1,5 +1,6 @@
 -- Appends new messages to a partition of a queue.
 -- Uses    queue/placing, queue/start-life, queue/room, queue/mean-size
+-- Calls   pace/take-names, pace/sort-in
 
 -- Returns two functions. The first takes the random part of an id, extras or '', a content (message.lua) and the time
 -- in ms when the delay ends. It returns the id of the message, or nil if the partition is full. The second writes all
@@ -9,13 +10,14 @@
 -- expected  how many messages are appended at most
 local function open_partition(limits, expected)
   local stored, by_key = redis.call('HLEN', BODY), limits.by_key
-  local count, size = stored + redis.call('ZCARD', DEAD), redis.call('HGET', COUNTS, 'size')
+  local count = stored + redis.call('ZCARD', DEAD)
+  local size, has_lanes = unpack(redis.call('HMGET', COUNTS, 'size', 'lanes'))
   local room, bytes = room_for(count, size, limits.depth_max, limits.bytes_max), 0
   local usual, is_mixed = count > 0 and tonumber(size or ''), false
   if by_key and stored == 0 then
     redis.call('DEL', TAILS, NEXT) -- these exist only if texts were lost; no message must wait for a lost one
   end
-  local bodies, all_extras, fresh = {}, {}, {}
+  local bodies, all_extras, fresh, names = {}, {}, {}, {}
   local appended, with_extras, ready = 0, 0, 0
   local base, digits -- the sequence before the reserved ones, and their format
 
@@ -31,6 +33,10 @@ local function open_partition(limits, expected)
     local seq, packed = string.format(digits, base + appended), pack_message(random, NOW, content)
     local with_terms = has_terms(extras)
     extras = with_terms and start_life(extras, now) or extras
+    local name = with_terms and name_in(extras)
+    if name then
+      names[#names + 1], names[#names + 2] = seq, name
+    end
     bodies[2 * appended - 1], bodies[2 * appended] = seq, packed
     if extras ~= '' then
       with_extras = with_extras + 1
@@ -68,6 +74,12 @@ local function open_partition(limits, expected)
     if ready > 0 then
       call_with_all('RPUSH', FRESH, fresh)
       announce()
+    end
+    if names[1] then
+      take_names(KEYS, names)
+    end
+    if has_lanes then
+      sort_in(KEYS, {})
     end
   end
 

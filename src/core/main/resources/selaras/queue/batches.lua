@@ -51,10 +51,12 @@ local function split_batches(time)
   end
 end
 
--- Returns the number of messages in batches, after it has split those whose leases have ended; and batch_end.
+-- Returns the number of messages in batches, after it has split those whose leases have ended; and batch_end. It
+-- also notes the fields of COUNTS by which consume.lua knows that a partition is paced.
 local function count_batched(time)
-  local batched, batch_end = unpack(redis.call('HMGET', COUNTS, 'batched', 'batch_end'))
-  batched, batch_end = tonumber(batched or 0), tonumber(batch_end or 0)
+  local counts = redis.call('HMGET', COUNTS, 'batched', 'batch_end', 'stopped', 'lanes')
+  local batched, batch_end = tonumber(counts[1] or 0), tonumber(counts[2] or 0)
+  noted.stopped_until, noted.has_lanes = counts[3], counts[4]
   if batched > 0 and batch_end < time then
     split_batches(time)
     return tonumber(redis.call('HGET', COUNTS, 'batched')), tonumber(redis.call('HGET', COUNTS, 'batch_end'))

@@ -1,6 +1,6 @@
 -- Leases the next messages to several calls (prelude.lua), or removes them at once.
 -- Uses    queue/recall, queue/take-batch, queue/deliver
--- Calls   queue/give-back, queue/turn
+-- Calls   queue/give-back, queue/turn, pace/open-pace
 -- KEYS    of each call: the key of the remembered answer
 -- ARGV    of each call: the token of its deliveries
 -- Returns for each call a list. It begins with 'done', or with one of these outcomes, which are not remembered:
@@ -29,7 +29,8 @@ local answer_ms = ARGV[13] -- how long the answers are remembered
 local is_clients = ARGV[14] == '1' -- whether the client has sent the request id
 local is_waiting = ARGV[15] == '1' -- whether the consumers wait, so that they get no empty answer from memory
 local may_batch = ARGV[16] == '1' -- whether the messages may be leased as a batch
-local TOKENS = 16 -- the number of arguments before the first token
+local pace_settings = ARGV[17] -- see pace/open-pace.lua
+local TOKENS = 17 -- the number of arguments before the first token
 
 local BATCHED_MAX = 20000 -- a script may have to split all batches
 
@@ -74,6 +75,9 @@ if not_its_turn then
   end
   return out
 end
+local pace = (pace_settings ~= '' or noted.stopped_until or noted.has_lanes) and open_pace(KEYS, {pace_settings})
+local allowed = pace and pace.allowed or math.huge
+terms.lanes = pace and pace.lanes
 if noted.has_split then
   batched, batch_end = count_batched(now)
 end
@@ -82,11 +86,12 @@ local may_lease = lease_ms == 0 and math.huge or in_flight_max - redis.call('ZCA
 local lease_end = string.format('%.0f', now + lease_ms)
 local served, delivered = 0, 0
 
-if may_batch and batched < BATCHED_MAX and redis.call('EXISTS', AGAIN, TAILS) == 0 then
-  while open[served + 1] and all_bytes < BYTES_AT_ONCE and may_lease > 0 do
+if may_batch and not terms.lanes and batched < BATCHED_MAX and redis.call('EXISTS', AGAIN, TAILS) == 0 then
+  while open[served + 1] and all_bytes < BYTES_AT_ONCE and may_lease > 0 and delivered < allowed do
     local call = open[served + 1]
     local token = ARGV[TOKENS + call]
-    local seqs, bodies, all_extras, bytes = take_batch(terms, math.min(max, may_lease), token, lease_end)
+    local most = math.min(max, may_lease, allowed - delivered)
+    local seqs, bodies, all_extras, bytes = take_batch(terms, most, token, lease_end)
     if not seqs then
       break
     end
@@ -108,7 +113,7 @@ if open[served + 1] then
     if all_bytes >= BYTES_AT_ONCE then
       out[call] = {'later', 0, 0}
     else
-      local outcome, passed, messages = deliver(ARGV[TOKENS + call])
+      local outcome, passed, messages = deliver(ARGV[TOKENS + call], allowed - delivered)
       out[call] = answer_of(outcome, passed, messages)
       delivered, all_bytes = delivered + #messages, all_bytes + messages.bytes
       if messages[1] or keeps_empty and outcome == 'done' then
@@ -119,6 +124,9 @@ if open[served + 1] then
   finish()
 end
 
+if pace then
+  pace.close(delivered)
+end
 if delivered > 0 then
   redis.call('HINCRBY', COUNTS, 'delivered', delivered)
 end

@@ -2,8 +2,9 @@
 -- Uses    queue/take, queue/groups, queue/meta, queue/discard
 -- Calls   queue/next-of-keys
 
--- Returns two functions. The first takes the token of a call. It returns the outcome (consume.lua), the number of
--- selected messages that are gone, and the messages (recall.lua). The second writes the changes of all calls.
+-- Returns two functions. The first takes the token of a call, and how many deliveries the pace of the queue allows. It
+-- returns the outcome (consume.lua), the number of selected messages that are gone, and the messages (recall.lua). The
+-- second writes the changes of all calls.
 -- terms      see consume.lua
 -- calls      how many calls there are
 -- may_lease  how many more messages may be leased
@@ -25,13 +26,13 @@ local function open_deliveries(terms, calls, may_lease, lease_end)
     return (ready.has_passed_many or ready.has_selected) and 'call again' or 'done'
   end
 
-  local function deliver(token)
+  local function deliver(token, allowed)
     local messages, bytes = {token = token}, 0
     local leader, of_key = nil, 0 -- the message after which the next one with its key is wanted, and their number
     if groups then
       groups.begin_call()
     end
-    while #messages < terms.max and bytes < terms.bytes_max and may_lease > 0 do
+    while #messages < terms.max and #messages < allowed and bytes < terms.bytes_max and may_lease > 0 do
       local it = leader and ready.take_follower(leader)
       if not it then
         of_key, it = 0, (groups or ready).take()
@@ -43,6 +44,10 @@ local function open_deliveries(terms, calls, may_lease, lease_end)
       local _, _, key, text_at = unpack_message(it.packed)
       messages[#messages + 1] = it
       bytes = bytes + #it.packed - text_at + 1 + (it.extras and #it.extras or 0)
+      if terms.lanes then
+        terms.lanes.charge(seq, key, not is_auto)
+        ready.look_again()
+      end
       if is_auto then
         removed[#removed + 1] = seq
         if releases_keys and key ~= '' then
@@ -58,7 +63,7 @@ local function open_deliveries(terms, calls, may_lease, lease_end)
       end
     end
     messages.bytes = bytes
-    return outcome_of(messages), ready.passed, messages
+    return allowed < 1 and 'done' or outcome_of(messages), ready.passed, messages
   end
 
   local function finish()

@@ -1,6 +1,6 @@
 -- Removes what is stored about messages that have left the queue.
 -- Uses    queue/prelude
--- Calls   queue/unweigh
+-- Calls   queue/unweigh, pace/depart
 
 -- Removes all that a message in a batch has.
 local function discard_texts(seqs)
@@ -17,7 +17,11 @@ end
 local function discard(seqs)
   discard_texts(seqs)
   call_with_all('HDEL', META, seqs)
-  if redis.call('EXISTS', DUE, ERRORS) > 0 then
+  local found = redis.call('EXISTS', DUE, ERRORS, NAMED, NAMED, NAMED, LANES, LANES, LANES) -- two answers in one
+  if found >= 3 then
+    depart(KEYS, seqs)
+  end
+  if found % 3 > 0 then
     call_with_all('HDEL', DUE, seqs)
     call_with_all('HDEL', ERRORS, seqs)
     call_with_all('HDEL', EXCUSED, seqs)

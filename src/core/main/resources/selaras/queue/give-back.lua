@@ -3,11 +3,12 @@
 -- ten seconds it also samples the totals, from which stats.lua computes the rates, and removes what belongs to no
 -- message.
 -- Uses    queue/put-back, queue/message, queue/discard
--- Calls   queue/expire
+-- Calls   queue/expire, pace/sort-in
 -- Returns how many messages were moved or removed
 local at_most = ARGV[1] -- how many leased messages to move, how many delayed ones, and how many old ones to remove
 local max_deliveries = ARGV[2] -- the deliveries after which a message becomes a dead letter
-local retention_ms = ARGV[3] -- the time after which a ready message is removed; nil if the queue keeps all messages
+local retention_ms = tonumber(ARGV[3] or '') -- the time after which a ready message is removed; '' or nil for never
+local key_limits = ARGV[4] -- see pace/tend.lua; nil if the caller tends the lanes itself
 local SAMPLE_MS = 10000
 local LEFTOVERS_AT_ONCE = 1000
 local LEFTOVERS_MS = 30 * 86400000 -- in case that a node of an earlier release deletes the queue, but not such a key
@@ -34,7 +35,7 @@ local function remove_leftover_terms()
 end
 
 local has_terms = exists(HAS_TERMS)
-local totals = redis.call('HMGET', COUNTS, 'sequence', 'delivered', 'acknowledged', 'newer')
+local totals = redis.call('HMGET', COUNTS, 'sequence', 'delivered', 'acknowledged', 'newer', 'lanes')
 if totals[1] then
   local newer = totals[4]
   if not newer or now - tonumber(string.match(newer, '^%d+')) >= SAMPLE_MS then
@@ -56,6 +57,9 @@ if has_terms then
   local expired = redis.call('ZRANGEBYSCORE', EXPIRIES, '-inf', NOW, 'LIMIT', '0', at_most)
   expire(KEYS, expired)
   moved = moved + #expired
+end
+if key_limits and (key_limits ~= '' or totals[5]) then
+  moved = moved + sort_in(KEYS, {key_limits})
 end
 if not retention_ms then
   return moved

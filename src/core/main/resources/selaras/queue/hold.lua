@@ -2,6 +2,7 @@
 -- end-hold.lua. A repeated call has no effect. The mark is in META behind the token. It has a capital letter, so no
 -- receipt of a client can contain it. ANSWER exists if the transaction has ended.
 -- Uses    queue/held, queue/clock, queue/report
+-- Calls   pace/refile
 -- Returns 1, or 0 at the first receipt that is not that of the latest delivery
 local mark = ARGV[1] -- the mark of the transaction
 local deadline = tonumber(ARGV[2]) -- the time in ms after which the end of the transaction may be forgotten
@@ -17,8 +18,11 @@ for i = RECEIPTS + 1, #ARGV, 3 do
     end
     meta.token = token .. mark
     write_meta(seq, meta)
-    redis.call('ZREM', AGAIN, seq)
+    local had_ended = redis.call('ZREM', AGAIN, seq) == 1
     redis.call('ZADD', LEASED, now + FOREVER, seq)
+    if had_ended and exists(LANES) then
+      refile(KEYS, {seq})
+    end
     report(seq, token, FOREVER)
   end
 end

@@ -46,8 +46,9 @@ local function places_by_terms(seq, packed, extras, due, by_key)
     redis.call('ZADD', EXPIRIES, expires, seq)
   end
   local before = by_key and waits(seq, packed, due)
-  if before and expires then
+  if before and (expires or name_in(extras)) then
     redis.call('ZADD', FOLLOWS, before, seq)
+    noted[FOLLOWS] = true
   elseif not before and due > now then
     redis.call('ZADD', DELAYED, due, seq)
   elseif not before then

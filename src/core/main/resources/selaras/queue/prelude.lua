@@ -24,7 +24,8 @@
 --              base: the sequence number before the first message, if the queue was deleted before;
 --              purged: the last sequence number when messages and dead letters were purged together;
 --              full: set if a consumer was refused since the maximum number of messages was leased;
---              batched, batch_end: see batches.lua
+--              batched, batch_end: see batches.lua;
+--              stopped: see pace/stopped.lua; lanes: see pace/tend.lua; cancelled: a total
 --  12 answer   string with a time to live: the remembered answer to this request id. If there is none, or if calls
 --              that share a script have their own keys for answers, this is a key that is
 --              never written. It is needed all the same: while Redis Cluster moves the slot, it refuses a script
@@ -50,6 +51,8 @@
 --     expiries  sorted set: sequence, scored by the ms when it expires, of the messages with a time to live that are
 --               not leased. One that waits in a chain is also in follows, so that it can leave the chain
 --     returns   list with a time to live: a random text, then each sequence that ready.lua has put into AGAIN since
+-- Further keys exist only in a queue that is paced (pace/keys.lua), or has messages with names:
+--     names     hash: =<name> -> sequence of the latest message with this name, and that sequence -> =<name>
 -- A message id is <partition>-<sequence>-<random>.
 -- Each script takes O(log n) time for each message that it touches, in a queue of n messages.
 --
@@ -64,6 +67,7 @@ local PREFIX = string.sub(COUNTS, 1, -7)
 local EXTRAS, DUE, ERRORS = PREFIX .. 'traces', PREFIX .. 'due', PREFIX .. 'errors'
 local FOLLOWS, EXCUSED, BATCHES = PREFIX .. 'follows', PREFIX .. 'excused', PREFIX .. 'batches'
 local HAS_TERMS, EXPIRIES, RETURNS = PREFIX .. 'terms', PREFIX .. 'expiries', PREFIX .. 'returns'
+local LANES, NAMED = PREFIX .. 'lanes', PREFIX .. 'names'
 local UNPACK_MAX = 6000 -- the most values for one unpack; the Lua stack has room for about 8000
 
 -- What this script and those that it calls have found out or done in the partition.
@@ -71,9 +75,11 @@ NOTES[PREFIX] = NOTES[PREFIX] or {}
 local noted = NOTES[PREFIX]
 
 -- Returns whether a key exists, and asks Redis only once. Whoever creates the key afterwards has to note that.
+-- The same command finds out whether LANES exists, so that a queue without lanes needs none for that.
 local function exists(key)
   if noted[key] == nil then
-    noted[key] = redis.call('EXISTS', key) == 1
+    local found = redis.call('EXISTS', key, LANES, LANES)
+    noted[key], noted[LANES] = found % 2 == 1, found >= 2
   end
   return noted[key]
 end

@@ -1,7 +1,7 @@
 -- Removes messages, including leased, delayed and waiting ones, or dead letters, or both. Redis frees their memory in
 -- the background, so their number does not matter. If both are removed, their deduplication ids are forgotten: a
 -- message that is sent again is then stored.
--- Uses    queue/prelude
+-- Uses    queue/prelude, pace/keys
 -- Returns how many were removed
 local of_messages = ARGV[1] == '1' -- whether to remove messages
 local of_letters = ARGV[2] == '1' -- whether to remove dead letters
@@ -15,7 +15,8 @@ local removed = 0
 if of_messages then
   removed = redis.call('HLEN', BODY)
   redis.call('UNLINK', FRESH, AGAIN, LEASED, DELAYED, BODY, META, TAILS, NEXT, FOLLOWS, DUE, HAS_TERMS, EXPIRIES)
-  redis.call('UNLINK', EXCUSED, BATCHES)
+  redis.call('UNLINK', EXCUSED, BATCHES, NAMED)
+  empty_lanes()
   redis.call('HDEL', COUNTS, 'batched')
 end
 if of_letters then

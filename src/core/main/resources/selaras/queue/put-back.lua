@@ -1,5 +1,6 @@
 -- Functions that end the lease or the delay of a message.
 -- Uses    queue/ready, queue/held, queue/counted
+-- Calls   pace/depart
 
 -- Removes a delivered message from LEASED, or from AGAIN if its lease has ended.
 local function take_out(seq)
@@ -30,8 +31,11 @@ local function make_dead(seq, meta, reason)
   let_next(seq, meta.key)
   redis.call('HDEL', BODY, seq)
   redis.call('HDEL', META, seq)
-  redis.call('HDEL', DUE, seq)
-  redis.call('HDEL', EXCUSED, seq)
+  if redis.call('EXISTS', DUE, EXCUSED, NAMED, LANES) > 0 then
+    redis.call('HDEL', DUE, seq)
+    redis.call('HDEL', EXCUSED, seq)
+    depart(KEYS, {seq})
+  end
 end
 
 -- Puts a message back in its place in the queue, or turns it into a dead letter if it was delivered too often. The

@@ -1,5 +1,6 @@
 -- Functions that make messages ready again, and that free leases.
 -- Uses    queue/prelude, queue/clock, queue/terms
+-- Calls   pace/refile
 
 -- Returns the message before this one in its chain, if this one was leased together with an earlier one; else false.
 local function leader_of(seq)
@@ -27,6 +28,9 @@ local function make_ready(seq)
     end
     announce()
   end
+  if exists(LANES) then
+    refile(KEYS, {seq})
+  end
 end
 
 -- Makes a returned message ready at a later time.
@@ -38,6 +42,9 @@ local function make_ready_at(seq, due)
     redis.call('HSET', DUE, seq, due)
   else
     redis.call('ZADD', DELAYED, due, seq)
+  end
+  if exists(LANES) then
+    refile(KEYS, {seq})
   end
 end
 

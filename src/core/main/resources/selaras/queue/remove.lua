@@ -1,6 +1,6 @@
 -- Removes all data of a partition except the remembered answers, which expire soon. Remembered deduplication ids no
 -- longer count: a later queue with this name begins after the last sequence number of this one.
--- Uses    queue/prelude, queue/clock
+-- Uses    queue/prelude, queue/clock, pace/keys
 -- Returns 1, or 0 if it is too late
 local deadline = tonumber(ARGV[1]) -- the time in ms after which the name may belong to another queue
 local dedup_ms = ARGV[2] -- the longest time for which a deduplication id is remembered
@@ -13,5 +13,6 @@ if last then
   redis.call('SET', PREFIX .. 'gone', last, 'PX', dedup_ms)
 end
 redis.call('UNLINK', FRESH, AGAIN, LEASED, DELAYED, BODY, META, TAILS, NEXT, DEAD, LETTERS, COUNTS, EXTRAS, DUE, ERRORS)
-redis.call('UNLINK', FOLLOWS, HAS_TERMS, EXPIRIES, RETURNS, EXCUSED, BATCHES)
+redis.call('UNLINK', FOLLOWS, HAS_TERMS, EXPIRIES, RETURNS, EXCUSED, BATCHES, NAMED, PERMITS, LANES, CLOCKS, IDLE)
+empty_lanes()
 return 1

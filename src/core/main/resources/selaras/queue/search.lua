@@ -4,6 +4,7 @@
 -- New messages are found by their sequences, and the others in RETURNS. Messages move from FRESH to AGAIN on the way.
 -- That changes no order, and lets a consumer take any of them.
 -- Uses    queue/listing
+-- Calls   pace/sort-in
 -- Returns the epoch, sequence and index for the next round; 1 if the search starts anew, with a page from the
 --         beginning; 1 if more messages have become ready; the number of messages in AGAIN; the list of those that
 --         have become ready; the page; and the score up to which the page is complete, or '' if no message follows
@@ -20,6 +21,9 @@ local EPOCH_MS = 600000 -- so that a message is found in the end even if Redis h
 
 move_due(LEASED, due_max, max_deliveries)
 move_due(DELAYED, due_max, max_deliveries)
+if noted.has_lanes then
+  sort_in(KEYS, {})
+end
 
 local moved, scored = redis.call('LPOP', FRESH, AT_ONCE) or {}, {}
 for i, seq in ipairs(moved) do

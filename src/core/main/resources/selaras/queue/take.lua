@@ -58,7 +58,8 @@ local function open_ready(terms, calls)
   -- The first few messages of FRESH, which are no longer in that list; their values in BODY and EXTRAS; and the
   -- position of the next one.
   local fresh, stored, stored_extras, at = {}, nil, nil, 1
-  local at_once = selected and 0 or calls
+  local lanes = terms.lanes
+  local at_once = (selected or lanes) and 0 or calls
   local back, back_score -- the oldest message in AGAIN; false if there is none, and nil if that is not known
 
   local function read_more()
@@ -77,7 +78,8 @@ local function open_ready(terms, calls)
       ready.passed = ready.passed + 1
       local seq, digest = string.match(selected[ready.passed], '^(%d+):(%x+)$')
       if redis.call('ZSCORE', AGAIN, seq)
-        and string.sub(redis.sha1hex(redis.call('HGET', EXTRAS, seq) or ''), 1, #digest) == digest then
+        and string.sub(redis.sha1hex(redis.call('HGET', EXTRAS, seq) or ''), 1, #digest) == digest
+        and (not lanes or lanes.admits(seq, true)) then
         return seq
       end
     end
@@ -125,13 +127,17 @@ local function open_ready(terms, calls)
       end
       if back == nil and selected then
         back = next_selected()
+      elseif back == nil and lanes then
+        back, back_score = lanes.first()
       elseif back == nil then
         local oldest = redis.call('ZRANGE', AGAIN, '0', '0', 'WITHSCORES')
         back, back_score = oldest[1] or false, tonumber(oldest[2])
       end
       local seq = fresh[at]
       local it
-      if not (seq or back) or up_to and not (seq and tonumber(seq) <= up_to or back and back_score <= up_to) then
+      if not back and lanes and lanes.is_behind then
+        break
+      elseif not (seq or back) or up_to and not (seq and tonumber(seq) <= up_to or back and back_score <= up_to) then
         return nil
       elseif seq and not (back and back_score < tonumber(seq)) then
         it = stored[at] and {seq = seq, packed = stored[at], delivery = '1', first = NOW, extras = stored_extras[at]}
@@ -149,7 +155,7 @@ local function open_ready(terms, calls)
   end
 
   function ready.take_follower(leader)
-    return follower_of(leader, terms.max_deliveries)
+    return (not lanes or lanes.admits(leader)) and follower_of(leader, terms.max_deliveries) or nil
   end
 
   -- To be called when a message may have been added to AGAIN.

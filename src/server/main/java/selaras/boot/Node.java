@@ -15,6 +15,7 @@ import selaras.failover.node.NodeFailover;
 import selaras.lock.ReplicatedLocks;
 import selaras.lock.table.LockCodec;
 import selaras.lock.table.LockCommand;
+import selaras.queue.Partition;
 import selaras.web.cluster.Version;
 
 /**
@@ -40,6 +41,9 @@ public class Node implements ServletContextListener {
    * written, but the response may still be in the server's buffers.
    */
   private static final long LAST_ANSWERS_MILLIS = 100;
+
+  /** Its owner sends the messages of all schedules. */
+  private static final Partition SCHEDULES = new Partition("schedules", 0);
 
   @Inject private Parts parts;
   private final Deployment deployment = new Deployment(this::start);
@@ -88,6 +92,7 @@ public class Node implements ServletContextListener {
     parts.queueNotifications.start(parts.longPolls::messagesReady);
     parts.longPolls.start();
     UnusedRemoval.start(parts);
+    parts.scheduler.start(() -> parts.partitionOwners.isOwnedHere(SCHEDULES));
     parts.webhookDispatcher.start(parts.settings.sweepInterval);
     Parts.STATE.started();
     // the Launcher, which is no class of the application, looks at it
@@ -119,6 +124,7 @@ public class Node implements ServletContextListener {
 
   private void endCalls(Duration maxWait) throws InterruptedException {
     parts.housekeeper.close();
+    parts.scheduler.close();
     Parts.STATE.close(maxWait);
     parts.webhookDispatcher.close();
     if (Parts.STATE.underWay() > 0) {

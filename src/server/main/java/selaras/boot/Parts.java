@@ -52,8 +52,11 @@ import selaras.queue.QueueLimits;
 import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.Settlements;
+import selaras.queue.pace.QueueControls;
+import selaras.queue.pace.redis.RedisQueueControls;
 import selaras.queue.policy.MemoryBudget;
 import selaras.queue.redis.MessageCounter;
+import selaras.queue.redis.PartitionCalls;
 import selaras.queue.redis.PartitionScripts;
 import selaras.queue.redis.QueueNotifications;
 import selaras.queue.redis.RedisLiveNodes;
@@ -66,6 +69,14 @@ import selaras.queue.redis.RedisUpgradeGate;
 import selaras.queue.redis.RedisWorkQueue;
 import selaras.queue.redis.TopicQueues;
 import selaras.queue.transaction.TransactionKeeper;
+import selaras.schedule.ScheduleOutlet;
+import selaras.schedule.ScheduleStore;
+import selaras.schedule.Scheduler;
+import selaras.schedule.Schedules;
+import selaras.schedule.Timetables;
+import selaras.schedule.cron.CronTimetables;
+import selaras.schedule.redis.RedisScheduleOutlet;
+import selaras.schedule.redis.RedisScheduleStore;
 import selaras.store.TripsFile;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisMode;
@@ -272,6 +283,30 @@ final class Parts {
   final LongPolls longPolls =
       new LongPolls(
           workQueue, queueNotifications, consumerLimits, queueLimits.batchMax(), share, callbacks);
+
+  private final PartitionCalls partitionCalls =
+      new PartitionCalls(queueCatalog, workQueue, queueLimits);
+
+  @Produces @Singleton
+  final QueueControls queueControls =
+      new RedisQueueControls(store.scripts(), queueCatalog, partitionCalls, upgradeGate);
+
+  // schedules
+
+  @Produces @Singleton final Timetables timetables = new CronTimetables();
+
+  private final ScheduleStore scheduleStore =
+      new RedisScheduleStore(
+          store.scripts(), Capacity.ofCluster("schedules", settings.schedulesMax, share));
+
+  private final ScheduleOutlet scheduleOutlet =
+      new RedisScheduleOutlet(workQueue, partitionCalls, queueControls);
+
+  @Produces @Singleton
+  final Schedules schedules = new Schedules(scheduleStore, scheduleOutlet, timetables, upgradeGate);
+
+  @Produces @Singleton
+  final Scheduler scheduler = new Scheduler(scheduleStore, scheduleOutlet, timetables, schedules);
 
   // topics
 

@@ -221,6 +221,8 @@ final class Settings extends ConfigReader {
 
   final int temporariesMax = number("queue.temporaries.max", 1, 1_000_000);
 
+  final int schedulesMax = number("queue.schedules.max", 1, 100_000);
+
   final TopicLimits topics =
       new TopicLimits(
           number("topic.topics.max", 1, 100_000), number("topic.subscriptions.max", 1, 1_000));

@@ -26,6 +26,7 @@ final class WorkerMethod {
   private final String topic;
   private final String filter;
   private final int threads;
+  private final WorkerDeclarations declarations;
   private final AtomicInteger running = new AtomicInteger();
   private volatile Subscription subscription = () -> {};
 
@@ -55,6 +56,7 @@ final class WorkerMethod {
     require(
         !isAsync || Future.class.isAssignableFrom(method.getReturnType()),
         "is @Async and must return a future, or its message is acknowledged before the work");
+    this.declarations = new WorkerDeclarations(method, queue, resolver);
     this.bean = bean;
     this.type = GenericTypeResolver.resolveType(method.getGenericParameterTypes()[0], beanClass);
   }
@@ -73,6 +75,7 @@ final class WorkerMethod {
         !AopUtils.isCglibProxy(target) || !Modifier.isFinal(method.getModifiers()),
         "must not be final, since the proxy of its bean would run it without the bean's fields");
     ReflectionUtils.makeAccessible(callable);
+    declarations.declare(selaras);
     if (!topic.isEmpty()) {
       selaras.topic(topic).subscribe(queue, filter);
     }

@@ -54,11 +54,17 @@ final class WorkerMethods
 
   private static Map<Method, QueueWorker> methods(Class<?> type) {
     return AnnotationUtils.isCandidateClass(type, QueueWorker.class)
-        ? MethodIntrospector.selectMethods(
-            type,
-            (Method method) ->
-                AnnotatedElementUtils.findMergedAnnotation(method, QueueWorker.class))
+        ? MethodIntrospector.selectMethods(type, WorkerMethods::annotationOf)
         : Map.of();
+  }
+
+  /** Returns the annotation of a worker, or null for another method. */
+  private static QueueWorker annotationOf(Method method) {
+    QueueWorker worker = AnnotatedElementUtils.findMergedAnnotation(method, QueueWorker.class);
+    if (worker == null && WorkerDeclarations.areOn(method)) {
+      throw new IllegalStateException(method + " needs @QueueWorker for its pace or its schedule");
+    }
+    return worker;
   }
 
   @Override

@@ -30,6 +30,15 @@ public final class OwnRedisCluster implements AutoCloseable {
     return httpPort + node - 1;
   }
 
+  /** Kills a node, and leaves its Redis running. */
+  public void kill(int node) {
+    script.run("kill", "" + node);
+  }
+
+  public void start(int node) {
+    script.run("start", "" + node);
+  }
+
   public void killRedis(int node) {
     script.run("redis", "kill", "" + node);
   }

@@ -76,6 +76,7 @@ public final class InMemoryService {
     switch (call.path().get(0)) {
       case "lock", "locks", "semaphore", "unlock" -> lockCalls.call(call, answer, now);
       case "queue" -> queues.call(call, answer, now);
+      case "schedule", "schedules" -> throw Refusal.notInMemory("schedule");
       case "topic" -> answer.complete(topics.call(call, now));
       case "transactions" -> answer.complete(transactions.call(call, now));
       case "temporaries", "subscriptions" -> answer.complete(temporaries.call(call, now));

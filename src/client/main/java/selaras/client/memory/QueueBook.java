@@ -33,6 +33,12 @@ final class QueueBook {
   private final List<StoredMessage> dead = new ArrayList<>();
   private final List<Consumer> consumers = new ArrayList<>();
   private final Map<String, Twin> twins = new HashMap<>();
+  private final DeliveryPace pace = new DeliveryPace();
+
+  /** The latest message with each name, while it is in the queue. */
+  private final Map<String, StoredMessage> names = new HashMap<>();
+
+  private long cancelled;
   private long lastSequence;
   private long delivered;
   private long acknowledged;
@@ -74,6 +80,23 @@ final class QueueBook {
 
   QueueTerms terms() {
     return terms;
+  }
+
+  DeliveryPace pace() {
+    return pace;
+  }
+
+  Optional<StoredMessage> named(String name) {
+    return Optional.ofNullable(names.get(name));
+  }
+
+  Optional<StoredMessage> withId(String id) {
+    return Optional.ofNullable(messages.get(id));
+  }
+
+  void cancel(StoredMessage message) {
+    remove(message);
+    cancelled++;
   }
 
   private long room() {
@@ -129,6 +152,11 @@ final class QueueBook {
 
   private void add(StoredMessage message) {
     lastSequence++;
+    message
+        .name
+        .map(it -> names.put(it, message))
+        .filter(it -> !it.isLeased)
+        .ifPresent(this::cancel);
     sameKey(message)
         .forEach(it -> message.waitsSince = Math.max(message.waitsSince, it.waitsSince));
     messages.put(message.id, message);
@@ -164,6 +192,7 @@ final class QueueBook {
   void dropMessages() {
     messages.clear();
     unavailable.clear();
+    names.clear();
   }
 
   void consume(Consumer consumer) {
@@ -183,7 +212,7 @@ final class QueueBook {
     Iterator<Consumer> waiting = consumers.iterator();
     while (waiting.hasNext()) {
       Consumer consumer = waiting.next();
-      List<StoredMessage> got = consumer.answer().isDone() ? List.of() : take(consumer);
+      List<StoredMessage> got = consumer.answer().isDone() ? List.of() : take(consumer, now);
       got.forEach(message -> message.deliver(now + consumer.lease(), consumer.poll()));
       got.forEach(message -> message.holder = consumer.serial());
       delivered += got.size();
@@ -212,14 +241,17 @@ final class QueueBook {
     return unavailable.stream().filter(message -> message.isLeased).count();
   }
 
-  private List<StoredMessage> take(Consumer consumer) {
+  private List<StoredMessage> take(Consumer consumer, long now) {
     int most = (int) Math.min(consumer.most(), terms.limits().inFlight() - inFlight());
     Predicate<StoredMessage> inOrder =
         terms.keepsGroups() && !terms.byKey()
             ? new BusyGroups(consumer.serial(), unavailable)::admits
             : any -> true;
-    List<StoredMessage> taken =
-        most > 0 ? ready(consumer.selector(), -1, most, inOrder) : List.of();
+    List<StoredMessage> ready =
+        most > 0
+            ? ready(consumer.selector(), -1, pace.isFree() ? most : Integer.MAX_VALUE, inOrder)
+            : List.of();
+    List<StoredMessage> taken = pace.isFree() ? ready : pace.choose(ready, unavailable, most, now);
     unavailable.addAll(taken);
     return taken;
   }
@@ -273,7 +305,7 @@ final class QueueBook {
             Stream.concat(
                 unavailable.stream().map(message -> message.due), mortal().map(this::endOf)),
             consumers.stream().map(Consumer::waitsUntil))
-        .reduce(Long.MAX_VALUE, Math::min);
+        .reduce(consumers.isEmpty() ? Long.MAX_VALUE : pace.nextDue(), Math::min);
   }
 
   /**
@@ -281,12 +313,14 @@ final class QueueBook {
    * after its lease has ended, until the message is delivered again.
    */
   StoredMessage held(String receipt) {
-    StoredMessage message = messages.get(receipt.substring(0, Math.max(0, receipt.indexOf('.'))));
-    if (message == null || !message.receipt.equals(receipt)) {
-      String why = "the message was delivered again, settled, or is not in this queue";
-      throw new Refusal(409, "receipt not the latest", why);
-    }
-    return message;
+    String why = "the message was delivered again, settled, or is not in this queue";
+    return holder(receipt).orElseThrow(() -> new Refusal(409, "receipt not the latest", why));
+  }
+
+  /** Does the same, but returns empty for a receipt that is not valid. */
+  Optional<StoredMessage> holder(String receipt) {
+    return withId(receipt.substring(0, Math.max(0, receipt.indexOf('.'))))
+        .filter(it -> it.receipt.equals(receipt));
   }
 
   void acknowledge(StoredMessage message) {
@@ -296,6 +330,7 @@ final class QueueBook {
 
   private void remove(StoredMessage message) {
     messages.remove(message.id);
+    message.name.ifPresent(it -> names.remove(it, message));
     unavailable.remove(message);
   }
 
@@ -393,6 +428,8 @@ final class QueueBook {
     all.addProperty("delivered", delivered);
     all.addProperty("acknowledged", acknowledged);
     all.addProperty("expired", expired);
+    all.addProperty("paused", pace.isPaused());
+    all.addProperty("cancelled", cancelled);
     return all;
   }
 

@@ -57,7 +57,9 @@ final class QueueCalls {
   void call(CallArguments call, CompletableFuture<Reply> answer, long now) {
     String name = call.lastSegment("queue");
     if (call.method().equals("PUT")) {
+      DeliveryPace.Limits pace = DeliveryPace.Limits.of(call);
       define(name, QueueTerms.of(name, call));
+      queues.get(name).pace().limit(pace);
       answer.complete(Reply.success());
       return;
     }
@@ -72,6 +74,10 @@ final class QueueCalls {
     QueueBook queue = named(name);
     if (call.members().has("to")) {
       throw Refusal.notInMemory("to");
+    }
+    if (ControlCalls.VERBS.contains(call.path().get(1))) {
+      answer.complete(ControlCalls.call(queue, call, now));
+      return;
     }
     switch (call.path().get(1)) {
       case "produce" -> answer.complete(produce(call, message -> queue.store(message, now)));

@@ -27,6 +27,7 @@ final class StoredMessage {
   final String id;
   final Optional<String> key;
   final Optional<String> dedupId;
+  final Optional<String> name;
   private final JsonElement body;
 
   /** The properties as they were sent; null if there are none. */
@@ -91,6 +92,10 @@ final class StoredMessage {
     this.sent = now;
     this.key = call.optionalName("key");
     this.dedupId = call.optionalName("dedup_id");
+    this.name = call.optionalName("name");
+    if (name.isPresent() && dedupId.isPresent()) {
+      throw Refusal.badMember("name", "does not go with dedup_id, which keeps the earlier message");
+    }
     this.trace = CurrentTrace.of(call.members());
     long delay = call.number("delay_ms", 0, 0, LONGEST_DELAY);
     this.due = delay == 0 ? 0 : now + delay;
@@ -113,6 +118,7 @@ final class StoredMessage {
     this.sent = now;
     this.key = letter.key;
     this.dedupId = Optional.empty();
+    this.name = Optional.empty();
     this.trace = letter.trace;
     this.waitsSince = now;
     this.priority = letter.priority;

@@ -16,6 +16,7 @@ import selaras.client.lease.Lease;
 import selaras.client.lease.LossReason;
 import selaras.client.lease.Renewal;
 import selaras.client.messaging.MessageSource.Receipt;
+import selaras.client.queue.HoldException;
 import selaras.client.temporary.TemporaryKind;
 import selaras.link.PushedMessage;
 
@@ -298,6 +299,17 @@ public final class MessageLease {
     settle("nack", source.untriedReturns::send);
   }
 
+  /**
+   * Holds the queue or the key of the message, and returns the message without counting this
+   * delivery.
+   */
+  void hold(HoldException hold) {
+    JsonObject body = receiptBody();
+    body.addProperty("hold_ms", hold.time().toMillis());
+    key.filter(any -> hold.isOfKey()).ifPresent(it -> body.addProperty("key", it));
+    returnWith("hold", body);
+  }
+
   /** Moves the message to the dead letters. */
   public void giveUp() {
     giveUp("");
@@ -334,10 +346,13 @@ public final class MessageLease {
   }
 
   private void returnWith(JsonObject body) {
+    returnWith("nack", body);
+  }
+
+  private void returnWith(String verb, JsonObject body) {
     settle(
-        "nack",
-        its ->
-            source.callOnce("nack", body, Duration.ofNanos(its.end() - source.clock.getAsLong())));
+        verb,
+        its -> source.callOnce(verb, body, Duration.ofNanos(its.end() - source.clock.getAsLong())));
   }
 
   private void settle(String verb, Function<Receipt, CompletableFuture<Answer>> call) {
@@ -381,6 +396,8 @@ public final class MessageLease {
           "{0} was processed but not acknowledged, and will be redelivered: {1}",
           this,
           settleFailure);
+    } else if (verb.equals("hold") && !isSuccess) {
+      LOG.log(Level.WARNING, "the hold after {0} has failed: {1}", this, settleFailure);
     }
     settled.complete(null);
   }

@@ -18,6 +18,7 @@ import java.util.OptionalLong;
  * @param timeToLive the time after which the message is no longer delivered; zero for no limit
  * @param countedFrom the {@link System#nanoTime} from which the delay and the time to live count;
  *     if it is empty, they count from the arrival at a node
+ * @param name a later message with this name replaces this one while it waits
  */
 public record MessageOptions(
     Optional<String> key,
@@ -27,7 +28,8 @@ public record MessageOptions(
     Map<String, Object> properties,
     int priority,
     Duration timeToLive,
-    OptionalLong countedFrom) {
+    OptionalLong countedFrom,
+    Optional<String> name) {
   public static final int DEFAULT_PRIORITY = 4;
   public static final int MAX_PRIORITY = 9;
 
@@ -38,6 +40,28 @@ public record MessageOptions(
   public MessageOptions {
     trace = CurrentTrace.givenOrCurrent(trace);
     check(priority, timeToLive);
+  }
+
+  /** Creates options without a name. */
+  public MessageOptions(
+      Optional<String> key,
+      Duration delay,
+      Optional<String> dedupId,
+      Map<String, String> trace,
+      Map<String, Object> properties,
+      int priority,
+      Duration timeToLive,
+      OptionalLong countedFrom) {
+    this(
+        key,
+        delay,
+        dedupId,
+        trace,
+        properties,
+        priority,
+        timeToLive,
+        countedFrom,
+        Optional.empty());
   }
 
   /** Creates options whose times count from the arrival at a node. */
@@ -86,6 +110,7 @@ public record MessageOptions(
     TypedProperties.addTo(message, properties);
     key.ifPresent(its -> message.addProperty("key", its));
     dedupId.ifPresent(its -> message.addProperty("dedup_id", its));
+    name.ifPresent(its -> message.addProperty("name", its));
     if (priority != DEFAULT_PRIORITY) {
       message.addProperty("priority", priority);
     }

@@ -3,6 +3,7 @@ package selaras.client.messaging;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -10,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import selaras.client.lease.InterruptGuard;
 import selaras.client.lease.LossReason;
+import selaras.client.queue.HoldException;
 
 /**
  * Runs a handler for the messages of a queue. A message is acknowledged when the handler returns,
@@ -94,11 +96,17 @@ public final class Worker implements Recipient {
       message.giveBackUntried();
       return;
     }
+    List<Throwable> chain =
+        Stream.iterate(why, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
+    for (Throwable each : chain) {
+      if (each instanceof HoldException hold) {
+        LOG.log(Level.DEBUG, "{0} is returned to its queue: {1}", message, hold.getMessage());
+        message.hold(hold);
+        return;
+      }
+    }
     String causes =
-        Stream.iterate(why, Objects::nonNull, Throwable::getCause)
-            .limit(MAX_CAUSES)
-            .map(Throwable::toString)
-            .collect(Collectors.joining("; caused by "));
+        chain.stream().map(Throwable::toString).collect(Collectors.joining("; caused by "));
     String what = message + " failed and is returned to its queue: ";
     if (LOG.isLoggable(Level.DEBUG)) {
       LOG.log(Level.WARNING, what + why, why);

@@ -113,6 +113,13 @@ public record QueueSettings(Map<String, Object> members) {
     return with("depth_max_bytes", bytes);
   }
 
+  /** Sets the rates of the queue and the limits of its keys. */
+  public QueueSettings withPace(QueuePace pace) {
+    Map<String, Object> changed = new HashMap<>(members);
+    changed.putAll(pace.members());
+    return new QueueSettings(changed);
+  }
+
   private QueueSettings with(String member, Object value) {
     Map<String, Object> changed = new HashMap<>(members);
     changed.put(member, value);

@@ -15,6 +15,8 @@ import java.time.Duration;
  * @param delivered the deliveries since then
  * @param acknowledged the messages that were handled since then
  * @param expired the messages that were removed since then at the end of their time to live
+ * @param cancelled the messages that were cancelled or replaced since then
+ * @param isPaused whether the deliveries are stopped until somebody resumes them
  */
 public record QueueStatistics(
     long depth,
@@ -26,7 +28,36 @@ public record QueueStatistics(
     long produced,
     long delivered,
     long acknowledged,
-    long expired) {
+    long expired,
+    long cancelled,
+    boolean isPaused) {
+  /** Creates the statistics of a queue that is not paused, without cancelled messages. */
+  public QueueStatistics(
+      long depth,
+      long inFlight,
+      long delayed,
+      long waiting,
+      long dead,
+      Duration oldestAge,
+      long produced,
+      long delivered,
+      long acknowledged,
+      long expired) {
+    this(
+        depth,
+        inFlight,
+        delayed,
+        waiting,
+        dead,
+        oldestAge,
+        produced,
+        delivered,
+        acknowledged,
+        expired,
+        0,
+        false);
+  }
+
   /** Creates statistics without expired messages. */
   public QueueStatistics(
       long depth,

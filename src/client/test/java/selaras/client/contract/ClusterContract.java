@@ -13,6 +13,7 @@ abstract class ClusterContract
         QueueCases,
         SelectionCases,
         SettingsCases,
+        PaceCases,
         TopicCases,
         TemporaryCases,
         TransactionCases,

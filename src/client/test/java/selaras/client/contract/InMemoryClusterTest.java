@@ -1,14 +1,26 @@
 package selaras.client.contract;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import selaras.client.InMemoryCluster;
 import selaras.client.Options;
 import selaras.client.Selaras;
+import selaras.client.schedule.ScheduleSpec;
 
 /** Runs the contract against the in-memory cluster. */
 final class InMemoryClusterTest extends ClusterContract {
   private final InMemoryCluster cluster = new InMemoryCluster();
+
+  @Test
+  void schedules_areRefusedByName() {
+    ScheduleSpec hourly = ScheduleSpec.every(Duration.ofHours(1)).toQueue("reports");
+
+    assertThatThrownBy(() -> one().schedules().declare("hourly", hourly))
+        .hasMessageContaining("schedule: is not supported by the in-memory cluster");
+  }
 
   @Override
   public Duration lease() {

@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import selaras.queue.Ordering;
 import selaras.queue.QueueDefinition;
+import selaras.queue.policy.PacePolicy;
 import selaras.queue.policy.QueuePolicy;
+import selaras.queue.policy.Rate;
 import selaras.queue.policy.RetryPolicy;
 
 /**
@@ -34,6 +36,10 @@ record CatalogEntry(QueueDefinition definition, boolean deleting) {
   private static final String GROUPS = "groups=";
   private static final String SINGLE = "single=";
   private static final String BYTES = "bytes=";
+  private static final String RATE = "rate=";
+  private static final String KEY_RATE = "key_rate=";
+  private static final String KEY_IN_FLIGHT = "key_in_flight=";
+  private static final String TURNS = "turns=";
   private static final String PROPERTY = ".";
 
   /** The number of words that every definition has. */
@@ -78,6 +84,20 @@ record CatalogEntry(QueueDefinition definition, boolean deleting) {
     if (policy.bytesMax() > 0) {
       words.add(BYTES + policy.bytesMax());
     }
+    words.addAll(words(policy.pace()));
+    return words;
+  }
+
+  private static List<String> words(PacePolicy pace) {
+    List<String> words = new ArrayList<>();
+    pace.rate().ifPresent(it -> words.add(RATE + it.text(",")));
+    pace.keyRate().ifPresent(it -> words.add(KEY_RATE + it.text(",")));
+    if (pace.keyInFlightMax() > 0) {
+      words.add(KEY_IN_FLIGHT + pace.keyInFlightMax());
+    }
+    if (pace.keysTakeTurns()) {
+      words.add(TURNS + 1);
+    }
     return words;
   }
 
@@ -86,7 +106,17 @@ record CatalogEntry(QueueDefinition definition, boolean deleting) {
         first(words, RETRY).map(CatalogEntry::retry).orElse(byDefault),
         first(words, GROUPS).isPresent(),
         first(words, SINGLE).isPresent(),
-        first(words, BYTES).map(Long::parseLong).orElse(0L));
+        first(words, BYTES).map(Long::parseLong).orElse(0L),
+        new PacePolicy(
+            first(words, RATE).map(CatalogEntry::rate),
+            first(words, KEY_RATE).map(CatalogEntry::rate),
+            first(words, KEY_IN_FLIGHT).map(Integer::parseInt).orElse(0),
+            first(words, TURNS).isPresent()));
+  }
+
+  private static Rate rate(String text) {
+    long[] numbers = Stream.of(text.split(",")).mapToLong(Long::parseLong).toArray();
+    return new Rate((int) numbers[0], Duration.ofMillis(numbers[1]), (int) numbers[2]);
   }
 
   private static RetryPolicy retry(String text) {

@@ -191,6 +191,7 @@ final class ConsumeCall {
     common.add(request.sent());
     common.add(command.waits());
     common.add(mayBatch(partition, max));
+    common.add(definition.policy().pace().text());
     String drawn = command.pollId().map(WithdrawCall::tokenOf).orElseGet(RequestId::random);
     String mark = command.consumer().map(it -> it.name().mark()).orElse(command.watcher());
     String token = command.owner().mark(mark + drawn);

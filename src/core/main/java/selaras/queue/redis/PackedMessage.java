@@ -54,11 +54,16 @@ final class PackedMessage {
       int priority = text.charAt(1) - '0';
       String life = text.substring("!4,".length(), end);
       long millis = life.isEmpty() ? 0 : Long.parseLong(life);
-      return parse(
-          text.substring(end + 1),
+      MessageTerms terms =
           life.startsWith("+")
               ? MessageTerms.of(priority, Duration.ofMillis(millis))
-              : new MessageTerms(priority, Duration.ZERO, millis));
+              : new MessageTerms(priority, Duration.ZERO, millis);
+      if (!text.startsWith("=", end + 1)) {
+        return parse(text.substring(end + 1), terms);
+      }
+      int nameEnd = text.indexOf(';', end);
+      String name = unescaped(text.substring(end + "!=".length(), nameEnd));
+      return parse(text.substring(nameEnd + 1), terms.named(Optional.of(name)));
     }
 
     private static Extras parse(String text, MessageTerms terms) {
@@ -116,7 +121,8 @@ final class PackedMessage {
           + terms.priority()
           + ","
           + (terms.expiresMillis() == 0 ? life : "" + terms.expiresMillis())
-          + "!";
+          + "!"
+          + terms.name().map(it -> "=" + escaped(it) + ";").orElse("");
     }
 
     private static String escaped(String text) {
@@ -175,6 +181,10 @@ final class PackedMessage {
    */
   static String random(NewMessage message) {
     return message.origin().map(MessageOrigin::random).orElseGet(RequestId::unique);
+  }
+
+  static String storedName(String name) {
+    return Extras.escaped(name);
   }
 
   static String extras(NewMessage message) {

@@ -30,7 +30,7 @@ final class ProduceCall {
   /** A size below the limits that queues have in practice, even if their definition changes. */
   private static final int SURELY_ACCEPTED_BYTES = 1 << 10;
 
-  private static final String VERB = "produce";
+  static final String VERB = "produce";
   private static final Limits NO_LIMITS = new Limits(Integer.MAX_VALUE, 0);
 
   /**

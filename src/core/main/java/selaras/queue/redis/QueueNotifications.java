@@ -1,10 +1,12 @@
 package selaras.queue.redis;
 
+import java.time.Duration;
 import java.util.Set;
 import java.util.function.Consumer;
 import selaras.queue.HiddenQueue;
 import selaras.queue.consumer.ReadyNotifications;
 import selaras.queue.consumer.Settlements;
+import selaras.queue.consumer.WakeTimer;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.RedisSubscription;
 import selaras.store.redis.SubscriptionListener;
@@ -12,10 +14,11 @@ import selaras.store.redis.SubscriptionSettings;
 
 /**
  * Receives the notifications that the Lua scripts of the queue publish. Each queue has a channel
- * for ready messages. Each node has a channel for the receipts of messages that it has pushed to
- * subscribers. All topics share a channel, on which one is named when it gets work. One connection
- * receives all. A node subscribes only to queues that its own consumers wait for, so publishing for
- * other queues has no receiver and costs little.
+ * for ready messages, on which a number says in how many milliseconds the queue may deliver again.
+ * Each node has a channel for the receipts of messages that it has pushed to subscribers. All
+ * topics share a channel, on which one is named when it gets work. One connection receives all. A
+ * node subscribes only to queues that its own consumers wait for, so publishing for other queues
+ * has no receiver and costs little.
  *
  * <p>Thread-safe.
  */
@@ -29,6 +32,7 @@ public final class QueueNotifications
   private final Settlements settlements;
   private volatile Consumer<String> readyListener = queue -> {};
   private volatile Consumer<String> topicListener = topic -> {};
+  private final WakeTimer wakes = new WakeTimer(queue -> readyListener.accept(queue));
 
   public QueueNotifications(
       RedisStore store, SubscriptionSettings settings, Settlements settlements) {
@@ -75,6 +79,8 @@ public final class QueueNotifications
       settlements.receiptUsed(words[1], words[2], Long.parseLong(words[0]));
     } else if (channel.equals(PUBLISHED)) {
       HiddenQueue.topicOf(PartitionKeys.unescaped(message)).ifPresent(topicListener);
+    } else if (channel.startsWith(READY) && !message.isEmpty()) {
+      wakes.wakeAfter(queueOf(channel), Duration.ofMillis(Long.parseLong(message)));
     } else {
       notifyReady(channel);
     }
@@ -82,12 +88,17 @@ public final class QueueNotifications
 
   private void notifyReady(String channel) {
     if (channel.startsWith(READY)) {
-      readyListener.accept(PartitionKeys.unescaped(channel.substring(READY.length())));
+      readyListener.accept(queueOf(channel));
     }
+  }
+
+  private static String queueOf(String channel) {
+    return PartitionKeys.unescaped(channel.substring(READY.length()));
   }
 
   @Override
   public void close() {
     subscription.close();
+    wakes.close();
   }
 }

@@ -71,7 +71,8 @@ public final class RedisQueueAdmin implements QueueAdmin {
         n[14],
         rate(n[10], seconds),
         rate(n[11], seconds),
-        rate(n[12], seconds));
+        rate(n[12], seconds),
+        new QueueStats.Pacing(n[15] < 0, Math.max(0, n[15]), n[16], n[17]));
   }
 
   @Override

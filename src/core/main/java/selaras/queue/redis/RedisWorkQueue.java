@@ -2,7 +2,6 @@ package selaras.queue.redis;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -103,7 +102,12 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
 
   @Override
   public CompletableFuture<List<ProduceOutcome>> produce(String queue, Produce command) {
-    RequestId request = RequestId.of(command.requestId(), limits);
+    return produceUnlessInReserve(queue, command, RequestId.of(command.requestId(), limits));
+  }
+
+  /** Produces messages, unless Redis has only the memory left that it keeps for other work. */
+  CompletableFuture<List<ProduceOutcome>> produceUnlessInReserve(
+      String queue, Produce command, RequestId request) {
     return catalog.memory().isDownToReserve()
         ? ask(queue, command, request).thenApply(RedisWorkQueue::unlessNew)
         : produce(queue, command, request);
@@ -357,12 +361,14 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   @Override
   public int giveBack(Partition partition) {
     QueueDefinition definition = catalog.definition(partition.queue()).orElse(limits.defaults());
-    List<Object> args =
-        new ArrayList<>(List.of(QueueScripts.DUE_AT_ONCE, definition.maxDeliveriesOnReturn()));
-    if (!definition.retention().isZero()) {
-      args.add(definition.retention().toMillis());
-    }
-    Object moved = partitions.runAndWait(QueueScripts.GIVE_BACK, partition, args.toArray());
+    Object moved =
+        partitions.runAndWait(
+            QueueScripts.GIVE_BACK,
+            partition,
+            QueueScripts.DUE_AT_ONCE,
+            definition.maxDeliveriesOnReturn(),
+            definition.retention().isZero() ? "" : definition.retention().toMillis(),
+            definition.policy().pace().keyLimitsText());
     return ((Long) moved).intValue();
   }
 }

@@ -184,7 +184,7 @@ public final class TopicQueues {
     Map<Partition, List<Integer>> places = new LinkedHashMap<>();
     for (int i = 0; i < copies.size(); i++) {
       TopicCopy copy = copies.get(i);
-      String routingKey = copy.message().key().orElse(copy.original().random());
+      String routingKey = copy.message().routingKey(copy.original().random());
       places
           .computeIfAbsent(definition.partitionFor(queue, routingKey), any -> new ArrayList<>())
           .add(i);

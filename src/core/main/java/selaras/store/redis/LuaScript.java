@@ -44,7 +44,7 @@ public record LuaScript(String name, String source, String digest, boolean isExp
 
   /** Reads {@code selaras/<name>.lua}. A missing file means a broken build and throws at once. */
   public static LuaScript load(String name) {
-    String source = assembled(name);
+    String source = assembled(name, Set.of());
     return new LuaScript(
         name, source.contains("NOTES[") ? "local NOTES = {}\n" + source : source, false);
   }
@@ -71,16 +71,20 @@ public record LuaScript(String name, String source, String digest, boolean isExp
     return new LuaScript(name, source, digest, true);
   }
 
-  private static String assembled(String name) {
+  /**
+   * @param outer the scripts that are functions at this place already, and are not added again
+   */
+  private static String assembled(String name, Set<String> outer) {
     String source = withUsed(name, new HashSet<>());
-    return CALLS
-            .matcher(source)
-            .results()
-            .flatMap(LuaScript::names)
-            .distinct()
-            .map(LuaScript::function)
-            .collect(Collectors.joining())
-        + source;
+    Set<String> visible = new HashSet<>(outer);
+    StringBuilder functions = new StringBuilder();
+    for (String called : CALLS.matcher(source).results().flatMap(LuaScript::names).toList()) {
+      if (!visible.contains(called)) {
+        functions.append(function(called, visible));
+        visible.add(called);
+      }
+    }
+    return functions + source;
   }
 
   /** Returns the text of a file with the files that it uses, or nothing if it is included. */
@@ -101,12 +105,12 @@ public record LuaScript(String name, String source, String digest, boolean isExp
     return Stream.of(line.group(1).split(", "));
   }
 
-  private static String function(String name) {
+  private static String function(String name, Set<String> outer) {
     String word = name.substring(name.lastIndexOf('/') + 1).replace('-', '_');
     return "local function "
         + word
         + "(KEYS, ARGV) -- luacheck: ignore 431 432/KEYS 432/ARGV\n"
-        + assembled(name)
+        + assembled(name, outer)
         + "end\n";
   }
 

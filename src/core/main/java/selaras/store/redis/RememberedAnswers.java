@@ -63,6 +63,13 @@ public final class RememberedAnswers {
     return key.indexOf(SEPARATOR) >= 0 && key.endsWith("s");
   }
 
+  /**
+   * Returns the key that the requests of a series share, given what {@link #reference} returned.
+   */
+  public static String keyOfSeries(String reference) {
+    return sharedPart(reference) + SEPARATOR;
+  }
+
   /** Returns a key, or the part of a reference that all requests of its series have in common. */
   static String sharedPart(String reference) {
     int end = reference.indexOf(SEPARATOR);

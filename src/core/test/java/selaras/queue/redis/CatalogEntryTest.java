@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import selaras.queue.Ordering;
 import selaras.queue.QueueDefinition;
+import selaras.queue.policy.PacePolicy;
 import selaras.queue.policy.QueuePolicy;
 import selaras.queue.policy.RetryPolicy;
 
@@ -62,7 +63,8 @@ class CatalogEntryTest {
   @Test
   void parse_policy_isThere_andAnEntryOfAnEarlierReleaseHasThePlainOne() {
     var retry = new RetryPolicy(2, Duration.ofMillis(3), 4, Duration.ofMillis(5), 6);
-    QueueDefinition definition = DEFAULTS.withPolicy(new QueuePolicy(retry, true, true, 7));
+    var pace = new PacePolicy(Paces.budget(8), Paces.budget(9), 10, true);
+    QueueDefinition definition = DEFAULTS.withPolicy(new QueuePolicy(retry, true, true, 7, pace));
 
     assertThat(CatalogEntry.parse(CatalogEntry.text(definition, DEFAULTS), DEFAULTS).definition())
         .isEqualTo(definition);

@@ -332,7 +332,8 @@ class RedisQueueIT extends QueueOnOneNode {
             .reference(PartitionKeys.answer(partition, "consume", "n:1"), new NumberedId("n:", 1)));
     List<?> args =
         List.of(
-            30_000, 2, 1000, 3, 20, 1, 0, 3, "", "", "", "", 10_000, false, false, asBatch, "aa");
+            30_000, 2, 1000, 3, 20, 1, 0, 3, "", "", "", "", 10_000, false, false, asBatch, "",
+            "aa");
     List<?> answers = (List<?>) queues.store.scripts().runAndWait(QueueScripts.CONSUME, keys, args);
     List<?> answer = (List<?>) answers.getFirst();
     return PackedMessage.parse(partition, answer.subList(3, answer.size()));

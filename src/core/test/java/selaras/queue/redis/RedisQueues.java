@@ -21,6 +21,8 @@ import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
+import selaras.queue.pace.QueueControls;
+import selaras.queue.pace.redis.RedisQueueControls;
 import selaras.queue.policy.MemoryBudget;
 import selaras.queue.policy.QueuePolicy;
 import selaras.queue.property.MessageProperty;
@@ -55,6 +57,8 @@ final class RedisQueues implements AutoCloseable {
   final BlockingWorkQueue queue;
   final RedisQueueAdmin admin;
   final RedisMessageMoves moves;
+  final PartitionCalls calls;
+  final QueueControls controls;
   volatile boolean areAllUpgraded = true;
   private final ElasticExecutor answers = new ElasticExecutor("redis-answers");
 
@@ -89,6 +93,8 @@ final class RedisQueues implements AutoCloseable {
     queue = new BlockingWorkQueue(work);
     admin = new RedisQueueAdmin(catalog, scripts, limits);
     moves = new RedisMessageMoves(store, catalog, work, admin, scripts, limits, level -> true);
+    calls = new PartitionCalls(catalog, work, limits);
+    controls = new RedisQueueControls(store.scripts(), catalog, calls, level -> areAllUpgraded);
   }
 
   /** Removes all queues from the catalog. Their messages remain. */

@@ -40,6 +40,8 @@ public class VerbatimPaths extends HttpServerProbe.Adapter implements ServletCon
           "/queue/",
           "/locks",
           "/queues",
+          "/schedule/",
+          "/schedules",
           "/semaphore/",
           "/session/",
           "/subscriptions",

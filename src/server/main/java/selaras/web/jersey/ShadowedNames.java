@@ -21,6 +21,7 @@ public class ShadowedNames implements ContainerRequestFilter {
   private static final Pattern SHADOWED =
       Pattern.compile(
           "(DELETE (?:lock/(?:renew|.+/events|.+/token/[0-9]+)|cache/(?:get|stats|entries))"
+              + "|POST queue/(?:pace|pause|resume|hold|cancel)/webhook"
               + "|(?:GET|HEAD) (?:lock/renew|cache/get))(/?)");
 
   @Override

@@ -35,6 +35,7 @@ public class MetricRegistry {
       FailoverMetrics failover,
       QueueMetrics queues,
       TopicMetrics topics,
+      ScheduleMetrics schedules,
       NodeState state) {
     var metrics = new MetricSet<>(registry, state, "selaras_", () -> state);
     node.describe(metrics);
@@ -42,6 +43,7 @@ public class MetricRegistry {
     failover.describe(metrics);
     queues.describe(metrics);
     topics.describe(metrics);
+    schedules.describe(metrics);
     Info.builder()
         .name("selaras_build_info")
         .help("The version of this node's build.")

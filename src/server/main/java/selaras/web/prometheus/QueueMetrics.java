@@ -89,6 +89,18 @@ class QueueMetrics {
         QUEUE,
         each(QueueStats::dropped));
 
+    each.counter(
+        "cancelled", "Messages cancelled or replaced.", QUEUE, each(it -> it.pacing().cancelled()));
+    each.gauge(
+        "paused",
+        "1 while the queue is paused.",
+        QUEUE,
+        each(it -> it.pacing().isPaused() ? 1 : 0));
+    each.gauge(
+        "throttled_keys",
+        "Keys whose messages wait for their rate or the end of a hold.",
+        QUEUE,
+        each(it -> it.pacing().throttledKeys()));
     // These cannot be computed from the totals: when a partition moves to another node, its totals
     // move with it.
     String lately = " a second, over the last 10 to 20 seconds.";

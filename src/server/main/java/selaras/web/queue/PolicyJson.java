@@ -12,7 +12,8 @@ import selaras.web.http.Problem;
 final class PolicyJson {
   static final String MEMBERS =
       "retry_immediate retry_delay_ms retry_factor retry_delay_max_ms retry_jitter_percent"
-          + " group_order single_active_consumer depth_max_bytes";
+          + " group_order single_active_consumer depth_max_bytes "
+          + PaceJson.MEMBERS;
 
   private PolicyJson() {}
 
@@ -21,7 +22,8 @@ final class PolicyJson {
         retry(body, limits.defaults().policy().retry(), limits.delayMax()),
         body.has("group_order") ? body.flag("group_order") : !body.has("ordering"),
         body.flag("single_active_consumer"),
-        body.optionalNumber("depth_max_bytes", 0, QueuePolicy.MAX_BYTES).orElse(0));
+        body.optionalNumber("depth_max_bytes", 0, QueuePolicy.MAX_BYTES).orElse(0),
+        PaceJson.read(body));
   }
 
   private static RetryPolicy retry(Body body, RetryPolicy other, Duration max) {
@@ -54,7 +56,7 @@ final class PolicyJson {
 
   static JsonAnswer write(JsonAnswer answer, QueuePolicy policy) {
     RetryPolicy retry = policy.retry();
-    return answer
+    answer
         .with("retry_immediate", retry.immediate())
         .with("retry_delay_ms", retry.first().toMillis())
         .with("retry_factor", retry.factor())
@@ -63,5 +65,6 @@ final class PolicyJson {
         .with("group_order", policy.keepsGroups())
         .with("single_active_consumer", policy.hasSingleConsumer())
         .withPositive("depth_max_bytes", policy.bytesMax());
+    return PaceJson.write(answer, policy.pace());
   }
 }

@@ -17,8 +17,12 @@ final class QueueAdminAnswers {
 
   /** Adds the statistics of a queue to a response. */
   static JsonAnswer stats(JsonAnswer answer, QueueStats stats) {
+    answer.withAll(stats).members().remove("pacing");
     return answer
-        .withAll(stats)
+        .withFlag("paused", stats.pacing().isPaused())
+        .withPositive("held_ms", stats.pacing().heldMs())
+        .withPositive("throttled_keys", stats.pacing().throttledKeys())
+        .withPositive("cancelled", stats.pacing().cancelled())
         .with("produced_per_second", roundToTenths(stats.producedPerSecond()))
         .with("delivered_per_second", roundToTenths(stats.deliveredPerSecond()))
         .with("acknowledged_per_second", roundToTenths(stats.acknowledgedPerSecond()));

@@ -154,6 +154,7 @@ final class QueueAnswers {
         .withJson("message", message.body())
         .with("message_id", message.id())
         .with("key", message.key().orElse(null))
+        .with("name", terms.name().orElse(null))
         .with("priority", terms.hasDefaultPriority() ? null : terms.priority())
         .with("expires_at", terms.expiresMillis() == 0 ? null : terms.expiresMillis())
         .with("properties", PropertiesJson.write(message.properties()));

@@ -25,7 +25,9 @@ import selaras.queue.Receipt;
 import selaras.queue.TraceContext;
 import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.consumer.Subscriber;
+import selaras.queue.pace.QueueControls;
 import selaras.queue.policy.ConsumerName;
+import selaras.queue.policy.PacePolicy;
 import selaras.queue.policy.QueuePolicy;
 import selaras.queue.property.MessageProperty;
 import selaras.queue.property.MessageSize;
@@ -45,7 +47,7 @@ import selaras.web.http.RequestLimits;
 class QueueRequests {
   /** The members that {@link #message} reads. */
   static final String MESSAGE =
-      "message key delay_ms priority ttl_ms dedup_id traceparent tracestate properties";
+      "message key name delay_ms priority ttl_ms dedup_id traceparent tracestate properties";
 
   /** The members that {@link #definition} reads. */
   static final String DEFINITION =
@@ -75,6 +77,7 @@ class QueueRequests {
   @Inject private RequestLimits api;
   @Inject private LargeMessages largeMessages;
   @Inject private UpgradeGate upgrade;
+  @Inject private QueueControls controls;
 
   static Produce produce(List<NewMessage> messages, Body body) {
     return new Produce(messages, body.requestId(), body.fence(), body.call().owner());
@@ -93,7 +96,19 @@ class QueueRequests {
         false,
         trace(body),
         properties(body),
-        terms(body));
+        terms(body).named(name(body)));
+  }
+
+  private Optional<String> name(Body body) {
+    Optional<String> name = body.optionalName("name");
+    if (name.isPresent()) {
+      if (body.has("dedup_id")) {
+        throw Problem.badMember(
+            "name", "does not go with dedup_id, which keeps the earlier message");
+      }
+      upgrade.require(RELEASE_0_5, "names of messages");
+    }
+    return name;
   }
 
   private boolean fits(String json, Optional<String> queue) {
@@ -359,7 +374,18 @@ class QueueRequests {
     if (PolicyJson.needsRelease05(policy, limits)) {
       upgrade.require(RELEASE_0_5, "retry policies, single active consumers and limits in bytes");
     }
+    check(policy.pace(), partitions);
     return policy;
+  }
+
+  /** Refuses a pace that the cluster cannot keep for a queue with so many partitions. */
+  void check(PacePolicy pace, int partitions) {
+    if (!pace.isFree()) {
+      upgrade.require(RELEASE_0_5, "rates, and limits and turns of keys");
+    }
+    if (pace.rate().isPresent() && partitions > 1 && !controls.canPartitionsShareRate()) {
+      throw Problem.badMember("rate", "needs a queue with one partition in a Redis Cluster");
+    }
   }
 
   /** Returns the id of a message in the queue. */

@@ -1,0 +1,51 @@
+package selaras.client.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.ZoneId;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import selaras.client.Options;
+import selaras.client.Selaras;
+import selaras.client.queue.ReceivedMessage;
+import selaras.client.schedule.ManagedSchedules;
+import selaras.client.schedule.MissedTimes;
+import selaras.client.schedule.ScheduleSpec;
+import selaras.client.schedule.ScheduleStatus;
+import selaras.testing.TestCluster;
+
+/** The schedules of the Java client, which need real nodes. */
+final class ClientSchedulesIT {
+  record Report(String kind) {}
+
+  @Test
+  void schedule_isDeclared_read_run_andDeleted() {
+    String name = "reports/" + UUID.randomUUID();
+    try (Selaras selaras = Selaras.connect(TestCluster.shared().addresses(), Options.defaults())) {
+      ManagedSchedules schedules = selaras.schedules();
+      ScheduleStatus declared =
+          schedules.declare(
+              name,
+              ScheduleSpec.cron("0 0 29 2 *", ZoneId.of("Europe/Berlin"))
+                  .toQueue(name)
+                  .withMessage(new Report("leap"))
+                  .withProperty("pages", 3)
+                  .withMissed(MissedTimes.ALL));
+      assertThat(declared.next().orElseThrow().toString()).endsWith("-02-28T23:00:00Z");
+      assertThat(schedules.declare(name, declared.spec())).isEqualTo(declared);
+      assertThat(schedules.list()).contains(declared);
+
+      assertThat(schedules.pause(name).isPaused()).isTrue();
+      String id = schedules.runNow(name);
+      ReceivedMessage<Report> sent =
+          selaras.queue(name).browse("", Report.class).toList().getFirst();
+      assertThat(sent.id()).isEqualTo(id);
+      assertThat(sent.content()).isEqualTo(new Report("leap"));
+      assertThat(sent.properties()).containsEntry("pages", 3);
+      assertThat(schedules.resume(name).sent()).isOne();
+
+      schedules.delete(name);
+      assertThat(schedules.get(name)).isEmpty();
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package selaras.connector.desk;
+
+import jakarta.ejb.ActivationConfigProperty;
+import jakarta.ejb.MessageDriven;
+import jakarta.inject.Inject;
+import jakarta.jms.JMSContext;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+
+/** A bean that declares the pace of its queue, and a schedule that sends to it. */
+@MessageDriven(
+    activationConfig = {
+      @ActivationConfigProperty(propertyName = "destination", propertyValue = "timed"),
+      @ActivationConfigProperty(propertyName = "pace", propertyValue = "rate=7/min"),
+      @ActivationConfigProperty(propertyName = "schedule", propertyValue = "0 0 29 2 *"),
+      @ActivationConfigProperty(propertyName = "scheduleMessage", propertyValue = "\"tick\"")
+    })
+public class Timed implements MessageListener {
+  @Inject private JMSContext jms;
+
+  @Override
+  public void onMessage(Message message) {
+    jms.createProducer().send(jms.createQueue("desk-timed"), message);
+  }
+}

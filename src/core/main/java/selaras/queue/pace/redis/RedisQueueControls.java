@@ -1,0 +1,195 @@
+package selaras.queue.pace.redis;
+
+import static selaras.store.UpgradeLevel.RELEASE_0_5;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import selaras.access.LimitReached;
+import selaras.access.Owner;
+import selaras.async.Futures;
+import selaras.queue.BlockingCallLimit;
+import selaras.queue.DefineOutcome;
+import selaras.queue.MessageId;
+import selaras.queue.Partition;
+import selaras.queue.QueueBusyException;
+import selaras.queue.QueueCatalog;
+import selaras.queue.QueueDefinition;
+import selaras.queue.pace.CancelOutcome;
+import selaras.queue.pace.QueueControls;
+import selaras.queue.redis.PartitionCalls;
+import selaras.store.UpgradeGate;
+import selaras.store.redis.LuaScript;
+import selaras.store.redis.RedisScripts;
+import selaras.store.redis.ScriptCall;
+import selaras.temporary.TemporaryName;
+import selaras.temporary.TemporaryRefusedException;
+
+/** The controls of queues on Redis. Each script works on one partition. Thread-safe. */
+public final class RedisQueueControls implements QueueControls {
+  private static final LuaScript STOP = LuaScript.load("pace/stop").alsoWhenFull();
+  private static final LuaScript HOLD_KEY = LuaScript.load("pace/hold-key");
+  private static final LuaScript RELEASE_KEY = HOLD_KEY.alsoWhenFull();
+  private static final LuaScript CANCEL = LuaScript.load("pace/cancel").alsoWhenFull();
+  private static final LuaScript IS_OPEN = LuaScript.load("pace/is-open").expendable();
+  private static final LuaScript PROBE = LuaScript.load("pace/probe").expendable();
+
+  /** Two keys that are never written, in different hash slots. */
+  private static final List<String> PROBED = List.of("selaras:q:{0}:none", "selaras:q:{1}:none");
+
+  private static final String HOLDS = "pauses and holds";
+  private static final long PAUSE = -1;
+  private static final long RESUME = 0;
+
+  /** How often all chains are searched for a message, since they may change meanwhile. */
+  private static final int SEARCHES_MAX = 3;
+
+  private final BlockingCallLimit cancellations = new BlockingCallLimit(64, "cancelling messages");
+  private final RedisScripts scripts;
+  private final QueueCatalog catalog;
+  private final PartitionCalls calls;
+  private final UpgradeGate upgrade;
+
+  public RedisQueueControls(
+      RedisScripts scripts, QueueCatalog catalog, PartitionCalls calls, UpgradeGate upgrade) {
+    this.scripts = scripts;
+    this.catalog = catalog;
+    this.calls = calls;
+    this.upgrade = upgrade;
+  }
+
+  @Override
+  public Optional<LimitReached> pause(Owner creator, String queue) {
+    requireStoppable(queue);
+    return switch (calls.create(creator, queue)) {
+      case DefineOutcome.Defined it -> pause(queue, it.definition());
+      case DefineOutcome.DifferentPartitioning it -> pause(queue, it.existing());
+      case DefineOutcome.OverLimit it -> Optional.of(it.limit());
+    };
+  }
+
+  private Optional<LimitReached> pause(String queue, QueueDefinition definition) {
+    stop(queue, definition, PAUSE);
+    return Optional.empty();
+  }
+
+  @Override
+  public void resume(String queue, Optional<String> key) {
+    hold(queue, key, RESUME);
+  }
+
+  @Override
+  public boolean hold(String queue, Optional<String> key, Duration time) {
+    return hold(queue, key, time.toMillis());
+  }
+
+  private boolean hold(String queue, Optional<String> key, long millis) {
+    requireStoppable(queue);
+    Optional<QueueDefinition> known = catalog.definition(queue);
+    known.ifPresent(
+        definition ->
+            key.ifPresentOrElse(
+                its -> holdKey(queue, definition, its, millis),
+                () -> stop(queue, definition, millis)));
+    return known.isPresent();
+  }
+
+  private void requireStoppable(String queue) {
+    upgrade.require(RELEASE_0_5, HOLDS);
+    if (TemporaryName.QUEUE.matches(queue)) {
+      throw TemporaryRefusedException.unsupported("a temporary queue cannot be paused or held");
+    }
+  }
+
+  private void stop(String queue, QueueDefinition definition, long millis) {
+    calls.runInAll(STOP, definition.partitionsOf(queue), millis);
+  }
+
+  private void holdKey(String queue, QueueDefinition definition, String key, long millis) {
+    Object isHeld =
+        calls.run(
+            millis == RESUME ? RELEASE_KEY : HOLD_KEY,
+            definition.partitionFor(queue, key),
+            key,
+            millis,
+            definition.policy().pace().keyLimitsText(),
+            definition.depthMax());
+    if (isHeld.equals(0L)) {
+      throw new QueueBusyException(
+          "at most %d keys of a partition may be held".formatted(definition.depthMax()));
+    }
+  }
+
+  @Override
+  public CancelOutcome cancel(String queue, MessageId id, Optional<String> requestId) {
+    return cancel(
+        partitionsOf(queue).stream().filter(it -> it.index() == id.partition()).toList(),
+        List.of("", id.sequence(), id.random()),
+        requestId);
+  }
+
+  /** Asks all partitions, since the key of the message has chosen one. */
+  @Override
+  public CancelOutcome cancelNamed(String queue, String name, Optional<String> requestId) {
+    return cancel(partitionsOf(queue), List.of(PartitionCalls.storedName(name), "", ""), requestId);
+  }
+
+  private List<Partition> partitionsOf(String queue) {
+    upgrade.require(RELEASE_0_5, "cancellations");
+    return catalog.definition(queue).map(it -> it.partitionsOf(queue)).orElse(List.of());
+  }
+
+  private CancelOutcome cancel(
+      List<Partition> partitions, List<String> which, Optional<String> requestId) {
+    return cancellations.run(
+        () -> {
+          TreeSet<CancelOutcome> outcomes = new TreeSet<>(Set.of(CancelOutcome.NOT_FOUND));
+          PartitionCalls.inTurn(
+              partitions,
+              () -> outcomes.contains(CancelOutcome.CANCELLED),
+              partition -> outcomes.add(cancelIn(partition, which, requestId)));
+          return outcomes.first();
+        });
+  }
+
+  private CancelOutcome cancelIn(
+      Partition partition, List<String> which, Optional<String> requestId) {
+    String cursor = "";
+    for (int searches = 0; searches < SEARCHES_MAX; searches += cursor.equals("0") ? 1 : 0) {
+      List<String> args = Stream.concat(which.stream(), Stream.of(cursor)).toList();
+      cursor = (String) calls.runOnce(CANCEL, partition, requestId, args);
+      if (!Character.isDigit(cursor.charAt(0))) {
+        return CancelOutcome.valueOf(cursor.toUpperCase(Locale.ROOT).replace(' ', '_'));
+      }
+    }
+    throw new QueueBusyException("the messages with its key keep changing");
+  }
+
+  @Override
+  public boolean isOpen(String queue, MessageId id) {
+    Partition partition = new Partition(queue, id.partition());
+    return calls.run(IS_OPEN, partition, id.sequence(), id.random()).equals(1L);
+  }
+
+  /** A proxy can hide that Redis has hash slots, until a script needs several of them. */
+  @Override
+  public boolean canPartitionsShareRate() {
+    if (scripts.isCluster()) {
+      return false;
+    }
+    return Futures.await(
+        scripts
+            .run(new ScriptCall(PROBE, PROBED, List.of()))
+            .thenApply(reply -> true)
+            .exceptionallyCompose(
+                failure ->
+                    RedisScripts.isCrossSlot(failure)
+                        ? CompletableFuture.completedFuture(false)
+                        : CompletableFuture.failedFuture(failure)));
+  }
+}

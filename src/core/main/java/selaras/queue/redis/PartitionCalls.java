@@ -1,0 +1,104 @@
+package selaras.queue.redis;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import selaras.access.Owner;
+import selaras.async.Futures;
+import selaras.queue.DefineOutcome;
+import selaras.queue.HiddenQueue;
+import selaras.queue.Partition;
+import selaras.queue.Produce;
+import selaras.queue.ProduceOutcome;
+import selaras.queue.QueueLimits;
+import selaras.store.redis.LuaScript;
+import selaras.store.redis.RememberedAnswers;
+import selaras.store.redis.ScriptCall;
+
+/**
+ * What other packages need in order to work on the partitions of queues: their keys, request ids
+ * and remembered answers. Thread-safe; a call blocks unless it returns a future.
+ */
+public final class PartitionCalls {
+  private final RedisQueueCatalog catalog;
+  private final RedisWorkQueue work;
+  private final PartitionScripts partitions;
+  private final QueueLimits limits;
+
+  public PartitionCalls(RedisQueueCatalog catalog, RedisWorkQueue work, QueueLimits limits) {
+    this.catalog = catalog;
+    this.work = work;
+    this.partitions = work.partitionScripts();
+    this.limits = limits;
+  }
+
+  /** Creates a queue with the default settings, unless it exists. */
+  public DefineOutcome create(Owner creator, String queue) {
+    return Futures.await(catalog.register(creator, queue));
+  }
+
+  /** Runs an idempotent script with the keys of a partition. */
+  public Object run(LuaScript script, Partition partition, Object... args) {
+    return partitions.runAndWait(script, partition, args);
+  }
+
+  /** Runs an idempotent script in each of the partitions. */
+  public void runInAll(LuaScript script, List<Partition> all, Object... args) {
+    List<Object> replies = new ArrayList<>();
+    inTurn(all, () -> !replies.isEmpty(), partition -> replies.add(run(script, partition, args)));
+  }
+
+  /**
+   * Makes the calls of one command to several partitions, one after the other.
+   *
+   * @param isBegun whether something has been changed, which a later failure then says
+   */
+  public static void inTurn(
+      List<Partition> all, BooleanSupplier isBegun, Consumer<Partition> call) {
+    RedisQueueAdmin.inTurn(all, isBegun, call);
+  }
+
+  /**
+   * Runs a script that remembers its answer in the key {@code ANSWER}. It gets the time for that as
+   * a further argument.
+   */
+  public Object runOnce(
+      LuaScript script, Partition partition, Optional<String> requestId, List<?> args) {
+    RequestId request = RequestId.of(requestId, limits);
+    List<Object> all = new ArrayList<>(args);
+    all.add(request.rememberMillis());
+    List<String> keys = PartitionKeys.of(partition, script.name(), request.id());
+    return Futures.await(partitions.run(partition, new ScriptCall(script, keys, all)));
+  }
+
+  /** Returns the name of a message as the scripts know it. */
+  public static String storedName(String name) {
+    return PackedMessage.storedName(name);
+  }
+
+  /** Produces messages, and remembers the answer to their request id for the given time. */
+  public CompletableFuture<List<ProduceOutcome>> produce(
+      String queue, Produce command, Duration memory) {
+    String id = RequestId.of(command.requestId(), limits).id();
+    return work.produceUnlessInReserve(queue, command, new RequestId(id, true, memory));
+  }
+
+  /** Limits the time for which a queue remembers the latest produce call of a series. */
+  public void forgetSeries(String queue, String anyIdOfSeries, Duration after) {
+    RequestId request = RequestId.of(Optional.of(anyIdOfSeries), limits);
+    List<Partition> all =
+        HiddenQueue.isOne(queue)
+            ? List.of(new Partition(queue, 0))
+            : catalog.definition(queue).orElse(limits.defaults()).partitionsOf(queue);
+    for (Partition partition : all) {
+      String reference = partitions.answerKey(partition, ProduceCall.VERB, request, 0);
+      List<String> key = List.of(RememberedAnswers.keyOfSeries(reference));
+      var call = new ScriptCall(QueueScripts.FORGET, key, List.of(after.toMillis()));
+      Futures.await(partitions.run(partition, call));
+    }
+  }
+}

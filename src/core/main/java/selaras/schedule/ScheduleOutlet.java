@@ -1,0 +1,23 @@
+package selaras.schedule;
+
+import java.util.concurrent.CompletableFuture;
+import selaras.queue.Produce;
+import selaras.queue.ProduceOutcome;
+
+/** The queues and topics, as schedules need them. Thread-safe. */
+public interface ScheduleOutlet {
+  /**
+   * Produces the message of a time. Fails with {@link selaras.store.RequestSupersededException} if
+   * the message of a later time has been produced.
+   */
+  CompletableFuture<ProduceOutcome> sendOnce(String queue, Produce command);
+
+  /** Produces a message like any caller, and blocks until that is done. */
+  ProduceOutcome send(String queue, Produce command);
+
+  /** Returns whether a message is in its queue, and is no dead letter. Blocks. */
+  boolean isOpen(String queue, String messageId);
+
+  /** Lets a queue forget which times a schedule has sent to it, once no call can be under way. */
+  void forget(String queue, String anyRequestId);
+}

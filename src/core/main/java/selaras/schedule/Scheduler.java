@@ -1,0 +1,194 @@
+package selaras.schedule;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import selaras.async.Futures;
+import selaras.async.StopSignal;
+import selaras.async.Together;
+import selaras.queue.Produce;
+import selaras.queue.ProduceOutcome;
+import selaras.store.RequestSupersededException;
+
+/**
+ * Sends the messages of the schedules that are due. One node does that for the cluster. The others
+ * step in for a schedule that has been due for some seconds, so that none depends on one node.
+ *
+ * <p>It has one daemon thread. A round that fails is tried again, and of several failures in a row
+ * only the first is logged.
+ */
+public final class Scheduler implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(Scheduler.class.getName());
+
+  /** The maximum number of schedules of a round, whose messages share their calls to the store. */
+  private static final int AT_ONCE = 250;
+
+  /** The longest pause, after which a new schedule is noticed. */
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(900);
+
+  private static final Duration AFTER_FAILURE = Duration.ofMillis(200);
+  private static final Duration AFTER_REFUSAL = Duration.ofSeconds(1);
+  private static final Duration STEP_IN_AFTER = Duration.ofSeconds(2);
+
+  private final ScheduleStore store;
+  private final ScheduleOutlet outlet;
+  private final Timetables timetables;
+  private final Schedules schedules;
+  private final StopSignal stop = new StopSignal();
+  private final AtomicLong sent = new AtomicLong();
+  private final AtomicLong skipped = new AtomicLong();
+  private volatile BooleanSupplier isInCharge = () -> false;
+
+  public Scheduler(
+      ScheduleStore store, ScheduleOutlet outlet, Timetables timetables, Schedules schedules) {
+    this.store = store;
+    this.outlet = outlet;
+    this.timetables = timetables;
+    this.schedules = schedules;
+  }
+
+  /**
+   * @param isOwnTask whether this node is the one that sends for the cluster
+   */
+  public void start(BooleanSupplier isOwnTask) {
+    isInCharge = isOwnTask;
+    Thread.ofPlatform().daemon().name("selaras-scheduler").start(this::run);
+  }
+
+  public boolean isInCharge() {
+    return isInCharge.getAsBoolean();
+  }
+
+  /** Returns the number of times whose messages this node has recorded. */
+  public long sent() {
+    return sent.get();
+  }
+
+  /** Returns how often this node has skipped a time, or several missed ones in a row. */
+  public long skipped() {
+    return skipped.get();
+  }
+
+  private void run() {
+    boolean isFailing = false;
+    for (Duration pause = LOOK_AGAIN; !stop.isGivenWithin(pause.toMillis()); ) {
+      try {
+        pause = round(isInCharge() ? Duration.ZERO : STEP_IN_AFTER);
+        isFailing = false;
+      } catch (RuntimeException | Error e) {
+        if (!isFailing && !stop.isGiven()) {
+          LOG.log(
+              Level.WARNING, "sending by schedule failed, and will be retried: " + e.getMessage());
+        }
+        LOG.log(Level.DEBUG, "sending by schedule", e);
+        pause = isFailing ? LOOK_AGAIN : AFTER_FAILURE;
+        isFailing = true;
+      }
+    }
+  }
+
+  /**
+   * Deals with one time of each schedule that has been due for so long.
+   *
+   * @return the pause before the next round
+   */
+  public Duration round(Duration overdue) {
+    ScheduleStore.Due due = store.due(overdue, AT_ONCE);
+    List<Schedule> all = due.reading().schedules();
+    if (all.isEmpty()) {
+      long millis = due.firstDue() + overdue.toMillis() - due.reading().now();
+      return due.firstDue() == Timetable.NEVER || millis <= 0
+          ? LOOK_AGAIN
+          : Duration.ofMillis(Math.min(millis, LOOK_AGAIN.toMillis()));
+    }
+    List<CompletableFuture<ScheduleStore.Advance>> begun = new ArrayList<>();
+    new Together().run(() -> all.forEach(it -> begun.add(advance(it))));
+    record(Futures.await(Futures.all(begun)));
+    return Duration.ZERO;
+  }
+
+  private CompletableFuture<ScheduleStore.Advance> advance(Schedule schedule) {
+    return Futures.begun(() -> sendOrSkip(schedule))
+        .exceptionally(failure -> refused(schedule, describe(Futures.causeOf(failure))));
+  }
+
+  private CompletableFuture<ScheduleStore.Advance> sendOrSkip(Schedule schedule) {
+    DueTime due = DueTime.of(schedule, timetables.of(schedule.definition().timing()));
+    ScheduleState onward = schedule.state().runningFrom(due.following());
+    if (!due.sends() || isHeldUp(schedule)) {
+      return CompletableFuture.completedFuture(moved(schedule, onward.withSkipped(due.time())));
+    }
+    Produce command = schedule.produce(due.time(), schedule.state().requestId(due.time()));
+    return outlet
+        .sendOnce(schedule.definition().destination().queue(), command)
+        .thenApply(
+            outcome ->
+                outcome instanceof ProduceOutcome.Produced it
+                    ? moved(schedule, onward.withSent(due.time(), it.messageId()))
+                    : refused(schedule, describe(outcome)))
+        .exceptionallyCompose(
+            failure ->
+                Futures.causeOf(failure) instanceof RequestSupersededException
+                    ? CompletableFuture.completedFuture(moved(schedule, onward))
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  private boolean isHeldUp(Schedule schedule) {
+    return schedule.definition().skipsWhileOpen()
+        && outlet.isOpen(
+            schedule.definition().destination().queue(),
+            schedule.state().history().lastMessageId());
+  }
+
+  /** A schedule that is still behind goes after the others that are due, so that none starves. */
+  private static ScheduleStore.Advance moved(Schedule schedule, ScheduleState state) {
+    long next = state.next();
+    return new ScheduleStore.Advance(
+        schedule, state, next == Timetable.NEVER ? next : Math.max(next, schedule.readAt()));
+  }
+
+  private static ScheduleStore.Advance refused(Schedule schedule, String why) {
+    return new ScheduleStore.Advance(
+        schedule, schedule.state().refused(why), schedule.readAt() + AFTER_REFUSAL.toMillis());
+  }
+
+  private static String describe(Throwable failure) {
+    return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+  }
+
+  private static String describe(ProduceOutcome refusal) {
+    return switch (refusal) {
+      case ProduceOutcome.QueueFull it -> "the queue or topic is full";
+      case ProduceOutcome.OverLimit it -> it.limit().detail();
+      case ProduceOutcome.TooLarge it ->
+          "the message has %d bytes; at most %d".formatted(it.bytes(), it.limit());
+      default -> refusal.toString();
+    };
+  }
+
+  /** Writes the new states. A message is also recorded if its schedule has changed meanwhile. */
+  private void record(List<ScheduleStore.Advance> advances) {
+    List<Boolean> written = store.advance(advances);
+    for (int i = 0; i < advances.size(); i++) {
+      Schedule schedule = advances.get(i).from();
+      ScheduleState.History before = schedule.state().history();
+      ScheduleState.History after = advances.get(i).to().history();
+      if (written.get(i)) {
+        sent.addAndGet(after.sent() - before.sent());
+        skipped.addAndGet(after.skippedAt() == before.skippedAt() ? 0 : 1);
+      } else if (after.sent() > before.sent()) {
+        schedules.noteSent(schedule, after.lastAt(), after.lastMessageId());
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    stop.give();
+  }
+}

@@ -1,0 +1,201 @@
+package selaras.schedule;
+
+import static selaras.store.UpgradeLevel.RELEASE_0_5;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import selaras.access.LimitReached;
+import selaras.access.Owner;
+import selaras.queue.ProduceOutcome;
+import selaras.queue.QueueBusyException;
+import selaras.store.StoreUnavailableException;
+import selaras.store.UpgradeGate;
+
+/**
+ * Declares, changes and reads schedules.
+ *
+ * <p>Thread-safe. All calls block, and throw {@link selaras.store.StoreUnavailableException} if the
+ * store fails. A declaration throws {@link selaras.store.UpgradePendingException} during a rolling
+ * upgrade.
+ */
+public final class Schedules {
+  private static final System.Logger LOG = System.getLogger(Schedules.class.getName());
+
+  /** How often a change is tried while others come between. */
+  private static final int ATTEMPTS = 50;
+
+  private final ScheduleStore store;
+  private final ScheduleOutlet outlet;
+  private final Timetables timetables;
+  private final UpgradeGate upgrade;
+
+  /** The result of a declaration. */
+  public sealed interface Declaration {
+    record Declared(Schedule schedule, boolean isNew) implements Declaration {}
+
+    record OverLimit(LimitReached limit) implements Declaration {}
+  }
+
+  public Schedules(
+      ScheduleStore store, ScheduleOutlet outlet, Timetables timetables, UpgradeGate upgrade) {
+    this.store = store;
+    this.outlet = outlet;
+    this.timetables = timetables;
+    this.upgrade = upgrade;
+  }
+
+  /**
+   * Creates a schedule or changes it. The same definition again changes nothing.
+   *
+   * @param isPaused empty to leave the schedule paused or running, as it is
+   */
+  public Declaration declare(
+      Owner owner, String name, ScheduleDefinition definition, Optional<Boolean> isPaused) {
+    upgrade.require(RELEASE_0_5, "schedules");
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      ScheduleStore.Reading reading = store.read(name);
+      Optional<Schedule> before = reading.schedules().stream().findFirst();
+      ScheduleState state = declaredState(owner, before, definition, isPaused, reading.now());
+      Schedule after = new Schedule(name, definition, state, reading.now());
+      if (before.equals(Optional.of(after))) {
+        return new Declaration.Declared(after, false);
+      }
+      ScheduleStore.Written written = store.write(owner, before.map(Schedule::state), after);
+      if (written instanceof ScheduleStore.Written.OverLimit over) {
+        return new Declaration.OverLimit(over.limit());
+      }
+      if (written instanceof ScheduleStore.Written.Done) {
+        before
+            .filter(it -> !it.definition().destination().equals(definition.destination()))
+            .ifPresent(this::forget);
+        return new Declaration.Declared(after, before.isEmpty());
+      }
+    }
+    throw contended();
+  }
+
+  private ScheduleState declaredState(
+      Owner owner,
+      Optional<Schedule> before,
+      ScheduleDefinition definition,
+      Optional<Boolean> isPaused,
+      long now) {
+    ScheduleState state = before.map(Schedule::state).orElseGet(ScheduleState::fresh);
+    Optional<ScheduleDefinition> earlier = before.map(Schedule::definition);
+    if (!earlier.equals(Optional.of(definition))) {
+      state = state.declaredBy(owner);
+    }
+    if (isPaused.orElse(state.isPaused())) {
+      return state.paused();
+    }
+    boolean goesOn = !state.isPaused() && earlier.filter(definition::continuesIn).isPresent();
+    return goesOn ? state : started(state, definition, now);
+  }
+
+  /** Begins after the latest message too, in case that the clock has gone back. */
+  private ScheduleState started(ScheduleState state, ScheduleDefinition definition, long now) {
+    long from = Math.max(now, state.history().lastAt());
+    return state.runningFrom(timetables.of(definition.timing()).after(from));
+  }
+
+  public Optional<Schedule> get(String name) {
+    return store.read(name).schedules().stream().findFirst();
+  }
+
+  /** Returns the schedules whose names follow the given one, in order, at most {@code max}. */
+  public List<Schedule> list(String after, int max) {
+    return store.page(after, max).schedules();
+  }
+
+  /** Returns by how much each schedule is late. */
+  public Map<String, Duration> lateness() {
+    return store.lateness();
+  }
+
+  /** Stops a schedule. Returns empty if there is none. */
+  public Optional<Schedule> pause(String name) {
+    return change(name, it -> it.state().paused());
+  }
+
+  /** Lets a paused schedule go on with its next time from now. Returns empty if there is none. */
+  public Optional<Schedule> resume(String name) {
+    return change(
+        name,
+        it ->
+            it.state().isPaused() ? started(it.state(), it.definition(), it.readAt()) : it.state());
+  }
+
+  /**
+   * Sends the message of a schedule now, even if it is paused. Its times stay as they are.
+   *
+   * @param requestId the same id sends no second message
+   * @return empty if there is no such schedule
+   */
+  public Optional<ProduceOutcome> runNow(String name, Optional<String> requestId) {
+    return get(name).map(it -> runNow(it, requestId.orElseGet(() -> UUID.randomUUID().toString())));
+  }
+
+  private ProduceOutcome runNow(Schedule schedule, String requestId) {
+    long now = schedule.readAt();
+    ProduceOutcome outcome =
+        outlet.send(schedule.definition().destination().queue(), schedule.produce(now, requestId));
+    if (outcome instanceof ProduceOutcome.Produced it) {
+      try {
+        noteSent(schedule, now, it.messageId());
+      } catch (QueueBusyException | StoreUnavailableException e) {
+        throw new StoreUnavailableException(e.getMessage(), true, e);
+      }
+    }
+    return outcome;
+  }
+
+  /** Records a message, unless the schedule has been replaced or has recorded a later one. */
+  void noteSent(Schedule sender, long time, String messageId) {
+    change(
+        sender.name(),
+        it ->
+            it.state().series().equals(sender.state().series())
+                    && it.state().history().lastAt() <= time
+                ? it.state().withSent(time, messageId)
+                : it.state());
+  }
+
+  private Optional<Schedule> change(String name, Function<Schedule, ScheduleState> change) {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      Optional<Schedule> before = get(name);
+      Optional<ScheduleState> after = before.map(change);
+      if (after.equals(before.map(Schedule::state))) {
+        return before;
+      }
+      var advance = new ScheduleStore.Advance(before.get(), after.get(), after.get().next());
+      if (store.advance(List.of(advance)).getFirst()) {
+        return Optional.of(before.get().with(after.get()));
+      }
+    }
+    throw contended();
+  }
+
+  /** Deletes a schedule. Its messages stay. Returns false if there was none. */
+  public boolean delete(String name) {
+    Optional<Schedule> deleted = store.delete(name);
+    deleted.ifPresent(this::forget);
+    return deleted.isPresent();
+  }
+
+  private void forget(Schedule schedule) {
+    try {
+      outlet.forget(schedule.definition().destination().queue(), schedule.state().requestId(1));
+    } catch (QueueBusyException | StoreUnavailableException e) {
+      LOG.log(Level.DEBUG, "the position of a schedule stays in its queue until it expires", e);
+    }
+  }
+
+  private static QueueBusyException contended() {
+    return new QueueBusyException("other calls keep changing the schedule");
+  }
+}

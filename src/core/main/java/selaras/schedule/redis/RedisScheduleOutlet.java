@@ -1,0 +1,43 @@
+package selaras.schedule.redis;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import selaras.async.Futures;
+import selaras.queue.MessageId;
+import selaras.queue.Produce;
+import selaras.queue.ProduceOutcome;
+import selaras.queue.WorkQueue;
+import selaras.queue.pace.QueueControls;
+import selaras.queue.redis.PartitionCalls;
+import selaras.schedule.ScheduleOutlet;
+
+/** Sends the messages of schedules on the path of all other messages. Thread-safe. */
+public record RedisScheduleOutlet(WorkQueue work, PartitionCalls calls, QueueControls controls)
+    implements ScheduleOutlet {
+  /** Longer than a cluster may stop between storing a message and recording that. */
+  private static final Duration POSITION_KEPT = Duration.ofDays(30);
+
+  /** Longer than a node may pause between reading a schedule and sending its message. */
+  private static final Duration LATE_CALLS = Duration.ofMinutes(5);
+
+  @Override
+  public CompletableFuture<ProduceOutcome> sendOnce(String queue, Produce command) {
+    return calls.produce(queue, command, POSITION_KEPT).thenApply(List::getFirst);
+  }
+
+  @Override
+  public ProduceOutcome send(String queue, Produce command) {
+    return Futures.await(work.produce(queue, command)).getFirst();
+  }
+
+  @Override
+  public boolean isOpen(String queue, String messageId) {
+    return MessageId.parse(messageId).filter(id -> controls.isOpen(queue, id)).isPresent();
+  }
+
+  @Override
+  public void forget(String queue, String anyRequestId) {
+    calls.forgetSeries(queue, anyRequestId, LATE_CALLS);
+  }
+}

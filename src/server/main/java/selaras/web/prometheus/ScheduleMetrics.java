@@ -1,0 +1,64 @@
+package selaras.web.prometheus;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Collectors;
+import selaras.schedule.Scheduler;
+import selaras.schedule.Schedules;
+import selaras.store.StoreUnavailableException;
+
+/**
+ * The metrics of schedules. The node in charge of them shows those of the cluster. It reads their
+ * lateness from the store, so that it rises even if no node sends anything. The values are cached
+ * and limited like those of {@link QueueMetrics}. Thread-safe.
+ */
+@ApplicationScoped
+class ScheduleMetrics {
+  @Inject private Schedules schedules;
+  @Inject private Scheduler scheduler;
+  @Inject private QueueMetricsLimits limits;
+
+  private Map<String, Duration> lateness;
+  private long readAtNanos;
+
+  void describe(MetricSet<?> metrics) {
+    var own = metrics.of("schedule_", () -> scheduler);
+    own.counter("sent", "Times of schedules whose messages this node has sent.", Scheduler::sent);
+    own.counter(
+        "skipped",
+        "Times, or rows of missed times, that this node has skipped.",
+        Scheduler::skipped);
+    var all = metrics.of("", this::lateness);
+    all.gauge("schedules", "Schedules in the cluster, on the node in charge of them.", Map::size);
+    all.gauge(
+        "schedule_late_seconds",
+        "For how long the next time of a schedule has been due; else 0.",
+        "schedule",
+        this::latest);
+  }
+
+  /** Returns those schedules first that are late by most, so that an alert names them. */
+  private Map<String, Double> latest(Map<String, Duration> all) {
+    return all.entrySet().stream()
+        .sorted(
+            Map.Entry.<String, Duration>comparingByValue()
+                .reversed()
+                .thenComparing(Map.Entry.comparingByKey()))
+        .limit(Math.max(1, limits.queues()))
+        .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().toMillis() / 1e3));
+  }
+
+  private synchronized Map<String, Duration> lateness() {
+    if (lateness == null || System.nanoTime() - readAtNanos >= limits.maxAge().toNanos()) {
+      try {
+        lateness = scheduler.isInCharge() ? schedules.lateness() : Map.of();
+      } catch (StoreUnavailableException e) {
+        lateness = Map.of();
+      }
+      readAtNanos = System.nanoTime();
+    }
+    return lateness;
+  }
+}

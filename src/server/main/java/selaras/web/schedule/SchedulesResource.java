@@ -1,0 +1,44 @@
+package selaras.web.schedule;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import selaras.access.Role;
+import selaras.queue.QueueLimits;
+import selaras.schedule.Schedules;
+import selaras.web.http.Call;
+import selaras.web.http.JsonAnswer;
+import selaras.web.http.LargeResponses;
+import selaras.web.http.Reads;
+import selaras.web.http.RequiresRole;
+
+/** The operation that lists the schedules, in pages like the queues. */
+@Path("/schedules")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+public class SchedulesResource {
+  @Inject private Schedules schedules;
+  @Inject private QueueLimits limits;
+  @Inject private LargeResponses largeResponses;
+
+  @GET
+  @RequiresRole(Role.READER)
+  @Reads(query = "max after")
+  public CompletionStage<JsonAnswer> list(@Context Call call) {
+    int max = call.query().count("max", limits.batchMax(), limits.batchMax());
+    String after = call.query().optionalName("after").orElse("");
+    return largeResponses.ofList(() -> JsonAnswer.success().with("schedules", page(after, max)));
+  }
+
+  private List<JsonAnswer> page(String after, int max) {
+    return schedules.list(after, max).stream()
+        .map(it -> ScheduleJson.write(new JsonAnswer(), it))
+        .toList();
+  }
+}

@@ -1,0 +1,2 @@
+/** The HTTP API of schedules. */
+package selaras.web.schedule;

@@ -1,0 +1,102 @@
+/** The schedules, page by page, with their next and last times. They can be paused, run and deleted. */
+
+import { call, segment } from './api.js';
+import { attempt } from './journal.js';
+import { action, cell, row, rowHead, updateChildren } from './rows.js';
+import { confirm } from './confirm.js';
+import { NO_VALUE, duration, el, number, time, write } from './text.js';
+import { Pager } from './pager.js';
+import { poll } from './polling.js';
+
+const PAGE_SIZE = 20;
+const INTERVAL_MILLIS = 2_000;
+const LATE_MILLIS = 5_000;
+
+const section = document.getElementById('schedules');
+const body = section.querySelector('tbody');
+const pager = new Pager(section.querySelector('.pager'), () => refresh());
+const refresh = poll(INTERVAL_MILLIS, load, section.querySelector('.trouble'));
+
+async function load() {
+  const after = pager.after;
+  const query = new URLSearchParams({ max: PAGE_SIZE });
+  if (after !== '') {
+    query.set('after', after);
+  }
+  const { schedules } = await call('GET', `/schedules?${query}`);
+  if (schedules.length === 0 && after !== '') {
+    pager.reset();
+    refresh();
+  } else if (after === pager.after) {
+    updateChildren(body, schedules, ({ schedule }) => schedule, createRow, updateRow);
+    pager.show(schedules.length < PAGE_SIZE ? null : schedules.at(-1).schedule);
+    section.querySelector('.empty').hidden = schedules.length > 0;
+  }
+}
+
+function createRow({ schedule }) {
+  const head = rowHead(schedule);
+  head.append(el('small', { className: 'why' }));
+  const toggle = action('', '', () => change(schedule, toggle.dataset.verb), 'toggle');
+  return row(
+    head,
+    cell('When', { className: 'when' }),
+    cell('Sends to', { className: 'to' }),
+    cell('Next', { className: 'next' }),
+    cell('Last', { className: 'last' }),
+    cell('Sent', { className: 'figure sent' }),
+    cell('', { className: 'actions' },
+      toggle,
+      action('Run now…', `Run ${schedule} now`, () => run(schedule)),
+      action('Delete…', `Delete ${schedule}`, () => remove(schedule), 'danger')));
+}
+
+function updateRow(line, schedule) {
+  const put = (name, text) => write(line.querySelector(`.${name}`), text);
+  const late = schedule.late_ms > LATE_MILLIS && `late by ${duration(schedule.late_ms)}`;
+  put('why', [late, schedule.error].filter(Boolean).join(': '));
+  put('when', schedule.cron ? `${schedule.cron} (${schedule.zone})` : `every ${time(schedule.every_ms)}`);
+  put('to', schedule.queue ?? `topic ${schedule.topic}`);
+  put('next', schedule.paused ? 'paused' : date(schedule.next_at));
+  put('last', date(schedule.last_at));
+  put('sent', number(schedule.sent));
+  const toggle = line.querySelector('.toggle');
+  const verb = schedule.paused ? 'Resume' : 'Pause';
+  write(toggle, verb);
+  toggle.dataset.verb = verb;
+  toggle.setAttribute('aria-label', `${verb} ${schedule.schedule}`);
+}
+
+/** A time by the clock of the browser. */
+function date(millis) {
+  return millis === undefined ? NO_VALUE : new Date(millis).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'medium' });
+}
+
+async function change(schedule, verb) {
+  await attempt(`${verb} of ${schedule}`, async () => {
+    const { paused } = await call('POST', `/schedule/${verb.toLowerCase()}/${segment(schedule)}`, {});
+    return `Schedule ${schedule} ${paused ? 'paused' : 'resumed'}`;
+  });
+  refresh();
+}
+
+async function run(schedule) {
+  if (await confirm({ title: `Run ${schedule} now?`, text: 'It sends its message once more.', verb: 'Run', harmless: true })) {
+    await attempt(`Run of ${schedule}`, async () => {
+      const { message_id: id } = await call('POST', `/schedule/run/${segment(schedule)}`, {});
+      return `Message ${id} sent by ${schedule}`;
+    });
+    refresh();
+  }
+}
+
+async function remove(schedule) {
+  const text = 'Its messages stay. A program that declares it at its start creates it again.';
+  if (await confirm({ title: `Delete ${schedule}?`, text, verb: 'Delete' })) {
+    await attempt(`Deletion of ${schedule}`, async () => {
+      await call('DELETE', `/schedule/${segment(schedule)}`);
+      return `Schedule ${schedule} deleted`;
+    });
+    refresh();
+  }
+}

@@ -1,0 +1,96 @@
+package selaras.spring;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import selaras.client.Selaras;
+import selaras.client.queue.QueuePace;
+import selaras.client.schedule.ScheduleSpec;
+
+/** The pace and the schedule that stand beside a {@link QueueWorker}. */
+final class WorkerDeclarations {
+  private static final String OFF = "-";
+
+  private final String queue;
+  private final UnaryOperator<String> resolver;
+  private final Optional<QueuePace> pace;
+  private final Optional<NamedSchedule> schedule;
+
+  private record NamedSchedule(String name, ScheduleSpec spec) {}
+
+  /**
+   * @param resolver replaces the placeholders and expressions in a text
+   * @throws IllegalStateException if a value is invalid
+   */
+  WorkerDeclarations(Method method, String queue, UnaryOperator<String> resolver) {
+    this.queue = queue;
+    this.resolver = resolver;
+    try {
+      this.pace = find(method, Paced.class).map(this::pace);
+      this.schedule = find(method, ScheduledMessage.class).flatMap(this::schedule);
+    } catch (IllegalArgumentException | DateTimeException e) {
+      throw new IllegalStateException(method + " has an invalid declaration: " + e.getMessage(), e);
+    }
+  }
+
+  private static <A extends Annotation> Optional<A> find(Method method, Class<A> type) {
+    return Optional.ofNullable(AnnotatedElementUtils.findMergedAnnotation(method, type));
+  }
+
+  /** Returns whether a method has an annotation that means something only on a worker. */
+  static boolean areOn(Method method) {
+    return find(method, Paced.class).isPresent()
+        || find(method, ScheduledMessage.class).isPresent();
+  }
+
+  private String text(String value) {
+    return value.isEmpty() ? "" : Objects.requireNonNullElse(resolver.apply(value), "").strip();
+  }
+
+  private QueuePace pace(Paced given) {
+    return QueuePace.of(
+        Map.of(
+            "rate", text(given.rate()),
+            "burst", text(given.burst()),
+            "keyRate", text(given.keyRate()),
+            "keyBurst", text(given.keyBurst()),
+            "maxInFlightPerKey", text(given.maxInFlightPerKey()),
+            "keyTurns", text(given.keyTurns())));
+  }
+
+  private Optional<NamedSchedule> schedule(ScheduledMessage given) {
+    String cron = text(given.cron());
+    String every = text(given.every());
+    if (cron.isEmpty() == every.isEmpty()) {
+      throw new IllegalArgumentException("cron or every is required, but not both");
+    }
+    if (cron.equals(OFF) || every.equals(OFF)) {
+      return Optional.empty();
+    }
+    ScheduleSpec times =
+        cron.isEmpty()
+            ? ScheduleSpec.every(DurationStyle.detectAndParse(every))
+            : ScheduleSpec.cron(cron, ZoneId.of(text(given.zone())));
+    String name = text(given.name());
+    return Optional.of(
+        new NamedSchedule(
+            name.isEmpty() ? queue : name,
+            times
+                .toQueue(queue)
+                .withMessage(new ScheduleSpec.JsonText(text(given.message())))
+                .withMissed(given.missed())
+                .withSkipWhileOpen(given.skipWhileOpen())));
+  }
+
+  void declare(Selaras selaras) {
+    pace.ifPresent(selaras.queue(queue)::setPace);
+    schedule.ifPresent(it -> selaras.schedules().declare(it.name(), it.spec()));
+  }
+}
