@@ -23,8 +23,9 @@ usage: payara/cluster.sh <command>
                retry at another node see no failure
   add N        start node N without a state and add it to the cluster; a running node is only added
   remove N     remove node N from the cluster, and stop it if it runs; its state is moved aside
-  backup FILE  save all locks and sessions
-  restore FILE start a new cluster from a backup; the nodes must be down, and their state is moved aside
+  backup FILE  save the locks, the definitions and the messages
+  restore FILE start a new cluster from a backup; the nodes must be down, and their state is moved aside.
+               A Redis that has queues keeps them; after clean, the messages are restored too
   redis stop|kill|start [N]                 the same for the Redis that up started; with REDIS_FAILOVER, stop
                and kill end the server of node N, and start starts it, or all that are down
   down         stop all nodes, then Redis; the state stays

@@ -11,7 +11,7 @@ build() {
   if [ -e "$war" ] && [ -e "$ROOT/target/selaras-cli.jar" ] && [ -e "$ROOT/target/run/payara-micro.jar" ] &&
     [ -e "$(bundled_redis)" ] &&
     [ -z "$(find "$ROOT/pom.xml" "$ROOT/src/pom.xml" \
-      "$ROOT"/src/{selector,link,client,cli,core,launcher,server}/{pom.xml,main} -newer "$war" -type f | head -1)" ]; then
+      "$ROOT"/src/{selector,link,client,jms,cli,core,launcher,server}/{pom.xml,main} -newer "$war" -type f | head -1)" ]; then
     return 0
   fi
   command -v mvn >/dev/null || fail "target/selaras.war has to be built: install Maven >= 3.8"

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Backup and restore of locks and sessions; docs/operations.md#restore says what a restore means for their holders.
+# Backup and restore; docs/operations.md#restore says what a restore means for holders of locks and for messages.
 
 backup() { cli "$NODES" backup save "$1"; } # FILE
 

@@ -15,6 +15,7 @@
   <properties>
     <wildfly.version>39.0.1.Final</wildfly.version>
     <openliberty.version>25.0.0.12</openliberty.version>
+    <artemis.version>2.57.0</artemis.version>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
     <!-- most tests wait for servers -->
     <it.forks>2</it.forks>
@@ -236,6 +237,19 @@
       <version>${spring-cloud-aws.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- the broker from which the bridge takes messages -->
+    <dependency>
+      <groupId>org.apache.artemis</groupId>
+      <artifactId>artemis-server</artifactId>
+      <version>${artemis.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.artemis</groupId>
+      <artifactId>artemis-jakarta-client</artifactId>
+      <version>${artemis.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -275,6 +289,31 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${finished}/servers</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- a provider of javax.jms for the bridge, which must not be on the class path of the tests -->
+            <id>javax-provider</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <skip>${skipServers}</skip>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.artemis</groupId>
+                  <artifactId>artemis-jms-client</artifactId>
+                  <version>${artemis.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>jakarta.jms</groupId>
+                  <artifactId>jakarta.jms-api</artifactId>
+                  <version>2.0.3</version>
+                </artifactItem>
+              </artifactItems>
+              <stripVersion>true</stripVersion>
+              <outputDirectory>${finished}/servers/javax-provider</outputDirectory>
             </configuration>
           </execution>
         </executions>

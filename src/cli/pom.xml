@@ -22,6 +22,18 @@
       <artifactId>selaras-client-classes</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- for the bridge, which stores messages as the provider does; it runs on the classes above -->
+    <dependency>
+      <groupId>selaras</groupId>
+      <artifactId>selaras-jms</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>selaras</groupId>
+          <artifactId>selaras-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
@@ -39,6 +51,8 @@
           <artifactSet>
             <includes combine.children="append">
               <include>info.picocli:picocli</include>
+              <include>selaras:selaras-jms</include>
+              <include>jakarta.jms:jakarta.jms-api</include>
             </includes>
           </artifactSet>
           <filters combine.children="append">
@@ -46,6 +60,20 @@
               <artifact>info.picocli:picocli</artifact>
               <includes>
                 <include>picocli/**</include>
+              </includes>
+            </filter>
+            <filter>
+              <artifact>selaras:selaras-jms</artifact>
+              <includes>
+                <include>selaras/**</include>
+              </includes>
+            </filter>
+            <filter>
+              <artifact>jakarta.jms:jakarta.jms-api</artifact>
+              <includes>
+                <include>jakarta/**</include>
+                <include>META-INF/LICENSE.md</include>
+                <include>META-INF/NOTICE.md</include>
               </includes>
             </filter>
           </filters>

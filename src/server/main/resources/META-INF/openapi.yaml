@@ -2256,15 +2256,99 @@ paths:
     get:
       tags: [cluster]
       operationId: backup
-      summary: Back up all locks and sessions
+      summary: Back up the locks and sessions, or the whole cluster
       description: >-
         For the role operator.
-        The file contains everything that was acknowledged before the call. Its first line has the format and a
-        SHA-256. A cluster restores it with raft.restore.file.
+        The file contains everything that was acknowledged before the call. Its first line has the format, and it has a
+        SHA-256. A backup that fails on the way ends with the reason, so check the file with selaras backup verify. A
+        cluster restores it with raft.restore.file.
+      parameters:
+        - {name: scope, in: query, description: "all: also definitions, schedules, fences and messages", schema: {type: string, enum: [locks, all], default: locks}}
       responses:
         "200":
           description: The file
           content: {application/octet-stream: {schema: {type: string, format: binary}}}
+        "409":
+          description: "snapshot refused: Redis does not allow SYNC to this node"
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /definitions:
+    get:
+      tags: [cluster]
+      operationId: exportDefinitions
+      summary: Write all definitions as YAML
+      description: >-
+        For the role operator.
+        The text has queues, webhooks, topics, subscriptions and schedules, without secrets and without the members that
+        have their default.
+      responses:
+        "200":
+          description: The definitions
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, yaml]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  yaml: {type: string}
+              example: {success: true, yaml: "queues:\n  invoices:\n    max_deliveries: 3\n"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      tags: [cluster]
+      operationId: applyDefinitions
+      summary: Create and change what a text of YAML defines
+      description: >-
+        For the role operator.
+        The whole text is checked first, and a mistake gets a 400 with its line. The call deletes nothing, and may be
+        repeated.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [yaml]
+              properties:
+                yaml: {type: string}
+                dry_run: {type: boolean, default: false, description: only says what would change}
+            examples:
+              check: {value: {yaml: "queues:\n  invoices:\n    max_deliveries: 3\n", dry_run: true}}
+      responses:
+        "200":
+          description: What has changed, or would change
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, changes, unlisted]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  changes:
+                    type: array
+                    items:
+                      type: object
+                      required: [action, subject, members]
+                      properties:
+                        action: {type: string, enum: [create, change]}
+                        subject: {type: string}
+                        members: {type: array, items: {type: object, required: [member], properties: {member: {type: string}, from: {}, to: {}}}}
+                        secret: {type: string, description: that of a webhook which this call has created}
+                  unlisted:
+                    type: array
+                    description: what the cluster has and the text has not, in an order in which it can be deleted
+                    items:
+                      type: object
+                      required: [subject, path]
+                      properties:
+                        subject: {type: string}
+                        path: {type: string, description: for a DELETE}
+                        messages: {type: integer, format: int64, description: "those of a queue, with its dead letters"}
+              example: {success: true, changes: [{action: change, subject: queue invoices, members: [{member: max_deliveries, from: 5, to: 3}]}], unlisted: []}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,8 +18,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
+import selaras.cli.Cli.Outcome;
 import selaras.cli.connection.LocalSettings;
 import selaras.cli.terminal.Terminal;
 import selaras.client.Selaras;
@@ -36,36 +39,12 @@ final class CommandsIT {
 
   @TempDir Path directory;
 
-  private record Outcome(int status, String out, String err) {
-    String ok() {
-      assertThat(status).as(err).isZero();
-      return out;
-    }
-
-    String failure(int expected) {
-      assertThat(status).as(out + err).isEqualTo(expected);
-      return err;
-    }
-
-    List<JsonObject> json() {
-      return ok().lines().map(line -> JsonParser.parseString(line).getAsJsonObject()).toList();
-    }
-  }
-
   private Outcome run(String... arguments) {
     return pipe("", arguments);
   }
 
   private Outcome pipe(String input, String... arguments) {
-    var out = new ByteArrayOutputStream();
-    var err = new ByteArrayOutputStream();
-    Terminal terminal =
-        new Terminal(new ByteArrayInputStream(input.getBytes(UTF_8)), out, err, () -> false);
-    Map<String, String> environment = Map.of("SELARAS_NODES", node);
-    int status =
-        new SelarasCommand(terminal, environment, new LocalSettings(new Properties()))
-            .run(arguments);
-    return new Outcome(status, out.toString(UTF_8), err.toString(UTF_8));
+    return new Cli(node).pipe(input, arguments);
   }
 
   /** Takes the oldest message and makes it a dead letter. */
@@ -272,6 +251,25 @@ final class CommandsIT {
   }
 
   @Test
+  void backup_ofARedisWithoutSync_hasTheLocks_andSaysWhatIsMissing() {
+    String backup = directory.resolve("backup").toString();
+    try (Jedis redis = new Jedis(SingleNode.redis().uri())) {
+      redis.aclSetUser("default", "-sync");
+      try {
+        Outcome saved = run("backup", "save", backup);
+        assertThat(saved.ok()).contains("the locks alone");
+        assertThat(saved.err()).contains("all messages are missing", "refuses SYNC");
+      } finally {
+        redis.aclSetUser("default", "+sync");
+      }
+    }
+    assertThat(
+            run("backup", "verify", "src/acceptance/test/resources/selaras/release/locks.backup")
+                .ok())
+        .contains("the locks alone");
+  }
+
+  @Test
   void https_needsTheAuthority() {
     String secure = "https://127.0.0.1:" + SingleNode.httpsPort();
     String authority = SingleNode.certificate().pem().toString();
@@ -279,6 +277,43 @@ final class CommandsIT {
         .contains("--authority");
     run("status", "--nodes", secure, "--authority", authority, "--timeout", "30s").ok();
     run("--nodes", secure, "--authority", authority, "member", "list").ok();
+  }
+
+  /** The client begins with a node that it draws, so the silent one has two of three places. */
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "backup save FILE",
+        "export",
+        "doctor",
+        "wait-ready",
+        "member list",
+        "locks list",
+        "queue list",
+        "queue purge NAME --yes",
+        "queue redrive NAME",
+        "queue delete NAME --yes",
+        "queue save NAME FILE",
+        "queue receive NAME --count 1",
+        "topic list",
+        "cache stats",
+        "leader transfer node-1"
+      })
+  void firstNodeIsSilent_commandIsQuick(String line) throws IOException {
+    run("queue", "send", name, "1").ok();
+    try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      String nodes = "127.0.0.1:%d,localhost:%<d,%s".formatted(silent.getLocalPort(), node);
+      String[] words =
+          line.replace("FILE", directory.resolve("file").toString())
+              .replace("NAME", name)
+              .split(" ");
+      long begun = System.nanoTime();
+      Outcome outcome = new Cli(nodes).run(words);
+      assertThat(Duration.ofNanos(System.nanoTime() - begun))
+          .isLessThan(Duration.ofSeconds(line.startsWith("backup") ? 10 : 5));
+      assertThat(outcome.status()).as(outcome.err()).isEqualTo(line.equals("doctor") ? 1 : 0);
+    }
   }
 
   @Test

@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
+import selaras.cli.bridge.BridgeCommand;
 import selaras.cli.cache.CacheCommands;
 import selaras.cli.cluster.BackupCommands;
 import selaras.cli.cluster.ConfigCommands;
@@ -27,6 +28,8 @@ import selaras.cli.connection.ClusterCalls;
 import selaras.cli.connection.ConnectionOptions;
 import selaras.cli.connection.LocalSettings;
 import selaras.cli.connection.Remedies;
+import selaras.cli.definitions.ApplyCommand;
+import selaras.cli.definitions.ExportCommand;
 import selaras.cli.init.InitCommand;
 import selaras.cli.lock.LocksCommands;
 import selaras.cli.lock.RunLockedCommand;
@@ -36,6 +39,9 @@ import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.Durations;
 import selaras.cli.terminal.ExitStatus;
 import selaras.cli.terminal.Terminal;
+import selaras.cli.transfer.LoadCommand;
+import selaras.cli.transfer.MoveCommand;
+import selaras.cli.transfer.SaveCommand;
 
 /** The entry of the command line. It lists the commands and turns a failure into an exit status. */
 @Command(
@@ -88,9 +94,18 @@ public final class SelarasCommand {
     Map<String, Supplier<Object>> all = new LinkedHashMap<>();
     all.put("lock", () -> new RunLockedCommand(terminal, cluster));
     all.put("locks", () -> new LocksCommands(terminal, cluster));
-    all.put("queue", () -> QueueCommands.create(terminal, cluster));
+    all.put(
+        "queue",
+        () ->
+            QueueCommands.create(terminal, cluster)
+                .addSubcommand("save", new SaveCommand(terminal, cluster))
+                .addSubcommand("load", new LoadCommand(terminal, cluster))
+                .addSubcommand("move", new MoveCommand(terminal, cluster)));
     all.put("topic", () -> new TopicCommands(terminal, cluster));
     all.put("cache", () -> new CacheCommands(terminal, cluster));
+    all.put("export", () -> new ExportCommand(terminal, connection));
+    all.put("apply", () -> new ApplyCommand(terminal, connection, cluster));
+    all.put("bridge", () -> new BridgeCommand(terminal, cluster));
     all.put("init", () -> new InitCommand(terminal));
     all.put("status", () -> new StatusCommand(terminal, connection));
     all.put("wait-ready", () -> new WaitReadyCommand(terminal, connection));

@@ -1,5 +1,8 @@
 package selaras.consensus;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -21,6 +24,9 @@ import java.util.regex.Pattern;
  * @param snapshot the state as written by {@link BatchedMachine#snapshot}
  */
 public record Backup(long term, long index, byte[] snapshot) {
+  /** The start of the first line of a file in which the keys of Redis follow the locks. */
+  public static final String OF_CLUSTER = "selaras-backup 2 saved=";
+
   private static final String FORMAT = "1";
   private static final int LINE_MAX = 200;
   private static final Pattern LINE =
@@ -39,6 +45,32 @@ public record Backup(long term, long index, byte[] snapshot) {
         "selaras-backup %s term=%d index=%d bytes=%d"
             .formatted(FORMAT, term, index, snapshot.length);
     return start + " sha256=" + digest(start, snapshot);
+  }
+
+  /**
+   * Returns the part of a file that {@link #of} takes, unchecked. Of a backup of a whole cluster,
+   * it leaves the keys of Redis unread.
+   */
+  public static byte[] readLocks(InputStream file) throws IOException {
+    String line = readLine(file);
+    boolean isWholeFile = !line.startsWith(OF_CLUSTER);
+    line = isWholeFile ? line : readLine(file);
+    Matcher fields = LINE.matcher(line);
+    var locks = new ByteArrayOutputStream();
+    locks.writeBytes(line.getBytes(StandardCharsets.ISO_8859_1));
+    if (fields.matches()) {
+      long declaredBytes = Math.min(Long.parseLong(fields.group(5)), Integer.MAX_VALUE);
+      locks.writeBytes(file.readNBytes(isWholeFile ? Integer.MAX_VALUE : (int) declaredBytes));
+    }
+    return locks.toByteArray();
+  }
+
+  private static String readLine(InputStream in) throws IOException {
+    StringBuilder line = new StringBuilder();
+    for (int next = 0; next != '\n' && line.length() < LINE_MAX && (next = in.read()) >= 0; ) {
+      line.append((char) next);
+    }
+    return line.toString();
   }
 
   /**

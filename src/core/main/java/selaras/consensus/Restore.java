@@ -1,6 +1,9 @@
 package selaras.consensus;
 
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +38,9 @@ public record Restore(Instant decided, Backup backup) {
   private static final long NUMBERS_A_SECOND = 1_000_000;
 
   private static final Pattern LINE = Pattern.compile("selaras-restore (\\d{10})\n");
-  private static final int LINE_LENGTH = "selaras-restore 1234567890\n".length();
+
+  /** The length of the line in front of the backup. */
+  public static final int LINE_LENGTH = "selaras-restore 1234567890\n".length();
 
   /**
    * Reads the contents of a restore file.
@@ -51,12 +56,17 @@ public record Restore(Instant decided, Backup backup) {
           "does not begin with the line `selaras-restore SECONDS`, the time of this restore");
     }
     Instant decided = Instant.ofEpochSecond(Long.parseLong(line.group(1)));
-    if (Duration.between(decided, now).abs().compareTo(MAX_AGE) > 0) {
+    if (!isFresh(decided, now)) {
       throw new IllegalArgumentException(
           "a restore of %s, and it is %s: a node that comes later is added to the others"
               .formatted(decided, now));
     }
     return new Restore(decided, Backup.of(Arrays.copyOfRange(file, LINE_LENGTH, file.length)));
+  }
+
+  /** Returns whether a restore that was decided at one time may begin at another. */
+  public static boolean isFresh(Instant decided, Instant now) {
+    return Duration.between(decided, now).abs().compareTo(MAX_AGE) <= 0;
   }
 
   /**
@@ -65,8 +75,11 @@ public record Restore(Instant decided, Backup backup) {
    * @throws IllegalArgumentException if the file is not a restore file, or is too old
    */
   public static Backup beginning(Path file, BatchedMachine machine) {
-    try {
-      return of(Files.readAllBytes(file), Instant.now()).beginning(machine);
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+      var start = new ByteArrayOutputStream();
+      start.writeBytes(in.readNBytes(LINE_LENGTH));
+      start.writeBytes(Backup.readLocks(in));
+      return of(start.toByteArray(), Instant.now()).beginning(machine);
     } catch (IOException e) {
       throw new IllegalArgumentException("raft.restore.file=" + file + ": cannot be read: " + e, e);
     } catch (IllegalArgumentException e) {

@@ -9,6 +9,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import selaras.access.jwt.JwtTokens;
 import selaras.consensus.ratis.Rehearsal;
 import selaras.failover.node.NodeFailover;
@@ -17,6 +18,7 @@ import selaras.lock.table.LockCodec;
 import selaras.lock.table.LockCommand;
 import selaras.queue.Partition;
 import selaras.web.cluster.Version;
+import selaras.web.definitions.DefinitionsApplier;
 
 /**
  * Starts the parts of this node after its deployment and before its first request, and stops them
@@ -45,10 +47,23 @@ public class Node implements ServletContextListener {
   /** Its owner sends the messages of all schedules. */
   private static final Partition SCHEDULES = new Partition("schedules", 0);
 
+  /**
+   * How long a node refuses calls while it cannot apply its definitions. Otherwise a first message
+   * could create a queue with other partitions; but locks must not wait for Redis for long.
+   */
+  private static final Duration DEFINITIONS_FIRST = Duration.ofSeconds(20);
+
+  /** The time between two warnings that they are still not applied. */
+  private static final Duration DEFINITIONS_LATE = Duration.ofMinutes(1);
+
   @Inject private Parts parts;
+  @Inject private DefinitionsApplier applier;
   private final Deployment deployment = new Deployment(this::start);
   private SignalHandler signals;
   private boolean destroyed;
+
+  /** Completes a start that has to wait for other nodes; null if there is none. */
+  private Thread lateStart;
 
   @Override
   public void contextInitialized(ServletContextEvent event) {
@@ -67,6 +82,7 @@ public class Node implements ServletContextListener {
           () -> new ReplicatedLocks(List.of()),
           LockCodec.encode(new LockCommand.Tick()));
     }
+    Optional<PendingRestore> restore = PendingRestore.of(parts);
     // a start leaves much garbage, which a node with little load would never collect; no caller
     // waits for the collection now
     System.gc();
@@ -76,6 +92,49 @@ public class Node implements ServletContextListener {
     parts.seriesStarter.start();
     parts.lockMirror.start(parts.settings.mirrorInterval);
     parts.store.startChecks();
+    if (restore.isEmpty() && parts.settings.definitions.isEmpty()) {
+      startUsersOfRedis();
+      serve();
+    } else {
+      // the port opens only after this method, and the other nodes may be started much later
+      lateStart = Thread.ofPlatform().daemon().name("late-start").start(() -> startAfter(restore));
+    }
+    // the Launcher, which is no class of the application, looks at it
+    System.setProperty("selaras.started", "true");
+    signals = SignalHandler.runOnSignal(this::leave, SERVER_BOUND);
+  }
+
+  private void startAfter(Optional<PendingRestore> restore) {
+    try {
+      if (restore.isPresent()) {
+        restore.get().await();
+      }
+      unlessEnded(this::startUsersOfRedis);
+      StartDefinitions definitions = parts.settings.definitions.orElse(null);
+      boolean isDone = definitions == null || definitions.apply(applier, DEFINITIONS_FIRST);
+      unlessEnded(this::serve);
+      while (!isDone) {
+        isDone = definitions.apply(applier, DEFINITIONS_LATE);
+      }
+    } catch (InterruptedException e) {
+      LOG.log(Level.INFO, "{0} is stopped before its start is complete", parts.topology.self());
+    }
+  }
+
+  private synchronized void unlessEnded(Runnable step) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    step.run();
+  }
+
+  private synchronized void endLateStart() {
+    if (lateStart != null) {
+      lateStart.interrupt();
+    }
+  }
+
+  private void startUsersOfRedis() {
     parts
         .cache
         .watches()
@@ -94,10 +153,10 @@ public class Node implements ServletContextListener {
     UnusedRemoval.start(parts);
     parts.scheduler.start(() -> parts.partitionOwners.isOwnedHere(SCHEDULES));
     parts.webhookDispatcher.start(parts.settings.sweepInterval);
+  }
+
+  private void serve() {
     Parts.STATE.started();
-    // the Launcher, which is no class of the application, looks at it
-    System.setProperty("selaras.started", "true");
-    signals = SignalHandler.runOnSignal(this::leave, SERVER_BOUND);
     LOG.log(Level.INFO, "{0} is up, version {1}", parts.topology.self(), Version.TEXT);
   }
 
@@ -107,6 +166,7 @@ public class Node implements ServletContextListener {
    */
   private void leave() {
     LOG.log(Level.INFO, "{0} stops", parts.topology.self());
+    endLateStart();
     // first, since the programs acknowledge this with a call
     parts.cache.watches().stop();
     Parts.STATE.stopping();
@@ -135,6 +195,7 @@ public class Node implements ServletContextListener {
   @Override
   public synchronized void contextDestroyed(ServletContextEvent event) {
     destroyed = true;
+    endLateStart();
     deployment.close();
     Parts.STATE.stopping();
     try {

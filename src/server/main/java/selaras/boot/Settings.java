@@ -103,6 +103,10 @@ final class Settings extends ConfigReader {
                     role -> Set.copyOf(words("security.jwt.groups." + role.word())))));
   }
 
+  /** The definitions that this node applies at its start. */
+  final Optional<StartDefinitions> definitions =
+      file(StartDefinitions.KEY).map(StartDefinitions::new);
+
   final RedisSettings redis = RedisSettingsReader.read(this::optional);
 
   final RatisSettings raft =

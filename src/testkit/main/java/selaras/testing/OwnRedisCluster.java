@@ -22,6 +22,14 @@ public final class OwnRedisCluster implements AutoCloseable {
     script.run("up");
   }
 
+  /** Stops the cluster, deletes all its disks, and starts a new one from a backup. */
+  public void restoreOnEmptyDisks(Path backup) {
+    close();
+    Directories.delete(home);
+    SharedServer.linkInto(home);
+    script.run("restore", backup.toString());
+  }
+
   public Api api() {
     return new Api(httpPort);
   }

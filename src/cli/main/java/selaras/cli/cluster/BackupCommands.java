@@ -11,23 +11,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import selaras.cli.connection.AnyNode;
 import selaras.cli.connection.ConnectionOptions;
 import selaras.cli.connection.NodeCalls;
-import selaras.cli.connection.Remedies;
 import selaras.cli.terminal.CommandFailure;
+import selaras.cli.terminal.Counts;
+import selaras.cli.terminal.JsonFields;
+import selaras.cli.terminal.Progress;
 import selaras.cli.terminal.Terminal;
 
-/**
- * The commands that save the locks and prepare their restore. A file appears whole or not at all.
- */
+/** The commands that save a cluster and prepare its restore. A file appears whole or not at all. */
 @Command(
-    description = "Saves, verifies and restores backups of the locks.",
+    description = "Saves, verifies and restores backups of the cluster.",
     synopsisSubcommandLabel = "COMMAND")
 public final class BackupCommands {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final String PATH = "/cluster/backup";
+  private static final int MEGABYTE = 1_000_000;
 
   private final Terminal terminal;
   private final ConnectionOptions connection;
@@ -37,26 +42,50 @@ public final class BackupCommands {
     this.connection = connection;
   }
 
-  @Command(description = "Saves all locks and sessions. Queues and cached values are in Redis.")
-  void save(@Parameters(paramLabel = "FILE") Path file) {
+  @Command(
+      description = "Saves locks, definitions, subscriptions, schedules, fences and all messages.")
+  void save(
+      @Parameters(paramLabel = "FILE") Path file,
+      @Option(
+              names = "--locks-only",
+              description = "Saves only locks and sessions, which needs no Redis.")
+          boolean locksOnly) {
     NodeCalls calls = new NodeCalls(connection, connection.timeoutOr(TIMEOUT));
-    String failure = "";
-    for (URI node : connection.nodes()) {
-      terminal.progress("saving from " + node + "...");
-      try (InputStream backup = calls.download(node, "/cluster/backup")) {
-        report(file, write(file, "", backup, "the backup from " + node));
-        return;
-      } catch (IOException e) {
-        failure = node + ": " + e.getMessage();
+    JsonObject facts =
+        AnyNode.call(
+            connection,
+            false,
+            node -> {
+              terminal.progress("saving from " + node + "...");
+              try (InputStream backup =
+                  locksOnly ? calls.download(node, PATH) : downloadAll(calls, node)) {
+                return write(file, "", backup, "the backup from " + node);
+              }
+            });
+    report(file, facts);
+  }
+
+  /** Falls back on the locks if this cluster cannot give more, and says so. */
+  private InputStream downloadAll(NodeCalls calls, URI node) throws IOException {
+    try {
+      return calls.download(node, PATH + "?scope=all");
+    } catch (CommandFailure refusal) {
+      boolean isOldNode = refusal.getMessage().startsWith("bad request: scope:");
+      if (!isOldNode && !refusal.getMessage().startsWith("snapshot refused:")) {
+        throw refusal;
       }
+      terminal.note(
+          "warning: only the locks are saved. Queues, topics, schedules, fences and all messages are missing ("
+              + (isOldNode ? node + " runs a release before 0.5" : refusal.getMessage())
+              + "). See docs/backup.md#a-redis-of-others");
+      return calls.download(node, PATH);
     }
-    throw Remedies.unavailable(failure, false);
   }
 
   @Command(description = "Checks that a backup is complete and undamaged. It needs no cluster.")
   void verify(@Parameters(paramLabel = "FILE") Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      report(file, BackupFormat.copy(in, OutputStream.nullOutputStream(), file.toString()));
+      report(file, copy(in, OutputStream.nullOutputStream(), file.toString()));
     } catch (IOException e) {
       throw CommandFailure.ofFile(file, "read", e);
     }
@@ -84,7 +113,10 @@ public final class BackupCommands {
           facts,
           "wrote "
               + to
-              + ". Within an hour, start all nodes with this same file as raft.restore.file and with an empty raft.dir.");
+              + ". Within an hour, start all nodes with this same file as raft.restore.file and with an empty raft.dir."
+              + (facts.has("saved_at")
+                  ? " They restore the messages if Redis has no queues or topics."
+                  : ""));
     } catch (IOException e) {
       throw CommandFailure.ofFile(file, "read", e);
     }
@@ -92,25 +124,49 @@ public final class BackupCommands {
 
   private void report(Path file, JsonObject facts) {
     facts.addProperty("file", file.toString());
-    terminal.result(
-        facts,
-        "%s is a complete backup: term %s, index %s, %s bytes"
-            .formatted(file, facts.get("term"), facts.get("index"), facts.get("bytes")));
+    terminal.result(facts, file + " is a complete backup of " + contents(facts));
+    if (JsonFields.number(facts, "snapshots") > 1) {
+      terminal.note(
+          "Each master of the Redis Cluster was saved as of its own moment. See docs/backup.md#a-redis-of-others");
+    }
+  }
+
+  private static String contents(JsonObject facts) {
+    if (!facts.has("saved_at")) {
+      return "the locks alone: term %s, index %s, %s bytes"
+          .formatted(facts.get("term"), facts.get("index"), facts.get("bytes"));
+    }
+    return "%s: the locks, %s, %s, %s and %s in %s bytes"
+        .formatted(
+            Instant.ofEpochMilli(JsonFields.number(facts, "saved_at"))
+                .truncatedTo(ChronoUnit.SECONDS),
+            Counts.of(JsonFields.number(facts, "queues"), "queue"),
+            Counts.of(JsonFields.number(facts, "topics"), "topic"),
+            Counts.of(JsonFields.number(facts, "messages"), "message"),
+            Counts.of(JsonFields.number(facts, "dead"), "dead letter"),
+            facts.get("bytes"));
+  }
+
+  private JsonObject copy(InputStream in, OutputStream out, String source) throws IOException {
+    Progress progress = new Progress(terminal);
+    // in a log, any output of a backup passes for a warning
+    LongConsumer shown = bytes -> progress.show(() -> "read " + bytes / MEGABYTE + " MB");
+    return new BackupFormat(in, out, source, terminal.isInteractive() ? shown : bytes -> {}).copy();
   }
 
   /**
-   * Copies a backup into a file that only its owner can read, since it has the ids of all locks.
+   * Copies a backup into a file that only its owner can read, since it has all locks and messages.
    *
    * @throws IOException if the backup cannot be read
    */
-  private static JsonObject write(Path file, String firstLine, InputStream backup, String source)
+  private JsonObject write(Path file, String firstLine, InputStream backup, String source)
       throws IOException {
     if (Files.exists(file) && !Files.isRegularFile(file)) {
       throw CommandFailure.usage(file + " is not a regular file");
     }
     try (AtomicFile out = new AtomicFile(file)) {
       out.write(firstLine.getBytes(US_ASCII));
-      JsonObject facts = BackupFormat.copy(backup, out, source);
+      JsonObject facts = copy(backup, out, source);
       out.complete();
       return facts;
     }

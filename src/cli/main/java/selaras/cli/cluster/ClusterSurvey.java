@@ -23,6 +23,16 @@ final class ClusterSurvey {
   /** The health of all parts. */
   static final String READY = "/health/ready";
 
+  /** How long a command waits for the first answer, which a busy machine gives late. */
+  static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+  /** How long it waits for silent nodes after the others have answered. */
+  static final Duration AFTER_FIRST = Duration.ofMillis(400);
+
+  /** How long it waits for a silent member that the others have just heard from. */
+  private static final Duration FOR_LIVE_MEMBER = Duration.ofSeconds(5);
+
+  private static final long RECENT_CONTACT_MILLIS = 1_000;
   private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
   private static final int MAX_NODES = 100;
 
@@ -40,7 +50,8 @@ final class ClusterSurvey {
    *
    * @param timeout how long to wait at most
    * @param afterFirst how long to wait for silent nodes when the others have told all that they
-   *     know. A node that has told its health is not silent, and its status has the whole timeout.
+   *     know, unless those were slower than that themselves. A node that has told its health is not
+   *     silent, and its status has the whole timeout.
    */
   static ClusterSurvey take(
       ConnectionOptions options, String healthPath, Duration timeout, Duration afterFirst) {
@@ -54,7 +65,7 @@ final class ClusterSurvey {
         break;
       } else if (isBusy) {
         lastBusy = System.nanoTime();
-      } else if (System.nanoTime() - lastBusy >= afterFirst.toNanos()) {
+      } else if (System.nanoTime() - lastBusy >= survey.patience(afterFirst, lastBusy - begun)) {
         break;
       }
       ClusterCalls.pause(LOOK_AGAIN);
@@ -68,6 +79,27 @@ final class ClusterSurvey {
     Thread thread = new Thread(() -> report.collect(calls, healthPath), "selaras-survey");
     thread.setDaemon(true);
     thread.start();
+  }
+
+  /** Returns the nanoseconds to wait for silent nodes, given those that the others have taken. */
+  private long patience(Duration afterFirst, long othersNanos) {
+    long least = awaitsLiveMember() ? FOR_LIVE_MEMBER.toNanos() : 0;
+    return Math.max(Math.max(least, afterFirst.toNanos()), othersNanos);
+  }
+
+  /** Returns whether a member that has not answered yet takes part in Raft, and so is only slow. */
+  private boolean awaitsLiveMember() {
+    List<String> awaited =
+        members().stream()
+            .filter(member -> !member.hasAnswered() && !member.isComplete())
+            .map(NodeReport::id)
+            .toList();
+    return reports.stream()
+        .flatMap(report -> JsonFields.objects(report.status(), "peers").stream())
+        .filter(peer -> awaited.contains(JsonFields.text(peer, "node_id")))
+        .filter(peer -> peer.has("last_contact_ms"))
+        .map(peer -> JsonFields.number(peer, "last_contact_ms"))
+        .anyMatch(millis -> millis >= 0 && millis <= RECENT_CONTACT_MILLIS);
   }
 
   private boolean awaitsOnlySilentNodes() {

@@ -18,8 +18,6 @@ import selaras.cli.terminal.TextTable;
     description = "Checks whether the cluster is fit for production, and says what to change.",
     footer = "%nThe exit status is 1 if something should be changed.")
 public final class DoctorCommand implements Callable<Integer> {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
   private final Terminal terminal;
   private final ConnectionOptions connection;
 
@@ -30,10 +28,11 @@ public final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Duration timeout = connection.timeoutOr(TIMEOUT);
+    Duration timeout = connection.timeoutOr(ClusterSurvey.TIMEOUT);
+    Duration afterFirst = connection.timeoutOr(ClusterSurvey.AFTER_FIRST);
     terminal.progress("asking the nodes...");
     ClusterSurvey survey =
-        ClusterSurvey.take(connection, ClusterSurvey.READY, timeout, timeout).requireAnswer();
+        ClusterSurvey.take(connection, ClusterSurvey.READY, timeout, afterFirst).requireAnswer();
     List<NodeReport> members = survey.members();
     Map<String, String> problems = new TreeMap<>();
     members.forEach(

@@ -2,6 +2,8 @@ package selaras.cli.cluster;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -17,7 +19,6 @@ import selaras.cli.terminal.Terminal;
 @Command(description = "Moves the leadership to another node.", synopsisSubcommandLabel = "COMMAND")
 public final class LeaderCommands {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration ROUND = Duration.ofSeconds(3);
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   private final Terminal terminal;
@@ -36,11 +37,12 @@ public final class LeaderCommands {
               description = "The new leader; by default, the follower with most of the log.")
           String successor) {
     Duration timeout = connection.timeoutOr(TIMEOUT);
+    Duration round = Collections.min(List.of(ClusterSurvey.TIMEOUT, timeout));
     long begun = System.nanoTime();
     String former = null;
     do {
       Optional<NodeReport> leader =
-          ClusterSurvey.take(connection, ClusterSurvey.QUICK, ROUND, ROUND)
+          ClusterSurvey.take(connection, ClusterSurvey.QUICK, round, ClusterSurvey.AFTER_FIRST)
               .requireAnswer()
               .leader();
       if (leader.isPresent()) {

@@ -23,8 +23,6 @@ import selaras.cli.terminal.Terminal;
     synopsisSubcommandLabel = "COMMAND")
 public final class RedisCommands {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
-  private static final Duration ROUND = Duration.ofSeconds(5);
-  private static final Duration AFTER_FIRST = Duration.ofMillis(400);
   private static final Duration PAUSE = Duration.ofMillis(250);
 
   private final Terminal terminal;
@@ -60,7 +58,8 @@ public final class RedisCommands {
   }
 
   private ClusterSurvey survey() {
-    return ClusterSurvey.take(connection, ClusterSurvey.QUICK, ROUND, AFTER_FIRST);
+    return ClusterSurvey.take(
+        connection, ClusterSurvey.QUICK, ClusterSurvey.TIMEOUT, ClusterSurvey.AFTER_FIRST);
   }
 
   private NodeReport witness() {

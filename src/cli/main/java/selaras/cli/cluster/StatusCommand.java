@@ -1,7 +1,6 @@
 package selaras.cli.cluster;
 
 import com.google.gson.JsonObject;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -18,9 +17,6 @@ import selaras.cli.terminal.TextTable;
     description =
         "Shows the state of each node, and of its own Redis. The exit status is 0 if all are ready.")
 public final class StatusCommand implements Callable<Integer> {
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration AFTER_FIRST = Duration.ofMillis(400);
-
   private final Terminal terminal;
   private final ConnectionOptions connection;
 
@@ -35,8 +31,8 @@ public final class StatusCommand implements Callable<Integer> {
         ClusterSurvey.take(
             connection,
             ClusterSurvey.QUICK,
-            connection.timeoutOr(TIMEOUT),
-            connection.timeoutOr(AFTER_FIRST));
+            connection.timeoutOr(ClusterSurvey.TIMEOUT),
+            connection.timeoutOr(ClusterSurvey.AFTER_FIRST));
     List<JsonObject> nodes = survey.members().stream().map(StatusCommand::describe).toList();
     new TextTable(terminal)
         .column("NODE", "node_id")

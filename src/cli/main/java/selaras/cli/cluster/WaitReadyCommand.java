@@ -22,7 +22,6 @@ import selaras.cli.terminal.Terminal;
             + "%nIt waits for three minutes at most, or for --timeout.")
 public final class WaitReadyCommand implements Runnable {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
-  private static final Duration ROUND = Duration.ofSeconds(5);
   private static final Duration PAUSE = Duration.ofMillis(250);
 
   private final Terminal terminal;
@@ -42,10 +41,11 @@ public final class WaitReadyCommand implements Runnable {
   @Override
   public void run() {
     Duration timeout = connection.timeoutOr(TIMEOUT);
-    Duration round = Collections.min(List.of(ROUND, timeout));
+    Duration round = Collections.min(List.of(ClusterSurvey.TIMEOUT, timeout));
     long begun = System.nanoTime();
     while (true) {
-      ClusterSurvey survey = ClusterSurvey.take(connection, ClusterSurvey.READY, round, round);
+      ClusterSurvey survey =
+          ClusterSurvey.take(connection, ClusterSurvey.READY, round, ClusterSurvey.AFTER_FIRST);
       if (survey.refusal().isPresent()) {
         throw survey.refusal().get();
       }

@@ -43,6 +43,7 @@ public final class ClusterCalls implements AutoCloseable {
   private final LongSupplier clock = new SleepAwareClock();
   private DelayedTasks tasks;
   private Transport transport;
+  private volatile boolean hasAnswer;
 
   public ClusterCalls(ConnectionOptions options) {
     this.options = options;
@@ -157,6 +158,15 @@ public final class ClusterCalls implements AutoCloseable {
     return call(withId(method, path, body), slowly());
   }
 
+  /**
+   * Sends a call and returns its response, which may be a refusal.
+   *
+   * @param call makes the call with a new id each time that the cluster has asked for patience
+   */
+  public Answer attempt(Function<String, ApiCall> call) {
+    return send(call, CallTimeouts.of(timeout()));
+  }
+
   private static Function<String, ApiCall> withId(String method, String path, JsonObject body) {
     return id -> {
       body.addProperty("request_id", id);
@@ -174,7 +184,14 @@ public final class ClusterCalls implements AutoCloseable {
     return call(id -> call, slowly());
   }
 
+  /**
+   * Returns the timeouts of a call that may take long. Such a call stays with a silent node for
+   * seconds, so a quick one first lets the transport find a node that answers.
+   */
   private CallTimeouts slowly() {
+    if (!hasAnswer) {
+      send(id -> ApiCall.get("/role"), CallTimeouts.of(options.timeoutOr(LONG_TIMEOUT)));
+    }
     return CallTimeouts.of(options.timeoutOr(LONG_TIMEOUT), Duration.ofSeconds(5));
   }
 
@@ -187,6 +204,7 @@ public final class ClusterCalls implements AutoCloseable {
     long end = clock.getAsLong() + timeouts.total().toNanos();
     while (true) {
       Answer answer = transport().send(call.apply(UUID.randomUUID().toString()), timeouts).join();
+      hasAnswer = true;
       Duration pause = answer.retryAfter().plus(SHORTEST_PAUSE);
       boolean isBusy =
           answer.isProblem("too-many-calls")

@@ -73,7 +73,11 @@ public final class Remedies {
               text + ". Give a valid token in SELARAS_TOKEN or with --token-file.");
       case 403 -> new CommandFailure(ExitStatus.NOT_ALLOWED, text + ". See docs/security.md#roles");
       case 404 -> new CommandFailure(ExitStatus.NOT_FOUND, text);
-      case 429 -> new CommandFailure(text + ". See docs/troubleshooting.md#calls-answer-429");
+      case 429 ->
+          new CommandFailure(
+              ExitStatus.FAILED,
+              text + ". See docs/troubleshooting.md#calls-answer-429",
+              !problem.has("never_fits"));
       case 503 -> new CommandFailure(ExitStatus.UNAVAILABLE, status + " " + text);
       default -> new CommandFailure(text);
     };

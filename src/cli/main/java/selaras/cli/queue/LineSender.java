@@ -7,6 +7,7 @@ import java.util.Optional;
 import selaras.cli.connection.ClusterCalls;
 import selaras.cli.connection.Remedies;
 import selaras.cli.terminal.CommandFailure;
+import selaras.cli.terminal.Counts;
 import selaras.cli.terminal.InputLines;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
@@ -53,11 +54,11 @@ final class LineSender {
       sendLines(terminal.input());
     } catch (RuntimeException e) {
       CommandFailure failure = Remedies.of(e).orElseThrow(() -> e);
-      terminal.note("sent the first " + QueueCommands.counted(sent, "line"));
+      terminal.note("sent the first " + Counts.of(sent, "line"));
       throw failure;
     }
     if (!terminal.isJson()) {
-      terminal.line("sent " + QueueCommands.counted(sent, "message"));
+      terminal.line("sent " + Counts.of(sent, "message"));
     }
   }
 

@@ -10,6 +10,7 @@ import picocli.CommandLine.Parameters;
 import selaras.cli.connection.ClusterCalls;
 import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.Confirmation;
+import selaras.cli.terminal.Counts;
 import selaras.cli.terminal.ExitStatus;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
@@ -40,12 +41,12 @@ public final class QueueCommands {
   }
 
   /** Returns the path of a call about a queue; the verb may be empty. */
-  static String path(String verb, String queue) {
+  public static String path(String verb, String queue) {
     return "/queue/" + (verb.isEmpty() ? "" : verb + "/") + ClusterCalls.lastSegment(queue);
   }
 
   /** Returns the definition of a queue. Other calls take a misspelt name for an empty queue. */
-  private JsonObject existing(String queue) {
+  public static JsonObject existing(ClusterCalls cluster, String queue) {
     return cluster
         .find(path("", queue))
         .orElseThrow(
@@ -83,12 +84,12 @@ public final class QueueCommands {
 
   @Command(description = "Shows the definition of a queue.")
   void show(@Parameters(paramLabel = QUEUE) String queue) {
-    TextTable.writeMembers(terminal, existing(queue));
+    TextTable.writeMembers(terminal, existing(cluster, queue));
   }
 
   @Command(description = "Shows the numbers and rates of a queue's messages.")
   void stats(@Parameters(paramLabel = QUEUE) String queue) {
-    existing(queue);
+    existing(cluster, queue);
     TextTable.writeMembers(terminal, cluster.get(path("stats", queue)));
   }
 
@@ -123,7 +124,7 @@ public final class QueueCommands {
               description = "How many (10).")
           int count,
       @Mixin SelectorOption selector) {
-    existing(queue);
+    existing(cluster, queue);
     TextTable table =
         new TextTable(terminal)
             .column("ID", "message_id")
@@ -155,7 +156,7 @@ public final class QueueCommands {
       @Parameters(paramLabel = QUEUE) String queue,
       @Option(names = "--count", paramLabel = "N", description = "Lists only the first N.")
           Long count) {
-    existing(queue);
+    existing(cluster, queue);
     TextTable table =
         new TextTable(terminal)
             .column("ID", "message_id")
@@ -186,7 +187,7 @@ public final class QueueCommands {
               names = "--to-origin",
               description = "Moves the dead letters of other queues from here back to those.")
           boolean toOrigin) {
-    existing(queue);
+    existing(cluster, queue);
     // a limit, because messages that fail again would keep this loop going
     long dead =
         id == null
@@ -204,7 +205,7 @@ public final class QueueCommands {
       moved += JsonFields.number(answer, "redriven");
     } while (moved < dead && JsonFields.number(answer, "redriven") > 0);
     answer.addProperty("redriven", moved);
-    terminal.result(answer, "redrove " + counted(moved, "dead letter"));
+    terminal.result(answer, "redrove " + Counts.of(moved, "dead letter"));
   }
 
   /** What a purge deletes instead of the messages. */
@@ -227,7 +228,7 @@ public final class QueueCommands {
     if (choice.all && (choice.dead || choice.id != null)) {
       throw CommandFailure.usage("--all goes with neither --dead nor --id");
     }
-    existing(queue);
+    existing(cluster, queue);
     boolean dead = choice.dead || choice.id != null;
     String subject =
         dead ? "all dead letters" : choice.all ? "all messages and dead letters" : "all messages";
@@ -246,7 +247,7 @@ public final class QueueCommands {
     terminal.result(
         answer,
         "deleted "
-            + counted(JsonFields.number(answer, "purged"), dead ? "dead letter" : "message"));
+            + Counts.of(JsonFields.number(answer, "purged"), dead ? "dead letter" : "message"));
   }
 
   @Command(description = "Deletes a queue with its messages.")
@@ -254,9 +255,5 @@ public final class QueueCommands {
     confirmation.require(terminal, "delete the queue " + queue + " with its messages");
     terminal.progress("deleting...");
     terminal.result(cluster.delete(path("", queue)), "deleted the queue " + queue);
-  }
-
-  static String counted(long number, String thing) {
-    return number + " " + thing + (number == 1 ? "" : "s");
   }
 }

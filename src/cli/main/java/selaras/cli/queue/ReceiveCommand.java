@@ -23,6 +23,7 @@ import selaras.cli.connection.Remedies;
 import selaras.cli.process.ProgramOptions;
 import selaras.cli.process.Signals;
 import selaras.cli.terminal.CommandFailure;
+import selaras.cli.terminal.Counts;
 import selaras.cli.terminal.Durations;
 import selaras.cli.terminal.ExitStatus;
 import selaras.cli.terminal.JsonFields;
@@ -143,8 +144,7 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
       return Signals.exitStatus(signal);
     } else if (count != null && received.get() < count) {
       throw new CommandFailure(
-          ExitStatus.NOT_FOUND,
-          "received " + received + " of " + QueueCommands.counted(count, "message"));
+          ExitStatus.NOT_FOUND, "received " + received + " of " + Counts.of(count, "message"));
     }
     return anyFailed ? ExitStatus.FAILED : ExitStatus.OK;
   }

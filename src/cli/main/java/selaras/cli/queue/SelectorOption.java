@@ -5,7 +5,7 @@ import selaras.cli.terminal.CommandFailure;
 import selaras.client.messaging.SelectorSyntax;
 
 /** The option of the commands that read only some messages of a queue. */
-final class SelectorOption {
+public final class SelectorOption {
   @Option(
       names = "--selector",
       paramLabel = "CONDITION",
@@ -13,7 +13,7 @@ final class SelectorOption {
   String text = "";
 
   /** Returns the selector, which is empty for all messages. */
-  String checked() {
+  public String checked() {
     try {
       SelectorSyntax.check(text);
       return text;

@@ -10,10 +10,19 @@ public final class CommandFailure extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final int status;
+  private final boolean mayPass;
 
   public CommandFailure(int status, String message) {
+    this(status, message, status == ExitStatus.UNAVAILABLE);
+  }
+
+  /**
+   * @param mayPass whether the same call may succeed later
+   */
+  public CommandFailure(int status, String message, boolean mayPass) {
     super(message);
     this.status = status;
+    this.mayPass = mayPass;
   }
 
   public CommandFailure(String message) {
@@ -33,6 +42,10 @@ public final class CommandFailure extends RuntimeException {
       reason = "this user has no permission";
     }
     return new CommandFailure("cannot %s %s: %s".formatted(verb, file, reason));
+  }
+
+  public boolean mayPass() {
+    return mayPass;
   }
 
   public int status() {

@@ -17,7 +17,7 @@ public final class InputLines {
   private final InputStream in;
   private long number;
 
-  InputLines(InputStream in) {
+  public InputLines(InputStream in) {
     this.in = in;
   }
 

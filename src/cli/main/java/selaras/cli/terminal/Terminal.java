@@ -57,6 +57,11 @@ public final class Terminal {
     return json;
   }
 
+  /** Returns whether a person reads the output. */
+  public boolean isInteractive() {
+    return interactive.getAsBoolean();
+  }
+
   public InputLines input() {
     return new InputLines(in);
   }

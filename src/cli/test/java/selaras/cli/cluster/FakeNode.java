@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.function.Supplier;
 import picocli.CommandLine;
+import selaras.cli.connection.ClusterCalls;
 import selaras.cli.connection.ConnectionOptions;
 import selaras.cli.connection.LocalSettings;
 import selaras.cli.terminal.Durations;
@@ -44,12 +45,24 @@ final class FakeNode implements AutoCloseable {
   private final HttpServer server;
 
   FakeNode() {
+    this(Duration.ZERO);
+  }
+
+  /**
+   * @param delay how long the node takes to tell its health
+   */
+  FakeNode(Duration delay) {
     try {
       server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    server.createContext("/health", call -> answer(call, 200, HEALTH));
+    server.createContext(
+        "/health",
+        call -> {
+          ClusterCalls.pause(delay);
+          answer(call, 200, HEALTH);
+        });
     server.start();
   }
 
@@ -73,10 +86,13 @@ final class FakeNode implements AutoCloseable {
     }
   }
 
+  String address() {
+    return "127.0.0.1:" + server.getAddress().getPort();
+  }
+
   ConnectionOptions connection() {
     return new ConnectionOptions(
-        Map.of("SELARAS_NODES", "127.0.0.1:" + server.getAddress().getPort()),
-        new LocalSettings(new Properties()));
+        Map.of("SELARAS_NODES", address()), new LocalSettings(new Properties()));
   }
 
   ConnectionOptions connection(String timeout) {

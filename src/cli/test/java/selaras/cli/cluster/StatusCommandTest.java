@@ -47,6 +47,37 @@ final class StatusCommandTest {
   }
 
   @Test
+  void onlyNodeAnswersAfterSixSeconds_isReady() {
+    try (FakeNode slow = new FakeNode(Duration.ofSeconds(6))) {
+      slow.on("/status", call -> answer(call, 200, "{node_id: node-1, peers: []}"));
+      assertThat(new StatusCommand(terminal, slow.connection()).call()).isZero();
+    }
+  }
+
+  @Test
+  void slowMember_thatTheLeaderHasJustHeard_isAwaited() {
+    assertThat(statusWithSlowMember(20)).as(this::text).isZero();
+  }
+
+  @Test
+  void slowMember_thatTheLeaderHasLost_isNotAwaited() {
+    assertThat(statusWithSlowMember(9_000)).isOne();
+    assertThat(text()).containsPattern("node-2 .* no answer in time");
+  }
+
+  private int statusWithSlowMember(int lastContactMillis) {
+    try (FakeNode slow = new FakeNode(Duration.ofSeconds(3))) {
+      slow.on("/status", call -> answer(call, 200, "{node_id: node-2}"));
+      String status =
+          "{node_id: node-1, peers: [{node_id: node-2, http: '%s', last_contact_ms: %d}]}";
+      node.on(
+          "/status",
+          call -> answer(call, 200, status.formatted(slow.address(), lastContactMillis)));
+      return status();
+    }
+  }
+
+  @Test
   void nodeWhoseStatusFails_isNotReady() {
     node.on("/status", call -> answer(call, 500, "{}"));
     assertThat(status()).isOne();

@@ -10,26 +10,33 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import selaras.access.Role;
+import selaras.backup.ClusterBackups;
+import selaras.backup.SnapshotRefusedException;
 import selaras.cluster.NodeId;
 import selaras.cluster.Peer;
 import selaras.cluster.Topology;
-import selaras.consensus.Backup;
 import selaras.consensus.Consensus;
 import selaras.consensus.Membership;
 import selaras.consensus.MembershipOutcome;
 import selaras.consensus.MembershipOutcome.Changed;
 import selaras.consensus.MembershipOutcome.Refused;
 import selaras.web.http.Body;
+import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
+import selaras.web.http.LargeResponses;
 import selaras.web.http.Problem;
 import selaras.web.http.Reads;
 import selaras.web.http.RequiresRole;
@@ -47,6 +54,8 @@ public class ClusterResource {
   @Inject private Topology topology;
   @Inject private Membership membership;
   @Inject private Consensus consensus;
+  @Inject private ClusterBackups backups;
+  @Inject private LargeResponses largeResponses;
 
   /** Returns the members as this node knows them, even if other nodes or Redis are down. */
   @GET
@@ -122,19 +131,33 @@ public class ClusterResource {
     return consensus.view().leader().map(NodeId::value).orElse(null);
   }
 
-  /** Returns all locks and sessions as a file. */
+  /** Returns all locks and sessions as a file, and with {@code scope=all} the keys of Redis too. */
   @GET
   @Path("backup")
   @Produces(MediaType.APPLICATION_OCTET_STREAM)
   @RequiresRole(Role.OPERATOR)
-  public CompletionStage<Response> backup() {
-    return consensus.backup().thenApply(ClusterResource::file);
+  @Reads(query = "scope")
+  public CompletionStage<Response> backup(@Context Call call) {
+    if (call.query().choice("scope", "locks", "all").equals("all")) {
+      return largeResponses.ofList(() -> file("selaras", (StreamingOutput) this::writeAll));
+    }
+    return consensus.backup().thenApply(locks -> file("selaras-" + locks.index(), locks.bytes()));
   }
 
-  private static Response file(Backup backup) {
-    String name = "selaras-" + backup.index() + ".backup";
-    return Response.ok(backup.bytes())
-        .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "\"")
+  /** A problem that is thrown before the first byte still becomes the response. */
+  private void writeAll(OutputStream out) throws IOException {
+    try {
+      if (!backups.writeTo(out)) {
+        throw Problem.tooMany("commands", "another backup is being made on this node");
+      }
+    } catch (SnapshotRefusedException e) {
+      throw Problem.of(409, "snapshot refused", e.getMessage());
+    }
+  }
+
+  private static Response file(String name, Object content) {
+    return Response.ok(content)
+        .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + name + ".backup\"")
         .build();
   }
 

@@ -75,6 +75,16 @@ public class QueueAdminResource {
     };
   }
 
+  /** Checks a request like {@link #define}, and describes its queue without storing it. */
+  public JsonAnswer preview(Body body) {
+    String queue = body.call().name();
+    return describe(queue, requests.definition(queue, body));
+  }
+
+  public JsonAnswer describe(String queue, QueueDefinition definition) {
+    return QueueAdminAnswers.definition(queue, definition);
+  }
+
   private static Problem placedOtherwise(QueueDefinition existing) {
     return Problem.of(
             409,

@@ -14,7 +14,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.Optional;
+import java.util.List;
 import selaras.access.Role;
 import selaras.queue.Partition;
 import selaras.queue.PartitionOwners;
@@ -66,24 +66,38 @@ public class WebhooksResource {
   @RequiresRole(Role.OPERATOR)
   @Reads(body = "url secret max_in_flight timeout_ms request_id")
   public JsonAnswer put(Body body) {
-    String queue = body.call().name();
-    if (TemporaryName.QUEUE.matches(queue)) {
-      throw TemporaryRefusedException.unsupported("a temporary queue cannot have a webhook");
-    }
-    Optional<String> named = body.optionalName("secret");
-    String secret = named.orElseGet(WebhooksResource::newSecret);
-    Webhook webhook =
-        new Webhook(
-            queue,
-            url(body.name("url")),
-            secret,
-            body.count("max_in_flight", limits.inFlight(), limits.inFlightMax()),
-            body.time("timeout_ms", limits.timeoutMax()).orElse(limits.timeout()));
-    return switch (webhooks.put(webhook, named.isEmpty(), body.requestId(), body.call().owner())) {
+    Webhook webhook = read(body);
+    boolean isSecretGenerated = body.optionalName("secret").isEmpty();
+    return switch (webhooks.put(
+        webhook, isSecretGenerated, body.requestId(), body.call().owner())) {
       case Webhooks.Stored it ->
           answer(it.webhook(), it.isSecretNew() ? it.webhook().secret() : null);
       case Webhooks.OverLimit it -> throw Problem.tooMany(it.limit());
     };
+  }
+
+  /** Checks a request like {@link #put}, and describes its webhook without storing it. */
+  public JsonAnswer preview(Body body) {
+    return answer(read(body), null);
+  }
+
+  /** Describes all webhooks, without their secrets. */
+  public List<JsonAnswer> describeAll() {
+    return webhooks.all().stream().map(webhook -> answer(webhook, null)).toList();
+  }
+
+  private Webhook read(Body body) {
+    String queue = body.call().name();
+    if (TemporaryName.QUEUE.matches(queue)) {
+      throw TemporaryRefusedException.unsupported("a temporary queue cannot have a webhook");
+    }
+    String secret = body.optionalName("secret").orElseGet(WebhooksResource::newSecret);
+    return new Webhook(
+        queue,
+        url(body.name("url")),
+        secret,
+        body.count("max_in_flight", limits.inFlight(), limits.inFlightMax()),
+        body.time("timeout_ms", limits.timeoutMax()).orElse(limits.timeout()));
   }
 
   private URI url(String text) {

@@ -71,23 +71,38 @@ public class TopicResource {
   @Reads(body = "depth_max depth_max_bytes")
   public JsonAnswer define(Body body) {
     String topic = body.call().name();
-    int depthMax = body.count("depth_max", 0, Integer.MAX_VALUE);
-    long bytesMax = body.optionalNumber("depth_max_bytes", 0, QueuePolicy.MAX_BYTES).orElse(0);
-    if (bytesMax > 0) {
-      upgrade.require(RELEASE_0_5, "limits in bytes");
-    }
+    TopicDefinition wanted = definition(body);
     var done =
         TopicAnswers.done(
             topics.define(
                 body.call().owner(),
                 topic,
-                known ->
-                    new TopicDefinition(
-                        depthMax, known.orElse(TopicDefinition.DEFAULT).attributes(), bytesMax)));
+                known -> wanted.withAttributes(known.orElse(wanted).attributes())));
+    return describe(topic, done.definition()).with("created", done.isNew());
+  }
+
+  private TopicDefinition definition(Body body) {
+    int depthMax = body.count("depth_max", 0, Integer.MAX_VALUE);
+    long bytesMax = body.optionalNumber("depth_max_bytes", 0, QueuePolicy.MAX_BYTES).orElse(0);
+    if (bytesMax > 0) {
+      upgrade.require(RELEASE_0_5, "limits in bytes");
+    }
+    return new TopicDefinition(depthMax, Map.of(), bytesMax);
+  }
+
+  /** Checks a request like {@link #define}, and describes its topic without storing it. */
+  public JsonAnswer preview(Body body) {
+    return describe(body.call().name(), definition(body));
+  }
+
+  public JsonAnswer describe(String topic, TopicDefinition definition) {
     return TopicAnswers.success(topic)
-        .with("depth_max", answers.depthMax(done.definition()))
-        .withPositive("depth_max_bytes", bytesMax)
-        .with("created", done.isNew());
+        .with("depth_max", answers.depthMax(definition))
+        .withPositive("depth_max_bytes", definition.bytesMax());
+  }
+
+  public JsonAnswer describe(String topic, SubscriptionDefinition subscription) {
+    return TopicAnswers.subscription(TopicAnswers.success(topic), subscription);
   }
 
   @GET
@@ -123,30 +138,37 @@ public class TopicResource {
   public JsonAnswer subscribe(Body body) {
     Call call = body.call();
     String topic = call.segment("topic");
-    String queue = call.segment("queue");
+    SubscriptionDefinition wanted = subscription(body);
+    var done =
+        TopicAnswers.done(
+            topics.subscribe(
+                call.owner(),
+                topic,
+                wanted.queue(),
+                true,
+                known -> {
+                  var after =
+                      new SubscriptionDefinition(
+                          wanted.queue(), wanted.filter(), known.orElse(wanted).attributes());
+                  return body.has("when_full") ? after.droppingOldest(wanted.dropsOldest()) : after;
+                }));
+    return describe(topic, done.definition()).with("created", done.isNew());
+  }
+
+  private SubscriptionDefinition subscription(Body body) {
+    String queue = body.call().segment("queue");
     body.refuseAllBut("filter when_full"); // a misnamed filter would subscribe to everything
     String filter = filter(body);
     boolean drops = body.choice("when_full", "wait", "drop_oldest").equals("drop_oldest");
     if (drops) {
       upgrade.require(RELEASE_0_5, "subscriptions that drop messages");
     }
-    var done =
-        TopicAnswers.done(
-            topics.subscribe(
-                call.owner(),
-                topic,
-                queue,
-                true,
-                known -> {
-                  var after =
-                      new SubscriptionDefinition(
-                          queue,
-                          filter,
-                          known.map(SubscriptionDefinition::attributes).orElse(Map.of()));
-                  return body.has("when_full") ? after.droppingOldest(drops) : after;
-                }));
-    return TopicAnswers.subscription(TopicAnswers.success(topic), done.definition())
-        .with("created", done.isNew());
+    return new SubscriptionDefinition(queue, filter).droppingOldest(drops);
+  }
+
+  /** Checks a request like {@link #subscribe}, and describes its result without storing it. */
+  public JsonAnswer previewSubscription(Body body) {
+    return describe(body.call().segment("topic"), subscription(body));
   }
 
   /** Returns the filter, which is empty if it is missing or blank, as in JMS. */

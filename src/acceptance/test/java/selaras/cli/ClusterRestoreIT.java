@@ -1,0 +1,121 @@
+package selaras.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import selaras.testing.Answer;
+import selaras.testing.Api;
+import selaras.testing.Eventually;
+import selaras.testing.OwnRedisCluster;
+
+/**
+ * Destroys all disks of a cluster that chooses its master of Redis, and restores it from a backup.
+ */
+@Tag("long")
+final class ClusterRestoreIT {
+  @TempDir Path directory;
+
+  @Test
+  void backupUnderLoad_returnsAsOfOneMoment() throws Exception {
+    Path backup = directory.resolve("backup");
+    try (var cluster = new OwnRedisCluster()) {
+      cluster.up();
+      Api api = cluster.api();
+      Cli cli = Cli.at(cluster.httpPort(2));
+      cli.run("queue", "define", "to", "--max-deliveries", "7").ok();
+      cli.run("topic", "subscribe", "news", "readers").ok();
+      cli.run("cache", "put", "old", "value").ok();
+      long kept = lock(api, "kept");
+      fenced(api, kept).ok();
+      List<String> numbers = cli.fill("from", 3_000);
+      String definitions = cli.run("export").ok();
+
+      saveWhileMessagesMove(cli, api, backup);
+      long later = lock(api, "later");
+      assertThat(cli.run("backup", "verify", backup.toString()).ok())
+          .contains("4 queues, 1 topic, 3001 messages");
+      cluster.restoreOnEmptyDisks(backup);
+
+      assertThat(cli.run("export").ok()).isEqualTo(definitions);
+      assertThat(cli.texts("to")).isNotEmpty().hasSizeLessThan(numbers.size());
+      assertThat(Stream.concat(cli.texts("to").stream(), drained(api).stream()))
+          .containsExactlyElementsOf(numbers);
+      assertThat(api.get(3, "/lock/kept").ok().text()).contains("\"fencing_token\":" + kept);
+      fenced(api, kept - 1).problem(409);
+      assertThat(lock(api, "later")).isGreaterThan(later);
+      cli.run("cache", "get", "old").failure(3);
+      cli.run("topic", "publish", "news", "again").ok();
+      Eventually.holds("the copy", () -> cli.texts("readers").equals(List.of("again")));
+      cli.run("wait-ready").ok();
+    }
+  }
+
+  /** Each transaction moves one message, so a backup of two moments would lack or double some. */
+  private static void saveWhileMessagesMove(Cli cli, Api api, Path backup) {
+    AtomicBoolean isSaved = new AtomicBoolean();
+    moveOne(api);
+    var mover =
+        CompletableFuture.runAsync(
+            () -> {
+              for (int i = 0; i < 2_000 && !isSaved.get(); i++) {
+                moveOne(api);
+              }
+            });
+    try {
+      cli.run("backup", "save", backup.toString()).ok();
+    } finally {
+      isSaved.set(true);
+      mover.join();
+    }
+  }
+
+  private static void moveOne(Api api) {
+    Answer next = api.get(1, "/queue/consume/from?visibility_ms=5000").ok();
+    String work =
+        "{\"messages\":[{\"queue\":\"to\",\"message\":\"%s\"}],\"receipts\":[{\"queue\":\"from\",\"receipt\":\"%s\"}]}";
+    api.post(
+            1,
+            "/transactions/" + UUID.randomUUID(),
+            work.formatted(next.string("message"), next.string("receipt")))
+        .ok();
+  }
+
+  /** A message that was leased at the moment of the backup comes when its lease has ended. */
+  private static List<String> drained(Api api) {
+    Eventually.holds("no lease", () -> api.get(1, "/queue/stats/from").number("in_flight") == 0);
+    List<String> texts = new ArrayList<>();
+    for (int before = -1; texts.size() > before; ) {
+      before = texts.size();
+      api.get(1, "/queue/consume/from?max=100&ack=auto")
+          .ok()
+          .json()
+          .getJsonArray("messages")
+          .forEach(it -> texts.add(it.asJsonObject().getString("message")));
+    }
+    return texts;
+  }
+
+  private static long lock(Api api, String name) {
+    api.post(1, "/lock", "{\"resource_id\":\"before-" + name + "\",\"holder_id\":\"h\"}").ok();
+    return api.post(
+            1, "/lock", "{\"resource_id\":\"" + name + "\",\"holder_id\":\"h\",\"ttl_ms\":1800000}")
+        .ok()
+        .number("fencing_token");
+  }
+
+  private static Answer fenced(Api api, long token) {
+    return api.post(
+        1,
+        "/queue/produce/guarded",
+        "{\"message\":1,\"fence\":{\"resource_id\":\"kept\",\"fencing_token\":" + token + "}}");
+  }
+}

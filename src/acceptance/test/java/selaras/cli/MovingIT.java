@@ -1,0 +1,204 @@
+package selaras.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import selaras.cli.Cli.Outcome;
+import selaras.testing.Api;
+import selaras.testing.Eventually;
+import selaras.testing.Processes;
+import selaras.testing.SingleNode;
+
+/** Moves messages to files, back, and to other queues, on a real node. */
+final class MovingIT {
+  private static final String ODD_MESSAGES =
+      """
+      {"messages":[
+        {"message":"two\\nlines \\u001b \\u2028 \\ud83d\\ude00","priority":4,"key":"k 1"},
+        {"message":{"none":null,"exact":1.10,"large":12345678901234567890123},"ttl_ms":3600000},
+        {"message":null,"properties":{"n":{"type":"int","value":3},"d":2.0,"f":{"type":"float","value":"NaN"},
+          "b":{"type":"binary","value":"AAE=","label":"gif"},"l":9007199254740993,"yes":true}},
+        {"message":"12","priority":1,"tracestate":"a=b",
+          "traceparent":"00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"}]}
+      """;
+
+  private final Cli cli = Cli.at(SingleNode.httpPort());
+  private final Api api = SingleNode.api();
+  private final String from = "move-" + UUID.randomUUID();
+  private final String to = from + "-to";
+
+  @TempDir Path directory;
+
+  private String file() {
+    return directory.resolve("messages.jsonl").toString();
+  }
+
+  private List<String> contents(String queue) {
+    return cli.peek(queue).stream()
+        .map(
+            message -> {
+              List.of("message_id", "age_ms").forEach(message::remove);
+              message.addProperty("expires_at", message.has("expires_at"));
+              return message.toString();
+            })
+        .toList();
+  }
+
+  @Test
+  void throughAFileAndAnotherQueue_messagesStayWhatTheyWere() {
+    api.post(1, "/queue/produce/" + from, ODD_MESSAGES).ok();
+    List<String> before = contents(from);
+    long expiry = cli.peek(from).get(1).get("expires_at").getAsLong();
+
+    assertThat(cli.run("queue", "save", from, file(), "--remove").ok())
+        .startsWith("moved 4 messages");
+    assertThat(cli.peek(from)).isEmpty();
+    assertThat(cli.run("queue", "load", to, file()).ok()).startsWith("loaded 4 messages");
+    assertThat(cli.run("queue", "move", to, from).ok()).startsWith("moved 4 messages");
+
+    assertThat(contents(from)).hasSize(4).isEqualTo(before);
+    assertThat(cli.peek(from).get(1).get("expires_at").getAsLong())
+        .isBetween(expiry - 5, expiry + 10_000);
+    assertThat(cli.peek(to)).isEmpty();
+  }
+
+  @Test
+  void save_copiesWithoutTaking_andNamesWhatItCannotReach() {
+    List<String> numbers = cli.fill(from, 250);
+    cli.run("queue", "send", from, "later", "--delay", "1h").ok();
+
+    Outcome saved = cli.run("queue", "save", from, file());
+    assertThat(saved.ok()).startsWith("copied 250 messages");
+    assertThat(saved.err()).contains("1 delayed");
+    assertThat(cli.texts(from)).isEqualTo(numbers);
+    assertThat(cli.run("queue", "save", from, file()).failure(2)).contains("exists already");
+
+    cli.run("queue", "load", to, file()).ok();
+    cli.run("queue", "load", to, file()).ok();
+    assertThat(cli.texts(to)).isEqualTo(Stream.concat(numbers.stream(), numbers.stream()).toList());
+  }
+
+  @Test
+  void selector_takesItsMatches_amongMessagesAndDeadLetters() {
+    cli.run("queue", "define", to).ok();
+    for (int n = 0; n < 6; n++) {
+      cli.run("queue", "send", from, "m" + n, "--property", "n:int=" + n).ok();
+    }
+    for (int n = 0; n < 3; n++) {
+      String receipt = api.get(1, "/queue/consume/" + from).string("receipt");
+      api.post(
+              1,
+              "/queue/nack/" + from,
+              "{\"receipt\":\"" + receipt + "\",\"dead\":true,\"error\":\"why\"}")
+          .ok();
+    }
+
+    cli.run("queue", "move", from, to, "--selector", "n > 3").ok();
+    cli.run("queue", "move", from, to, "--selector", "n = 1", "--dead").ok();
+    cli.run("queue", "save", from, file(), "--dead", "--remove").ok();
+    assertThat(Path.of(file())).content().contains("\"error\":\"why\"").hasLineCount(2);
+    cli.run("queue", "load", to, file()).ok();
+
+    assertThat(cli.texts(to)).containsExactly("m4", "m5", "m1", "m0", "m2");
+    assertThat(cli.texts(from)).containsExactly("m3");
+    assertThat(cli.run("queue", "dead", from, "--json").json()).isEmpty();
+  }
+
+  @Test
+  void move_ofAQueueOrderedByKey_takesAllInOrder() {
+    cli.run("queue", "define", from, "--ordering", "key", "--partitions", "3").ok();
+    cli.run("queue", "define", to).ok();
+    cli.pipe("1\n2\n3\n", "queue", "send", from, "--key", "a").ok();
+    cli.run("queue", "move", from, to).ok();
+    assertThat(cli.texts(to)).containsExactly("1", "2", "3");
+  }
+
+  @Test
+  void move_toAFullOrUnknownQueue_losesNothing() {
+    List<String> numbers = cli.fill(from, 5);
+    cli.run("queue", "move", from, to).failure(3);
+    cli.run("queue", "define", to, "--depth-max", "3").ok();
+
+    assertThat(cli.run("queue", "move", from, to, "--timeout", "2s").failure(1))
+        .contains("moved 3", "queue full");
+    assertThat(cli.texts(to)).isEqualTo(numbers.subList(0, 3));
+    assertThat(cli.texts(from)).isEqualTo(numbers.subList(3, 5));
+    assertThat(cli.peek(from)).allMatch(message -> message.get("deliveries").getAsInt() == 0);
+  }
+
+  @Test
+  void save_afterALineWasCutShort_writesEachMessageOnce() throws IOException {
+    List<String> numbers = cli.fill(from, 3);
+    cli.run("queue", "save", from, file()).ok();
+    String whole = Files.readString(Path.of(file()));
+    Files.writeString(Path.of(file()), whole.substring(0, whole.length() - 9));
+
+    cli.run("queue", "save", from, file(), "--remove").ok();
+    cli.run("queue", "load", to, file()).ok();
+    assertThat(cli.texts(to)).isEqualTo(numbers);
+  }
+
+  @Test
+  void save_toAFileOfAnotherKind_changesNothing() throws IOException {
+    cli.fill(from, 1);
+    Files.writeString(Path.of(file()), "notes");
+    assertThat(cli.run("queue", "save", from, file(), "--remove").failure(1)).contains("line 1");
+    assertThat(Path.of(file())).hasContent("notes");
+    assertThat(cli.texts(from)).hasSize(1);
+  }
+
+  @Test
+  void load_namesTheLineOfAMistake_andContinuesWhenItIsCorrected() throws IOException {
+    String good = "\uFEFF" + "{\"message\":1}\r\n".repeat(150) + "\r\n";
+    Files.writeString(Path.of(file()), good + "{\"message\":2,\"prio\":3}");
+    assertThat(cli.run("queue", "load", to, file()).failure(1)).contains("line 152", "prio");
+    cli.run("queue", "show", to).failure(3);
+
+    Files.writeString(Path.of(file()), good + "{\"message\":2,\"priority\":30}");
+    assertThat(cli.run("queue", "load", to, file()).failure(1))
+        .contains("line 152: bad request: priority");
+    Files.writeString(Path.of(file()), "{\"message\":3}\n".repeat(200));
+    assertThat(cli.run("queue", "load", to, file()).failure(1)).contains("they were others");
+
+    Files.writeString(Path.of(file()), good + "{\"message\":2}\n{\"message\":4,\"expires_at\":1}");
+    assertThat(cli.run("queue", "load", to, file()).ok()).contains("51 messages", "1 had expired");
+    assertThat(cli.texts(to)).hasSize(151).endsWith("2");
+  }
+
+  @Test
+  @Tag("long")
+  void eachCommand_killedAndContinued_losesAndDoublesNothing() throws Exception {
+    List<String> numbers = cli.fill(from, 6_000);
+    killAndContinue(from, "acknowledged", "queue", "save", from, file(), "--remove");
+    killAndContinue(to, "produced", "queue", "load", to, file());
+    killAndContinue(to, "acknowledged", "queue", "move", to, from);
+
+    assertThat(cli.texts(from)).isEqualTo(numbers);
+    assertThat(cli.texts(to)).isEmpty();
+  }
+
+  private void killAndContinue(String queue, String total, String... command) throws Exception {
+    LongSupplier done = () -> api.get(1, "/queue/stats/" + queue).number(total);
+    for (int kill = 0; kill < 2; kill++) {
+      long before = done.getAsLong();
+      Process process = cli.start(directory.resolve("output"), command);
+      try {
+        Eventually.holds("progress", Duration.ofMinutes(1), () -> done.getAsLong() > before + 100);
+      } finally {
+        Processes.kill(process);
+      }
+      assertThat(done.getAsLong()).as("the kill came in time").isLessThan(6_000);
+    }
+    cli.run(command).ok();
+  }
+}

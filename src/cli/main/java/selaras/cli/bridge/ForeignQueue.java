@@ -1,0 +1,112 @@
+package selaras.cli.bridge;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.Session;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import selaras.cli.terminal.CommandFailure;
+import selaras.cli.terminal.JsonFields;
+import selaras.cli.transfer.BatchCommit;
+import selaras.client.http.Names;
+import selaras.client.messaging.MessageOptions;
+import selaras.client.messaging.TypedProperties;
+import selaras.jms.message.EncodedMessage;
+import selaras.jms.message.MessageCodec;
+
+/**
+ * Receives from a queue of the provider in local transactions. Closing it rolls the open one back.
+ */
+final class ForeignQueue implements AutoCloseable {
+  private static final long FIRST_MILLIS = 250;
+  private static final long NEXT_MILLIS = 10;
+  private static final Duration MAX_GATHERING = Duration.ofMillis(200);
+
+  private final Connection connection;
+  private final Session session;
+  private final MessageConsumer consumer;
+
+  /**
+   * A message of the provider.
+   *
+   * @param id its {@code JMSMessageID}; null if its producer has turned ids off
+   * @param content the message as the API of Selaras would show it
+   */
+  record Received(String id, JsonObject content) {}
+
+  /**
+   * @param selector null for all messages
+   */
+  ForeignQueue(ForeignProvider provider, String name, String selector) throws JMSException {
+    this.connection = provider.connect();
+    try {
+      this.session = connection.createSession(true, Session.SESSION_TRANSACTED);
+      this.consumer = session.createConsumer(provider.queue(session, name), selector);
+      connection.start();
+    } catch (JMSException | RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /** Returns the messages that are there, or none after a short wait. */
+  List<Received> receive(int max) throws JMSException {
+    List<Received> batch = new ArrayList<>();
+    Message message = consumer.receive(FIRST_MILLIS);
+    long end = System.nanoTime() + MAX_GATHERING.toNanos();
+    for (long chars = 0; message != null; ) {
+      JsonObject content = content(message);
+      batch.add(new Received(message.getJMSMessageID(), content));
+      chars += content.toString().length();
+      boolean isFull =
+          batch.size() == max || chars >= BatchCommit.MAX_CHARS || System.nanoTime() - end > 0;
+      message = isFull ? null : consumer.receive(NEXT_MILLIS);
+    }
+    return batch;
+  }
+
+  /** Converts a message as the provider of Selaras does, but keeps its id and its times. */
+  private static JsonObject content(Message message) throws JMSException {
+    EncodedMessage encoded;
+    try {
+      encoded = MessageCodec.DEFAULT.encode(message);
+    } catch (JMSException | RuntimeException e) {
+      throw new CommandFailure(
+          "cannot read the message "
+              + message.getJMSMessageID()
+              + ": "
+              + e
+              + ". See docs/moving.md#a-message-that-cannot-move");
+    }
+    JsonObject content =
+        JsonFields.of(
+            "message",
+            JsonParser.parseString(encoded.json()),
+            "key",
+            encoded.key() == null ? null : Names.accepted("", encoded.key()),
+            "priority",
+            Math.max(0, Math.min(message.getJMSPriority(), MessageOptions.MAX_PRIORITY)),
+            "expires_at",
+            message.getJMSExpiration() > 0 ? message.getJMSExpiration() : null);
+    TypedProperties.addTo(content, encoded.properties());
+    return content;
+  }
+
+  void commit() throws JMSException {
+    session.commit();
+  }
+
+  @Override
+  public void close() {
+    try {
+      connection.close();
+    } catch (JMSException e) {
+      // the broker rolls back when the connection is gone
+    }
+  }
+}

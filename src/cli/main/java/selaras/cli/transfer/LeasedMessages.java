@@ -1,0 +1,99 @@
+package selaras.cli.transfer;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import selaras.cli.connection.ClusterCalls;
+import selaras.cli.queue.QueueCommands;
+import selaras.cli.terminal.CommandFailure;
+import selaras.cli.terminal.JsonFields;
+import selaras.client.http.Answer;
+import selaras.client.http.ApiCall;
+
+/**
+ * Takes messages as a consumer with a name. If the process is killed, the next one gets them after
+ * five seconds, and no later message overtakes them.
+ */
+final class LeasedMessages implements MessageSupply {
+  private static final Duration MAX_STANDBY = Duration.ofMinutes(1);
+  private static final Duration LEASE = Duration.ofSeconds(30);
+  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final String PROCESS = "selaras-cli-" + UUID.randomUUID();
+
+  private final ClusterCalls cluster;
+  private final String queue;
+  private final String selector;
+
+  /**
+   * @param selector empty for all messages
+   */
+  LeasedMessages(ClusterCalls cluster, String queue, String selector) {
+    this.cluster = cluster;
+    this.queue = queue;
+    this.selector = selector;
+  }
+
+  @Override
+  public List<JsonObject> next(int max) {
+    long start = System.nanoTime();
+    JsonObject answer = consume(max);
+    for (; answer.has("standby"); answer = consume(max)) {
+      if (JsonFields.text(answer, "standby").equals("inactive")
+          || System.nanoTime() - start > MAX_STANDBY.toNanos()) {
+        throw new CommandFailure("another consumer has the turn in " + queue + "; stop it first");
+      }
+      ClusterCalls.pause(PAUSE);
+    }
+    return max == 1 && answer.has("receipt")
+        ? List.of(answer)
+        : JsonFields.objects(answer, "messages");
+  }
+
+  private JsonObject consume(int max) {
+    String query =
+        ClusterCalls.query(
+            "max", max,
+            "visibility_ms", LEASE,
+            "consumer", PROCESS,
+            "takeover", true,
+            "follow_groups", true,
+            "selector", selector,
+            "per_key", selector.isEmpty() ? max : null);
+    String path = QueueCommands.path("consume", queue) + query + "&request_id=";
+    return ClusterCalls.successful(cluster.attempt(id -> ApiCall.get(path + id)));
+  }
+
+  @Override
+  public int remove(List<JsonObject> batch) {
+    Answer answer = settle("ack", JsonFields.of("receipts", receipts(batch)));
+    return answer.status() == 409
+        ? 0
+        : (int)
+            JsonFields.objects(ClusterCalls.successful(answer), "results").stream()
+                .filter(result -> result.get("success").getAsBoolean())
+                .count();
+  }
+
+  @Override
+  public void giveBack(List<JsonObject> batch) {
+    try {
+      settle("nack", JsonFields.of("receipts", receipts(batch), "untried", true));
+    } catch (CompletionException e) {
+      // the messages return when their lease ends
+    }
+  }
+
+  private Answer settle(String verb, JsonObject body) {
+    return cluster.attempt(
+        id -> ApiCall.post(QueueCommands.path(verb, queue), body).withRequestId());
+  }
+
+  private static JsonArray receipts(List<JsonObject> batch) {
+    JsonArray receipts = new JsonArray();
+    batch.forEach(message -> receipts.add(message.get("receipt")));
+    return receipts;
+  }
+}

@@ -1,0 +1,79 @@
+package selaras.cli.transfer;
+
+import com.google.gson.JsonObject;
+import java.io.BufferedInputStream;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import selaras.cli.terminal.CommandFailure;
+import selaras.cli.terminal.InputLines;
+import selaras.cli.terminal.ValueFormat;
+
+/** Reads a file with one message on each line, and refuses a mistake with its line. */
+final class MessageFileReader {
+  private final Path path;
+  private final InputLines lines;
+  private long lineNumber;
+  private int lineChars;
+
+  MessageFileReader(Path path, InputStream content) {
+    this.path = path;
+    this.lines = new InputLines(new BufferedInputStream(content));
+  }
+
+  /** Returns the next message, or empty at the end. It skips blank lines. */
+  Optional<JsonObject> next() {
+    for (Optional<String> line = nextLine(); line.isPresent(); line = nextLine()) {
+      String text = line.get().startsWith("\uFEFF") ? line.get().substring(1) : line.get();
+      if (!text.isBlank()) {
+        lineChars = text.length();
+        return Optional.of(message(text));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> nextLine() {
+    lineNumber++;
+    try {
+      return lines.next();
+    } catch (CommandFailure e) {
+      throw new CommandFailure(path + ": " + e.getMessage().split(";")[0]);
+    }
+  }
+
+  private JsonObject message(String text) {
+    if (!(ValueFormat.JSON.read(text, place()) instanceof JsonObject message)
+        || !message.has("message")) {
+      throw new CommandFailure(
+          place()
+              + " is no object with the member \"message\"; for plain lines, use: selaras queue send");
+    }
+    for (String member : message.keySet()) {
+      if (!PortableMessage.isMember(member)) {
+        throw new CommandFailure(place() + " has the unknown member \"" + member + "\"");
+      }
+    }
+    if (message.has("expires_at") && !message.get("expires_at").toString().matches("\\d{1,18}")) {
+      throw new CommandFailure(place() + ": expires_at must be the milliseconds since 1970");
+    }
+    return message;
+  }
+
+  private String place() {
+    return path + ", line " + lineNumber;
+  }
+
+  /** Returns the line of the latest message. */
+  long lineNumber() {
+    return lineNumber;
+  }
+
+  int lineChars() {
+    return lineChars;
+  }
+
+  boolean isAtEnd() {
+    return !lines.isReady();
+  }
+}

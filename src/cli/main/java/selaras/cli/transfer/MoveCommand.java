@@ -1,0 +1,110 @@
+package selaras.cli.transfer;
+
+import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+import selaras.cli.connection.ClusterCalls;
+import selaras.cli.process.StopRequest;
+import selaras.cli.queue.QueueCommands;
+import selaras.cli.terminal.CommandFailure;
+import selaras.cli.terminal.JsonFields;
+import selaras.cli.terminal.Progress;
+import selaras.cli.terminal.Terminal;
+import selaras.client.http.Names;
+
+/** Moves messages from one queue to another. */
+@Command(description = "Moves messages to the end of another queue. Run it again to continue.")
+public final class MoveCommand implements Callable<Integer> {
+  private final Terminal terminal;
+  private final ClusterCalls cluster;
+  private final BatchCommit commit;
+  private long moved;
+
+  @Parameters(index = "0", paramLabel = "FROM")
+  String from;
+
+  @Parameters(index = "1", paramLabel = "TO", description = "A queue that exists.")
+  String to;
+
+  @Mixin MessageChoice choice;
+
+  public MoveCommand(Terminal terminal, ClusterCalls cluster) {
+    this.terminal = terminal;
+    this.cluster = cluster;
+    this.commit = new BatchCommit(cluster);
+  }
+
+  @Override
+  public Integer call() {
+    if (from.equals(to) && !choice.dead) {
+      throw CommandFailure.usage("FROM and TO must be different queues");
+    }
+    MessageSupply supply = choice.supply(cluster, from);
+    QueueCommands.existing(cluster, to);
+    StopRequest stop = new StopRequest();
+    try {
+      moveAll(supply, stop);
+    } catch (RuntimeException e) {
+      terminal.note("moved " + choice.counted(moved) + "; run the command again to continue");
+      throw e;
+    }
+    terminal.result(JsonFields.of("moved", moved), "moved " + choice.counted(moved) + " to " + to);
+    choice.noteLeft(terminal, cluster, from, true);
+    return stop.exitStatus();
+  }
+
+  private void moveAll(MessageSupply supply, StopRequest stop) {
+    Progress progress = new Progress(terminal);
+    int batchMax = BatchCommit.sizeFor(cluster, to);
+    if (choice.dead) { // letters that fail again in their own queue would keep the loop going
+      choice.count =
+          Math.min(
+              choice.count,
+              JsonFields.number(cluster.get(QueueCommands.path("stats", from)), "dead"));
+    }
+    while (moved < choice.count && !stop.isMade()) {
+      List<JsonObject> batch = supply.next(choice.next(moved, batchMax));
+      if (batch.isEmpty()) {
+        return;
+      }
+      moved += choice.dead ? moveDead(batch, supply) : moveLeased(batch, supply);
+      progress.show(() -> "moved " + choice.counted(moved));
+    }
+  }
+
+  private int moveLeased(List<JsonObject> batch, MessageSupply supply) {
+    List<JsonObject> copies =
+        batch.stream().flatMap(it -> PortableMessage.forQueue(to, it).stream()).toList();
+    boolean isCommitted = false;
+    try {
+      isCommitted = commit.run(copies, from, batch);
+      return isCommitted ? copies.size() : 0;
+    } finally {
+      if (!isCommitted) {
+        supply.giveBack(batch);
+      }
+    }
+  }
+
+  /**
+   * A transaction cannot delete dead letters, so their ids keep a repetition from doubling them.
+   */
+  private int moveDead(List<JsonObject> batch, MessageSupply supply) {
+    List<JsonObject> copies = new ArrayList<>();
+    for (JsonObject letter : batch) {
+      JsonObject copy = PortableMessage.forQueue(to, letter).orElseThrow();
+      copy.addProperty(
+          "dedup_id", Names.accepted("dead:", from + ":" + JsonFields.text(letter, "message_id")));
+      copies.add(copy);
+    }
+    while (!commit.run(copies, from, List.of())) {
+      terminal.progress("repeating a batch...");
+    }
+    supply.remove(batch);
+    return batch.size();
+  }
+}

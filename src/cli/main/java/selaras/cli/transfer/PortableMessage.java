@@ -1,0 +1,67 @@
+package selaras.cli.transfer;
+
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import selaras.cli.terminal.Durations;
+import selaras.cli.terminal.JsonFields;
+
+/** Converts between a message as the API shows it, a line of a file, and a message to be sent. */
+public final class PortableMessage {
+  /** The members that a send takes as they are. */
+  private static final List<String> SENT =
+      List.of(
+          "message",
+          "key",
+          "priority",
+          "properties",
+          "traceparent",
+          "tracestate",
+          "delay_ms",
+          "ttl_ms",
+          "dedup_id");
+
+  /** The members that tell the past of a message. */
+  private static final List<String> HISTORY =
+      List.of("message_id", "expires_at", "deliveries", "reason", "error", "produced_at");
+
+  private static final long MAX_TTL_MILLIS = Durations.FOREVER.toMillis();
+
+  private PortableMessage() {}
+
+  static boolean isMember(String name) {
+    return SENT.contains(name) || HISTORY.contains(name);
+  }
+
+  /** Returns a message without what holds only for the moment, such as its receipt. */
+  static JsonObject forFile(JsonObject shown) {
+    return only(shown, PortableMessage::isMember);
+  }
+
+  /**
+   * Returns a message as a transaction takes it, or empty if it has expired. A dead letter does not
+   * expire where it is, so it is never dropped on its way.
+   */
+  public static Optional<JsonObject> forQueue(String queue, JsonObject message) {
+    JsonObject sent = only(message, SENT::contains);
+    sent.addProperty("queue", queue);
+    if (message.has("expires_at")) {
+      long left = JsonFields.number(message, "expires_at") - System.currentTimeMillis();
+      if (left > 0) {
+        sent.addProperty("ttl_ms", Math.min(left, MAX_TTL_MILLIS));
+      } else if (!message.has("reason")) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(sent);
+  }
+
+  private static JsonObject only(JsonObject message, Predicate<String> isKept) {
+    JsonObject kept = new JsonObject();
+    message.entrySet().stream()
+        .filter(it -> isKept.test(it.getKey()))
+        .forEach(it -> kept.add(it.getKey(), it.getValue()));
+    return kept;
+  }
+}

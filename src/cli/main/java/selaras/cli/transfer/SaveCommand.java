@@ -1,0 +1,94 @@
+package selaras.cli.transfer;
+
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.IntFunction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import selaras.cli.connection.ClusterCalls;
+import selaras.cli.process.StopRequest;
+import selaras.cli.terminal.CommandFailure;
+import selaras.cli.terminal.JsonFields;
+import selaras.cli.terminal.Progress;
+import selaras.cli.terminal.Terminal;
+
+/** Writes messages into a file, and removes them from their queue if asked to. */
+@Command(description = "Copies messages into a file, one line of JSON for each.")
+public final class SaveCommand implements Callable<Integer> {
+  private final Terminal terminal;
+  private final ClusterCalls cluster;
+  private long saved;
+
+  @Parameters(index = "0", paramLabel = "QUEUE")
+  String queue;
+
+  @Parameters(index = "1", paramLabel = "FILE")
+  Path file;
+
+  @Option(
+      names = "--remove",
+      description = "Moves the messages, to the end of the file. Run it again to continue.")
+  boolean removes;
+
+  @Mixin MessageChoice choice;
+
+  public SaveCommand(Terminal terminal, ClusterCalls cluster) {
+    this.terminal = terminal;
+    this.cluster = cluster;
+  }
+
+  @Override
+  public Integer call() {
+    MessageSupply supply = choice.supply(cluster, queue);
+    StopRequest stop = new StopRequest();
+    try (var writer = new MessageFileWriter(file, removes)) {
+      saveAll(supply, writer, stop);
+    } catch (IOException e) {
+      throw CommandFailure.ofFile(file, "write", e);
+    }
+    terminal.result(
+        JsonFields.of("saved", saved, "file", file),
+        (removes ? "moved " : "copied ") + choice.counted(saved) + " to " + file);
+    choice.noteLeft(terminal, cluster, queue, removes);
+    return stop.exitStatus();
+  }
+
+  private void saveAll(MessageSupply supply, MessageFileWriter writer, StopRequest stop)
+      throws IOException {
+    Progress progress = new Progress(terminal);
+    IntFunction<List<JsonObject>> batches =
+        removes || choice.dead
+            ? supply::next
+            : new PeekedMessages(cluster, queue, choice.selector.checked())::next;
+    while (saved < choice.count && !stop.isMade()) {
+      List<JsonObject> batch = batches.apply(choice.next(saved, BatchCommit.MAX_MESSAGES));
+      if (batch.isEmpty()) {
+        break;
+      } else if (removes) {
+        saved += move(batch, supply, writer);
+      } else {
+        writer.append(batch);
+        saved += batch.size();
+      }
+      progress.show(() -> "saved " + choice.counted(saved));
+    }
+    writer.sync();
+  }
+
+  private static int move(List<JsonObject> batch, MessageSupply supply, MessageFileWriter writer)
+      throws IOException {
+    try {
+      writer.append(batch);
+      writer.sync();
+    } catch (IOException e) {
+      supply.giveBack(batch);
+      throw e;
+    }
+    return supply.remove(batch);
+  }
+}

@@ -1,0 +1,53 @@
+package selaras.backup;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Says which keys belong into a backup, and what they count as in its summary. */
+public final class BackupScope {
+  /** The key whose members are the names of the queues. */
+  public static final String QUEUES = "selaras:q:{catalog}:names";
+
+  /** The key whose members are the names of the topics. */
+  public static final String TOPICS = "selaras:q:{catalog}:topics";
+
+  /** The key that tells the nodes how far a restore has come. */
+  public static final String RESTORE = "selaras:restore";
+
+  /** The names in the summary, in their order. */
+  static final List<String> COUNTED = List.of("queues", "topics", "messages", "dead");
+
+  private static final String PREFIX = "selaras:";
+
+  /** What would mislead another cluster, or the same one at a later time. */
+  private static final Pattern LEFT_OUT =
+      Pattern.compile(
+          String.join(
+              "|",
+              "position(:marker)?", // the epoch and the counter of these servers
+              "\\{[^}]*}:trips|losses", // what these servers have acknowledged
+              "q:members|q:upgraded:.*", // the heartbeats and releases of these nodes
+              "locks", // the mirror, which the leader writes again
+              "\\{c(\\d+|ache)}.*", // cached values, which would be old but pass for fresh
+              "restore"),
+          Pattern.DOTALL);
+
+  private BackupScope() {}
+
+  public static boolean includes(String key) {
+    return key.startsWith(PREFIX) && !LEFT_OUT.matcher(key.substring(PREFIX.length())).matches();
+  }
+
+  /** Returns what the elements of a chunk are, if the summary counts them. */
+  static Optional<String> countedAs(KeyChunk chunk) {
+    String key = chunk.key();
+    if (key.equals(QUEUES) || key.equals(TOPICS)) {
+      return Optional.of(key.equals(QUEUES) ? "queues" : "topics");
+    } else if (chunk.type() != KeyChunk.Type.HASH) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(
+        key.endsWith("}:body") ? "messages" : key.endsWith("}:grave") ? "dead" : null);
+  }
+}

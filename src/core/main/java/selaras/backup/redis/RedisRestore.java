@@ -1,0 +1,83 @@
+package selaras.backup.redis;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import selaras.backup.BackupScope;
+import selaras.backup.RestoreFile;
+import selaras.store.redis.RedisStore;
+
+/**
+ * Fills Redis from a restore file, before any node serves a call. One node writes the keys, and the
+ * others wait for it. A key in Redis says that the work has begun or ended, so that a node which is
+ * restarted meanwhile neither serves half of the data nor takes them for those of a living cluster.
+ *
+ * <p>A Redis that has queues or topics is left as it is. It has outlived the disks of the nodes,
+ * and its messages are newer than the backup.
+ */
+public final class RedisRestore {
+  private static final System.Logger LOG = System.getLogger(RedisRestore.class.getName());
+
+  private final RedisStore store;
+  private final RestoreFile file;
+  private final boolean isWriter;
+  private final String begun;
+  private final String ended;
+
+  /**
+   * Verifies the file.
+   *
+   * @param isWriter whether this node writes the keys; true on exactly one node
+   */
+  public RedisRestore(RedisStore store, RestoreFile file, boolean isWriter) throws IOException {
+    this.store = store;
+    this.file = file;
+    this.isWriter = isWriter;
+    this.begun = "begun " + file.verify();
+    this.ended = "ended " + file.decided().getEpochSecond();
+  }
+
+  /**
+   * Does what this node can do now, and returns whether Redis may be used. After a failure, the
+   * next attempt writes all keys again.
+   */
+  public boolean attempt() throws IOException {
+    String state = store.call(redis -> redis.get(BackupScope.RESTORE));
+    if (ended.equals(state)) {
+      return true;
+    } else if (!begun.equals(state) && !file.isFresh()) {
+      LOG.log(
+          Level.WARNING, "Redis is not filled from {0}, which is over an hour old", file.path());
+      return true;
+    } else if (!isWriter) {
+      return false;
+    }
+    if (begun.equals(state) || !hasQueuesOrTopics()) {
+      fill();
+    } else {
+      LOG.log(
+          Level.WARNING,
+          "Redis keeps its queues and topics; those in {0} are not restored",
+          file.path());
+    }
+    store.call(redis -> redis.set(BackupScope.RESTORE, ended));
+    return true;
+  }
+
+  private boolean hasQueuesOrTopics() {
+    return store.call(redis -> redis.exists(BackupScope.QUEUES, BackupScope.TOPICS)) > 0;
+  }
+
+  private void fill() throws IOException {
+    store.call(redis -> redis.set(BackupScope.RESTORE, begun));
+    LOG.log(Level.INFO, "fills Redis from {0}", file.path());
+    long start = System.nanoTime();
+    var loader = new ChunkLoader(store.scripts());
+    file.copyTo(loader);
+    loader.flush();
+    LOG.log(
+        Level.INFO,
+        "has filled Redis in {0} ms",
+        Duration.ofNanos(System.nanoTime() - start).toMillis());
+  }
+}

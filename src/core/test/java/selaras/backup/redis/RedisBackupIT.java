@@ -1,0 +1,300 @@
+package selaras.backup.redis;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.StreamEntryID;
+import redis.clients.jedis.params.XAddParams;
+import redis.clients.jedis.util.SafeEncoder;
+import selaras.ManualPage;
+import selaras.backup.BackupScope;
+import selaras.backup.ClusterBackups;
+import selaras.backup.RestoreFile;
+import selaras.backup.SnapshotRefusedException;
+import selaras.consensus.Backup;
+import selaras.failover.Failover;
+import selaras.store.redis.ClusterSettings;
+import selaras.store.redis.RedisSettings;
+import selaras.store.redis.RedisSettingsReader;
+import selaras.store.redis.RedisStore;
+import selaras.testing.Certificate;
+import selaras.testing.Eventually;
+import selaras.testing.Ports;
+import selaras.testing.RealRedis;
+import selaras.testing.RedisCluster;
+
+/** Takes the keys of one real Redis through a backup into another. */
+final class RedisBackupIT {
+  private final RealRedis source = RealRedis.with("--repl-diskless-sync-delay", "0");
+  private final RealRedis target = RealRedis.inMemory();
+  private final Jedis from = new Jedis(source.uri());
+  private final Jedis to = new Jedis(target.uri());
+
+  @TempDir Path directory;
+
+  @AfterEach
+  void stop() {
+    from.close();
+    to.close();
+    source.close();
+    target.close();
+  }
+
+  private static RedisSettings settings(Map<String, String> keys) {
+    Map<String, String> all = new HashMap<>(keys);
+    all.putAll(
+        Map.of(
+            "redis.timeout_ms",
+            "5000",
+            "redis.pool.size",
+            "4",
+            "redis.refresh_ms",
+            "1000",
+            "redis.wait_replicas",
+            "0"));
+    return RedisSettingsReader.read(key -> Optional.ofNullable(all.get(key)));
+  }
+
+  private static RedisSettings settings(RealRedis redis) {
+    return settings(Map.of("redis.uri", redis.uri().toString()));
+  }
+
+  private RestoreFile save(RedisSettings settings) throws IOException {
+    return save(settings, () -> {});
+  }
+
+  private RestoreFile save(RedisSettings settings, Runnable afterTheMoment) throws IOException {
+    Path path = directory.resolve("restore");
+    try (var store = new RedisStore(settings, Runnable::run);
+        OutputStream out = Files.newOutputStream(path)) {
+      out.write(("selaras-restore " + Instant.now().getEpochSecond() + "\n").getBytes(US_ASCII));
+      new ClusterBackups(
+              () -> {
+                afterTheMoment.run();
+                return new Backup(1, 2, new byte[] {3});
+              },
+              new RedisSnapshots(store, settings, Failover.NONE))
+          .writeTo(out);
+    }
+    return RestoreFile.at(path).orElseThrow();
+  }
+
+  private boolean restore(RestoreFile file, boolean isWriter) throws IOException {
+    try (var store = new RedisStore(settings(target), Runnable::run)) {
+      return new RedisRestore(store, file, isWriter).attempt();
+    }
+  }
+
+  /** Returns the type, the expiry and the content of each key. */
+  private static Map<String, List<Object>> contents(Jedis redis) {
+    Map<String, List<Object>> all = new TreeMap<>();
+    for (String key : redis.keys("selaras:q:*")) {
+      Object content =
+          switch (redis.type(key)) {
+            case "string" -> HexFormat.of().formatHex(redis.get(key.getBytes(UTF_8)));
+            case "list" -> redis.lrange(key, 0, -1);
+            case "set" -> redis.smembers(key);
+            case "zset" ->
+                redis.zrangeWithScores(key, 0, -1).stream()
+                    .map(it -> it.getElement() + "=" + it.getScore())
+                    .toList();
+            case "hash" -> redis.hgetAll(key);
+            default -> SafeEncoder.encodeObject(redis.sendCommand(Command.XRANGE, key, "-", "+"));
+          };
+      all.put(key, List.of(redis.type(key), redis.pexpireTime(key), content));
+    }
+    return all;
+  }
+
+  /** Small keys are packed, and large ones need several chunks. */
+  private void addEachType(int size) {
+    from.eval(
+        """
+        local prefix = 'selaras:q:\u00e4' .. ARGV[1]
+        for i = 1, tonumber(ARGV[1]) do
+          local number = string.format('%.0f', (-9) ^ (i % 17))
+          redis.call('RPUSH', prefix .. 'list', number, string.rep('x', i % 5000), '007')
+          redis.call('SADD', prefix .. 'numbers', number, i)
+          redis.call('SADD', prefix .. 'set', 'm' .. i)
+          redis.call('ZADD', prefix .. 'zset', i + 1798273500123.75, 'm' .. i, '-inf', number)
+          redis.call('HSET', prefix .. 'hash', i, number, 'f' .. i, '')
+          redis.call('XADD', prefix .. 'stream', (1798273500123456 + i * 7) % 1e9 .. '-' .. i % 3, 'n', number, 'm' .. i % 2, i)
+          if i % 4 == 0 then
+            redis.call('XDEL', prefix .. 'stream', (1798273500123456 + i * 7) % 1e9 .. '-' .. i % 3)
+          end
+        end
+        redis.call('PEXPIRE', prefix .. 'hash', 3600000)
+        redis.call('SET', prefix .. 'string', string.rep('\\255\\0', ARGV[1]), 'PX', 3600000)
+        redis.call('SET', prefix .. 'number', -ARGV[1])
+        """,
+        0, Integer.toString(size));
+  }
+
+  @Test
+  void everyTypeAndEncoding_returnsAsItWas() throws IOException {
+    addEachType(9);
+    addEachType(5_000);
+    from.rpush("selaras:q:long", "y".repeat(3_000_000));
+
+    RestoreFile file = save(settings(source));
+    assertThat(restore(file, false)).isFalse();
+    assertThat(restore(file, true)).isTrue();
+    assertThat(restore(file, false)).isTrue();
+    assertThat(contents(to)).hasSize(17).isEqualTo(contents(from));
+  }
+
+  @Test
+  void keysOfServersCacheAndOtherPrograms_areLeftOut() throws IOException {
+    Stream.of(
+            "position",
+            "position:marker",
+            "{selaras:position}:trips",
+            "q:members",
+            "{c7}:a",
+            "fence:a")
+        .forEach(key -> from.set("selaras:" + key, "1"));
+    from.xadd("other", XAddParams.xAddParams(), Map.of("a", "b"));
+    from.xgroupCreate("other", "group", new StreamEntryID(), false);
+    from.sendCommand(Command.XREADGROUP, "GROUP", "group", "consumer", "STREAMS", "other", ">");
+    from.select(1);
+    from.set("selaras:q:elsewhere", "1");
+
+    restore(save(settings(source)), true);
+    assertThat(to.keys("selaras:[^{]*"))
+        .contains("selaras:fence:a")
+        .doesNotContain("selaras:position:marker", "selaras:q:members", "selaras:q:elsewhere");
+    assertThat(to.exists("other", "selaras:{c7}:a")).isZero();
+    assertThat(Files.readString(directory.resolve("restore"), StandardCharsets.ISO_8859_1))
+        .contains(" keys=1 ");
+  }
+
+  @Test
+  void redisThatHasQueues_isLeftAsItIs() throws IOException {
+    addEachType(1);
+    to.zadd(BackupScope.QUEUES, 0, "newer");
+    assertThat(restore(save(settings(source)), true)).isTrue();
+    assertThat(contents(to)).containsOnlyKeys(BackupScope.QUEUES);
+  }
+
+  @Test
+  void restoreThatFailsHalfWay_isCompletedByTheNextAttempt() throws IOException {
+    addEachType(3_000);
+    from.zadd(BackupScope.QUEUES, 0, "orders");
+    RestoreFile file = save(settings(source));
+    to.aclSetUser("default", "-xadd");
+    assertThatThrownBy(() -> restore(file, true)).isInstanceOf(RuntimeException.class);
+    to.zadd(BackupScope.QUEUES, 0, "orders");
+    assertThat(restore(file, false)).isFalse();
+
+    to.aclSetUser("default", "+xadd");
+    assertThat(restore(file, true)).isTrue();
+    assertThat(contents(to)).isEqualTo(contents(from));
+  }
+
+  @Test
+  void damagedFile_isRefusedBeforeAnyKeyIsWritten() throws IOException {
+    addEachType(100);
+    RestoreFile file = save(settings(source));
+    byte[] bytes = Files.readAllBytes(file.path());
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(file.path(), bytes);
+    assertThatThrownBy(() -> restore(file, true)).hasMessageContaining("incomplete or damaged");
+    assertThat(to.dbSize()).isZero();
+  }
+
+  @Test
+  void changesAfterTheMoment_areNotSaved() throws IOException {
+    addEachType(3_000);
+    Map<String, List<Object>> before = contents(from);
+    restore(save(settings(source), () -> before.keySet().forEach(from::del)), true);
+    assertThat(contents(to)).isEqualTo(before);
+  }
+
+  @Test
+  void snapshotThatBreaksOff_endsTheFileWithItsCause() throws IOException {
+    IntStream.range(0, 100).forEach(i -> from.set("selaras:q:" + i, "x".repeat(50_000)));
+    from.configSet(Map.of("rdbcompression", "no", "rdb-key-save-delay", "100000"));
+    RestoreFile file =
+        save(settings(source), () -> from.sendCommand(Command.CLIENT, "KILL", "TYPE", "replica"));
+    assertThat(file.path())
+        .content(StandardCharsets.ISO_8859_1)
+        .contains("has broken off its snapshot");
+    assertThatThrownBy(file::verify).hasMessageContaining("incomplete");
+  }
+
+  @Test
+  void tlsAndTheUserOfTheManual_suffice_andLessIsNamed() throws IOException {
+    Certificate certificate = Certificate.in(directory);
+    int port = Ports.free(1);
+    String rules = ManualPage.of(Path.of("docs", "redis.md")).code("ACL SETUSER").strip();
+    try (RealRedis guarded =
+            RealRedis.with(
+                "--tls-port",
+                "" + port,
+                "--tls-auth-clients",
+                "no",
+                "--repl-diskless-sync-delay",
+                "0",
+                "--tls-cert-file",
+                certificate.pem().toString(),
+                "--tls-key-file",
+                certificate.key().toString());
+        Jedis operator = new Jedis(guarded.uri())) {
+      operator.aclSetUser("selaras", rules.replace("ACL SETUSER selaras ", "").split(" "));
+      operator.select(2);
+      operator.set("selaras:q:a", "b");
+      RedisSettings settings =
+          settings(
+              Map.of(
+                  "redis.uri",
+                  "rediss://selaras:password@127.0.0.1:" + port + "/2",
+                  "redis.tls.authority",
+                  certificate.pem().toString()));
+
+      restore(save(settings), true);
+      assertThat(to.get("selaras:q:a")).isEqualTo("b");
+      operator.aclSetUser("selaras", "-replconf");
+      save(settings).verify();
+      operator.aclSetUser("selaras", "-sync");
+      assertThatThrownBy(() -> save(settings))
+          .isInstanceOf(SnapshotRefusedException.class)
+          .hasMessageContaining("NOPERM");
+    }
+  }
+
+  @Test
+  void redisCluster_isSavedFromAllMasters_andRestoredIntoThem() throws IOException {
+    try (RedisCluster cluster = new RedisCluster();
+        var store = new RedisStore(ClusterSettings.of(cluster), Runnable::run)) {
+      Eventually.holds("the cluster", () -> cluster.isUp() && store.isReachable());
+      IntStream.range(0, 3)
+          .forEach(i -> cluster.at(i, redis -> redis.configSet("repl-diskless-sync-delay", "0")));
+      addEachType(1_500);
+      assertThat(new RedisRestore(store, save(settings(source)), true).attempt()).isTrue();
+
+      restore(save(ClusterSettings.of(cluster)), true);
+      assertThat(contents(to)).isEqualTo(contents(from));
+    }
+  }
+}

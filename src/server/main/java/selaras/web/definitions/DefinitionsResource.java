@@ -1,0 +1,76 @@
+package selaras.web.definitions;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import selaras.access.Role;
+import selaras.queue.BlockingCallLimit;
+import selaras.queue.QueueAdmin;
+import selaras.queue.QueueBusyException;
+import selaras.web.definitions.DefinitionsPlan.Step;
+import selaras.web.http.Body;
+import selaras.web.http.JsonAnswer;
+import selaras.web.http.Problem;
+import selaras.web.http.Reads;
+import selaras.web.http.RequiresRole;
+
+/** The operations that write and apply all definitions as one text. */
+@Path("/definitions")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+public class DefinitionsResource {
+  private final BlockingCallLimit texts = new BlockingCallLimit(2, "reading all definitions");
+
+  @Inject private DefinitionsExport export;
+  @Inject private DefinitionsApplier applier;
+  @Inject private QueueAdmin admin;
+
+  @GET
+  @RequiresRole(Role.OPERATOR)
+  public JsonAnswer export() {
+    return JsonAnswer.success().with("yaml", texts.run(export::text));
+  }
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RequiresRole(Role.OPERATOR)
+  @Reads(body = "yaml dry_run")
+  public JsonAnswer apply(Body body) {
+    String text =
+        body.optionalText("yaml", any -> true)
+            .orElseThrow(() -> Problem.badMember("yaml", "is required"));
+    boolean isDryRun = body.flag("dry_run");
+    return texts.run(
+        () -> {
+          DefinitionsPlan plan = applier.plan(text);
+          List<JsonAnswer> unlisted = plan.unlisted().stream().map(this::unlisted).toList();
+          List<JsonAnswer> changes =
+              isDryRun
+                  ? plan.steps().stream()
+                      .filter(Step::isChange)
+                      .map(DefinitionsApplier::describe)
+                      .toList()
+                  : applier.carryOut(plan, body.call().caller());
+          return JsonAnswer.success().with("changes", changes).with("unlisted", unlisted);
+        });
+  }
+
+  private JsonAnswer unlisted(DefinitionName name) {
+    JsonAnswer answer = new JsonAnswer().with("subject", name.toString()).with("path", name.path());
+    if (name.kind() == DefinitionKind.QUEUE) {
+      QueueBusyException.unlessBusy(() -> admin.stats(name.names().getFirst()))
+          .ifPresent(
+              it ->
+                  answer.with(
+                      "messages",
+                      it.depth() + it.inFlight() + it.delayed() + it.waiting() + it.dead()));
+    }
+    return answer;
+  }
+}
