@@ -39,6 +39,8 @@ final class PackageRuleTest {
     "selaras.queue",
     "selaras.queue.consumer",
     "selaras.queue.pace",
+    "selaras.history",
+    "selaras.queue.inspection",
     "selaras.queue.policy",
     "selaras.queue.property",
     "selaras.queue.transaction",

@@ -812,7 +812,7 @@ paths:
       tags: [queue]
       operationId: listConsumers
       summary: List who has asked for messages in the last five minutes, at any node
-      description: For the role reader. Processes with the same principal, address and protocol are one entry.
+      description: For the role reader. Consumers with the same name, principal, address and protocol are one entry.
       responses:
         "200":
           description: The consumers, the latest first
@@ -831,10 +831,187 @@ paths:
                       required: [address, protocol, seen_ago_ms]
                       properties:
                         principal: {type: string}
+                        name: {type: string, description: "of its program, if it has sent one as consumer"}
+                        in_flight: {type: integer, description: the messages that a consumer with a name holds}
                         address: {type: string, description: the address from which the node was called}
                         protocol: {type: string, enum: [poll, subscribe, sqs]}
                         seen_ago_ms: {type: integer, format: int64, description: up to ten seconds too large}
               example: {success: true, queue: orders, consumers: [{principal: app, address: 10.0.0.21, protocol: poll, seen_ago_ms: 2100}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /queues/{queue}/messages:
+    parameters: [{$ref: "#/components/parameters/queue"}]
+    get:
+      tags: [queue]
+      operationId: listMessages
+      summary: "List the messages that are in flight, delayed or waiting, or find one in any state"
+      description: For the role reader. The oldest of a partition come first. A page may be short or empty although another follows.
+      parameters:
+        - {name: state, in: query, schema: {type: string, enum: [in_flight, delayed, waiting], default: in_flight}}
+        - {$ref: "#/components/parameters/max"}
+        - {name: cursor, in: query, description: from the page before, schema: {type: string}}
+        - {name: message_id, in: query, description: "instead of a state; the list then has this message, or none", schema: {type: string}}
+      responses:
+        "200":
+          description: The messages
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, queue, messages]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  queue: {type: string}
+                  cursor: {type: string, description: missing on the last page}
+                  messages:
+                    type: array
+                    items:
+                      type: object
+                      description: with the members of a peeked message
+                      properties:
+                        message_id: {type: string}
+                        state: {type: string, enum: [ready, in_flight, in_transaction, delayed, waiting, dead]}
+                        holder: {type: string, description: "the name of the program that holds it, if that has one"}
+                        deliveries: {type: integer}
+                        error: {type: string, description: the latest error that a consumer has sent with a nack}
+                        age_ms: {type: integer, format: int64}
+                        last_delivery_ago_ms: {type: integer, format: int64}
+                        time_left_ms: {type: integer, format: int64, description: until its lease or delay ends}
+              example: {success: true, queue: orders, messages: [{message: 1, message_id: 0-2-5e21acdcff73e927, deliveries: 1,
+                age_ms: 95000, state: in_flight, holder: "shop.jar@web-1:4711", last_delivery_ago_ms: 94000, time_left_ms: 12000}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      tags: [queue]
+      operationId: deleteMessage
+      summary: Delete one message in any state
+      description: For the role operator. The receipt of its consumer becomes invalid. A message that a transaction holds gets a 409.
+      parameters:
+        - {name: message_id, in: query, required: true, schema: {type: string}, example: 0-2-5e21acdcff73e927}
+        - {$ref: "#/components/parameters/request_id"}
+      responses:
+        "200":
+          description: The message was deleted
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, queue]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  queue: {type: string}
+              example: {success: true, queue: orders}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /queues/{queue}/messages/give-back:
+    parameters: [{$ref: "#/components/parameters/queue"}]
+    post:
+      tags: [queue]
+      operationId: giveBackMessage
+      summary: Make a message ready that is in flight or delayed
+      description: For the role operator. The receipt of its consumer becomes invalid, and that delivery does not count.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [message_id]
+              properties:
+                message_id: {type: string}
+                request_id: {$ref: "#/components/schemas/Name"}
+            examples:
+              stuck: {value: {message_id: 0-2-5e21acdcff73e927}}
+      responses:
+        "200":
+          description: The message is ready
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, queue]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  queue: {type: string}
+              example: {success: true, queue: orders}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /queues/{queue}/history:
+    parameters: [{$ref: "#/components/parameters/queue"}]
+    get:
+      tags: [queue]
+      operationId: queueHistory
+      summary: "Show the depth, age and rates of a queue in the last day"
+      description: For the role reader. A time in which the queue was empty and unused has only a point at each end.
+      responses:
+        "200":
+          description: "The points, the oldest first"
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, queue, interval_ms, points]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  queue: {type: string}
+                  interval_ms: {type: integer, format: int64, description: between two samples}
+                  points:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        at: {type: integer, format: int64, description: milliseconds since 1970 by the clock of Redis}
+                        depth: {type: integer}
+                        in_flight: {type: integer}
+                        held_back: {type: integer, description: delayed and waiting messages}
+                        dead: {type: integer}
+                        oldest_age_ms: {type: integer, format: int64}
+                        produced_per_second: {type: number, description: "since the point before, if that is known"}
+                        acknowledged_per_second: {type: number}
+                        after_gap: {type: boolean, description: samples are missing before this point}
+              example: {success: true, queue: orders, interval_ms: 60000, points: [{at: 1772442847000, depth: 12, in_flight: 4,
+                held_back: 0, dead: 0, oldest_age_ms: 2000, produced_per_second: 5.2, acknowledged_per_second: 5.0}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /events:
+    get:
+      tags: [cluster]
+      operationId: listEvents
+      summary: "List the starts, leaders, masters and changes by operators of the last week"
+      description: For the role reader. The cluster keeps the latest 1,000 events of each kind.
+      parameters:
+        - {name: kind, in: query, schema: {type: string, enum: [all, cluster, operator], default: all}}
+        - {name: max, in: query, schema: {type: integer, minimum: 1, maximum: 2000, default: 100}}
+      responses:
+        "200":
+          description: "The events, the latest first"
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, events]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  events:
+                    type: array
+                    items:
+                      type: object
+                      required: [at, kind, node, text]
+                      properties:
+                        at: {type: integer, format: int64, description: milliseconds since 1970 by the clock of the node}
+                        kind: {type: string, enum: [cluster, operator]}
+                        node: {type: string}
+                        text: {type: string}
+              example: {success: true, events: [{at: 1772442847000, kind: cluster, node: node-2, text: node-2 leads in term 7}]}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}

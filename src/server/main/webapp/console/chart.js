@@ -3,7 +3,6 @@
 import uPlot from './uplot/uPlot.esm.js';
 import { clock, el, number, write } from './text.js';
 
-const SECONDS = 300;
 const DESCRIBE_EVERY = 5;
 
 export class Chart {
@@ -17,6 +16,7 @@ export class Chart {
 
   /**
    * @param spec {title, unit, max, series: [{name, of}]}, where of names a column of the history
+   * @param history has the columns, and its period: {seconds, text}
    */
   constructor(parent, spec, history) {
     this.#spec = spec;
@@ -50,7 +50,7 @@ export class Chart {
 
   #create() {
     this.#plot?.destroy();
-    this.#plot = new uPlot(options(this.#spec, this.#box, (at) => this.#showValues(at)), this.#data(), this.#box);
+    this.#plot = new uPlot(options(this.#spec, this.#history, this.#box, (at) => this.#showValues(at)), this.#data(), this.#box);
   }
 
   #fit() {
@@ -78,7 +78,7 @@ export class Chart {
       const [now, least, most] = [values.at(-1), Math.min(...values), Math.max(...values)].map(number);
       return values.length === 0 ? `${name}: nothing` : `${name}: now ${now}, lowest ${least}, highest ${most}`;
     });
-    return `${this.#spec.title} ${this.#spec.unit}, last five minutes. ${each.join('; ')}.`;
+    return `${this.#spec.title} ${this.#spec.unit}, ${this.#history.period.text}. ${each.join('; ')}.`;
   }
 }
 
@@ -86,7 +86,7 @@ function size(box) {
   return { width: Math.max(80, box.clientWidth), height: box.clientHeight || 90 };
 }
 
-function options(spec, box, onCursor) {
+function options(spec, history, box, onCursor) {
   const style = getComputedStyle(document.documentElement);
   const color = (name) => style.getPropertyValue(name).trim();
   const font = `11px ${style.fontFamily}`;
@@ -102,7 +102,7 @@ function options(spec, box, onCursor) {
     legend: { show: false },
     cursor: { y: false, drag: { x: false, y: false }, sync: { key: 'console' } },
     scales: {
-      x: { range: (_, from, to) => [to - SECONDS, to] },
+      x: { range: (_, from, to) => [to - history.period.seconds, to] },
       y: { range: (_, from, to) => [0, spec.max ?? Math.max(1, to * 1.1)] },
     },
     axes: [

@@ -75,13 +75,13 @@ function facts(answer) {
     el('div', {}, el('dt', {}, label), el('dd', { 'data-fact': name }, format(answer[name], answer))));
 }
 
-function consumerItems(answer) {
+export function consumerItems(answer) {
   if (answer.consumers.length === 0) {
     return [el('li', { className: 'empty' }, 'Nobody has asked for a message.')];
   }
-  return answer.consumers.map(({ principal, address, protocol, seen_ago_ms: ago }) => el('li', {},
-    el('b', {}, principal ? `${principal} at ${address}` : address),
-    ` ${PROTOCOLS[protocol] ?? protocol}, seen ${duration(ago)} ago`));
+  return answer.consumers.map(({ name, principal, address, protocol, in_flight: held, seen_ago_ms: ago }) => el('li', {},
+    el('b', {}, [name, principal ? `${principal} at ${address}` : address].filter(Boolean).join(', ')),
+    ` ${PROTOCOLS[protocol] ?? protocol}${held === undefined ? '' : `, holds ${number(held)}`}, seen ${duration(ago)} ago`));
 }
 
 async function sendTestMessage(queue) {

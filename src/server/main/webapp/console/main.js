@@ -1,5 +1,7 @@
 /** Connects the parts of the page to the status of the node. */
 
+import './queue-page.js';
+import './events.js';
 import './schedules.js';
 import './topics.js';
 import { addressOf, showNodes } from './nodes.js';
@@ -10,6 +12,7 @@ import { isPaused, setPaused } from './polling.js';
 import { showCache } from './cache.js';
 import { showLockSums } from './locks.js';
 import { showQueueSums } from './queues.js';
+import { shownQueue } from './view.js';
 import { showServers } from './servers.js';
 import { announce } from './journal.js';
 import { announceChanges, announceRevocations } from './changes.js';
@@ -37,7 +40,7 @@ function onSnapshot(snapshot) {
 
 function show(snapshot) {
   const node = snapshot.status.node_id;
-  document.title = `${node} · Selaras`;
+  document.title = `${shownQueue ?? node} · Selaras`;
   write(document.getElementById('here'), `${node} · ${snapshot.status.version}`);
   showConnection('live', 'live');
   announceChanges(snapshot);

@@ -1,4 +1,4 @@
-/** Repeats requests while the page is visible and not paused. A request waits for the answer to the one before. */
+/** Repeats requests while their part of the page is visible and not paused. A request waits for the answer to the one before. */
 
 const jobs = new Set();
 let paused = false;
@@ -26,7 +26,7 @@ export function poll(millis, load, trouble) {
   async function refresh() {
     clearTimeout(timer);
     const mine = ++latest;
-    if (!paused && !document.hidden) {
+    if (!paused && !document.hidden && !trouble.closest('main').hidden) {
       trouble.textContent = await load().then(() => '', (failure) => reason(failure));
       trouble.hidden = trouble.textContent === '';
     }

@@ -1,6 +1,7 @@
 /** The queues, page by page, with a search, details, peek, dead letters and purge. */
 
 import { call, segment } from './api.js';
+import { addressOfQueue } from './view.js';
 import { attempt } from './journal.js';
 import { action, cell, row, rowHead, updateChildren } from './rows.js';
 import { confirm } from './confirm.js';
@@ -76,7 +77,7 @@ async function load() {
 
 function createRow({ queue }) {
   const figure = (label, name) => cell(label, { className: `figure ${name}` });
-  const head = rowHead(queue);
+  const head = rowHead(el('a', { href: addressOfQueue(queue) }, queue));
   head.append(el('small', { className: 'why' }));
   const toggle = action('', '', () => stopOrResume(queue, toggle.dataset.verb), 'toggle');
   return row(

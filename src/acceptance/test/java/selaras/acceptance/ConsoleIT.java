@@ -333,6 +333,52 @@ final class ConsoleIT {
     browserLoggedNoErrors();
   }
 
+  @Test
+  void queuePage_showsTheNight_theHolderOfAMessage_andGivesThatBack() {
+    String queue = fresh("night");
+    storeDayWithBacklog(queue);
+    String id =
+        api.post(here, "/queue/produce/" + queue, "{\"message\":\"<b>stuck</b>\"}")
+            .string("message_id");
+    api.get(here, "/queue/consume/" + queue + "?visibility_ms=600000&consumer=mail@web-1:47").ok();
+    search(queue);
+
+    browser.await("#queues [data-key='" + queue + "'] a", queue).click();
+
+    String row = "#queue-messages [data-key='" + id + "'] ";
+    browser.await(row + ".holder", "mail@web-1:47");
+    browser.await(row + ".content", "<b>stuck</b>");
+    browser.await("#queue-consumers li", "holds 1");
+    browser.await("#queue-history .chart:first-child .legend", "ready 12");
+    browser.await("#events li", "leads in term");
+    assertThat(browser.value("location.search")).isEqualTo("?queue=" + queue);
+    browser.picture("queue");
+    browser.await(row + "button", "Give back").click();
+    browser.await("#confirm-yes", "Give back").click();
+    browser.await("#queue-messages .empty", "There is none");
+    browser.await("#events li", queue + "/messages/give-back");
+    browser.one("#message-id").sendKeys(id, Keys.ENTER);
+    browser.await(row + ".state-of", "ready");
+    browser.screen(NARROW, 800, "dark");
+    browser.picture("queue-narrow");
+    browserLoggedNoErrors();
+  }
+
+  /** Its last sample is new, so that no node adds one for half a minute. */
+  private static void storeDayWithBacklog(String queue) {
+    long now = System.currentTimeMillis();
+    try (Jedis redis = new Jedis(cluster.redisUri())) {
+      for (int minute = 1; minute <= 1_440; minute++) {
+        long depth = 12 + Math.max(0, 9_000 - 100 * Math.abs(minute - 900));
+        long produced = 20_000 + 300L * minute;
+        redis.rpush(
+            "selaras:history:queue:" + queue,
+            "%d %d 8 3 0 %d %d %d"
+                .formatted(now - (1_440 - minute) * 60_000L, depth, depth / 5, produced, produced - depth));
+      }
+    }
+  }
+
   private void search(String text) {
     browser.one("#queue-search").sendKeys(text);
   }

@@ -45,6 +45,25 @@ final class ReceiveCommandIT {
   }
 
   @Test
+  void worker_thatHangs_isFoundByItsProcess_andItsMessageGoesToAnother() throws Exception {
+    String script =
+        """
+        selaras queue send $N stuck >/dev/null
+        selaras queue receive $N -- sh -c 'echo $PPID >pid; echo $SELARAS_MESSAGE_ID >id; exec sleep 170' 2>/dev/null &
+        await test -s id
+        selaras queue messages $N | grep -c "^$(cat id) *in_flight .*:$(cat pid) .*stuck"
+        selaras queue consumers $N --json | grep -c '"in_flight":1'
+        selaras queue give-back $N $(cat id) >/dev/null
+        selaras queue receive $N --count 1
+        selaras queue messages $N --id $(cat id) 2>/dev/null || echo gone
+        later=$(selaras queue send $N later --delay 10m --json | sed 's/.*"message_id":"\\([^"]*\\).*/\\1/')
+        selaras queue delete-message $N $later --yes | grep -c deleted
+        await sh -c 'selaras events --kind operator | grep -q give-back'
+        """;
+    assertThat(Shell.run(directory, script)).containsExactly("1", "1", "stuck", "gone", "1");
+  }
+
+  @Test
   void worker_pausedAsItsCommandBegins_losesTheCommandWithTheLease() throws Exception {
     String script =
         """

@@ -100,8 +100,14 @@ final class OpenApiIT {
     JsonObject operation = item.getJsonObject(method);
     Ids ids = prepare(form.name());
     String address = ids.replaceIn(address(path, document.parameters(item, operation)));
+    String sent = body == JsonValue.NULL ? "" : body.toString();
     if (method.equals("delete") && path.startsWith("/queue/dead/")) {
       address = withDeadLetter(address, ids.receipt());
+    }
+    if (!method.equals("get") && path.startsWith("/queues/{queue}/messages")) {
+      String leased = ids.receipt().split("\\.")[0];
+      address = address.replaceAll("(message_id=)[^&]*", "$1" + leased);
+      sent = sent.replaceAll("0-2-\\w+", leased);
     }
     if (path.startsWith("/cache-watch/")) {
       address = "/cache-watch/" + post("/cache-watch", "{'capacity':1}").string("watch_id");
@@ -109,8 +115,7 @@ final class OpenApiIT {
     if (document.isStream(operation)) {
       follow(address);
     } else {
-      String text = body == JsonValue.NULL ? "" : body.toString();
-      HttpCall call = new HttpCall(method.toUpperCase(Locale.ROOT), address, ids.replaceIn(text));
+      HttpCall call = new HttpCall(method.toUpperCase(Locale.ROOT), address, ids.replaceIn(sent));
       check(call, call.send(api.sending(form)), operation);
     }
   }

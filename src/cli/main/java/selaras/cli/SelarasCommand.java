@@ -1,5 +1,6 @@
 package selaras.cli;
 
+import selaras.cli.cluster.EventsCommand;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -151,6 +151,7 @@ public class Node implements ServletContextListener {
     parts.queueNotifications.start(parts.longPolls::messagesReady);
     parts.longPolls.start();
     UnusedRemoval.start(parts);
+    HistoryTasks.start(parts, parts.queueTimer);
     parts.scheduler.start(() -> parts.partitionOwners.isOwnedHere(SCHEDULES));
     parts.webhookDispatcher.start(parts.settings.sweepInterval);
   }

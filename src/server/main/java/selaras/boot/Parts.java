@@ -1,5 +1,11 @@
 package selaras.boot;
 
+import selaras.history.redis.RedisHistoryStore;
+import selaras.history.EventJournal;
+import selaras.history.QueueHistory;
+import selaras.history.HistoryStore;
+import selaras.queue.inspection.redis.RedisMessageInspector;
+import selaras.queue.inspection.MessageInspector;
 import static selaras.store.UpgradeLevel.RELEASE_0_4;
 
 import jakarta.enterprise.inject.Produces;
@@ -253,7 +259,7 @@ final class Parts {
   /** Runs the tasks of the queues, each on a thread of its own, so that none delays another. */
   final ScheduledExecutorService queueTimer =
       Executors.newScheduledThreadPool(
-          7, Thread.ofPlatform().daemon().name("queue-tasks-", 1).factory());
+          9, Thread.ofPlatform().daemon().name("queue-tasks-", 1).factory());
 
   final TransactionKeeper transactionKeeper = new TransactionKeeper(transactions);
 
@@ -290,6 +296,21 @@ final class Parts {
   @Produces @Singleton
   final QueueControls queueControls =
       new RedisQueueControls(store.scripts(), queueCatalog, partitionCalls, upgradeGate);
+
+  @Produces @Singleton
+  final MessageInspector inspector =
+      new RedisMessageInspector(
+          queueCatalog, partitionCalls, queueControls, queueAdmin, queueLimits.batchBytes());
+
+  // history
+
+  private final HistoryStore historyStore = new RedisHistoryStore(store);
+
+  @Produces @Singleton
+  final QueueHistory queueHistory = new QueueHistory(historyStore, settings.historyInterval);
+
+  @Produces @Singleton
+  final EventJournal eventJournal = new EventJournal(historyStore, self, System::currentTimeMillis);
 
   // schedules
 

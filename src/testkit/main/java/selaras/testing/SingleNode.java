@@ -44,6 +44,7 @@ public final class SingleNode {
                   Map.entry("console.watchers.max", "" + WATCHERS),
                   Map.entry("metrics.queues.max", "" + QUEUES_SHOWN),
                   Map.entry("metrics.queues.max_age_ms", "100"),
+                  Map.entry("queue.history.interval_ms", "1000"),
                   Map.entry("queue.webhook.hosts", "hooks.example.com"),
                   Map.entry("redis.timeout_ms", "" + REDIS_TIMEOUT.toMillis())));
       Runtime.getRuntime().addShutdownHook(new Thread(SingleNode::end));

@@ -35,7 +35,7 @@ public final class QueueCommands {
 
   /** Returns the command {@code queue} with all its subcommands. */
   public static CommandLine create(Terminal terminal, ClusterCalls cluster) {
-    return new CommandLine(new QueueCommands(terminal, cluster))
+    return MessageCommands.addTo(new CommandLine(new QueueCommands(terminal, cluster)), terminal, cluster)
         .addSubcommand("define", new DefineCommand(terminal, cluster))
         .addSubcommand("receive", new ReceiveCommand(terminal, cluster));
   }
@@ -96,9 +96,11 @@ public final class QueueCommands {
   @Command(description = "Lists who has asked for messages in the last five minutes.")
   void consumers(@Parameters(paramLabel = QUEUE) String queue) {
     new TextTable(terminal)
+        .column("NAME", "name")
         .column("ADDRESS", "address")
         .column("PRINCIPAL", "principal")
         .column("PROTOCOL", "protocol")
+        .column("HOLDS", "in_flight")
         .column("LAST_SEEN", "seen_ago_ms")
         .write(
             JsonFields.objects(
@@ -146,7 +148,7 @@ public final class QueueCommands {
     } while (left > 0 && !cursor.isEmpty());
   }
 
-  private static String shortened(JsonObject message, String member) {
+  static String shortened(JsonObject message, String member) {
     String text = JsonFields.text(message, member);
     return text.length() > MAX_CELL ? text.substring(0, MAX_CELL) + "..." : text;
   }

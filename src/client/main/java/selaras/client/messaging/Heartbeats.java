@@ -25,7 +25,7 @@ public final class Heartbeats {
   private final Transport transport;
   private final DelayedTasks delayedTasks;
   private final boolean allowsTakeover;
-  private final String program = UUID.randomUUID().toString();
+  private final String program = ProcessName.OWN + "#" + UUID.randomUUID();
   private final AtomicLong consumers = new AtomicLong();
 
   /** The numbers of held messages and turns, of each queue whose next heartbeat is scheduled. */

@@ -1,5 +1,6 @@
 package selaras.queue.consumer;
 
+import selaras.queue.policy.ConsumerName;
 import java.time.Duration;
 import java.util.List;
 
@@ -13,8 +14,15 @@ public interface RecentConsumers {
    *
    * @param principal empty if the caller has no token
    * @param protocol {@code poll}, {@code subscribe} or {@code sqs}
+   * @param name the name of its program, or an empty text
+   * @param mark the mark with which the receipts of that program begin, or an empty text
    */
-  record Identity(String principal, String address, String protocol) {}
+  record Identity(String principal, String address, String protocol, String name, String mark) {
+    /** Returns the same caller with the name of one of its consumers. */
+    public Identity named(ConsumerName consumer) {
+      return new Identity(principal, address, protocol, consumer.label(), consumer.programMark());
+    }
+  }
 
   /** A consumer, and the time since it was last noted. */
   record Sighting(Identity consumer, Duration ago) {}

@@ -9,8 +9,9 @@ import selaras.access.Sha256;
  * with its mark, as {@code signs.lua} reads it.
  *
  * @param mark the mark of its program, and then a digest of the whole name
+ * @param label what people see of the name of its program: all before a {@code #}
  */
-public record ConsumerName(String mark) {
+public record ConsumerName(String mark, String label) {
   /** How often a program that holds messages has to give a sign of life. */
   public static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
@@ -27,7 +28,8 @@ public record ConsumerName(String mark) {
     return new ConsumerName(
         (allowsTakeover ? "y" : "x")
             + Sha256.of(owner.scope(program + "/")).substring(0, PROGRAM_DIGITS)
-            + Sha256.of(name).substring(0, CONSUMER_DIGITS));
+            + Sha256.of(name).substring(0, CONSUMER_DIGITS),
+        program.split("#", 2)[0]);
   }
 
   public String programMark() {

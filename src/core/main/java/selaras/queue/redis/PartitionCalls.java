@@ -1,5 +1,6 @@
 package selaras.queue.redis;
 
+import selaras.queue.Delivery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,5 +101,10 @@ public final class PartitionCalls {
       var call = new ScriptCall(QueueScripts.FORGET, key, List.of(after.toMillis()));
       Futures.await(partitions.run(partition, call));
     }
+  }
+
+  /** Parses a message as {@code message.lua} shows it. */
+  public static Delivery parseShown(Partition partition, String shown) {
+    return PackedMessage.parse(partition, shown);
   }
 }

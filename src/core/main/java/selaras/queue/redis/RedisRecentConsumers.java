@@ -1,5 +1,8 @@
 package selaras.queue.redis;
 
+import java.nio.charset.StandardCharsets;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,13 +51,7 @@ public final class RedisRecentConsumers implements RecentConsumers {
     }
     Noted entry = new Noted(queue, consumer);
     if (!noted.contains(entry) && noted.size() < MAX_CONSUMERS && noted.add(entry)) {
-      String text =
-          consumer.protocol()
-              + " "
-              + consumer.address()
-              + " "
-              + consumer.principal().replace('\n', ' ');
-      List<Object> args = List.of(queue, REMEMBER_FOR.toMillis(), text, MAX_CONSUMERS);
+      List<Object> args = List.of(queue, REMEMBER_FOR.toMillis(), text(consumer), MAX_CONSUMERS);
       store.scripts().run(new ScriptCall(SCRIPT, KEY, args));
     }
   }
@@ -66,10 +63,26 @@ public final class RedisRecentConsumers implements RecentConsumers {
             store.scripts().runAndWait(SCRIPT, KEY, List.of(queue, "" + REMEMBER_FOR.toMillis()));
     List<Sighting> all = new ArrayList<>();
     for (int i = 0; i < fields.size(); i += 2) {
-      String[] words = ((String) fields.get(i)).split(" ", 3);
       Duration ago = Duration.ofMillis(Long.parseLong((String) fields.get(i + 1)));
-      all.add(new Sighting(new Identity(words[2], words[1], words[0]), ago));
+      all.add(new Sighting(parse((String) fields.get(i)), ago));
     }
     return all;
+  }
+
+  /** Only a consumer with a name has commas in its first word, and only after an upgrade. */
+  private static String text(Identity consumer) {
+    String name = URLEncoder.encode(consumer.name(), StandardCharsets.UTF_8);
+    return String.join(
+        " ",
+        consumer.protocol() + (consumer.mark().isEmpty() ? "" : "," + consumer.mark() + "," + name),
+        consumer.address(),
+        consumer.principal().replace('\n', ' '));
+  }
+
+  private static Identity parse(String text) {
+    String[] words = text.split(" ", 3);
+    String[] first = (words[0] + ",,").split(",", -1);
+    String name = URLDecoder.decode(first[2], StandardCharsets.UTF_8);
+    return new Identity(words[2], words[1], first[0], name, first[1]);
   }
 }

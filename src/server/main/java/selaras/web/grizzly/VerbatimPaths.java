@@ -36,6 +36,7 @@ public class VerbatimPaths extends HttpServerProbe.Adapter implements ServletCon
       List.of(
           "/cache/",
           "/cache-watch/",
+          "/events",
           "/lock/",
           "/queue/",
           "/locks",

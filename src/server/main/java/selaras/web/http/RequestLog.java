@@ -1,5 +1,7 @@
 package selaras.web.http;
 
+import selaras.history.ClusterEvent;
+import selaras.history.EventJournal;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.lang.System.Logger.Level;
@@ -11,7 +13,8 @@ import selaras.async.Throttle;
 /**
  * Counts answered requests, and logs those that are slow, each change that only an operator may
  * make, and all requests if {@code log.access} is set. About slow requests there is at most one
- * line in each interval, which also says how many others were left out.
+ * line in each interval, which also says how many others were left out. A change that has succeeded
+ * also goes into the journal of events.
  *
  * <p>Thread-safe. The lines have the paths of the requests, with the names in them, but no bodies
  * and no query strings.
@@ -26,11 +29,13 @@ public class RequestLog {
 
   private final Meters meters;
   private final RequestLogSettings settings;
+  private final EventJournal journal;
   private final Throttle slowLines;
   private final AtomicLong leftOut = new AtomicLong();
 
   @Inject
-  RequestLog(Meters meters, RequestLogSettings settings) {
+  RequestLog(Meters meters, RequestLogSettings settings, EventJournal journal) {
+    this.journal = journal;
     this.meters = meters;
     this.settings = settings;
     this.slowLines = new Throttle(settings.slowInterval(), System.nanoTime());
@@ -54,6 +59,9 @@ public class RequestLog {
     }
     if (call.operator != null) {
       OPERATORS.log(Level.INFO, "{0}: {1}, {2}", call.operator, what(call), status);
+      if (status < 300) {
+        journal.note(ClusterEvent.Kind.OPERATOR, call.operator + ": " + what(call));
+      }
     }
   }
 

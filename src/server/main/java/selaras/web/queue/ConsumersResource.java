@@ -1,5 +1,12 @@
 package selaras.web.queue;
 
+import selaras.queue.consumer.RecentConsumers.Sighting;
+import selaras.queue.consumer.RecentConsumers.Identity;
+import selaras.queue.inspection.MessageInspector;
+import java.util.stream.Collectors;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -19,26 +26,43 @@ import selaras.web.http.RequiresRole;
 @Produces(MediaType.APPLICATION_JSON)
 public class ConsumersResource {
   @Inject private RecentConsumers consumers;
+  @Inject private MessageInspector inspector;
 
   /** Returns the caller of a request for messages. */
-  public static RecentConsumers.Identity identity(Call call, String protocol) {
-    return new RecentConsumers.Identity(call.principal(), call.request().getRemoteAddr(), protocol);
+  public static Identity identity(Call call, String protocol) {
+    return new Identity(call.principal(), call.request().getRemoteAddr(), protocol, "", "");
   }
 
   @GET
   @RequiresRole(Role.READER)
   public JsonAnswer list(@Context Call call) {
     String queue = call.name();
+    Map<String, Long> held = inspector.countByHolder(queue);
+    // the workers and the sessions of a process have one name, but marks of their own
+    Map<List<String>, List<Sighting>> processes =
+        consumers.of(queue).stream()
+            .collect(
+                Collectors.groupingBy(
+                    it -> process(it.consumer()), LinkedHashMap::new, Collectors.toList()));
     return QueueAnswers.success(queue)
-        .with("consumers", consumers.of(queue).stream().map(ConsumersResource::describe).toList());
+        .with("consumers", processes.values().stream().map(its -> describe(its, held)).toList());
   }
 
-  private static JsonAnswer describe(RecentConsumers.Sighting sighting) {
-    RecentConsumers.Identity consumer = sighting.consumer();
+  private static List<String> process(Identity it) {
+    return List.of(it.principal(), it.address(), it.protocol(), it.name());
+  }
+
+  private static JsonAnswer describe(List<Sighting> ofProcess, Map<String, Long> held) {
+    Identity consumer = ofProcess.getFirst().consumer();
+    long inFlight =
+        ofProcess.stream().mapToLong(it -> held.getOrDefault(it.consumer().mark(), 0L)).sum();
+    boolean isNamed = !consumer.mark().isEmpty();
     return new JsonAnswer()
+        .with("name", isNamed ? consumer.name() : null)
         .with("principal", consumer.principal().isEmpty() ? null : consumer.principal())
         .with("address", consumer.address())
         .with("protocol", consumer.protocol())
-        .with("seen_ago_ms", sighting.ago().toMillis());
+        .with("in_flight", isNamed ? inFlight : null)
+        .with("seen_ago_ms", ofProcess.getFirst().ago().toMillis());
   }
 }

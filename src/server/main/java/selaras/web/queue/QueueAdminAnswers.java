@@ -49,8 +49,8 @@ final class QueueAdminAnswers {
         .with("messages", letters.stream().map(QueueAdminAnswers::dead).toList());
   }
 
-  /** Describes a message that a consumer could receive now. */
-  private static JsonAnswer peeked(PeekedMessage peeked) {
+  /** Describes a message with its deliveries and its age. */
+  static JsonAnswer peeked(PeekedMessage peeked) {
     JsonAnswer answer =
         QueueAnswers.withMessage(new JsonAnswer(), peeked.message())
             .with("deliveries", peeked.deliveries())

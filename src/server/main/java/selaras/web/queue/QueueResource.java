@@ -1,5 +1,8 @@
 package selaras.web.queue;
 
+import selaras.store.UpgradeLevel;
+import selaras.store.UpgradeGate;
+import selaras.queue.policy.ConsumerName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -56,6 +59,7 @@ public class QueueResource {
   @Inject private Sending sending;
   @Inject private RecentConsumers consumers;
   @Inject private ConsumerSigns signs;
+  @Inject private UpgradeGate upgrade;
 
   /** Stores one {@code message}, or several {@code messages}. */
   @POST
@@ -98,7 +102,8 @@ public class QueueResource {
   private CompletionStage<JsonAnswer> deliver(Call call, Consume command) {
     String queue = call.unlessForeign(call.name());
     Duration wait = requests.wait(call.query());
-    consumers.note(queue, ConsumersResource.identity(call, "poll"));
+    RecentConsumers.Identity caller = ConsumersResource.identity(call, "poll");
+    consumers.note(queue, command.consumer().map(it -> caller.named(it.name())).orElse(caller));
     CompletableFuture<List<Delivery>> deliveries =
         wait.isZero()
             ? queues.consume(queue, command)
@@ -130,8 +135,12 @@ public class QueueResource {
   @Reads(body = "consumer takeover closed")
   public CompletionStage<JsonAnswer> heartbeat(Body body) {
     String queue = body.call().name();
+    ConsumerName consumer = QueueRequests.consumer(body);
+    if (upgrade.wasOpen(UpgradeLevel.RELEASE_0_5)) { // one that hangs asks for no messages
+      consumers.note(queue, ConsumersResource.identity(body.call(), "poll").named(consumer));
+    }
     return signs
-        .heartbeat(queue, QueueRequests.consumer(body), body.flag("closed"))
+        .heartbeat(queue, consumer, body.flag("closed"))
         .thenApply(done -> QueueAnswers.success(queue));
   }
 

@@ -1,0 +1,53 @@
+package selaras.web.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import selaras.testing.Api;
+import selaras.testing.SingleNode;
+
+/** A node writes the history of its queues and the events of the cluster by itself. */
+final class HistoryIT {
+  private static final Duration BOUND = Duration.ofSeconds(30);
+
+  private final Api api = SingleNode.api();
+  private final String queue = "night-" + UUID.randomUUID();
+
+  private List<JsonObject> entries(String path, String member) {
+    return api.get(1, path).ok().json().getJsonArray(member).getValuesAs(JsonObject.class);
+  }
+
+  private void awaitDepths(Integer... last) {
+    await()
+        .atMost(BOUND)
+        .untilAsserted(
+            () ->
+                assertThat(entries("/queues/" + queue + "/history", "points"))
+                    .extracting(point -> point.getInt("depth"))
+                    .endsWith(last));
+  }
+
+  @Test
+  void backlogAndItsPurge_areSeenAfterwards() {
+    api.post(1, "/queue/produce/" + queue, "{\"message\":1}").ok();
+    awaitDepths(1, 1);
+
+    api.post(1, "/queue/purge/" + queue, "{\"what\":\"nothing\"}").problem(400);
+    api.post(1, "/queue/purge/" + queue, "{}").ok();
+
+    awaitDepths(0);
+    await()
+        .atMost(BOUND)
+        .untilAsserted(
+            () ->
+                assertThat(entries("/events?kind=operator&max=1000", "events"))
+                    .extracting(event -> event.getString("text"))
+                    .filteredOn(text -> text.contains(queue))
+                    .containsExactly("somebody at 127.0.0.1: POST /queue/purge/" + queue));
+  }
+}

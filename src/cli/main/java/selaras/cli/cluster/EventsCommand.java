@@ -1,0 +1,38 @@
+package selaras.cli.cluster;
+
+import com.google.gson.JsonObject;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import selaras.cli.connection.ClusterCalls;
+import selaras.cli.terminal.JsonFields;
+import selaras.cli.terminal.Terminal;
+import selaras.cli.terminal.TextTable;
+import java.time.Instant;
+
+/** The command that lists the events of the cluster. */
+@Command(description = "Lists the starts, leaders, masters and changes by operators of the last week.")
+public final class EventsCommand implements Runnable {
+  private final Terminal terminal;
+  private final ClusterCalls cluster;
+
+  @Option(names = "--kind", paramLabel = "KIND", description = "Only those of cluster or operator.")
+  private String kind;
+
+  @Option(names = "--count", paramLabel = "N", description = "How many, the latest first (100).")
+  private Integer count;
+
+  public EventsCommand(Terminal terminal, ClusterCalls cluster) {
+    this.terminal = terminal;
+    this.cluster = cluster;
+  }
+
+  @Override
+  public void run() {
+    JsonObject answer = cluster.get("/events" + ClusterCalls.query("kind", kind, "max", count));
+    new TextTable(terminal)
+        .column("TIME", event -> Instant.ofEpochSecond(JsonFields.number(event, "at") / 1000).toString())
+        .column("NODE", "node")
+        .column("EVENT", "text")
+        .write(JsonFields.objects(answer, "events"));
+  }
+}

@@ -1,0 +1,111 @@
+package selaras.cli.queue;
+
+import com.google.gson.JsonObject;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import selaras.cli.connection.ClusterCalls;
+import selaras.cli.terminal.JsonFields;
+import selaras.cli.terminal.Terminal;
+import selaras.cli.terminal.TextTable;
+import selaras.cli.terminal.CommandFailure;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+import selaras.cli.terminal.Confirmation;
+import selaras.cli.terminal.ExitStatus;
+
+/** The commands that find a message in any state, and give it back or delete it. */
+@Command
+final class MessageCommands {
+  private static final int MAX_PAGE = 100;
+
+  private final Terminal terminal;
+  private final ClusterCalls cluster;
+
+  private MessageCommands(Terminal terminal, ClusterCalls cluster) {
+    this.terminal = terminal;
+    this.cluster = cluster;
+  }
+
+  /** Adds these commands to the command {@code queue}, and returns that. */
+  static CommandLine addTo(CommandLine queue, Terminal terminal, ClusterCalls cluster) {
+    new CommandLine(new MessageCommands(terminal, cluster))
+        .getSubcommands()
+        .forEach(queue::addSubcommand);
+    return queue;
+  }
+
+  private static String path(String queue) {
+    return "/queues/" + ClusterCalls.lastSegment(queue) + "/messages";
+  }
+
+  @Command(description = "Lists the messages in flight with their holders, or finds one by its id.")
+  void messages(
+      @Parameters(paramLabel = "QUEUE") String queue,
+      @Option(
+              names = "--state",
+              paramLabel = "STATE",
+              description = "in_flight (the default), delayed or waiting.")
+          String state,
+      @Option(names = "--id", paramLabel = "ID", description = "Shows this message, in any state.")
+          String id,
+      @Option(
+              names = "--count",
+              defaultValue = "100",
+              paramLabel = "N",
+              description = "How many, the oldest first (100).")
+          int count) {
+    QueueCommands.existing(cluster, queue);
+    TextTable table = table();
+    int left = count;
+    String cursor = "";
+    do {
+      int max = Math.min(left, MAX_PAGE);
+      JsonObject page =
+          cluster.get(
+              path(queue)
+                  + ClusterCalls.query("state", state, "message_id", id, "max", max, "cursor", cursor));
+      List<JsonObject> messages = JsonFields.objects(page, "messages");
+      if (id != null && messages.isEmpty()) {
+        throw new CommandFailure(ExitStatus.NOT_FOUND, queue + " has no message " + id);
+      }
+      table.write(messages);
+      left -= messages.size();
+      cursor = JsonFields.text(page, "cursor");
+    } while (left > 0 && !cursor.isEmpty());
+  }
+
+  private TextTable table() {
+    return new TextTable(terminal)
+        .column("ID", "message_id")
+        .column("STATE", "state")
+        .column("HOLDER", "holder")
+        .column("AGE", "age_ms")
+        .column("DELIVERED", "last_delivery_ago_ms")
+        .column("LEFT", "time_left_ms")
+        .column("DELIVERIES", "deliveries")
+        .column("ERROR", message -> QueueCommands.shortened(message, "error"))
+        .column("MESSAGE", message -> QueueCommands.shortened(message, "message"));
+  }
+
+  @Command(name = "give-back", description = "Takes a message from its consumer, or ends its delay.")
+  void giveBack(
+      @Parameters(index = "0", paramLabel = "QUEUE") String queue,
+      @Parameters(index = "1", paramLabel = "ID") String id) {
+    terminal.result(
+        cluster.change("POST", path(queue) + "/give-back", JsonFields.of("message_id", id)),
+        "the message " + id + " is ready");
+  }
+
+  @Command(name = "delete-message", description = "Deletes one message, in any state.")
+  void delete(
+      @Parameters(index = "0", paramLabel = "QUEUE") String queue,
+      @Parameters(index = "1", paramLabel = "ID") String id,
+      @Mixin Confirmation confirmation) {
+    confirmation.require(terminal, "delete the message " + id + " of " + queue);
+    terminal.result(
+        cluster.delete(path(queue) + ClusterCalls.query("message_id", id)),
+        "deleted the message " + id);
+  }
+}

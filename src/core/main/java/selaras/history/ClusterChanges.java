@@ -1,0 +1,50 @@
+package selaras.history;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import selaras.cluster.NodeId;
+import selaras.consensus.ConsensusView;
+import selaras.failover.FailoverStatus;
+
+/**
+ * Finds the changes in what a node sees of the cluster. A new leader or master is reported only by
+ * its own node, so that each appears once. Not thread-safe.
+ */
+public final class ClusterChanges {
+  private final NodeId self;
+  private final Consumer<String> events;
+  private long ledTerm = -1;
+  private long servedEpoch = -1;
+  private boolean hadRedis = true;
+
+  public ClusterChanges(NodeId self, Consumer<String> events) {
+    this.self = self;
+    this.events = events;
+  }
+
+  /** Compares a view with the one before. */
+  public void look(ConsensusView raft, Optional<FailoverStatus> failover, boolean hasRedis) {
+    if (raft.role() == ConsensusView.Role.LEADER && raft.term() != ledTerm) {
+      ledTerm = raft.term();
+      events.accept("%s leads in term %d".formatted(self, ledTerm));
+    }
+    failover.filter(it -> it.epoch() != servedEpoch && isOwnMaster(it)).ifPresent(this::newMaster);
+    if (hasRedis != hadRedis) {
+      hadRedis = hasRedis;
+      events.accept(self + (hasRedis ? " reaches Redis again" : " does not reach Redis"));
+    }
+  }
+
+  private boolean isOwnMaster(FailoverStatus status) {
+    return status.state() == FailoverStatus.State.SERVING
+        && status.servers().stream()
+            .anyMatch(it -> it.node().equals(self) && status.master().equals(Optional.of(it.address())));
+  }
+
+  private void newMaster(FailoverStatus status) {
+    servedEpoch = status.epoch();
+    events.accept(
+        "%s has the master of Redis in epoch %d, because %s"
+            .formatted(self, servedEpoch, status.reason()));
+  }
+}

@@ -1,0 +1,45 @@
+package selaras.queue.inspection;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import selaras.queue.MessageId;
+
+/** Shows and changes single messages of a queue. Thread-safe; every call blocks. */
+public interface MessageInspector {
+  /** The outcome of a change. */
+  enum Outcome {
+    DONE,
+    NOT_FOUND,
+    /** The message is in a state to which the change does not apply, or has just left one. */
+    WRONG_STATE,
+    /** A transaction holds the message, and only its end can free it. */
+    IN_TRANSACTION
+  }
+
+  /**
+   * Some messages of a list.
+   *
+   * @param messages may be few or none even if a page follows
+   * @param next the place after which the next page begins; empty if this is the last one
+   */
+  record Page(List<InspectedMessage> messages, Optional<MessageId> next) {}
+
+  /**
+   * Lists messages by partition, and there the oldest first.
+   *
+   * @param state in flight, delayed or waiting
+   */
+  Page list(String queue, MessageState state, Optional<MessageId> after, int max);
+
+  Optional<InspectedMessage> find(String queue, MessageId id);
+
+  /** Returns how many messages are in flight, by the mark of the program that holds them. */
+  Map<String, Long> countByHolder(String queue);
+
+  /** Makes a message ready that is in flight or delayed. A delivery that it ends does not count. */
+  Outcome giveBack(String queue, MessageId id, Optional<String> requestId);
+
+  /** Deletes a message in any state. */
+  Outcome delete(String queue, MessageId id, Optional<String> requestId);
+}

@@ -1,0 +1,57 @@
+package selaras.web.history;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import java.util.concurrent.CompletionStage;
+import selaras.access.Role;
+import selaras.web.http.Call;
+import selaras.web.http.JsonAnswer;
+import selaras.web.http.LargeResponses;
+import selaras.web.http.RequiresRole;
+import java.util.List;
+import java.util.Locale;
+import selaras.history.ClusterEvent;
+import selaras.history.ClusterEvent.Kind;
+import selaras.history.EventJournal;
+import selaras.history.HistoryStore;
+import selaras.web.http.Reads;
+
+/** The operation that lists what has happened in the cluster. */
+@Path("/events")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+public class EventsResource {
+  private static final int DEFAULT_MAX = 100;
+
+  @Inject private EventJournal journal;
+  @Inject private LargeResponses largeResponses;
+
+  @GET
+  @RequiresRole(Role.READER)
+  @Reads(query = "kind max")
+  public CompletionStage<JsonAnswer> list(@Context Call call) {
+    String kind = call.query().choice("kind", "all", "cluster", "operator");
+    List<Kind> kinds =
+        kind.equals("all")
+            ? List.of(Kind.values())
+            : List.of(Kind.valueOf(kind.toUpperCase(Locale.ROOT)));
+    int max = call.query().count("max", DEFAULT_MAX, 2 * HistoryStore.MAX_EVENTS);
+    return largeResponses.ofList(
+        () ->
+            JsonAnswer.success()
+                .with("events", journal.latest(kinds, max).stream().map(it -> describe(it)).toList()));
+  }
+
+  private static JsonAnswer describe(ClusterEvent event) {
+    return new JsonAnswer()
+        .with("at", event.atMillis())
+        .with("kind", event.kind().name().toLowerCase(Locale.ROOT))
+        .with("node", event.node())
+        .with("text", event.text());
+  }
+}

@@ -1,0 +1,137 @@
+package selaras.web.queue;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import selaras.access.Role;
+import selaras.queue.MessageId;
+import selaras.queue.consumer.RecentConsumers;
+import selaras.queue.inspection.InspectedMessage;
+import selaras.queue.inspection.MessageInspector;
+import selaras.queue.inspection.MessageInspector.Outcome;
+import selaras.queue.inspection.MessageInspector.Page;
+import selaras.queue.inspection.MessageState;
+import selaras.web.http.Body;
+import selaras.web.http.Call;
+import selaras.web.http.JsonAnswer;
+import selaras.web.http.LargeResponses;
+import selaras.web.http.Members;
+import selaras.web.http.Problem;
+import selaras.web.http.Query;
+import selaras.web.http.Reads;
+import selaras.web.http.RequiresRole;
+
+/** The operations that find a message in any state, and give it back or delete it. */
+@Path("/queues/{queue}/messages")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+public class MessagesResource {
+  @Inject private MessageInspector inspector;
+  @Inject private RecentConsumers consumers;
+  @Inject private LargeResponses largeResponses;
+  @Inject private QueueRequests requests;
+
+  /** Lists the messages in a {@code state}, or the one with a {@code message_id}. */
+  @GET
+  @RequiresRole(Role.READER)
+  @Reads(query = "state max cursor message_id")
+  public CompletionStage<JsonAnswer> list(@Context Call call) {
+    String queue = call.name();
+    Query query = call.query();
+    if (query.optionalName("message_id").isPresent()) {
+      MessageId id = onlyId(query);
+      return largeResponses.ofList(
+          () ->
+              answer(
+                  queue, new Page(inspector.find(queue, id).stream().toList(), Optional.empty())));
+    }
+    MessageState state = MessageState.of(query.choice("state", "in_flight", "delayed", "waiting"));
+    int max = requests.entries(query);
+    Optional<MessageId> after =
+        query
+            .optionalText("cursor", text -> MessageId.parse(text).isPresent())
+            .flatMap(MessageId::parse);
+    return largeResponses.ofList(() -> answer(queue, inspector.list(queue, state, after, max)));
+  }
+
+  private static MessageId onlyId(Query query) {
+    for (String other : List.of("state", "cursor")) {
+      if (query.optionalName(other).isPresent()) {
+        throw Problem.badMember(other, "does not go with message_id");
+      }
+    }
+    return id(query);
+  }
+
+  private static MessageId id(Members request) {
+    return MessageId.parse(QueueRequests.messageId("message_id", request.name("message_id")))
+        .orElseThrow();
+  }
+
+  private JsonAnswer answer(String queue, Page page) {
+    Map<String, String> names = new HashMap<>();
+    if (page.messages().stream().anyMatch(it -> !it.holderMark().isEmpty())) {
+      consumers.of(queue).forEach(it -> names.put(it.consumer().mark(), it.consumer().name()));
+      names.remove("");
+    }
+    return QueueAnswers.success(queue)
+        .with("messages", page.messages().stream().map(it -> describe(it, names)).toList())
+        .with("cursor", page.next().map(MessageId::toString).orElse(null));
+  }
+
+  private static JsonAnswer describe(InspectedMessage message, Map<String, String> names) {
+    return QueueAdminAnswers.peeked(message.content())
+        .with("state", message.state().word())
+        .with("holder", names.get(message.holderMark()))
+        .with("error", message.error().isEmpty() ? null : message.error())
+        .with("last_delivery_ago_ms", message.sinceDelivery().map(Duration::toMillis).orElse(null))
+        .with("time_left_ms", message.timeLeft().map(Duration::toMillis).orElse(null));
+  }
+
+  @POST
+  @Path("/give-back")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RequiresRole(Role.OPERATOR)
+  @Reads(body = "message_id request_id")
+  public JsonAnswer giveBack(Body body) {
+    String queue = body.call().name();
+    Outcome outcome = inspector.giveBack(queue, id(body), body.requestId());
+    return changed(queue, outcome, "only a message that is in flight or delayed can be given back");
+  }
+
+  @DELETE
+  @RequiresRole(Role.OPERATOR)
+  @Reads(query = "message_id request_id")
+  public JsonAnswer delete(@Context Call call) {
+    String queue = call.name();
+    Outcome outcome = inspector.delete(queue, id(call.query()), call.query().requestId());
+    return changed(queue, outcome, "the message has just changed its state; call again");
+  }
+
+  private static JsonAnswer changed(String queue, Outcome outcome, String ifWrongState) {
+    return switch (outcome) {
+      case DONE -> QueueAnswers.success(queue);
+      case NOT_FOUND -> throw Problem.notFound("the queue has no message of this id");
+      case WRONG_STATE -> throw wrongState(ifWrongState);
+      case IN_TRANSACTION ->
+          throw wrongState("a transaction holds the message; commit it or roll it back");
+    };
+  }
+
+  private static Problem wrongState(String detail) {
+    return Problem.of(409, "message in another state", detail);
+  }
+}

@@ -1,0 +1,94 @@
+/** The messages of a queue that are in flight, delayed or waiting, or the one with an id. */
+
+import { call, segment } from './api.js';
+import { attempt } from './journal.js';
+import { action, cell, row, rowHead, updateChildren } from './rows.js';
+import { confirm } from './confirm.js';
+import { duration, number, NO_VALUE, write } from './text.js';
+import { Pager } from './pager.js';
+import { poll } from './polling.js';
+
+const PAGE_SIZE = 20;
+const INTERVAL_MILLIS = 5_000;
+const MAX_CHARACTERS = 120;
+
+export function showMessages(queue, section) {
+  const path = `/queues/${segment(queue)}/messages`;
+  const form = section.querySelector('form');
+  const pager = new Pager(section.querySelector('.pager'), () => refresh());
+  const query = () => {
+    const id = form.elements.message_id.value.trim();
+    const page = { state: form.elements.state.value, max: PAGE_SIZE, ...(pager.after && { cursor: pager.after }) };
+    return String(new URLSearchParams(id === '' ? page : { message_id: id }));
+  };
+  const refresh = poll(INTERVAL_MILLIS, async () => {
+    const asked = query();
+    const { messages, cursor } = await call('GET', `${path}?${asked}`);
+    if (asked === query()) {
+      const create = (message) => createRow(message.message_id, path, refresh);
+      updateChildren(section.querySelector('tbody'), messages, (message) => message.message_id, create, updateRow);
+      section.querySelector('.empty').hidden = messages.length > 0;
+      pager.show(cursor);
+    }
+  }, section.querySelector('.trouble'));
+  const restart = (event) => {
+    event.preventDefault();
+    pager.reset();
+    refresh();
+  };
+  form.addEventListener('change', restart);
+  form.addEventListener('submit', restart);
+}
+
+function createRow(id, path, refresh) {
+  const text = (label, name) => cell(label, { className: `line ${name}` });
+  const figure = (label, name) => cell(label, { className: `figure ${name}` });
+  return row(
+    rowHead(id),
+    text('State', 'state-of'),
+    text('Holder', 'holder'),
+    figure('Age', 'age'),
+    figure('Delivered', 'delivered'),
+    figure('Deliveries', 'deliveries'),
+    text('Last error', 'last-error'),
+    text('Message', 'content'),
+    cell('', { className: 'actions' },
+      action('Give back…', `Give back ${id}`, () => giveBack(id, path).then(refresh), 'give-back'),
+      action('Delete…', `Delete ${id}`, () => remove(id, path).then(refresh), 'danger')));
+}
+
+function updateRow(tr, message) {
+  const put = (name, text) => write(tr.querySelector(`.${name}`), text);
+  const left = message.time_left_ms === undefined ? '' : `, ${duration(message.time_left_ms)} left`;
+  put('state-of', message.state.replace('_', ' ') + left);
+  put('holder', message.holder ?? NO_VALUE);
+  put('age', duration(message.age_ms));
+  put('delivered', message.deliveries > 0 ? `${duration(message.last_delivery_ago_ms)} ago` : NO_VALUE);
+  put('deliveries', number(message.deliveries));
+  put('last-error', shortened(message.error ?? NO_VALUE));
+  put('content', shortened(JSON.stringify(message.message)));
+  tr.querySelector('.give-back').hidden = !['in_flight', 'delayed'].includes(message.state);
+}
+
+function shortened(text) {
+  return text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS)}…` : text;
+}
+
+async function giveBack(id, path) {
+  const text = 'The next consumer gets it. One that works on it now is not stopped, but cannot acknowledge it.';
+  if (await confirm({ title: `Give back ${id}?`, text, verb: 'Give back', harmless: true })) {
+    await attempt('Giving back', async () => {
+      await call('POST', `${path}/give-back`, { message_id: id });
+      return `Message ${id} is ready`;
+    });
+  }
+}
+
+async function remove(id, path) {
+  if (await confirm({ title: `Delete ${id}?`, text: 'A deleted message cannot be restored.', verb: 'Delete' })) {
+    await attempt('Delete', async () => {
+      await call('DELETE', `${path}?message_id=${segment(id)}`);
+      return `Message ${id} deleted`;
+    });
+  }
+}
