@@ -374,7 +374,12 @@ final class ConsoleIT {
         redis.rpush(
             "selaras:history:queue:" + queue,
             "%d %d 8 3 0 %d %d %d"
-                .formatted(now - (1_440 - minute) * 60_000L, depth, depth / 5, produced, produced - depth));
+                .formatted(
+                    now - (1_440 - minute) * 60_000L,
+                    depth,
+                    depth / 5,
+                    produced,
+                    produced - depth));
       }
     }
   }

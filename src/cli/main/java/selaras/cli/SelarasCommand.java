@@ -1,6 +1,5 @@
 package selaras.cli;
 
-import selaras.cli.cluster.EventsCommand;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -38,7 +38,8 @@ public final class ClusterChanges {
   private boolean isOwnMaster(FailoverStatus status) {
     return status.state() == FailoverStatus.State.SERVING
         && status.servers().stream()
-            .anyMatch(it -> it.node().equals(self) && status.master().equals(Optional.of(it.address())));
+            .anyMatch(
+                it -> it.node().equals(self) && status.master().equals(Optional.of(it.address())));
   }
 
   private void newMaster(FailoverStatus status) {

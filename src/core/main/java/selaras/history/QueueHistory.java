@@ -68,7 +68,8 @@ public final class QueueHistory {
     List<Point> points = new ArrayList<>();
     for (QueueSample sample : samples.all()) {
       fillIdleTime(points, sample.atMillis());
-      points.add(points.isEmpty() ? new Point(sample, Optional.empty(), false) : next(points, sample));
+      points.add(
+          points.isEmpty() ? new Point(sample, Optional.empty(), false) : next(points, sample));
     }
     fillIdleTime(points, samples.nowMillis() + interval.toMillis());
     long begin = samples.nowMillis() - HistoryStore.MAX_SAMPLES * interval.toMillis();

@@ -71,7 +71,13 @@ class EventJournalTest {
   private static Optional<FailoverStatus> master(String address, long epoch) {
     var own =
         new FailoverStatus.Server(
-            SELF, "own:1", FailoverStatus.Role.REPLICA, Optional.empty(), true, false, Optional.empty());
+            SELF,
+            "own:1",
+            FailoverStatus.Role.REPLICA,
+            Optional.empty(),
+            true,
+            false,
+            Optional.empty());
     return Optional.of(
         new FailoverStatus(
             FailoverStatus.State.SERVING,

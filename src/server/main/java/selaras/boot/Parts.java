@@ -1,11 +1,5 @@
 package selaras.boot;
 
-import selaras.history.redis.RedisHistoryStore;
-import selaras.history.EventJournal;
-import selaras.history.QueueHistory;
-import selaras.history.HistoryStore;
-import selaras.queue.inspection.redis.RedisMessageInspector;
-import selaras.queue.inspection.MessageInspector;
 import static selaras.store.UpgradeLevel.RELEASE_0_4;
 
 import jakarta.enterprise.inject.Produces;
@@ -37,6 +31,10 @@ import selaras.failover.node.MasterLog;
 import selaras.failover.node.NodeFailover;
 import selaras.failover.redis.RedisServerAccess;
 import selaras.failover.rules.MasterRegister;
+import selaras.history.EventJournal;
+import selaras.history.HistoryStore;
+import selaras.history.QueueHistory;
+import selaras.history.redis.RedisHistoryStore;
 import selaras.lifecycle.NodeState;
 import selaras.lock.EventLog;
 import selaras.lock.LeaseExpirer;
@@ -58,6 +56,8 @@ import selaras.queue.QueueLimits;
 import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.Settlements;
+import selaras.queue.inspection.MessageInspector;
+import selaras.queue.inspection.redis.RedisMessageInspector;
 import selaras.queue.pace.QueueControls;
 import selaras.queue.pace.redis.RedisQueueControls;
 import selaras.queue.policy.MemoryBudget;

@@ -289,6 +289,7 @@ final class Settings extends ConfigReader {
 
   /** The time between two rounds of housekeeping. */
   final Duration sweepInterval = millis("queue.sweep.interval_ms");
+
   final Duration historyInterval = millis("queue.history.interval_ms");
 
   /** The time after which a node that no longer announces itself loses its queues. */

@@ -115,7 +115,9 @@ final class MessagesIT {
 
     assertThat(list(""))
         .extracting(
-            it -> it.getString("holder"), it -> it.getInt("deliveries"), it -> it.getString("error", ""))
+            it -> it.getString("holder"),
+            it -> it.getInt("deliveries"),
+            it -> it.getString("error", ""))
         .containsExactly(
             tuple("mail@a:1", 2, "no route"),
             tuple("mail@a:2", 1, ""),
@@ -174,7 +176,9 @@ final class MessagesIT {
   void pages_haveEachMessageOfAllPartitionsOnce() {
     define("{'partitions':3}");
     List<String> sent =
-        IntStream.range(0, 25).mapToObj(i -> produce(",'delay_ms':600000,'key':'" + i + "'")).toList();
+        IntStream.range(0, 25)
+            .mapToObj(i -> produce(",'delay_ms':600000,'key':'" + i + "'"))
+            .toList();
 
     List<String> listed = new ArrayList<>();
     String cursor = "";
@@ -190,7 +194,8 @@ final class MessagesIT {
   @Test
   void wrongQuery_isRefusedByName() {
     assertThat(
-            List.of("state=lost", "cursor=x", "message_id=x", "message_id=0-1-a&state=delayed").stream()
+            List.of("state=lost", "cursor=x", "message_id=x", "message_id=0-1-a&state=delayed")
+                .stream()
                 .map(query -> api.get(1, path + "?" + query).problem(400).string("member")))
         .containsExactly("state", "cursor", "message_id", "state");
   }

@@ -1,16 +1,17 @@
 package selaras.cli.cluster;
 
 import com.google.gson.JsonObject;
+import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import selaras.cli.connection.ClusterCalls;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
 import selaras.cli.terminal.TextTable;
-import java.time.Instant;
 
 /** The command that lists the events of the cluster. */
-@Command(description = "Lists the starts, leaders, masters and changes by operators of the last week.")
+@Command(
+    description = "Lists the starts, leaders, masters and changes by operators of the last week.")
 public final class EventsCommand implements Runnable {
   private final Terminal terminal;
   private final ClusterCalls cluster;
@@ -30,7 +31,9 @@ public final class EventsCommand implements Runnable {
   public void run() {
     JsonObject answer = cluster.get("/events" + ClusterCalls.query("kind", kind, "max", count));
     new TextTable(terminal)
-        .column("TIME", event -> Instant.ofEpochSecond(JsonFields.number(event, "at") / 1000).toString())
+        .column(
+            "TIME",
+            event -> Instant.ofEpochSecond(JsonFields.number(event, "at") / 1000).toString())
         .column("NODE", "node")
         .column("EVENT", "text")
         .write(JsonFields.objects(answer, "events"));

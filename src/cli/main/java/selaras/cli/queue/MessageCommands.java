@@ -1,19 +1,19 @@
 package selaras.cli.queue;
 
 import com.google.gson.JsonObject;
+import java.util.List;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import selaras.cli.connection.ClusterCalls;
+import selaras.cli.terminal.CommandFailure;
+import selaras.cli.terminal.Confirmation;
+import selaras.cli.terminal.ExitStatus;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
 import selaras.cli.terminal.TextTable;
-import selaras.cli.terminal.CommandFailure;
-import java.util.List;
-import picocli.CommandLine;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
-import selaras.cli.terminal.Confirmation;
-import selaras.cli.terminal.ExitStatus;
 
 /** The commands that find a message in any state, and give it back or delete it. */
 @Command
@@ -65,7 +65,8 @@ final class MessageCommands {
       JsonObject page =
           cluster.get(
               path(queue)
-                  + ClusterCalls.query("state", state, "message_id", id, "max", max, "cursor", cursor));
+                  + ClusterCalls.query(
+                      "state", state, "message_id", id, "max", max, "cursor", cursor));
       List<JsonObject> messages = JsonFields.objects(page, "messages");
       if (id != null && messages.isEmpty()) {
         throw new CommandFailure(ExitStatus.NOT_FOUND, queue + " has no message " + id);
@@ -89,7 +90,9 @@ final class MessageCommands {
         .column("MESSAGE", message -> QueueCommands.shortened(message, "message"));
   }
 
-  @Command(name = "give-back", description = "Takes a message from its consumer, or ends its delay.")
+  @Command(
+      name = "give-back",
+      description = "Takes a message from its consumer, or ends its delay.")
   void giveBack(
       @Parameters(index = "0", paramLabel = "QUEUE") String queue,
       @Parameters(index = "1", paramLabel = "ID") String id) {

@@ -35,7 +35,8 @@ public final class QueueCommands {
 
   /** Returns the command {@code queue} with all its subcommands. */
   public static CommandLine create(Terminal terminal, ClusterCalls cluster) {
-    return MessageCommands.addTo(new CommandLine(new QueueCommands(terminal, cluster)), terminal, cluster)
+    return MessageCommands.addTo(
+            new CommandLine(new QueueCommands(terminal, cluster)), terminal, cluster)
         .addSubcommand("define", new DefineCommand(terminal, cluster))
         .addSubcommand("receive", new ReceiveCommand(terminal, cluster));
   }

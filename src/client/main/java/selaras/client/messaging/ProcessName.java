@@ -11,7 +11,8 @@ final class ProcessName {
 
   static final String OWN =
       of(
-          System.getProperty("selaras.program", program(System.getProperty("sun.java.command", ""))),
+          System.getProperty(
+              "selaras.program", program(System.getProperty("sun.java.command", ""))),
           host(),
           ProcessHandle.current().pid());
 
@@ -30,7 +31,9 @@ final class ProcessName {
   /** A slash and a number sign divide the name of a consumer, so a part must have neither. */
   private static String part(String text) {
     String plain = text.strip().replaceAll("[^A-Za-z0-9._-]", "_");
-    return plain.isEmpty() ? "unknown" : plain.substring(0, Math.min(plain.length(), MAX_PART_CHARS));
+    return plain.isEmpty()
+        ? "unknown"
+        : plain.substring(0, Math.min(plain.length(), MAX_PART_CHARS));
   }
 
   /** Does not ask the resolver, which can take many seconds. */

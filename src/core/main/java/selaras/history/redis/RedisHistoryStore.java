@@ -17,7 +17,8 @@ import selaras.store.redis.RedisStore;
 public final class RedisHistoryStore implements HistoryStore {
   private static final LuaScript SAMPLE =
       LuaScript.load("history/sample").alsoWhenFull().expendable();
-  private static final LuaScript EVENT = LuaScript.load("history/event").alsoWhenFull().expendable();
+  private static final LuaScript EVENT =
+      LuaScript.load("history/event").alsoWhenFull().expendable();
   private static final String PREFIX = "selaras:history:";
   private static final long EVENT_MILLIS = Duration.ofDays(7).toMillis();
 

@@ -1,8 +1,8 @@
 package selaras.queue.consumer;
 
-import selaras.queue.policy.ConsumerName;
 import java.time.Duration;
 import java.util.List;
+import selaras.queue.policy.ConsumerName;
 
 /**
  * Who has asked a queue for messages lately, at any node. This is for people who look for a missing

@@ -15,7 +15,8 @@ import java.util.Optional;
 public record PacePolicy(
     Optional<Rate> rate, Optional<Rate> keyRate, int keyInFlightMax, boolean keysTakeTurns) {
   /** The pace of a queue that delivers as quickly as its consumers ask. */
-  public static final PacePolicy FREE = new PacePolicy(Optional.empty(), Optional.empty(), 0, false);
+  public static final PacePolicy FREE =
+      new PacePolicy(Optional.empty(), Optional.empty(), 0, false);
 
   /** Returns whether the ready messages have to be sorted by their keys. */
   public boolean concernsKeys() {

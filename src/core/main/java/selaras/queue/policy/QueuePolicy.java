@@ -10,7 +10,11 @@ package selaras.queue.policy;
  * @param pace the limits of its deliveries
  */
 public record QueuePolicy(
-    RetryPolicy retry, boolean keepsGroups, boolean hasSingleConsumer, long bytesMax, PacePolicy pace) {
+    RetryPolicy retry,
+    boolean keepsGroups,
+    boolean hasSingleConsumer,
+    long bytesMax,
+    PacePolicy pace) {
   /** The policy of a queue that an earlier release has defined. */
   public static final QueuePolicy PLAIN = new QueuePolicy(RetryPolicy.DEFAULT, false, false, 0);
 

@@ -1,6 +1,5 @@
 package selaras.queue.redis;
 
-import selaras.queue.Delivery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.function.Consumer;
 import selaras.access.Owner;
 import selaras.async.Futures;
 import selaras.queue.DefineOutcome;
+import selaras.queue.Delivery;
 import selaras.queue.HiddenQueue;
 import selaras.queue.Partition;
 import selaras.queue.Produce;

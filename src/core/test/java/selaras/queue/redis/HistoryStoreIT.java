@@ -22,7 +22,8 @@ class HistoryStoreIT extends QueueOnOneNode {
   }
 
   private void storeOldSamples(int count, String numbers) {
-    String[] old = IntStream.range(0, count).mapToObj(i -> i + " " + numbers).toArray(String[]::new);
+    String[] old =
+        IntStream.range(0, count).mapToObj(i -> i + " " + numbers).toArray(String[]::new);
     queues.store.call(client -> client.rpush(key(), old));
   }
 
@@ -35,7 +36,8 @@ class HistoryStoreIT extends QueueOnOneNode {
 
     var all = store.samples(orders).all();
     assertThat(all).hasSize(HistoryStore.MAX_SAMPLES);
-    assertThat(all.getLast()).isEqualTo(new QueueSample(all.getLast().atMillis(), 7, 6, 5, 4, 3, 2, 1));
+    assertThat(all.getLast())
+        .isEqualTo(new QueueSample(all.getLast().atMillis(), 7, 6, 5, 4, 3, 2, 1));
     assertThat(queues.store.<Long>call(client -> client.ttl(key()))).isBetween(80_000L, 86_400L);
   }
 

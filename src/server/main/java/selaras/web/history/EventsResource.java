@@ -7,19 +7,19 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
-import java.util.concurrent.CompletionStage;
-import selaras.access.Role;
-import selaras.web.http.Call;
-import selaras.web.http.JsonAnswer;
-import selaras.web.http.LargeResponses;
-import selaras.web.http.RequiresRole;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletionStage;
+import selaras.access.Role;
 import selaras.history.ClusterEvent;
 import selaras.history.ClusterEvent.Kind;
 import selaras.history.EventJournal;
 import selaras.history.HistoryStore;
+import selaras.web.http.Call;
+import selaras.web.http.JsonAnswer;
+import selaras.web.http.LargeResponses;
 import selaras.web.http.Reads;
+import selaras.web.http.RequiresRole;
 
 /** The operation that lists what has happened in the cluster. */
 @Path("/events")
@@ -44,7 +44,9 @@ public class EventsResource {
     return largeResponses.ofList(
         () ->
             JsonAnswer.success()
-                .with("events", journal.latest(kinds, max).stream().map(it -> describe(it)).toList()));
+                .with(
+                    "events",
+                    journal.latest(kinds, max).stream().map(it -> describe(it)).toList()));
   }
 
   private static JsonAnswer describe(ClusterEvent event) {

@@ -9,12 +9,12 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.concurrent.CompletionStage;
 import selaras.access.Role;
+import selaras.history.QueueHistory;
+import selaras.history.QueueSample;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.LargeResponses;
 import selaras.web.http.RequiresRole;
-import selaras.history.QueueHistory;
-import selaras.history.QueueSample;
 
 /** The operation that shows the last day of a queue. */
 @Path("/queues/{queue}/history")

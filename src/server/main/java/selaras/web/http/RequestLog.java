@@ -1,7 +1,5 @@
 package selaras.web.http;
 
-import selaras.history.ClusterEvent;
-import selaras.history.EventJournal;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.lang.System.Logger.Level;
@@ -9,6 +7,8 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import selaras.async.Throttle;
+import selaras.history.ClusterEvent;
+import selaras.history.EventJournal;
 
 /**
  * Counts answered requests, and logs those that are slow, each change that only an operator may

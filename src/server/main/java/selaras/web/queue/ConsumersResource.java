@@ -1,12 +1,5 @@
 package selaras.web.queue;
 
-import selaras.queue.consumer.RecentConsumers.Sighting;
-import selaras.queue.consumer.RecentConsumers.Identity;
-import selaras.queue.inspection.MessageInspector;
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -14,8 +7,15 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import selaras.access.Role;
 import selaras.queue.consumer.RecentConsumers;
+import selaras.queue.consumer.RecentConsumers.Identity;
+import selaras.queue.consumer.RecentConsumers.Sighting;
+import selaras.queue.inspection.MessageInspector;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.RequiresRole;

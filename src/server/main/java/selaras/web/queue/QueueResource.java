@@ -1,8 +1,5 @@
 package selaras.web.queue;
 
-import selaras.store.UpgradeLevel;
-import selaras.store.UpgradeGate;
-import selaras.queue.policy.ConsumerName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -33,8 +30,11 @@ import selaras.queue.ProduceOutcome;
 import selaras.queue.WorkQueue;
 import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.RecentConsumers;
+import selaras.queue.policy.ConsumerName;
 import selaras.queue.policy.ConsumerSigns;
 import selaras.queue.policy.StandbyException;
+import selaras.store.UpgradeGate;
+import selaras.store.UpgradeLevel;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.FastPath;

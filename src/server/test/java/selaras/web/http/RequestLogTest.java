@@ -1,7 +1,5 @@
 package selaras.web.http;
 
-import selaras.cluster.NodeId;
-import selaras.history.EventJournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import selaras.access.Caller;
 import selaras.access.Role;
+import selaras.cluster.NodeId;
+import selaras.history.EventJournal;
 import selaras.testing.Eventually;
 
 final class RequestLogTest {
@@ -27,7 +27,8 @@ final class RequestLogTest {
   /** Takes every call for a slow one. */
   private final RequestLog log =
       new RequestLog(
-          new Counts(), new RequestLogSettings(false, Duration.ofNanos(1), Duration.ofMillis(500)),
+          new Counts(),
+          new RequestLogSettings(false, Duration.ofNanos(1), Duration.ofMillis(500)),
           new EventJournal(null, new NodeId("node-1"), () -> 0));
 
   @BeforeEach

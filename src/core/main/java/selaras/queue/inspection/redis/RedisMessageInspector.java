@@ -1,6 +1,5 @@
 package selaras.queue.inspection.redis;
 
-import selaras.queue.pace.CancelOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +18,7 @@ import selaras.queue.QueueCatalog;
 import selaras.queue.inspection.InspectedMessage;
 import selaras.queue.inspection.MessageInspector;
 import selaras.queue.inspection.MessageState;
+import selaras.queue.pace.CancelOutcome;
 import selaras.queue.pace.QueueControls;
 import selaras.queue.redis.PartitionCalls;
 import selaras.store.redis.LuaScript;
