@@ -369,7 +369,7 @@ final class ConsoleIT {
     long now = System.currentTimeMillis();
     try (Jedis redis = new Jedis(cluster.redisUri())) {
       for (int minute = 1; minute <= 1_440; minute++) {
-        long depth = 12 + Math.max(0, 9_000 - 100 * Math.abs(minute - 900));
+        long depth = 12L + Math.max(0, 9_000 - 100 * Math.abs(minute - 900));
         long produced = 20_000 + 300L * minute;
         redis.rpush(
             "selaras:history:queue:" + queue,

@@ -109,8 +109,8 @@ final class BridgeIT {
     assertThat(output()).contains("moved 6 messages");
     assertThat(artemis.depth(queue)).isZero();
 
-    try (var selaras = new SelarasConnectionFactory("http://127.0.0.1:" + SingleNode.httpPort());
-        JMSContext jms = selaras.createContext();
+    var selaras = new SelarasConnectionFactory("http://127.0.0.1:" + SingleNode.httpPort());
+    try (JMSContext jms = selaras.createContext();
         JMSConsumer consumer = jms.createConsumer(jms.createQueue(queue + "-new"))) {
       Message got = consumer.receive(TIMEOUT.toMillis());
       assertThat(got.getBody(String.class)).isEqualTo("two\nlines");

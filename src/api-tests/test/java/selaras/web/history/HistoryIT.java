@@ -1,7 +1,6 @@
 package selaras.web.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import jakarta.json.JsonObject;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Api;
+import selaras.testing.Eventually;
 import selaras.testing.SingleNode;
 
 /** A node writes the history of its queues and the events of the cluster by itself. */
@@ -22,14 +22,23 @@ final class HistoryIT {
     return api.get(1, path).ok().json().getJsonArray(member).getValuesAs(JsonObject.class);
   }
 
-  private void awaitDepths(Integer... last) {
-    await()
-        .atMost(BOUND)
-        .untilAsserted(
-            () ->
-                assertThat(entries("/queues/" + queue + "/history", "points"))
-                    .extracting(point -> point.getInt("depth"))
-                    .endsWith(last));
+  private void awaitDepths(Integer... newestFirst) {
+    Eventually.holds(
+        "the depths " + List.of(newestFirst),
+        BOUND,
+        () ->
+            entries("/queues/" + queue + "/history", "points").reversed().stream()
+                .limit(newestFirst.length)
+                .map(point -> point.getInt("depth"))
+                .toList()
+                .equals(List.of(newestFirst)));
+  }
+
+  private List<String> operatorsEvents() {
+    return entries("/events?kind=operator&max=1000", "events").stream()
+        .map(event -> event.getString("text"))
+        .filter(text -> text.contains(queue))
+        .toList();
   }
 
   @Test
@@ -41,13 +50,8 @@ final class HistoryIT {
     api.post(1, "/queue/purge/" + queue, "{}").ok();
 
     awaitDepths(0);
-    await()
-        .atMost(BOUND)
-        .untilAsserted(
-            () ->
-                assertThat(entries("/events?kind=operator&max=1000", "events"))
-                    .extracting(event -> event.getString("text"))
-                    .filteredOn(text -> text.contains(queue))
-                    .containsExactly("somebody at 127.0.0.1: POST /queue/purge/" + queue));
+    Eventually.holds("the event", BOUND, () -> !operatorsEvents().isEmpty());
+    assertThat(operatorsEvents())
+        .containsExactly("somebody at 127.0.0.1: POST /queue/purge/" + queue);
   }
 }
