@@ -2446,7 +2446,7 @@ paths:
           description: The file
           content: {application/octet-stream: {schema: {type: string, format: binary}}}
         "409":
-          description: "snapshot refused: Redis does not allow SYNC to this node"
+          description: "snapshot refused: Redis does not allow SYNC to this node, or a member runs release 0.4"
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -2851,6 +2851,7 @@ components:
               http_port: {type: integer}
               raft_port: {type: integer}
         changing: {type: boolean, description: whether a membership change is in progress}
+        release: {type: string, description: "only in the list: the latest release that all members are known to have reached"}
     Fence:
       type: object
       description: refuses the call if a newer fencing token of the resource was used before

@@ -20,14 +20,14 @@ import selaras.cli.terminal.Terminal;
 /**
  * Runs the command line against some nodes: inside this JVM, or as a process that can be killed.
  */
-record Cli(String nodes) {
-  record Outcome(int status, String out, String err) {
-    String ok() {
+public record Cli(String nodes) {
+  public record Outcome(int status, String out, String err) {
+    public String ok() {
       assertThat(status).as(err).isZero();
       return out;
     }
 
-    String failure(int expected) {
+    public String failure(int expected) {
       assertThat(status).as(out + err).isEqualTo(expected);
       return err;
     }
@@ -37,11 +37,11 @@ record Cli(String nodes) {
     }
   }
 
-  static Cli at(int port) {
+  public static Cli at(int port) {
     return new Cli("127.0.0.1:" + port);
   }
 
-  Outcome run(String... arguments) {
+  public Outcome run(String... arguments) {
     return pipe("", arguments);
   }
 

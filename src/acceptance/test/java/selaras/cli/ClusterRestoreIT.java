@@ -34,6 +34,8 @@ final class ClusterRestoreIT {
       cli.run("queue", "define", "to", "--max-deliveries", "7").ok();
       cli.run("topic", "subscribe", "news", "readers").ok();
       cli.run("cache", "put", "old", "value").ok();
+      api.put(1, "/schedule/leap", "{\"cron\":\"0 0 29 2 *\",\"queue\":\"to\",\"message\":1}");
+      api.put(1, "/queue/guarded", "{\"rate\":5}");
       long kept = lock(api, "kept");
       fenced(api, kept).ok();
       List<String> numbers = cli.fill("from", 3_000);
@@ -45,7 +47,7 @@ final class ClusterRestoreIT {
           .contains("4 queues, 1 topic, 3001 messages");
       cluster.restoreOnEmptyDisks(backup);
 
-      assertThat(cli.run("export").ok()).isEqualTo(definitions);
+      assertThat(cli.run("export").ok()).isEqualTo(definitions).contains("leap:", "rate: 5");
       assertThat(cli.texts("to")).isNotEmpty().hasSizeLessThan(numbers.size());
       assertThat(Stream.concat(cli.texts("to").stream(), drained(api).stream()))
           .containsExactlyElementsOf(numbers);

@@ -254,11 +254,13 @@ final class CommandsIT {
   void backup_ofARedisWithoutSync_hasTheLocks_andSaysWhatIsMissing() {
     String backup = directory.resolve("backup").toString();
     try (Jedis redis = new Jedis(SingleNode.redis().uri())) {
+      run("backup", "save", backup + ".whole").ok();
       redis.aclSetUser("default", "-sync");
       try {
         Outcome saved = run("backup", "save", backup);
         assertThat(saved.ok()).contains("the locks alone");
         assertThat(saved.err()).contains("all messages are missing", "refuses SYNC");
+        assertThat(run("backup", "save", backup + ".whole").failure(1)).contains("is not replaced");
       } finally {
         redis.aclSetUser("default", "+sync");
       }

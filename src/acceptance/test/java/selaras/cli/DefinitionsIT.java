@@ -47,6 +47,17 @@ final class DefinitionsIT {
               filter: "country <> 'ID'"
               when_full: drop_oldest
             "no": {}
+      schedules:
+        nightly:
+          cron: "30 2 29 2 *"
+          zone: Europe/Berlin
+          queue: billing
+          message:
+            exact: 1.10
+            none: null
+          properties:
+            share: 1.2345678E7
+          missed: skip
       """;
 
   @TempDir static Path directory;
@@ -147,6 +158,7 @@ final class DefinitionsIT {
         "max_in_flight: 2|secret: s|line 9: webhook of billing: secret does not belong",
         "<> 'ID'|<>|line 19: subscription of billing to orders: filter:",
         "`\"no\": {}`|typo: {}|line 21: subscription of typo to orders: there is no queue typo",
+        "30 2 29|30 25 29|line 24: schedule nightly: cron:",
         "topics:|topic:|line 14: topic is unknown"
       })
   void mistake_isRefusedWithItsLine_beforeAnythingChanges(
@@ -154,6 +166,31 @@ final class DefinitionsIT {
     String text = FILE.replace("\"2024\": {}", "first: {}").replace(right, wrong);
     assertThat(apply(text).failure(1)).contains("file.yaml, " + message);
     assertThat(cli.run("export").ok()).isEqualTo(FILE);
+  }
+
+  @Test
+  void pace_isAppliedAndExported() throws IOException {
+    String paced =
+        FILE.replace(
+            "\"2024\": {}",
+            "\"2024\":\n    rate: 5\n    rate_window_ms: 60000\n    key_in_flight_max: 2");
+
+    assertThat(apply(paced).ok()).contains("rate: none -> 5");
+    assertThat(cli.run("export").ok()).isEqualTo(paced);
+    assertThat(apply(FILE).ok()).contains("rate: 5 -> none");
+    assertThat(cli.run("export").ok()).isEqualTo(FILE);
+  }
+
+  @Test
+  void schedule_staysPausedUnlessTheFileSaysOtherwise_andCanBeDeleted() throws IOException {
+    apply(FILE + "    paused: true\n").ok();
+
+    assertThat(apply(FILE).ok()).isEqualTo("nothing to change\n");
+    assertThat(cli.run("export").ok()).isEqualTo(FILE + "    paused: true\n");
+    assertThat(apply(FILE + "    paused: false\n").ok()).contains("paused: true -> false");
+    assertThat(apply(FILE.replaceAll("(?s)schedules:.*", ""), "--delete", "--yes").ok())
+        .contains("delete schedule nightly");
+    node.api().get(1, "/schedule/nightly").problem(404);
   }
 
   @Test

@@ -2,6 +2,7 @@ package selaras.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import selaras.cli.Cli.Outcome;
 import selaras.testing.Api;
 import selaras.testing.Eventually;
@@ -24,7 +27,7 @@ final class MovingIT {
   private static final String ODD_MESSAGES =
       """
       {"messages":[
-        {"message":"two\\nlines \\u001b \\u2028 \\ud83d\\ude00","priority":4,"key":"k 1"},
+        {"message":"two\\nlines \\u001b \\u2028 \\ud83d\\ude00","priority":4,"key":"k 1","name":"first"},
         {"message":{"none":null,"exact":1.10,"large":12345678901234567890123},"ttl_ms":3600000},
         {"message":null,"properties":{"n":{"type":"int","value":3},"d":2.0,"f":{"type":"float","value":"NaN"},
           "b":{"type":"binary","value":"AAE=","label":"gif"},"l":9007199254740993,"yes":true}},
@@ -74,12 +77,13 @@ final class MovingIT {
 
   @Test
   void save_copiesWithoutTaking_andNamesWhatItCannotReach() {
+    cli.fill(from, 1);
+    api.get(1, "/queue/consume/" + from + "?visibility_ms=600000").ok();
     List<String> numbers = cli.fill(from, 250);
-    cli.run("queue", "send", from, "later", "--delay", "1h").ok();
 
     Outcome saved = cli.run("queue", "save", from, file());
     assertThat(saved.ok()).startsWith("copied 250 messages");
-    assertThat(saved.err()).contains("1 delayed");
+    assertThat(saved.err()).contains("1 leased");
     assertThat(cli.texts(from)).isEqualTo(numbers);
     assertThat(cli.run("queue", "save", from, file()).failure(2)).contains("exists already");
 
@@ -121,6 +125,70 @@ final class MovingIT {
     cli.pipe("1\n2\n3\n", "queue", "send", from, "--key", "a").ok();
     cli.run("queue", "move", from, to).ok();
     assertThat(cli.texts(to)).containsExactly("1", "2", "3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"copy", "remove", "move"})
+  void delayedMessagesAndThoseBehindThem_keepTheirTimeAndOrder(String way) {
+    cli.run("queue", "define", from, "--ordering", "key").ok();
+    cli.run("queue", "define", to, "--ordering", "key").ok();
+    cli.run("queue", "send", from, "1", "--key", "a", "--delay", "1h").ok();
+    cli.run("queue", "send", from, "2", "--key", "a").ok();
+    cli.run("queue", "send", from, "3", "--key", "a", "--delay", "2h").ok();
+
+    switch (way) {
+      case "copy" -> cli.run("queue", "save", from, file()).ok();
+      case "remove" -> cli.run("queue", "save", from, file(), "--remove").ok();
+      default -> cli.run("queue", "move", from, to).ok();
+    }
+    if (!way.equals("move")) {
+      cli.run("queue", "load", to, file()).ok();
+    }
+
+    assertThat(listed(to, "delayed")).containsExactly("1 in 1 h");
+    assertThat(listed(to, "waiting")).containsExactly("2 in 0 h", "3 in 2 h");
+    assertThat(listed(from, "delayed")).hasSize(way.equals("copy") ? 1 : 0);
+  }
+
+  private List<String> listed(String queue, String state) {
+    return api
+        .get(1, "/queues/" + queue + "/messages?state=" + state)
+        .ok()
+        .json()
+        .getJsonArray("messages")
+        .stream()
+        .map(JsonValue::asJsonObject)
+        .map(
+            it ->
+                it.getString("message")
+                    + " in "
+                    + Math.round(it.getInt("time_left_ms", 0) / 3.6e6)
+                    + " h")
+        .toList();
+  }
+
+  @Test
+  void move_ofAPausedQueue_takesAllInOrder() {
+    List<String> numbers = cli.fill(from, 120);
+    cli.run("queue", "define", to).ok();
+    api.post(1, "/queue/pause/" + from, "{}").ok();
+
+    assertThat(cli.run("queue", "move", from, to).ok()).startsWith("moved 120 messages");
+
+    assertThat(cli.texts(to)).isEqualTo(numbers);
+    assertThat(cli.texts(from)).isEmpty();
+  }
+
+  @Test
+  void deadLetter_doesNotReplaceALaterMessageWithItsName() {
+    api.post(1, "/queue/produce/" + from, "{\"message\":\"old\",\"name\":\"n\"}").ok();
+    String receipt = api.get(1, "/queue/consume/" + from).string("receipt");
+    api.post(1, "/queue/nack/" + from, "{\"receipt\":\"" + receipt + "\",\"dead\":true}").ok();
+    api.post(1, "/queue/produce/" + from, "{\"message\":\"new\",\"name\":\"n\"}").ok();
+
+    cli.run("queue", "move", from, from, "--dead").ok();
+
+    assertThat(cli.texts(from)).containsExactly("new", "old");
   }
 
   @Test

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
+import selaras.cli.Cli;
 import selaras.client.Options;
 import selaras.client.Selaras;
 import selaras.testing.Answer;
@@ -80,6 +81,7 @@ class RollingUpgradeIT {
       numberedIdsAreSeries();
       if (node == 0) {
         strictWritesOfTheReleaseReachPrograms();
+        newCommandsWaitForTheUpgrade();
       }
     }
     Eventually.holds("the gate of this build opens", TIMEOUT, () -> hasOpenedGate("0.5"));
@@ -112,6 +114,17 @@ class RollingUpgradeIT {
         assertThat(atOld.values().get("copied", Integer.class).value()).isEqualTo(expected);
       }
     }
+  }
+
+  private void newCommandsWaitForTheUpgrade() {
+    for (int node : List.of(0, 1)) {
+      Cli cli = Cli.at(port + 2 * node);
+      Cli.Outcome saved = cli.run("backup", "save", HOME.resolve("backup").toString());
+      assertThat(saved.ok()).contains("the locks alone");
+      assertThat(saved.err()).contains("all messages are missing", "0.5");
+      assertThat(cli.run("queue", "move", "kept", "letters").failure(69)).contains("release 0.5");
+    }
+    api(0).post(1, "/definitions", "{\"yaml\":\"queues: {}\"}").problem(503);
   }
 
   private void numberedIdsAreSeries() {

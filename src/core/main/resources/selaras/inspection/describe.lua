@@ -34,7 +34,8 @@ local function state_of(seq, meta, lease_end)
     return lease_end and 'in_flight' or 'delayed', ends
   end
   local is_ready = ends or redis.call('EXISTS', NEXT) == 0 or redis.call('ZSCORE', AGAIN, seq) or is_fresh(seq)
-  return is_ready and 'ready' or 'waiting'
+  local due = not is_ready and tonumber(redis.call('HGET', DUE, seq) or '')
+  return is_ready and 'ready' or 'waiting', due and due >= now and due
 end
 
 local function ago(time)

@@ -58,7 +58,7 @@ public final class BackupCommands {
             node -> {
               terminal.progress("saving from " + node + "...");
               try (InputStream backup =
-                  locksOnly ? calls.download(node, PATH) : downloadAll(calls, node)) {
+                  locksOnly ? calls.download(node, PATH) : downloadAll(calls, node, file)) {
                 return write(file, "", backup, "the backup from " + node);
               }
             });
@@ -66,7 +66,7 @@ public final class BackupCommands {
   }
 
   /** Falls back on the locks if this cluster cannot give more, and says so. */
-  private InputStream downloadAll(NodeCalls calls, URI node) throws IOException {
+  private InputStream downloadAll(NodeCalls calls, URI node, Path file) throws IOException {
     try {
       return calls.download(node, PATH + "?scope=all");
     } catch (CommandFailure refusal) {
@@ -74,9 +74,14 @@ public final class BackupCommands {
       if (!isOldNode && !refusal.getMessage().startsWith("snapshot refused:")) {
         throw refusal;
       }
+      String cause = isOldNode ? node + " runs a release before 0.5" : refusal.getMessage();
+      if (BackupFormat.isOfCluster(file)) {
+        throw new CommandFailure(
+            "%s has messages, and is not replaced by the locks alone (%s)".formatted(file, cause));
+      }
       terminal.note(
           "warning: only the locks are saved. Queues, topics, schedules, fences and all messages are missing ("
-              + (isOldNode ? node + " runs a release before 0.5" : refusal.getMessage())
+              + cause
               + "). See docs/backup.md#a-redis-of-others");
       return calls.download(node, PATH);
     }

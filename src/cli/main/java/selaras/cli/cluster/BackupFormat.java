@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -55,6 +57,16 @@ final class BackupFormat {
     this.out = new BufferedOutputStream(out, BUFFER_BYTES);
     this.source = source;
     this.progress = progress;
+  }
+
+  /** Returns whether a file exists and begins like a backup of a whole cluster. */
+  static boolean isOfCluster(Path file) {
+    try (InputStream in =
+        Files.isRegularFile(file) ? Files.newInputStream(file) : InputStream.nullInputStream()) {
+      return CLUSTER.matcher(new String(in.readNBytes(MAX_LINE), US_ASCII)).lookingAt();
+    } catch (IOException e) {
+      throw CommandFailure.ofFile(file, "read", e);
+    }
   }
 
   /** Copies the backup, and returns what its lines say. Ends the command if it is not whole. */

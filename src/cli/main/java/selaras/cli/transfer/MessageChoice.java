@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import selaras.cli.connection.ClusterCalls;
@@ -13,6 +14,7 @@ import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.Counts;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
+import selaras.cli.transfer.ListedMessages.State;
 
 /** The options that say which messages of a queue a command takes. */
 final class MessageChoice {
@@ -24,16 +26,21 @@ final class MessageChoice {
 
   @Mixin SelectorOption selector;
 
-  /** Returns the chosen messages, to be removed. Ends the command if there is no such queue. */
-  MessageSupply supply(ClusterCalls cluster, String queue) {
+  /** Returns the chosen messages. Ends the command if there is no such queue. */
+  MessageSupply supply(ClusterCalls cluster, String queue, boolean removes) {
     String condition = selector.checked();
     if (count < 1) {
       throw CommandFailure.usage("--count must be at least 1");
     }
     QueueCommands.existing(cluster, queue);
-    return dead
-        ? new DeadMessages(cluster, queue, condition)
-        : new LeasedMessages(cluster, queue, condition);
+    UpgradeCheck.require(cluster);
+    Predicate<JsonObject> matches = ListedMessages.matching(condition);
+    if (dead) {
+      return new ListedMessages(cluster, queue, matches, State.DEAD);
+    }
+    return removes
+        ? new LiveMessages(cluster, queue, condition)
+        : new ListedMessages(cluster, queue, matches, State.READY, State.DELAYED, State.WAITING);
   }
 
   /** Returns how many messages the next batch may have. */
@@ -48,7 +55,7 @@ final class MessageChoice {
   /**
    * Says which messages the command could not reach.
    *
-   * @param hasRemoved whether the ready ones should be gone too
+   * @param hasRemoved false after a copy, which lacks only leased and dead messages
    */
   void noteLeft(Terminal terminal, ClusterCalls cluster, String queue, boolean hasRemoved) {
     if (dead || count != Long.MAX_VALUE) {
@@ -66,8 +73,10 @@ final class MessageChoice {
       add.accept("depth", "ready");
     }
     add.accept("in_flight", "leased");
-    add.accept("delayed", "delayed");
-    add.accept("waiting", "behind another with their key");
+    if (hasRemoved) {
+      add.accept("delayed", "delayed");
+      add.accept("waiting", "behind another with their key");
+    }
     add.accept("dead", "dead");
     if (!left.isEmpty()) {
       terminal.note(

@@ -54,8 +54,10 @@ final class MessageFileReader {
         throw new CommandFailure(place() + " has the unknown member \"" + member + "\"");
       }
     }
-    if (message.has("expires_at") && !message.get("expires_at").toString().matches("\\d{1,18}")) {
-      throw new CommandFailure(place() + ": expires_at must be the milliseconds since 1970");
+    for (String time : PortableMessage.TIMES) {
+      if (message.has(time) && !message.get(time).toString().matches("\\d{1,18}")) {
+        throw new CommandFailure(place() + ": " + time + " must be the milliseconds since 1970");
+      }
     }
     return message;
   }

@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -115,15 +116,19 @@ final class MessageFileWriter implements AutoCloseable {
     return isNew;
   }
 
-  /** Appends the messages that the file does not have. They are on the disk after {@link #sync}. */
-  void append(List<JsonObject> batch) throws IOException {
-    StringBuilder lines = new StringBuilder();
+  /**
+   * Appends the messages that the file does not have, and returns their number. They are on the
+   * disk after {@link #sync}.
+   */
+  int append(List<JsonObject> batch) throws IOException {
+    List<String> lines = new ArrayList<>();
     for (JsonObject message : batch) {
       if (remember(message)) {
-        lines.append(PortableMessage.forFile(message)).append('\n');
+        lines.add(PortableMessage.forFile(message) + "\n");
       }
     }
-    write(lines.toString());
+    write(String.join("", lines));
+    return lines.size();
   }
 
   private void write(String text) throws IOException {

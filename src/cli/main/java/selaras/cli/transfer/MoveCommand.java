@@ -1,8 +1,8 @@
 package selaras.cli.transfer;
 
 import com.google.gson.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,7 +43,7 @@ public final class MoveCommand implements Callable<Integer> {
     if (from.equals(to) && !choice.dead) {
       throw CommandFailure.usage("FROM and TO must be different queues");
     }
-    MessageSupply supply = choice.supply(cluster, from);
+    MessageSupply supply = choice.supply(cluster, from, true);
     QueueCommands.existing(cluster, to);
     StopRequest stop = new StopRequest();
     try {
@@ -71,7 +71,7 @@ public final class MoveCommand implements Callable<Integer> {
       if (batch.isEmpty()) {
         return;
       }
-      moved += choice.dead ? moveDead(batch, supply) : moveLeased(batch, supply);
+      moved += batch.get(0).has("receipt") ? moveLeased(batch, supply) : moveListed(batch, supply);
       progress.show(() -> "moved " + choice.counted(moved));
     }
   }
@@ -90,21 +90,26 @@ public final class MoveCommand implements Callable<Integer> {
     }
   }
 
-  /**
-   * A transaction cannot delete dead letters, so their ids keep a repetition from doubling them.
-   */
-  private int moveDead(List<JsonObject> batch, MessageSupply supply) {
-    List<JsonObject> copies = new ArrayList<>();
-    for (JsonObject letter : batch) {
-      JsonObject copy = PortableMessage.forQueue(to, letter).orElseThrow();
-      copy.addProperty(
-          "dedup_id", Names.accepted("dead:", from + ":" + JsonFields.text(letter, "message_id")));
-      copies.add(copy);
-    }
-    while (!commit.run(copies, from, List.of())) {
+  /** A transaction can remove only leased messages, so the others move in two steps. */
+  private int moveListed(List<JsonObject> batch, MessageSupply supply) {
+    List<JsonObject> copies = batch.stream().flatMap(it -> repeatableCopy(it).stream()).toList();
+    while (!copies.isEmpty() && !commit.run(copies, from, List.of())) {
       terminal.progress("repeating a batch...");
     }
-    supply.remove(batch);
-    return batch.size();
+    int missed = batch.size() - supply.remove(batch);
+    if (missed > 0) {
+      terminal.note(
+          "warning: %s had left %s meanwhile, and reached %s too"
+              .formatted(choice.counted(missed), from, to));
+    }
+    return copies.size();
+  }
+
+  /** A copy with a name can have no deduplication id, but its repetition replaces it. */
+  private Optional<JsonObject> repeatableCopy(JsonObject message) {
+    String id = Names.accepted("moved:", from + ":" + JsonFields.text(message, "message_id"));
+    Optional<JsonObject> copy = PortableMessage.forQueue(to, message);
+    copy.filter(it -> !it.has("name")).ifPresent(it -> it.addProperty("dedup_id", id));
+    return copy;
   }
 }

@@ -14,6 +14,7 @@ public final class PortableMessage {
       List.of(
           "message",
           "key",
+          "name",
           "priority",
           "properties",
           "traceparent",
@@ -22,16 +23,32 @@ public final class PortableMessage {
           "ttl_ms",
           "dedup_id");
 
+  /** The members that a send takes as the time that is left. */
+  static final List<String> TIMES = List.of("expires_at", "due_at");
+
   /** The members that tell the past of a message. */
   private static final List<String> HISTORY =
-      List.of("message_id", "expires_at", "deliveries", "reason", "error", "produced_at");
+      List.of("message_id", "deliveries", "reason", "error", "produced_at");
 
   private static final long MAX_TTL_MILLIS = Durations.FOREVER.toMillis();
 
   private PortableMessage() {}
 
   static boolean isMember(String name) {
-    return SENT.contains(name) || HISTORY.contains(name);
+    return SENT.contains(name) || TIMES.contains(name) || HISTORY.contains(name);
+  }
+
+  static boolean isDead(JsonObject message) {
+    return message.has("reason");
+  }
+
+  /** Adds to a message that was just listed when its delay ends, if it has one. */
+  static JsonObject withDueTime(JsonObject listed) {
+    if (listed.has("time_left_ms")) {
+      listed.addProperty(
+          "due_at", System.currentTimeMillis() + JsonFields.number(listed, "time_left_ms"));
+    }
+    return listed;
   }
 
   /** Returns a message without what holds only for the moment, such as its receipt. */
@@ -46,11 +63,18 @@ public final class PortableMessage {
   public static Optional<JsonObject> forQueue(String queue, JsonObject message) {
     JsonObject sent = only(message, SENT::contains);
     sent.addProperty("queue", queue);
+    if (isDead(message)) {
+      sent.remove("name"); // it would replace a later message
+    }
+    long delay = JsonFields.number(message, "due_at") - System.currentTimeMillis();
+    if (delay > 0) {
+      sent.addProperty("delay_ms", delay);
+    }
     if (message.has("expires_at")) {
       long left = JsonFields.number(message, "expires_at") - System.currentTimeMillis();
       if (left > 0) {
         sent.addProperty("ttl_ms", Math.min(left, MAX_TTL_MILLIS));
-      } else if (!message.has("reason")) {
+      } else if (!isDead(message)) {
         return Optional.empty();
       }
     }

@@ -41,8 +41,11 @@ public final class ProgressQueue {
     this.name = Names.accepted(PREFIX, task);
     this.progress = new LeasedMessages(cluster, name, "");
     this.commit = new BatchCommit(cluster);
+    UpgradeCheck.require(cluster);
     cluster.change(
-        "PUT", QueueCommands.path("", name), JsonFields.of("max_deliveries", Integer.MAX_VALUE));
+        "PUT",
+        QueueCommands.path("", name),
+        JsonFields.of("partitions", 1, "max_deliveries", Integer.MAX_VALUE));
     if (JsonFields.number(cluster.get(QueueCommands.path("stats", name)), "produced") == 0) {
       cluster.change(
           "POST",

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.IntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,7 +43,7 @@ public final class SaveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    MessageSupply supply = choice.supply(cluster, queue);
+    MessageSupply supply = choice.supply(cluster, queue, removes);
     StopRequest stop = new StopRequest();
     try (var writer = new MessageFileWriter(file, removes)) {
       saveAll(supply, writer, stop);
@@ -61,19 +60,15 @@ public final class SaveCommand implements Callable<Integer> {
   private void saveAll(MessageSupply supply, MessageFileWriter writer, StopRequest stop)
       throws IOException {
     Progress progress = new Progress(terminal);
-    IntFunction<List<JsonObject>> batches =
-        removes || choice.dead
-            ? supply::next
-            : new PeekedMessages(cluster, queue, choice.selector.checked())::next;
+
     while (saved < choice.count && !stop.isMade()) {
-      List<JsonObject> batch = batches.apply(choice.next(saved, BatchCommit.MAX_MESSAGES));
+      List<JsonObject> batch = supply.next(choice.next(saved, BatchCommit.MAX_MESSAGES));
       if (batch.isEmpty()) {
         break;
       } else if (removes) {
         saved += move(batch, supply, writer);
       } else {
-        writer.append(batch);
-        saved += batch.size();
+        saved += writer.append(batch);
       }
       progress.show(() -> "saved " + choice.counted(saved));
     }

@@ -3,8 +3,11 @@ package selaras.backup.redis;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import selaras.backup.BackupScope;
 import selaras.backup.RestoreFile;
+import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 
 /**
@@ -17,6 +20,8 @@ import selaras.store.redis.RedisStore;
  */
 public final class RedisRestore {
   private static final System.Logger LOG = System.getLogger(RedisRestore.class.getName());
+  private static final LuaScript STATE = LuaScript.load("backup/state").alsoWhenFull();
+  private static final String BEGUN = "begun ";
 
   private final RedisStore store;
   private final RestoreFile file;
@@ -33,7 +38,7 @@ public final class RedisRestore {
     this.store = store;
     this.file = file;
     this.isWriter = isWriter;
-    this.begun = "begun " + file.verify();
+    this.begun = BEGUN + file.verify();
     this.ended = "ended " + file.decided().getEpochSecond();
   }
 
@@ -42,9 +47,12 @@ public final class RedisRestore {
    * next attempt writes all keys again.
    */
   public boolean attempt() throws IOException {
-    String state = store.call(redis -> redis.get(BackupScope.RESTORE));
+    String state =
+        Objects.requireNonNullElse(store.call(redis -> redis.get(BackupScope.RESTORE)), "");
     if (ended.equals(state)) {
       return true;
+    } else if (!begun.equals(state) && state.startsWith(BEGUN)) {
+      throw new IOException("Redis has a part of another backup; empty it, or restore that backup");
     } else if (!begun.equals(state) && !file.isFresh()) {
       LOG.log(
           Level.WARNING, "Redis is not filled from {0}, which is over an hour old", file.path());
@@ -53,15 +61,27 @@ public final class RedisRestore {
       return false;
     }
     if (begun.equals(state) || !hasQueuesOrTopics()) {
+      advance(state, begun);
       fill();
+      advance(begun, ended);
     } else {
       LOG.log(
           Level.WARNING,
           "Redis keeps its queues and topics; those in {0} are not restored",
           file.path());
+      advance(state, ended);
     }
-    store.call(redis -> redis.set(BackupScope.RESTORE, ended));
     return true;
+  }
+
+  /** Uses a script, since only its changes are acknowledged by the replicas. */
+  private void advance(String before, String after) throws IOException {
+    if (!store
+        .scripts()
+        .runAndWait(STATE, List.of(BackupScope.RESTORE), List.of(before, after))
+        .equals(1L)) {
+      throw new IOException("Redis has lost data during the restore");
+    }
   }
 
   private boolean hasQueuesOrTopics() {
@@ -69,7 +89,7 @@ public final class RedisRestore {
   }
 
   private void fill() throws IOException {
-    store.call(redis -> redis.set(BackupScope.RESTORE, begun));
+
     LOG.log(Level.INFO, "fills Redis from {0}", file.path());
     long start = System.nanoTime();
     var loader = new ChunkLoader(store.scripts());

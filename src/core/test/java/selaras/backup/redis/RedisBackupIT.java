@@ -213,6 +213,20 @@ final class RedisBackupIT {
   }
 
   @Test
+  void redisWithHalfOfAnotherBackup_isNotServed() throws IOException {
+    addEachType(9);
+    RestoreFile first = save(settings(source));
+    to.aclSetUser("default", "-xadd");
+    assertThatThrownBy(() -> restore(first, true)).isInstanceOf(RuntimeException.class);
+    to.aclSetUser("default", "+xadd");
+    addEachType(1);
+    RestoreFile second = save(settings(source));
+
+    assertThatThrownBy(() -> restore(second, true))
+        .hasMessageContaining("a part of another backup");
+  }
+
+  @Test
   void damagedFile_isRefusedBeforeAnyKeyIsWritten() throws IOException {
     addEachType(100);
     RestoreFile file = save(settings(source));

@@ -17,11 +17,13 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import selaras.access.Role;
 import selaras.backup.ClusterBackups;
 import selaras.backup.SnapshotRefusedException;
@@ -33,6 +35,9 @@ import selaras.consensus.Membership;
 import selaras.consensus.MembershipOutcome;
 import selaras.consensus.MembershipOutcome.Changed;
 import selaras.consensus.MembershipOutcome.Refused;
+import selaras.store.UpgradeGate;
+import selaras.store.UpgradeLevel;
+import selaras.store.UpgradePendingException;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
@@ -54,6 +59,7 @@ public class ClusterResource {
   @Inject private Topology topology;
   @Inject private Membership membership;
   @Inject private Consensus consensus;
+  @Inject private UpgradeGate upgrade;
   @Inject private ClusterBackups backups;
   @Inject private LargeResponses largeResponses;
 
@@ -62,7 +68,19 @@ public class ClusterResource {
   @Path("members")
   @RequiresRole(Role.OPERATOR)
   public CompletionStage<JsonAnswer> members() {
-    return membership.isChanging().thenApply(changing -> answer(membership.members(), changing));
+    return membership
+        .isChanging()
+        .thenApply(
+            changing -> answer(membership.members(), changing).with("release", commonRelease()));
+  }
+
+  /** Returns the latest release that all members are known to have reached, or null. */
+  private String commonRelease() {
+    return Stream.of(UpgradeLevel.values())
+        .filter(upgrade::wasOpen)
+        .max(Comparator.naturalOrder())
+        .map(UpgradeLevel::release)
+        .orElse(null);
   }
 
   @PUT
@@ -147,10 +165,12 @@ public class ClusterResource {
   /** A problem that is thrown before the first byte still becomes the response. */
   private void writeAll(OutputStream out) throws IOException {
     try {
+      // a cluster that goes back to 0.4 could not restore the file
+      upgrade.require(UpgradeLevel.RELEASE_0_5, "backups of messages");
       if (!backups.writeTo(out)) {
         throw Problem.tooMany("commands", "another backup is being made on this node");
       }
-    } catch (SnapshotRefusedException e) {
+    } catch (SnapshotRefusedException | UpgradePendingException e) {
       throw Problem.of(409, "snapshot refused", e.getMessage());
     }
   }

@@ -18,6 +18,7 @@ import selaras.web.http.JsonAnswer;
 import selaras.web.http.Operation;
 import selaras.web.queue.QueueAdminResource;
 import selaras.web.queue.WebhooksResource;
+import selaras.web.schedule.ScheduleResource;
 import selaras.web.topic.TopicResource;
 
 /** Has the resources of the API check and store definitions. Thread-safe. */
@@ -34,7 +35,11 @@ class DefinitionCalls {
 
   @Inject
   DefinitionCalls(
-      BodyReader bodies, QueueAdminResource queues, WebhooksResource webhooks, TopicResource topics)
+      BodyReader bodies,
+      QueueAdminResource queues,
+      WebhooksResource webhooks,
+      TopicResource topics,
+      ScheduleResource schedules)
       throws NoSuchMethodException {
     this.bodies = bodies;
     routes.put(
@@ -52,6 +57,10 @@ class DefinitionCalls {
             operation(TopicResource.class, "subscribe"),
             topics::previewSubscription,
             topics::subscribe));
+    routes.put(
+        DefinitionKind.SCHEDULE,
+        new Route(
+            operation(ScheduleResource.class, "declare"), schedules::preview, schedules::declare));
   }
 
   private static Operation operation(Class<?> resource, String method)

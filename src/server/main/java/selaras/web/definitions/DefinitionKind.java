@@ -10,7 +10,8 @@ enum DefinitionKind {
   WEBHOOK("webhook", "webhook of %s", "/queue/%s/webhook", "queue"),
   TOPIC("topics", "topic %s", "/topic/%s", "topic"),
   SUBSCRIPTION(
-      "subscriptions", "subscription of %2$s to %1$s", "/topic/%s/subscriptions/%s", "topic queue");
+      "subscriptions", "subscription of %2$s to %1$s", "/topic/%s/subscriptions/%s", "topic queue"),
+  SCHEDULE("schedules", "schedule %s", "/schedule/%s", "schedule");
 
   /** The key under which the text has this kind. */
   final String key;

@@ -21,6 +21,9 @@ final class DefinitionsPlan {
   /** The members of a queue that stay as they were at its creation. */
   private static final List<String> FIXED = List.of("partitions", "ordering");
 
+  /** The member of a schedule that stays as it is unless the text sets it. */
+  private static final String PAUSED = "paused";
+
   /** The members that name another definition. */
   private static final Map<String, DefinitionKind> REFERENCES =
       Map.of(
@@ -82,6 +85,9 @@ final class DefinitionsPlan {
                 + wanted.get(member)
                 + "; delete the queue first");
       }
+    }
+    if (wanted.has(PAUSED) && !(definition.members().get(PAUSED) instanceof JsonPrimitive)) {
+      wanted.add(PAUSED, stored.members().get(PAUSED));
     }
     return new Step(definition, false, differences(stored.members(), wanted));
   }

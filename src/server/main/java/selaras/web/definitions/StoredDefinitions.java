@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import selaras.queue.QueueCatalog;
+import selaras.schedule.Schedule;
+import selaras.schedule.Schedules;
 import selaras.temporary.NamedSubscriptions;
 import selaras.temporary.TemporaryName;
 import selaras.topic.SubscriptionDefinition;
@@ -18,6 +20,7 @@ import selaras.topic.Topics;
 import selaras.web.http.JsonAnswer;
 import selaras.web.queue.QueueAdminResource;
 import selaras.web.queue.WebhooksResource;
+import selaras.web.schedule.ScheduleResource;
 import selaras.web.topic.TopicResource;
 
 /**
@@ -27,6 +30,7 @@ import selaras.web.topic.TopicResource;
 @Singleton
 class StoredDefinitions {
   private static final String PROGRESS_QUEUES = "selaras-progress.";
+  private static final int SCHEDULES_AT_ONCE = 100;
   private static final int ALL = Integer.MAX_VALUE;
 
   @Inject private QueueCatalog catalog;
@@ -35,6 +39,8 @@ class StoredDefinitions {
   @Inject private QueueAdminResource queueResource;
   @Inject private WebhooksResource webhookResource;
   @Inject private TopicResource topicResource;
+  @Inject private Schedules schedules;
+  @Inject private ScheduleResource scheduleResource;
   @Inject private DefinitionCalls calls;
 
   /**
@@ -63,12 +69,22 @@ class StoredDefinitions {
     }
     webhookResource.describeAll().forEach(it -> add(all, DefinitionKind.WEBHOOK, it, Map.of()));
     topics.list("", ALL).forEach(topic -> addTopic(all, topic));
+    addSchedules(all);
     Set<String> managed =
         namedSubscriptions.durable("", ALL).stream()
             .map(NamedSubscriptions.Listed::queue)
             .collect(Collectors.toSet());
     all.keySet().removeIf(name -> isManaged(name, managed));
     return all;
+  }
+
+  private void addSchedules(Map<DefinitionName, Stored> all) {
+    List<Schedule> page = schedules.list("", SCHEDULES_AT_ONCE);
+    while (!page.isEmpty()) {
+      page.forEach(
+          it -> add(all, DefinitionKind.SCHEDULE, scheduleResource.describe(it), Map.of()));
+      page = schedules.list(page.getLast().name(), SCHEDULES_AT_ONCE);
+    }
   }
 
   private void addTopic(Map<DefinitionName, Stored> all, TopicStats topic) {

@@ -4,12 +4,14 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -33,6 +35,7 @@ final class YamlValues {
   private static final int MAX_CHARS = 16 << 20;
   private static final int MAX_DEPTH = 64;
   private static final int MAX_NUMBER_CHARS = 100;
+  private static final Pattern JSON_NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
   private static final LoadSettings SETTINGS =
       LoadSettings.builder()
           .setSchema(new CoreSchema())
@@ -157,7 +160,10 @@ final class YamlValues {
     String text = node.getValue();
     try {
       if (text.length() <= MAX_NUMBER_CHARS && !text.matches("[-+]?0\\d.*")) {
-        return new JsonPrimitive(new BigDecimal(text));
+        // a message keeps its spelling, which also tells a double from a long
+        return JSON_NUMBER.matcher(text).matches()
+            ? JsonParser.parseString(text)
+            : new JsonPrimitive(new BigDecimal(text));
       }
     } catch (NumberFormatException e) {
       // refused below

@@ -132,7 +132,7 @@ class ScheduleJson {
         .with("error", state.error().isEmpty() ? null : state.error());
   }
 
-  private static void write(JsonAnswer answer, ScheduleDefinition definition) {
+  static void write(JsonAnswer answer, ScheduleDefinition definition) {
     switch (definition.timing()) {
       case Timing.Cron it -> answer.with("cron", it.expression()).with("zone", it.zone().getId());
       case Timing.Every it -> answer.with("every_ms", it.interval().toMillis());

@@ -52,6 +52,17 @@ public class ScheduleResource {
     };
   }
 
+  /** Checks a request like {@link #declare}, and describes its schedule without storing it. */
+  public JsonAnswer preview(Body body) {
+    JsonAnswer answer = new JsonAnswer().with("schedule", body.call().name());
+    ScheduleJson.write(answer, json.definition(body));
+    return answer.with("paused", body.flag("paused"));
+  }
+
+  public JsonAnswer describe(Schedule schedule) {
+    return ScheduleJson.write(new JsonAnswer(), schedule);
+  }
+
   @GET
   @Path("/{schedule}")
   @RequiresRole(Role.READER)

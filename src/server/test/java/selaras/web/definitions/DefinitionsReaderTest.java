@@ -63,7 +63,7 @@ final class DefinitionsReaderTest {
   void writtenText_isReadBackExactly() {
     JsonObject members =
         JsonParser.parseString(
-                "{m: {'<<': [null, 1.10, -3, 1E+400, true, 'true', '', '1', 'a\\n #: \\u001b\\u2028', '${X}', {}, []]}}")
+                "{m: {'<<': [null, 1.10, -3, 1E+400, 1.2345678E7, true, 'true', '', '1', 'a\\n #: \\u001b\\u2028', '${X}', {}, []]}}")
             .getAsJsonObject();
     String text =
         DefinitionsWriter.write(Map.of(new DefinitionName(DefinitionKind.QUEUE, "null"), members));

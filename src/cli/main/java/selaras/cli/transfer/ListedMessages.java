@@ -1,0 +1,110 @@
+package selaras.cli.transfer;
+
+import com.google.gson.JsonObject;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import selaras.cli.connection.ClusterCalls;
+import selaras.cli.queue.QueueCommands;
+import selaras.cli.terminal.JsonFields;
+import selaras.client.http.Answer;
+import selaras.client.http.ApiCall;
+import selaras.client.messaging.MessageOptions;
+import selaras.client.messaging.TypedProperties;
+import selaras.selector.Selector;
+
+/** Reads the messages that are in some states, one state after the other, without leasing them. */
+final class ListedMessages implements MessageSupply {
+  enum State {
+    READY,
+    DELAYED,
+    WAITING,
+    DEAD
+  }
+
+  private final ClusterCalls cluster;
+  private final String queue;
+  private final Predicate<JsonObject> isChosen;
+  private final Deque<State> states;
+  private String cursor = "";
+
+  ListedMessages(
+      ClusterCalls cluster, String queue, Predicate<JsonObject> isChosen, State... states) {
+    this.cluster = cluster;
+    this.queue = queue;
+    this.isChosen = isChosen;
+    this.states = new ArrayDeque<>(List.of(states));
+  }
+
+  /** Returns a selector as a test of listed messages. A blank one matches all. */
+  static Predicate<JsonObject> matching(String selector) {
+    if (selector.isBlank()) {
+      return any -> true;
+    }
+    Selector parsed = Selector.of(selector);
+    return it -> parsed.matches(TypedProperties.of(it)::get, MessageOptions.priorityOf(it));
+  }
+
+  @Override
+  public List<JsonObject> next(int max) {
+    List<JsonObject> chosen = List.of();
+    while (chosen.isEmpty() && !states.isEmpty()) {
+      JsonObject page = cluster.get(nextPage(max));
+      List<JsonObject> listed = JsonFields.objects(page, "messages");
+      cursor =
+          states.peek() == State.DEAD && !listed.isEmpty()
+              ? JsonFields.text(listed.get(listed.size() - 1), "message_id")
+              : JsonFields.text(page, "cursor");
+      if (cursor.isEmpty()) {
+        states.remove();
+      }
+      chosen = listed.stream().filter(isChosen).map(PortableMessage::withDueTime).toList();
+    }
+    return chosen;
+  }
+
+  private String nextPage(int max) {
+    State state = states.element();
+    return switch (state) {
+      case READY ->
+          QueueCommands.path("peek", queue) + ClusterCalls.query("max", max, "cursor", cursor);
+      case DEAD ->
+          QueueCommands.path("dead", queue) + ClusterCalls.query("max", max, "after", cursor);
+      case DELAYED, WAITING ->
+          "/queues/"
+              + ClusterCalls.lastSegment(queue)
+              + "/messages"
+              + ClusterCalls.query(
+                  "max", max, "cursor", cursor, "state", state.name().toLowerCase(Locale.ROOT));
+    };
+  }
+
+  /** A message that a consumer has taken meanwhile stays with that consumer. */
+  @Override
+  public int remove(List<JsonObject> batch) {
+    int removed = 0;
+    for (JsonObject message : batch) {
+      String id = JsonFields.text(message, "message_id");
+      if (PortableMessage.isDead(message) ? deleteDeadLetter(id) : cancel(id)) {
+        removed++;
+      }
+    }
+    return removed;
+  }
+
+  private boolean deleteDeadLetter(String messageId) {
+    String path = QueueCommands.path("dead", queue) + ClusterCalls.query("message_id", messageId);
+    Answer answer = cluster.attempt(id -> ApiCall.delete(path).withRequestId());
+    return !answer.isNotFound() && ClusterCalls.successful(answer).has("purged");
+  }
+
+  private boolean cancel(String messageId) {
+    ApiCall call =
+        ApiCall.post(QueueCommands.path("cancel", queue), JsonFields.of("message_id", messageId));
+    return ClusterCalls.successful(cluster.attempt(id -> call.withRequestId()))
+        .get("cancelled")
+        .getAsBoolean();
+  }
+}
