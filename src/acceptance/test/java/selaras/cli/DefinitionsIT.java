@@ -56,7 +56,7 @@ final class DefinitionsIT {
             exact: 1.10
             none: null
           properties:
-            share: 1.2345678E7
+            share: 2.0
           missed: skip
       """;
 

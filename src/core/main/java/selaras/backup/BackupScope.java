@@ -44,6 +44,8 @@ public final class BackupScope {
     String key = chunk.key();
     if (key.equals(QUEUES) || key.equals(TOPICS)) {
       return Optional.of(key.equals(QUEUES) ? "queues" : "topics");
+    } else if (chunk.type() == KeyChunk.Type.STREAM) {
+      return Optional.of("messages"); // those that wait in a topic
     } else if (chunk.type() != KeyChunk.Type.HASH) {
       return Optional.empty();
     }

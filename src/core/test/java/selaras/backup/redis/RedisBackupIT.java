@@ -166,14 +166,10 @@ final class RedisBackupIT {
 
   @Test
   void keysOfServersCacheAndOtherPrograms_areLeftOut() throws IOException {
-    Stream.of(
-            "position",
-            "position:marker",
-            "{selaras:position}:trips",
-            "q:members",
-            "{c7}:a",
-            "fence:a")
+    Stream.of("position:marker", "q:members", "{c7}:a", "fence:a")
         .forEach(key -> from.set("selaras:" + key, "1"));
+    from.hset("selaras:position", "epoch", "1");
+    from.hset("selaras:{selaras:position}:trips", "other", "1");
     from.xadd("other", XAddParams.xAddParams(), Map.of("a", "b"));
     from.xgroupCreate("other", "group", new StreamEntryID(), false);
     from.sendCommand(Command.XREADGROUP, "GROUP", "group", "consumer", "STREAMS", "other", ">");

@@ -160,7 +160,7 @@ final class YamlValues {
     String text = node.getValue();
     try {
       if (text.length() <= MAX_NUMBER_CHARS && !text.matches("[-+]?0\\d.*")) {
-        // a message keeps its spelling, which also tells a double from a long
+        // the message of a schedule keeps its spelling
         return JSON_NUMBER.matcher(text).matches()
             ? JsonParser.parseString(text)
             : new JsonPrimitive(new BigDecimal(text));
