@@ -811,7 +811,7 @@ paths:
     get:
       tags: [queue]
       operationId: listConsumers
-      summary: List who has asked for messages in the last five minutes, at any node
+      summary: List who holds messages, or has asked for some in the last five minutes
       description: For the role reader. Consumers with the same name, principal, address and protocol are one entry.
       responses:
         "200":
@@ -831,8 +831,8 @@ paths:
                       required: [address, protocol, seen_ago_ms]
                       properties:
                         principal: {type: string}
-                        name: {type: string, description: "of its program, if it has sent one as consumer"}
-                        in_flight: {type: integer, description: the messages that a consumer with a name holds}
+                        name: {type: string, description: "of its program, from the parameter consumer or the application id of an SDK of AWS"}
+                        in_flight: {type: integer, description: "the messages that it holds, if that is known"}
                         address: {type: string, description: the address from which the node was called}
                         protocol: {type: string, enum: [poll, subscribe, sqs]}
                         seen_ago_ms: {type: integer, format: int64, description: up to ten seconds too large}
@@ -845,13 +845,13 @@ paths:
     get:
       tags: [queue]
       operationId: listMessages
-      summary: "List the messages that are in flight, delayed or waiting, or find one in any state"
-      description: For the role reader. The oldest of a partition come first. A page may be short or empty although another follows.
+      summary: "List the messages in a state, or find one by its id"
+      description: For the role reader. The oldest come first; ready ones and dead letters come partition by partition. A page may be short or empty although another follows.
       parameters:
-        - {name: state, in: query, schema: {type: string, enum: [in_flight, delayed, waiting], default: in_flight}}
+        - {name: state, in: query, schema: {type: string, enum: [in_flight, ready, delayed, waiting, dead], default: in_flight}}
         - {$ref: "#/components/parameters/max"}
         - {name: cursor, in: query, description: from the page before, schema: {type: string}}
-        - {name: message_id, in: query, description: "instead of a state; the list then has this message, or none", schema: {type: string}}
+        - {name: message_id, in: query, description: "instead of a state; the list then has this message, or none. Also takes a JMSMessageID or the MessageId of SQS", schema: {type: string}}
       responses:
         "200":
           description: The messages
@@ -864,6 +864,7 @@ paths:
                   success: {$ref: "#/components/schemas/Success"}
                   queue: {type: string}
                   cursor: {type: string, description: missing on the last page}
+                  partial: {type: boolean, description: "an id of JMS or SQS was not found, but only the first messages of each state were read"}
                   messages:
                     type: array
                     items:
@@ -872,7 +873,8 @@ paths:
                       properties:
                         message_id: {type: string}
                         state: {type: string, enum: [ready, in_flight, in_transaction, delayed, waiting, dead]}
-                        holder: {type: string, description: "the name of the program that holds it, if that has one"}
+                        holder: {type: string, description: "the name of the program that holds it, or else its address and protocol; missing if not known"}
+                        blocked_by: {type: string, enum: [pause, hold, key_hold, key_rate, key_in_flight_max], description: what keeps a ready message from the consumers}
                         deliveries: {type: integer}
                         error: {type: string, description: the latest error that a consumer has sent with a nack}
                         age_ms: {type: integer, format: int64}

@@ -129,5 +129,8 @@ function hourAndMinute(seconds) {
 }
 
 function short(value) {
+  if (value >= 1e6) {
+    return `${number(value / 1e6)}M`;
+  }
   return value >= 10_000 ? `${number(value / 1000)}k` : number(value);
 }

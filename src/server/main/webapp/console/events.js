@@ -18,10 +18,10 @@ poll(INTERVAL_MILLIS, async () => {
   updateChildren(section.querySelector('ol'), shown, ({ at, node }) => `${at} ${node}`, createItem, () => {});
 }, section.querySelector('.trouble'));
 
-/** The text of a change ends with the path of its call. */
+/** The text of a change has the path of its call. In SQS, that begins with an account. */
 function isAboutQueue({ text }) {
-  const path = readable(text.slice(text.lastIndexOf(' ')));
-  return /\/queues?\//.test(path) && `${path}/`.includes(`/${shownQueue}/`);
+  const path = readable(text.match(/: [A-Z]+ (\/[^ ?]*)/)?.[1] ?? '');
+  return /\/(queues?|\d{12})\//.test(path) && `${path}/`.includes(`/${shownQueue}/`);
 }
 
 function readable(text) {

@@ -22,7 +22,7 @@ export function showNodes(snapshot) {
  * the name by which it has reached this page.
  */
 export function addressOf(node) {
-  const url = new URL(location.pathname, node.url);
+  const url = new URL(location.pathname + location.search, node.url);
   if (LOOPBACK.has(url.hostname)) {
     url.hostname = location.hostname;
   }

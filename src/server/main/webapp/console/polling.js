@@ -1,5 +1,8 @@
 /** Repeats requests while their part of the page is visible and not paused. A request waits for the answer to the one before. */
 
+/** A costly request must not keep the cluster busy, so its pause is at least so many times as long as it took. */
+const REST = 4;
+
 const jobs = new Set();
 let paused = false;
 
@@ -26,12 +29,15 @@ export function poll(millis, load, trouble) {
   async function refresh() {
     clearTimeout(timer);
     const mine = ++latest;
+    let pause = millis;
     if (!paused && !document.hidden && !trouble.closest('main').hidden) {
+      const began = performance.now();
       trouble.textContent = await load().then(() => '', (failure) => reason(failure));
       trouble.hidden = trouble.textContent === '';
+      pause = trouble.hidden ? Math.max(millis, REST * (performance.now() - began)) : millis;
     }
     if (mine === latest) {
-      timer = setTimeout(refresh, millis);
+      timer = setTimeout(refresh, pause);
     }
   }
   jobs.add(refresh);

@@ -10,7 +10,7 @@ const SPECS = [
   { title: 'Messages', unit: 'in the queue', series: { depth: 'ready', held_back: 'held back' } },
   { title: 'Oldest', unit: 'ready message, seconds', series: { oldest: 'age' } },
   { title: 'Rates', unit: 'per second', series: { produced_per_second: 'in', acknowledged_per_second: 'done' } },
-  { title: 'Consumers', unit: 'messages', series: { in_flight: 'in flight', dead: 'dead letters' } },
+  { title: 'In flight and dead', unit: 'messages', series: { in_flight: 'in flight', dead: 'dead letters' } },
 ].map((spec) => ({ ...spec, series: Object.entries(spec.series).map(([of, name]) => ({ of, name })) }));
 
 export function showHistory(queue, section) {

@@ -1,16 +1,23 @@
-/** The messages of a queue that are in flight, delayed or waiting, or the one with an id. */
+/** The messages of a queue that are in one state, or the one with an id. */
 
 import { call, segment } from './api.js';
 import { attempt } from './journal.js';
 import { action, cell, row, rowHead, updateChildren } from './rows.js';
 import { confirm } from './confirm.js';
-import { duration, number, NO_VALUE, write } from './text.js';
+import { duration, el, number, NO_VALUE, write } from './text.js';
 import { Pager } from './pager.js';
 import { poll } from './polling.js';
 
 const PAGE_SIZE = 20;
 const INTERVAL_MILLIS = 5_000;
 const MAX_CHARACTERS = 120;
+const OBSTACLES = {
+  pause: 'the queue is paused',
+  hold: 'the queue is held',
+  key_hold: 'its key is held',
+  key_rate: 'waits for the rate of its key',
+  key_in_flight_max: 'its key has the most in flight',
+};
 
 export function showMessages(queue, section) {
   const path = `/queues/${segment(queue)}/messages`;
@@ -23,11 +30,12 @@ export function showMessages(queue, section) {
   };
   const refresh = poll(INTERVAL_MILLIS, async () => {
     const asked = query();
-    const { messages, cursor } = await call('GET', `${path}?${asked}`);
+    const { messages, cursor, partial } = await call('GET', `${path}?${asked}`);
     if (asked === query()) {
       const create = (message) => createRow(message.message_id, path, refresh);
       updateChildren(section.querySelector('tbody'), messages, (message) => message.message_id, create, updateRow);
       section.querySelector('.empty').hidden = messages.length > 0;
+      write(section.querySelector('.empty'), partial ? 'It is not among the first messages of any state.' : 'There is none.');
       pager.show(cursor);
     }
   }, section.querySelector('.trouble'));
@@ -43,9 +51,11 @@ export function showMessages(queue, section) {
 function createRow(id, path, refresh) {
   const text = (label, name) => cell(label, { className: `line ${name}` });
   const figure = (label, name) => cell(label, { className: `figure ${name}` });
+  const head = rowHead(id);
+  head.append(el('small', { className: 'key' }));
   return row(
-    rowHead(id),
-    text('State', 'state-of'),
+    head,
+    cell('State', { className: 'state-of' }, el('span'), ' ', el('small', { className: 'left' }), el('small', { className: 'why' })),
     text('Holder', 'holder'),
     figure('Age', 'age'),
     figure('Delivered', 'delivered'),
@@ -59,8 +69,10 @@ function createRow(id, path, refresh) {
 
 function updateRow(tr, message) {
   const put = (name, text) => write(tr.querySelector(`.${name}`), text);
-  const left = message.time_left_ms === undefined ? '' : `, ${duration(message.time_left_ms)} left`;
-  put('state-of', message.state.replace('_', ' ') + left);
+  put('key', message.key === undefined ? '' : `key ${shortened(message.key)}`);
+  put('state-of span', message.state.replace('_', ' '));
+  put('left', message.time_left_ms === undefined ? '' : `${duration(message.time_left_ms)}\u00a0left`);
+  put('why', OBSTACLES[message.blocked_by] ?? '');
   put('holder', message.holder ?? NO_VALUE);
   put('age', duration(message.age_ms));
   put('delivered', message.deliveries > 0 ? `${duration(message.last_delivery_ago_ms)} ago` : NO_VALUE);

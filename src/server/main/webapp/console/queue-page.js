@@ -1,7 +1,8 @@
-/** The page of one queue: its last day, its consumers and its messages. */
+/** The page of one queue: its figures, its last day, its consumers and its messages. */
 
 import { call, segment } from './api.js';
 import { consumerItems } from './details.js';
+import { createRow, updateRow } from './queue-row.js';
 import { poll } from './polling.js';
 import { showHistory } from './queue-history.js';
 import { showMessages } from './queue-messages.js';
@@ -10,12 +11,27 @@ import { shownQueue } from './view.js';
 const INTERVAL_MILLIS = 5_000;
 
 if (shownQueue) {
-  const consumers = document.getElementById('queue-consumers');
   document.getElementById('queue-name').textContent = shownQueue;
+  showPresent(shownQueue, document.getElementById('queue-now'));
   showHistory(shownQueue, document.getElementById('queue-history'));
+  showConsumers(shownQueue, document.getElementById('queue-consumers'));
   showMessages(shownQueue, document.getElementById('queue-messages'));
+}
+
+/** Shows the row that the queue has in the overview. Only its definition tells whether it exists. */
+function showPresent(queue, section) {
+  const table = document.querySelector('#queues table').cloneNode(true);
+  const row = createRow(queue, () => refresh());
+  table.querySelector('tbody').append(row);
+  section.append(table);
+  const refresh = poll(INTERVAL_MILLIS, async () => {
+    updateRow(row, await call('GET', `/queue/stats/${segment(queue)}`));
+    await call('GET', `/queue/${segment(queue)}`);
+  }, section.querySelector('.trouble'));
+}
+
+function showConsumers(queue, section) {
   poll(INTERVAL_MILLIS, async () => {
-    const answer = await call('GET', `/queues/${segment(shownQueue)}/consumers`);
-    consumers.querySelector('ul').replaceChildren(...consumerItems(answer));
-  }, consumers.querySelector('.trouble'));
+    section.querySelector('ul').replaceChildren(...consumerItems(await call('GET', `/queues/${segment(queue)}/consumers`)));
+  }, section.querySelector('.trouble'));
 }

@@ -359,8 +359,10 @@ final class ConsoleIT {
     browser.await("#events li", queue + "/messages/give-back");
     browser.one("#message-id").sendKeys(id, Keys.ENTER);
     browser.await(row + ".state-of", "ready");
+    browser.await("#queue-now .depth", "1");
     browser.screen(NARROW, 800, "dark");
     browser.picture("queue-narrow");
+    assertThat(browser.value("document.documentElement.scrollWidth <= innerWidth")).isEqualTo(true);
     browserLoggedNoErrors();
   }
 
@@ -507,6 +509,7 @@ final class ConsoleIT {
     browser.await("#journal", "node-" + leader + " does not answer");
     browser.awaitNo("#summary", "node-" + leader + " leads");
     browserLoggedNoErrors();
+    browser.await("#events li", "node-" + leader + " does not answer the leader");
     browser.toTab(killed);
     browser.await("#lost", "Continue at node-");
     browser.picture("lost");

@@ -80,6 +80,7 @@ class RollingUpgradeIT {
       assertThat(hasOpenedGate("0.4")).isTrue();
       numberedIdsAreSeries();
       if (node == 0) {
+        operatorFreesAMessage_andNothingNewIsStored();
         strictWritesOfTheReleaseReachPrograms();
         newCommandsWaitForTheUpgrade();
       }
@@ -92,6 +93,24 @@ class RollingUpgradeIT {
   private boolean hasOpenedGate(String release) {
     try (Jedis client = new Jedis(redis.uri())) {
       return client.exists("selaras:q:upgraded:" + release);
+    }
+  }
+
+  /** Only the first node is new. */
+  private void operatorFreesAMessage_andNothingNewIsStored() {
+    String id = post(1, "/queue/produce/stuck", "{\"message\":1}").string("message_id");
+    String receipt = api(0).get(1, "/queue/consume/stuck?consumer=mail").ok().string("receipt");
+    assertThat(receipt).matches(".*\\.[0-9a-f]{16}");
+    assertThat(api(1).get(1, "/queues/stuck/consumers").ok().text()).doesNotContain("mail");
+    String messages = "/queues/stuck/messages";
+    assertThat(api(0).get(1, messages).ok().text()).contains(id);
+    assertThat(
+            api(0).send("DELETE", 1, messages + "?message_id=" + id, "application/json", "").text())
+        .contains("upgrade");
+    post(0, messages + "/give-back", "{\"message_id\":\"" + id + "\"}");
+    assertThat(api(1).get(1, "/queue/consume/stuck").ok().string("message_id")).isEqualTo(id);
+    try (Jedis client = new Jedis(redis.uri())) {
+      assertThat(client.keys("selaras:history:*")).isEmpty();
     }
   }
 

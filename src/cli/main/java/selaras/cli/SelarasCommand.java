@@ -18,6 +18,7 @@ import selaras.cli.cache.CacheCommands;
 import selaras.cli.cluster.BackupCommands;
 import selaras.cli.cluster.ConfigCommands;
 import selaras.cli.cluster.DoctorCommand;
+import selaras.cli.cluster.EventsCommand;
 import selaras.cli.cluster.LeaderCommands;
 import selaras.cli.cluster.MemberCommands;
 import selaras.cli.cluster.RedisCommands;
@@ -108,6 +109,7 @@ public final class SelarasCommand {
     all.put("bridge", () -> new BridgeCommand(terminal, cluster));
     all.put("init", () -> new InitCommand(terminal));
     all.put("status", () -> new StatusCommand(terminal, connection));
+    all.put("events", () -> new EventsCommand(terminal, cluster));
     all.put("wait-ready", () -> new WaitReadyCommand(terminal, connection));
     all.put("doctor", () -> new DoctorCommand(terminal, connection));
     all.put("member", () -> new MemberCommands(terminal, cluster));

@@ -1,6 +1,8 @@
 package selaras.history;
 
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import selaras.cluster.NodeId;
 import selaras.consensus.ConsensusView;
@@ -11,6 +13,9 @@ import selaras.failover.FailoverStatus;
  * its own node, so that each appears once. Not thread-safe.
  */
 public final class ClusterChanges {
+  private static final long SILENCE_MILLIS = 5_000;
+
+  private final Set<NodeId> silent = new HashSet<>();
   private final NodeId self;
   private final Consumer<String> events;
   private long ledTerm = -1;
@@ -28,10 +33,23 @@ public final class ClusterChanges {
       ledTerm = raft.term();
       events.accept("%s leads in term %d".formatted(self, ledTerm));
     }
+    if (raft.role() == ConsensusView.Role.LEADER) {
+      raft.peers().forEach(this::lookAt);
+    } else {
+      silent.clear();
+    }
     failover.filter(it -> it.epoch() != servedEpoch && isOwnMaster(it)).ifPresent(this::newMaster);
     if (hasRedis != hadRedis) {
       hadRedis = hasRedis;
       events.accept(self + (hasRedis ? " reaches Redis again" : " does not reach Redis"));
+    }
+  }
+
+  private void lookAt(ConsensusView.PeerView peer) {
+    boolean isSilent = peer.lastContactMillis() > SILENCE_MILLIS;
+    if (isSilent ? silent.add(peer.node()) : silent.remove(peer.node())) {
+      events.accept(
+          peer.node() + (isSilent ? " does not answer the leader" : " answers the leader again"));
     }
   }
 

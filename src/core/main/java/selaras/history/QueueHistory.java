@@ -7,11 +7,13 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 import selaras.async.RepeatedTask;
+import selaras.queue.HiddenQueue;
 import selaras.queue.Partition;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueBusyException;
 import selaras.store.UpgradeGate;
 import selaras.store.UpgradeLevel;
+import selaras.temporary.TemporaryName;
 
 /** Takes the samples of queues, and makes points of a chart of them. Thread-safe. */
 public final class QueueHistory {
@@ -50,10 +52,15 @@ public final class QueueHistory {
     Runnable round =
         () -> {
           if (upgrade.wasOpen(UpgradeLevel.RELEASE_0_5)) {
-            owned.get().stream().filter(it -> it.index() == 0).forEach(it -> sample(it, admin));
+            owned.get().stream().filter(QueueHistory::isSampled).forEach(it -> sample(it, admin));
           }
         };
     RepeatedTask.every(interval, "the history of queues", round, timer);
+  }
+
+  /** Temporary queues have no history, since there is no limit to how many a day has. */
+  private static boolean isSampled(Partition it) {
+    return it.index() == 0 && !TemporaryName.isAny(it.queue()) && !HiddenQueue.isOne(it.queue());
   }
 
   private void sample(Partition first, QueueAdmin admin) {

@@ -27,6 +27,8 @@ import selaras.selector.Selector;
  * @param selector chooses the messages; the others stay in their places. It goes only with the
  *     usual order, and needs the {@link selaras.store.UpgradeGate}
  * @param consumer who consumes, if it has a name. That needs the gate too
+ * @param callerMark goes into the receipts of a consumer without a name, so that operators see who
+ *     holds a message; may be empty
  */
 public record Consume(
     int max,
@@ -39,7 +41,8 @@ public record Consume(
     Optional<String> pollId,
     Order order,
     Optional<Selector> selector,
-    Optional<Named> consumer) {
+    Optional<Named> consumer,
+    String callerMark) {
   /**
    * A consumer that has a name.
    *
@@ -96,7 +99,8 @@ public record Consume(
         Optional.empty(),
         Order.USUAL,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        "");
   }
 
   /** Creates a command for a single call, without an owner and without a watcher. */
@@ -117,12 +121,24 @@ public record Consume(
         pollId,
         order,
         selector,
-        consumer);
+        consumer,
+        callerMark);
   }
 
   public Consume withPollId(Optional<String> id) {
     return new Consume(
-        max, visibility, autoAck, requestId, waits, watcher, owner, id, order, selector, consumer);
+        max,
+        visibility,
+        autoAck,
+        requestId,
+        waits,
+        watcher,
+        owner,
+        id,
+        order,
+        selector,
+        consumer,
+        callerMark);
   }
 
   public Consume selecting(Optional<Selector> wanted) {
@@ -137,12 +153,40 @@ public record Consume(
         pollId,
         order,
         wanted,
-        consumer);
+        consumer,
+        callerMark);
   }
 
   public Consume named(Optional<Named> named) {
     return new Consume(
-        max, visibility, autoAck, requestId, waits, watcher, owner, pollId, order, selector, named);
+        max,
+        visibility,
+        autoAck,
+        requestId,
+        waits,
+        watcher,
+        owner,
+        pollId,
+        order,
+        selector,
+        named,
+        callerMark);
+  }
+
+  public Consume withCallerMark(String mark) {
+    return new Consume(
+        max,
+        visibility,
+        autoAck,
+        requestId,
+        waits,
+        watcher,
+        owner,
+        pollId,
+        order,
+        selector,
+        consumer,
+        mark);
   }
 
   /** Returns whether there may be messages for this consumer that no other one could have. */
@@ -162,7 +206,8 @@ public record Consume(
         pollId,
         order,
         selector,
-        consumer);
+        consumer,
+        callerMark);
   }
 
   public Consume atMost(int messages) {
@@ -177,7 +222,8 @@ public record Consume(
         pollId,
         order,
         selector,
-        consumer);
+        consumer,
+        callerMark);
   }
 
   /**
@@ -196,6 +242,7 @@ public record Consume(
         pollId,
         wanted,
         selector,
-        consumer);
+        consumer,
+        callerMark);
   }
 }

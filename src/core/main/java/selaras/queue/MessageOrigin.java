@@ -1,7 +1,10 @@
 package selaras.queue;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.util.Collection;
 import java.util.Optional;
+import java.util.UUID;
 import selaras.access.Sha256;
 
 /**
@@ -29,6 +32,15 @@ public record MessageOrigin(Partition partition, String messageId) {
     String random = messageId.substring(messageId.lastIndexOf('-') + 1);
     int mark = random.indexOf(MARK);
     return mark < 0 ? random : random.substring(0, mark);
+  }
+
+  /**
+   * Returns the id that Amazon SQS has for a message. Many programs need a UUID there. It is
+   * computed from the random part of the id in the queue, which a message keeps when it moves to
+   * another queue.
+   */
+  public static String uuidOf(String messageId) {
+    return UUID.nameUUIDFromBytes(randomOf(messageId).getBytes(US_ASCII)).toString();
   }
 
   /** Returns whether a message has moved to its present queue from another one. */

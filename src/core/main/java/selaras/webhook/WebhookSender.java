@@ -16,6 +16,7 @@ import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
 import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.consumer.LongPolls;
+import selaras.queue.consumer.RecentConsumers.Identity;
 
 /**
  * Sends the messages of one queue to its webhook. It consumes them like any other consumer, and
@@ -78,7 +79,8 @@ final class WebhookSender implements AutoCloseable {
     try {
       int max = Math.min(free, shared.limits().inFlightMax());
       Consume command =
-          new Consume(max, Optional.of(shared.limits().lease()), false, Optional.empty());
+          new Consume(max, Optional.of(shared.limits().lease()), false, Optional.empty())
+              .withCallerMark(Identity.WEBHOOK_MARK);
       CompletableFuture<ConsumeOutcome> outcome =
           shared.longPolls().consume(webhook.queue(), command, WAIT, () -> !closed);
       remember(outcome);

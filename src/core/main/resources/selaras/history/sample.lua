@@ -1,5 +1,5 @@
--- Adds a sample to the history of a queue, as <ms> and then its numbers, with spaces between them. Without arguments, it
--- reads the history.
+-- Adds a sample to the history of a queue, as <ms> and then its numbers, with spaces between them. Without arguments,
+-- it reads the history.
 -- Uses    queue/clock
 -- Returns the time in ms, and the samples if it reads
 local SAMPLES = KEYS[1]

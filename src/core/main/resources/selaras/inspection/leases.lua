@@ -1,12 +1,15 @@
 -- Finds the leases of messages, whether they are in a batch or not, and changes nothing.
--- Uses    queue/held, queue/clock
+-- Uses    queue/held, queue/clock, queue/signs
 
--- Returns a list of all batches.
+-- Returns a table: sequence -> its batch, of all messages that are leased in one.
 local function all_batches()
   local stored, batches = redis.call('HGETALL', BATCHES), {}
   for i = 1, #stored, 2 do
     local lease_end, delivered, seqs = unpack_batch(stored[i + 1])
-    batches[#batches + 1] = {token = stored[i], lease_end = tonumber(lease_end), delivered = delivered, seqs = seqs}
+    local batch = {token = stored[i], lease_end = tonumber(lease_end), delivered = delivered}
+    for seq in string.gmatch(seqs, '%d+') do
+      batches[seq] = batch
+    end
   end
   return batches
 end
@@ -14,16 +17,17 @@ end
 -- Returns the deliveries of a message as read_meta does, or nil if it has had none. If the message is leased, also
 -- returns the end of its lease, which may have passed.
 local function deliveries_of(seq, batches)
+  local batch = batches[seq]
+  if batch then
+    return {deliveries = 1, token = batch.token, first = batch.delivered, last = batch.delivered}, batch.lease_end
+  end
   local meta = read_meta(seq)
-  if meta then
-    return meta, tonumber(redis.call('ZSCORE', LEASED, seq) or '')
-  end
-  for _, batch in ipairs(batches) do
-    if string.find(batch.seqs, ' ' .. seq .. ' ', 1, true) then
-      return {deliveries = 1, token = batch.token, first = batch.delivered, last = batch.delivered}, batch.lease_end
-    end
-  end
-  return nil
+  return meta, meta and tonumber(redis.call('ZSCORE', LEASED, seq) or '')
+end
+
+-- Returns the mark of the program (queue/signs.lua) or else of the caller (RecentConsumers in Java) in a token, or ''.
+local function holder_in(token)
+  return program_of(token) or string.match(token, '^s?%x*(w%x%x%x%x%x%x%x%x)') or ''
 end
 
 -- Returns whether a transaction has acknowledged the message, and has not ended (queue/hold.lua).

@@ -1,8 +1,8 @@
 -- Reads one part of the messages that are in a state, in no order. A message that keeps its state meanwhile is in at
 -- least one part.
--- Uses    inspection/leases, queue/signs
+-- Uses    inspection/leases
 -- Returns the cursor of the next part, or '0' after the last one; and a list with the sequence of each message and the
---         mark of the program that holds it, or ''
+--         mark of its holder, or ''
 local state = ARGV[1] -- 'in_flight', 'delayed' or 'waiting'
 local cursor = ARGV[2] -- '0' at first
 local AT_ONCE = 1000
@@ -10,19 +10,22 @@ local AT_ONCE = 1000
 local found = {}
 local function add(seq, token)
   found[#found + 1] = seq
-  found[#found + 1] = program_of(token) or ''
+  found[#found + 1] = holder_in(token)
 end
 
 if state == 'waiting' then
   local part = redis.call('HSCAN', NEXT, cursor, 'COUNT', AT_ONCE)
   for i = 2, #part[2], 2 do
-    add(string.match(part[2][i], '^%d+'), '')
+    local seq = string.match(part[2][i], '^%d+')
+    if not (exists(FOLLOWS) and redis.call('ZSCORE', LEASED, seq)) then
+      add(seq, '')
+    end
   end
   return {part[1], found}
 end
 
-for _, batch in ipairs(state == 'in_flight' and cursor == '0' and all_batches() or {}) do
-  for seq in string.gmatch(batch.lease_end >= now and batch.seqs or '', '%d+') do
+for seq, batch in pairs(state == 'in_flight' and cursor == '0' and all_batches() or {}) do
+  if batch.lease_end >= now then
     add(seq, batch.token)
   end
 end

@@ -4,7 +4,7 @@
 -- Returns for a list, for each consumer: its text, and the ms since it was noted
 local CONSUMERS = KEYS[1]
 local queue = ARGV[1]
-local remember_ms = ARGV[2] -- how long a consumer is remembered
+local remember_ms = ARGV[2] -- how long a consumer is remembered, or how far a list looks back
 local noted, most = ARGV[3], ARGV[4] -- a consumer and how many are remembered in all queues; missing for a list
 
 local ending, since, out = '\n' .. queue, now - remember_ms, {}

@@ -6,21 +6,31 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.SqsClientBuilder;
 
 /** Makes clients of the AWS SDK that look up neither credentials nor a region elsewhere. */
 final class SqsClients {
+  private static final AwsCredentialsProvider DUMMY =
+      StaticCredentialsProvider.create(AwsBasicCredentials.create("dummy", "dummy"));
+
   private SqsClients() {}
 
   static SqsClient at(int port) {
-    return with(
-        StaticCredentialsProvider.create(AwsBasicCredentials.create("dummy", "dummy")), port);
+    return with(DUMMY, port);
+  }
+
+  static SqsClient ofApplication(String id, int port) {
+    return builder(DUMMY, port).overrideConfiguration(it -> it.appId(id)).build();
   }
 
   static SqsClient with(AwsCredentialsProvider credentials, int port) {
+    return builder(credentials, port).build();
+  }
+
+  private static SqsClientBuilder builder(AwsCredentialsProvider credentials, int port) {
     return SqsClient.builder()
         .endpointOverride(URI.create("http://127.0.0.1:" + port))
         .region(Region.US_EAST_1)
-        .credentialsProvider(credentials)
-        .build();
+        .credentialsProvider(credentials);
   }
 }

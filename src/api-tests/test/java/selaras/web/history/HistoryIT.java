@@ -52,6 +52,6 @@ final class HistoryIT {
     awaitDepths(0);
     Eventually.holds("the event", BOUND, () -> !operatorsEvents().isEmpty());
     assertThat(operatorsEvents())
-        .containsExactly("somebody at 127.0.0.1: POST /queue/purge/" + queue);
+        .containsExactly("somebody at 127.0.0.1: POST /queue/purge/" + queue + " (1 removed)");
   }
 }

@@ -4,13 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import jakarta.json.JsonObject;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
 import selaras.testing.Answer;
 import selaras.testing.Api;
+import selaras.testing.Eventually;
+import selaras.testing.Following;
 import selaras.testing.SingleNode;
 
 /** An operator finds messages in every state, sees who holds them, and frees or deletes them. */
@@ -78,8 +85,7 @@ final class MessagesIT {
 
     assertThat(ids.stream().map(this::stateOf))
         .containsExactly("dead", "in_flight", "waiting", "ready", "delayed");
-    assertThat(List.of(ids("in_flight"), ids("waiting"), ids("delayed")))
-        .containsExactly(List.of(ids.get(1)), List.of(ids.get(2)), List.of(ids.get(4)));
+    ids.forEach(id -> assertThat(ids(stateOf(id))).containsExactly(id));
     assertThat(stateOf(ids.get(1) + "0")).isEmpty();
   }
 
@@ -107,6 +113,8 @@ final class MessagesIT {
 
   @Test
   void holders_areNamed_withWhatEachHolds_alsoInABatch() {
+    define("{}");
+    consume("&consumer=mail@a:2%23y/1"); // a newcomer would wait for a heartbeat of the other one
     IntStream.range(0, 4).forEach(i -> produce(""));
     String receipt = consume("&consumer=mail@a:1%23x/1").string("receipt");
     post("nack", "{'receipt':'" + receipt + "','delay_ms':0,'error':'no route'}").ok();
@@ -123,7 +131,7 @@ final class MessagesIT {
             tuple("mail@a:2", 1, ""),
             tuple("mail@a:2", 1, ""),
             tuple("mail@a:2", 1, ""));
-    assertThat(entries(api.get(1, "/queues/" + queue + "/consumers"), "consumers"))
+    assertThat(consumers())
         .extracting(it -> it.getString("name"), it -> it.getInt("in_flight"))
         .containsExactlyInAnyOrder(tuple("mail@a:1", 1), tuple("mail@a:2", 3));
     assertThat(api.get(1, path).text()).doesNotContain("receipt");
@@ -157,10 +165,10 @@ final class MessagesIT {
   @Test
   void message_thatAPreparedTransactionHolds_isNeitherFreedNorDeleted() {
     String id = produce("");
-    String acks = "{'acks':[{'queue':'%s','receipt':'%s'}]}";
+    String acks = "{'receipts':[{'queue':'%s','receipt':'%s'}]}";
     String transaction = "/transactions/" + queue;
     String body = acks.formatted(queue, consume("").string("receipt")).replace('\'', '"');
-    api.post(1, transaction + "/prepare", body).ok();
+    api.send("PUT", 1, transaction, "application/json", body).ok();
     try {
       assertThat(stateOf(id)).isEqualTo("in_transaction");
       assertThat(ids("in_flight")).containsExactly(id);
@@ -173,22 +181,134 @@ final class MessagesIT {
   }
 
   @Test
-  void pages_haveEachMessageOfAllPartitionsOnce() {
+  void readyMessage_namesWhatBlocksIt() {
+    define("{'key_in_flight_max':1,'key_rate':1,'key_rate_window_ms':600000}");
+    String first = produce(",'key':'a'");
+    produce(",'key':'a'");
+    consume("");
+    produce(",'key':'free'");
+    assertThat(obstacles()).containsExactly("key_in_flight_max", "");
+    delete(first, "r").ok();
+    assertThat(obstacles()).containsExactly("key_rate", "");
+    post("hold", "{'key':'a','hold_ms':600000}").ok();
+    assertThat(obstacles()).containsExactly("key_hold", "");
+    post("hold", "{'hold_ms':600000}").ok();
+    assertThat(obstacles()).containsExactly("hold", "hold");
+    post("pause", "{}").ok();
+    assertThat(obstacles()).containsExactly("pause", "pause");
+  }
+
+  private List<String> obstacles() {
+    return list("state=ready").stream().map(it -> it.getString("blocked_by", "")).toList();
+  }
+
+  @Test
+  void giveBackAndDelete_freeThePlaceOfALimitedKey() {
+    define("{'key_in_flight_max':1}");
+    String first = produce(",'key':'a'");
+    String second = produce(",'key':'a'");
+    consume("");
+
+    giveBack(first, "a").ok();
+    assertThat(consume("").string("message_id")).isEqualTo(first);
+    delete(first, "b").ok();
+    assertThat(consume("").string("message_id")).isEqualTo(second);
+  }
+
+  @Test
+  void messagesLeasedTogetherWithOneKey_keepTheirOrder() {
+    define("{'ordering':'key'}");
+    List<String> sent = produceMany(4, ",'key':'a'");
+    consume("&max=3&per_key=3");
+    assertThat(ids("waiting")).containsExactly(sent.get(3));
+
+    giveBack(sent.get(2), "a").ok();
+    delete(sent.get(1), "b").ok();
+    assertThat(ids("waiting")).isEqualTo(sent.subList(2, 4));
+    delete(sent.get(0), "c").ok();
+    assertThat(consume("").string("message_id")).isEqualTo(sent.get(2));
+  }
+
+  @Test
+  void holderWithoutAName_isKnownByItsAddress_alsoAfterHoursOfSilence() {
+    produce("");
+    consume("");
+    try (Jedis redis = new Jedis(SingleNode.redis().uri())) {
+      String noted = "poll 127.0.0.1 \n" + queue;
+      Eventually.holds("the note", () -> redis.zscore("selaras:q:consumers", noted) != null);
+      redis.zincrby("selaras:q:consumers", -Duration.ofHours(11).toMillis(), noted);
+    }
+    produce("");
+    try (Following stream = api.follow(1, "/queue/subscribe/" + queue, "")) {
+      stream.await(1);
+    }
+
+    assertThat(list(""))
+        .extracting(it -> it.getString("holder"))
+        .containsExactly("127.0.0.1 (poll)", "127.0.0.1 (subscribe)");
+    assertThat(consumers()).extracting(it -> it.getInt("in_flight")).containsExactly(1, 1);
+    delete(ids("in_flight").getFirst(), "r").ok();
+    assertThat(consumers()).hasSize(1);
+  }
+
+  private List<JsonObject> consumers() {
+    return entries(api.get(1, "/queues/" + queue + "/consumers"), "consumers");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ready", "delayed"})
+  void pages_haveEachMessageOfAllPartitionsOnce(String state) {
     define("{'partitions':3}");
+    String body =
+        "{'message':'%s','key':'%d','delay_ms':" + (state.equals("ready") ? 0 : 600_000) + "}";
     List<String> sent =
         IntStream.range(0, 25)
-            .mapToObj(i -> produce(",'delay_ms':600000,'key':'" + i + "'"))
+            .mapToObj(
+                i ->
+                    post("produce", body.formatted("x".repeat(i % 2 * 200_000), i))
+                        .ok()
+                        .string("message_id"))
             .toList();
 
+    assertThat(allPages(state, 4)).containsExactlyInAnyOrderElementsOf(sent);
+    assertThat(allPages(state, 100)).containsExactlyInAnyOrderElementsOf(sent);
+  }
+
+  @Test
+  void longLists_areWholeAndInOrder() {
+    define("{'ordering':'key'}");
+    List<String> leased = produceMany(1_300, "");
+    List<String> chained = produceMany(2_300, ",'key':'a'");
+    produceMany(100, "");
+    List<String> delayed = produceMany(1_300, ",'delay_ms':600000");
+    IntStream.range(0, 13).forEach(i -> consume("&max=100"));
+
+    assertThat(allPages("in_flight", 100)).isEqualTo(leased);
+    assertThat(allPages("waiting", 100)).isEqualTo(chained.subList(1, chained.size()));
+    assertThat(allPages("delayed", 100)).isEqualTo(delayed);
+    post("purge", "{}").ok();
+  }
+
+  private List<String> produceMany(int count, String members) {
+    List<String> ids = new ArrayList<>();
+    while (ids.size() < count) {
+      var batch = Collections.nCopies(Math.min(count, 100), "{'message':1" + members + "}");
+      entries(post("produce", "{'messages':" + batch + "}"), "results")
+          .forEach(it -> ids.add(it.getString("message_id")));
+    }
+    return ids;
+  }
+
+  private List<String> allPages(String state, int max) {
     List<String> listed = new ArrayList<>();
     String cursor = "";
-    do {
-      Answer page = api.get(1, path + "?state=delayed&max=4" + cursor);
+    for (int pages = 0; pages == 0 || !cursor.isEmpty(); pages++) {
+      assertThat(pages).isLessThan(30);
+      Answer page = api.get(1, path + "?state=" + state + "&max=" + max + cursor);
       entries(page, "messages").forEach(it -> listed.add(it.getString("message_id")));
       cursor = page.json().containsKey("cursor") ? "&cursor=" + page.string("cursor") : "";
-    } while (!cursor.isEmpty() && listed.size() <= sent.size());
-
-    assertThat(listed).containsExactlyInAnyOrderElementsOf(sent);
+    }
+    return listed;
   }
 
   @Test

@@ -46,9 +46,12 @@ final class MessageCommands {
       @Option(
               names = "--state",
               paramLabel = "STATE",
-              description = "in_flight (the default), delayed or waiting.")
+              description = "in_flight (the default), ready, delayed, waiting or dead.")
           String state,
-      @Option(names = "--id", paramLabel = "ID", description = "Shows this message, in any state.")
+      @Option(
+              names = "--id",
+              paramLabel = "ID",
+              description = "Shows this message, in any state. Also takes an id of JMS or SQS.")
           String id,
       @Option(
               names = "--count",
@@ -69,7 +72,12 @@ final class MessageCommands {
                       "state", state, "message_id", id, "max", max, "cursor", cursor));
       List<JsonObject> messages = JsonFields.objects(page, "messages");
       if (id != null && messages.isEmpty()) {
-        throw new CommandFailure(ExitStatus.NOT_FOUND, queue + " has no message " + id);
+        throw new CommandFailure(
+            ExitStatus.NOT_FOUND,
+            queue
+                + " has no message "
+                + id
+                + (page.has("partial") ? " among the first ones of each state" : ""));
       }
       table.write(messages);
       left -= messages.size();
@@ -77,10 +85,16 @@ final class MessageCommands {
     } while (left > 0 && !cursor.isEmpty());
   }
 
+  private static String state(JsonObject message) {
+    return message.has("blocked_by")
+        ? "blocked:" + JsonFields.text(message, "blocked_by")
+        : JsonFields.text(message, "state");
+  }
+
   private TextTable table() {
     return new TextTable(terminal)
         .column("ID", "message_id")
-        .column("STATE", "state")
+        .column("STATE", MessageCommands::state)
         .column("HOLDER", "holder")
         .column("AGE", "age_ms")
         .column("DELIVERED", "last_delivery_ago_ms")

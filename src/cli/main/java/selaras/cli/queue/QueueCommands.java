@@ -94,7 +94,8 @@ public final class QueueCommands {
     TextTable.writeMembers(terminal, cluster.get(path("stats", queue)));
   }
 
-  @Command(description = "Lists who has asked for messages in the last five minutes.")
+  @Command(
+      description = "Lists who holds messages, or has asked for some in the last five minutes.")
   void consumers(@Parameters(paramLabel = QUEUE) String queue) {
     new TextTable(terminal)
         .column("NAME", "name")

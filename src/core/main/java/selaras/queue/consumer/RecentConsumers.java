@@ -1,7 +1,12 @@
 package selaras.queue.consumer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
+import java.util.zip.CRC32;
 import selaras.queue.policy.ConsumerName;
 
 /**
@@ -15,12 +20,38 @@ public interface RecentConsumers {
    * @param principal empty if the caller has no token
    * @param protocol {@code poll}, {@code subscribe} or {@code sqs}
    * @param name the name of its program, or an empty text
-   * @param mark the mark with which the receipts of that program begin, or an empty text
+   * @param programMark the mark of that program if it has sent a {@link ConsumerName}, or an empty
+   *     text
    */
-  record Identity(String principal, String address, String protocol, String name, String mark) {
+  record Identity(
+      String principal, String address, String protocol, String name, String programMark) {
+    /** The mark in the receipts of the messages that a node posts to a webhook. */
+    public static final String WEBHOOK_MARK = "w00000000";
+
     /** Returns the same caller with the name of one of its consumers. */
     public Identity named(ConsumerName consumer) {
       return new Identity(principal, address, protocol, consumer.label(), consumer.programMark());
+    }
+
+    /**
+     * Returns the mark in its receipts, as {@code inspection/leases.lua} reads it. Only people rely
+     * on that of a caller, so a checksum is enough.
+     */
+    public String mark() {
+      if (!programMark.isEmpty()) {
+        return programMark;
+      }
+      CRC32 sum = new CRC32();
+      sum.update((protocol + " " + address + " " + name + " " + principal).getBytes(UTF_8));
+      return "w" + HexFormat.of().toHexDigits((int) sum.getValue());
+    }
+
+    /** Returns how a list of messages names it. */
+    public String label() {
+      String who = name.isEmpty() ? principal : name;
+      return programMark.isEmpty()
+          ? (who.isEmpty() ? "" : who + "@") + address + " (" + protocol + ")"
+          : name;
     }
   }
 
@@ -30,6 +61,10 @@ public interface RecentConsumers {
   /** Notes a consumer. Never blocks and never fails, and is cheap if it was noted just before. */
   void note(String queue, Identity consumer);
 
-  /** Returns the consumers of the last five minutes, the latest first. */
-  List<Sighting> of(String queue);
+  /**
+   * Returns the consumers of the last five minutes, the latest first.
+   *
+   * @param holders the marks of those that are wanted even if they have been silent for hours
+   */
+  List<Sighting> of(String queue, Set<String> holders);
 }

@@ -25,10 +25,12 @@ public final class Subscriber implements AutoCloseable {
    * The options of a subscription.
    *
    * @param owner the owner of the receipts
+   * @param callerMark see {@link Consume}
    * @param credit the maximum number of unacknowledged messages
    * @param visibility supplies the visibility timeout; called again before each wait
    */
-  public record Options(String queue, Owner owner, int credit, Supplier<Duration> visibility) {}
+  public record Options(
+      String queue, Owner owner, String callerMark, int credit, Supplier<Duration> visibility) {}
 
   private final LongPolls longPolls;
   private final String watcher;
@@ -77,7 +79,8 @@ public final class Subscriber implements AutoCloseable {
       throws InterruptedException {
     Consume command =
         new Consume(
-            max, Optional.of(lease), false, Optional.empty(), false, watcher, options.owner());
+                max, Optional.of(lease), false, Optional.empty(), false, watcher, options.owner())
+            .withCallerMark(options.callerMark());
     CompletableFuture<ConsumeOutcome> answer =
         longPolls.consume(options.queue(), command, atMost, isConnected);
     try {

@@ -14,6 +14,12 @@ import selaras.queue.Delivery;
  * call for waiting consumers. Deterministic; not thread-safe.
  */
 final class WaitingLine {
+  /**
+   * After so many polls in a row have got all they asked for, different callers share a poll too.
+   * Nobody then sees which of them holds a message, but none waits for a poll of its own.
+   */
+  private static final int BACKLOG_POLLS = 3;
+
   /*
    * One shared poll at a time is in flight. It is due when a consumer waits and the queue is not known to be empty.
    * It fetches messages for the first consumer in the line, or for all consumers at the front of the line that
@@ -29,6 +35,7 @@ final class WaitingLine {
   private long signals;
   private long emptyAtSignal = -1;
   private boolean polling;
+  private long filledInARow;
 
   /**
    * A shared poll of the queue.
@@ -95,24 +102,35 @@ final class WaitingLine {
     }
     polling = true;
     LongPoll head = line.iterator().next();
-    int max = head.sharesPolls() ? countSameCommand(head, batchMax) : head.command().max();
-    return Optional.of(new SharedPoll(signals, head.command(), max));
+    SharedPoll poll = pollFor(head.command(), head.sharesPolls(), batchMax);
+    if (head.sharesPolls() && filledInARow >= BACKLOG_POLLS) {
+      SharedPoll unmarked = pollFor(head.command().withCallerMark(""), true, batchMax);
+      return Optional.of(unmarked.max() > poll.max() ? unmarked : poll);
+    }
+    return Optional.of(poll);
   }
 
-  private int countSameCommand(LongPoll head, int batchMax) {
+  private SharedPoll pollFor(Consume terms, boolean isShared, int batchMax) {
     int count = 0;
     for (LongPoll waiter : line) {
-      if (count == batchMax || !waiter.command().equals(head.command())) {
+      if (!isShared || count == batchMax || !serves(terms, waiter)) {
         break;
       }
       count++;
     }
-    return count;
+    return new SharedPoll(signals, terms, isShared ? count : terms.max());
+  }
+
+  /** A command without the mark of a caller serves all callers. */
+  private static boolean serves(Consume terms, LongPoll waiter) {
+    Consume wanted = waiter.command();
+    return wanted.equals(terms) || wanted.withCallerMark("").equals(terms);
   }
 
   /** Ends a shared poll, and removes from the line the consumers that get messages. */
   Found end(SharedPoll poll, List<Delivery> found) {
     polling = false;
+    filledInARow = found.size() < poll.max() ? 0 : filledInARow + 1;
     if (found.isEmpty()) {
       foundNothing(poll.signals());
       return new Found(List.of(), List.of());
@@ -132,7 +150,7 @@ final class WaitingLine {
     int next = 0;
     while (next < found.size() && heads.hasNext()) {
       LongPoll head = heads.next();
-      if (!head.command().equals(terms)) {
+      if (!serves(terms, head)) {
         break;
       }
       heads.remove();
@@ -155,8 +173,7 @@ final class WaitingLine {
   /** Ends a shared poll whose request was refused, and removes the consumers that sent it. */
   List<LongPoll> refuse(SharedPoll poll) {
     polling = false;
-    List<LongPoll> senders =
-        line.stream().filter(waiter -> waiter.command().equals(poll.terms())).toList();
+    List<LongPoll> senders = line.stream().filter(waiter -> serves(poll.terms(), waiter)).toList();
     senders.forEach(line::remove);
     return senders;
   }

@@ -2,6 +2,7 @@ package selaras.queue.inspection;
 
 import java.time.Duration;
 import java.util.Optional;
+import selaras.queue.MessageId;
 import selaras.queue.PeekedMessage;
 
 /**
@@ -10,8 +11,8 @@ import selaras.queue.PeekedMessage;
  * @param error the latest error that a consumer has reported, or an empty text
  * @param sinceDelivery the time since its latest delivery
  * @param timeLeft the time until its lease or delay ends
- * @param holderMark the mark of the program that holds it, or an empty text if none does or that
- *     has no name
+ * @param holderMark the mark of the consumer that holds it, or an empty text
+ * @param blockedBy the word for what keeps a ready message from the consumers, or an empty text
  */
 public record InspectedMessage(
     PeekedMessage content,
@@ -19,4 +20,9 @@ public record InspectedMessage(
     String error,
     Optional<Duration> sinceDelivery,
     Optional<Duration> timeLeft,
-    String holderMark) {}
+    String holderMark,
+    String blockedBy) {
+  public MessageId id() {
+    return MessageId.parse(content.message().id()).orElseThrow();
+  }
+}

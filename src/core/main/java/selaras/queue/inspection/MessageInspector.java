@@ -23,18 +23,22 @@ public interface MessageInspector {
    * @param messages may be few or none even if a page follows
    * @param next the place after which the next page begins; empty if this is the last one
    */
-  record Page(List<InspectedMessage> messages, Optional<MessageId> next) {}
+  record Page(List<InspectedMessage> messages, Optional<String> next) {}
 
   /**
-   * Lists messages by partition, and there the oldest first.
+   * Lists messages, the oldest first. Ready ones and dead letters come partition by partition, the
+   * ready ones in the order of their delivery.
    *
-   * @param state in flight, delayed or waiting
+   * @param cursor the {@link Page#next} of the page before
    */
-  Page list(String queue, MessageState state, Optional<MessageId> after, int max);
+  Page list(String queue, MessageState state, Optional<String> cursor, int max);
+
+  /** Returns whether a text can be a cursor of the list of a state. */
+  boolean isCursor(MessageState state, String text);
 
   Optional<InspectedMessage> find(String queue, MessageId id);
 
-  /** Returns how many messages are in flight, by the mark of the program that holds them. */
+  /** Returns how many messages are in flight, by the mark of the consumer that holds them. */
   Map<String, Long> countByHolder(String queue);
 
   /** Makes a message ready that is in flight or delayed. A delivery that it ends does not count. */

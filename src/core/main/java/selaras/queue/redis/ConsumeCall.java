@@ -194,7 +194,7 @@ final class ConsumeCall {
     common.add(definition.policy().pace().text());
     String drawn = command.pollId().map(WithdrawCall::tokenOf).orElseGet(RequestId::random);
     String mark = command.consumer().map(it -> it.name().mark()).orElse(command.watcher());
-    String token = command.owner().mark(mark + drawn);
+    String token = command.owner().mark(mark + command.callerMark() + drawn);
     return ask(
         partition,
         key ->

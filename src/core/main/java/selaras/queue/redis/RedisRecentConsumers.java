@@ -5,6 +5,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +23,11 @@ public final class RedisRecentConsumers implements RecentConsumers {
   private static final LuaScript SCRIPT =
       LuaScript.load("queue/consumers").alsoWhenFull().expendable();
   private static final List<String> KEY = List.of("selaras:q:consumers");
-  private static final Duration REMEMBER_FOR = Duration.ofMinutes(5);
+  private static final Duration RECENT = Duration.ofMinutes(5);
+
+  /** Longer than any lease, since a consumer that hangs makes no calls. */
+  private static final Duration REMEMBER_FOR = Duration.ofDays(1);
+
   private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final int MAX_CONSUMERS = 10_000;
 
@@ -57,10 +62,21 @@ public final class RedisRecentConsumers implements RecentConsumers {
   }
 
   @Override
-  public List<Sighting> of(String queue) {
+  public List<Sighting> of(String queue, Set<String> holders) {
+    List<Sighting> recent = seenWithin(queue, RECENT);
+    Set<String> silent = new HashSet<>(holders);
+    silent.removeAll(Set.of("", Identity.WEBHOOK_MARK));
+    recent.forEach(it -> silent.remove(it.consumer().mark()));
+    return silent.isEmpty()
+        ? recent
+        : seenWithin(queue, REMEMBER_FOR).stream()
+            .filter(it -> it.ago().compareTo(RECENT) <= 0 || silent.contains(it.consumer().mark()))
+            .toList();
+  }
+
+  private List<Sighting> seenWithin(String queue, Duration time) {
     List<?> fields =
-        (List<?>)
-            store.scripts().runAndWait(SCRIPT, KEY, List.of(queue, "" + REMEMBER_FOR.toMillis()));
+        (List<?>) store.scripts().runAndWait(SCRIPT, KEY, List.of(queue, "" + time.toMillis()));
     List<Sighting> all = new ArrayList<>();
     for (int i = 0; i < fields.size(); i += 2) {
       Duration ago = Duration.ofMillis(Long.parseLong((String) fields.get(i + 1)));
@@ -72,9 +88,10 @@ public final class RedisRecentConsumers implements RecentConsumers {
   /** Only a consumer with a name has commas in its first word, and only after an upgrade. */
   private static String text(Identity consumer) {
     String name = URLEncoder.encode(consumer.name(), StandardCharsets.UTF_8);
+    String mark = consumer.programMark();
     return String.join(
         " ",
-        consumer.protocol() + (consumer.mark().isEmpty() ? "" : "," + consumer.mark() + "," + name),
+        consumer.protocol() + (mark.isEmpty() && name.isEmpty() ? "" : "," + mark + "," + name),
         consumer.address(),
         consumer.principal().replace('\n', ' '));
   }

@@ -64,6 +64,21 @@ class WaitingLineTest {
   }
 
   @Test
+  void begin_differentCallers_keepTheirMarksUntilThereIsABacklog() {
+    WaitingLine line = new WaitingLine();
+    for (String mark : "a b a b a b".split(" ")) {
+      line.join(new LongPoll(waiter(1).command().withCallerMark(mark), () -> true));
+    }
+    List<String> served = new ArrayList<>();
+    for (int polls = 0; polls < 4; polls++) {
+      WaitingLine.SharedPoll poll = line.begin(BATCH).orElseThrow();
+      served.add(
+          poll.command().callerMark() + line.end(poll, deliveries(poll.max())).handed().size());
+    }
+    assertThat(served).containsExactly("a1", "b1", "a1", "3");
+  }
+
+  @Test
   void begin_severalWithTheSameTerms_shareOnePoll() {
     WaitingLine line = new WaitingLine();
     for (int max : new int[] {1, 1, 3, 1}) {

@@ -85,7 +85,7 @@ final class WaitingNode implements AutoCloseable {
     return new Subscriber(
         longPolls,
         settlements,
-        new Subscriber.Options(queue, Owner.NOBODY, credit, () -> lease),
+        new Subscriber.Options(queue, Owner.NOBODY, "", credit, () -> lease),
         RedisQueues.LIMITS.batchMax(),
         () -> true);
   }

@@ -35,6 +35,9 @@ public final class Call {
   /** Who makes a change that only an operator may make; null for all other calls. */
   String operator;
 
+  /** What the event of that change has after the path. */
+  String change = "";
+
   /** Whether the caller has asked to wait. */
   volatile boolean waits;
 
@@ -118,6 +121,11 @@ public final class Call {
 
   public Owner owner() {
     return caller().owner();
+  }
+
+  /** Says in the events of the cluster what an operator has changed, where the path does not. */
+  public void noteChange(String detail) {
+    change = " (" + detail + ")";
   }
 
   /**

@@ -28,11 +28,6 @@ public class ConsumersResource {
   @Inject private RecentConsumers consumers;
   @Inject private MessageInspector inspector;
 
-  /** Returns the caller of a request for messages. */
-  public static Identity identity(Call call, String protocol) {
-    return new Identity(call.principal(), call.request().getRemoteAddr(), protocol, "", "");
-  }
-
   @GET
   @RequiresRole(Role.READER)
   public JsonAnswer list(@Context Call call) {
@@ -40,7 +35,7 @@ public class ConsumersResource {
     Map<String, Long> held = inspector.countByHolder(queue);
     // the workers and the sessions of a process have one name, but marks of their own
     Map<List<String>, List<Sighting>> processes =
-        consumers.of(queue).stream()
+        consumers.of(queue, held.keySet()).stream()
             .collect(
                 Collectors.groupingBy(
                     it -> process(it.consumer()), LinkedHashMap::new, Collectors.toList()));
@@ -56,13 +51,14 @@ public class ConsumersResource {
     Identity consumer = ofProcess.getFirst().consumer();
     long inFlight =
         ofProcess.stream().mapToLong(it -> held.getOrDefault(it.consumer().mark(), 0L)).sum();
-    boolean isNamed = !consumer.mark().isEmpty();
+    // messages without a mark can be those of any caller without a name
+    boolean isKnown = inFlight > 0 || !consumer.programMark().isEmpty() || !held.containsKey("");
     return new JsonAnswer()
-        .with("name", isNamed ? consumer.name() : null)
+        .with("name", consumer.name().isEmpty() ? null : consumer.name())
         .with("principal", consumer.principal().isEmpty() ? null : consumer.principal())
         .with("address", consumer.address())
         .with("protocol", consumer.protocol())
-        .with("in_flight", isNamed ? inFlight : null)
+        .with("in_flight", isKnown ? inFlight : null)
         .with("seen_ago_ms", ofProcess.getFirst().ago().toMillis());
   }
 }

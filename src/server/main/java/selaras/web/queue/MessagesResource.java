@@ -15,15 +15,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import selaras.access.Role;
 import selaras.queue.MessageId;
 import selaras.queue.consumer.RecentConsumers;
+import selaras.queue.consumer.RecentConsumers.Identity;
 import selaras.queue.inspection.InspectedMessage;
 import selaras.queue.inspection.MessageInspector;
 import selaras.queue.inspection.MessageInspector.Outcome;
 import selaras.queue.inspection.MessageInspector.Page;
+import selaras.queue.inspection.MessageSearch;
 import selaras.queue.inspection.MessageState;
+import selaras.store.UpgradeGate;
+import selaras.store.UpgradeLevel;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
@@ -43,6 +49,7 @@ public class MessagesResource {
   @Inject private RecentConsumers consumers;
   @Inject private LargeResponses largeResponses;
   @Inject private QueueRequests requests;
+  @Inject private UpgradeGate upgrade;
 
   /** Lists the messages in a {@code state}, or the one with a {@code message_id}. */
   @GET
@@ -52,28 +59,33 @@ public class MessagesResource {
     String queue = call.name();
     Query query = call.query();
     if (query.optionalName("message_id").isPresent()) {
-      MessageId id = onlyId(query);
-      return largeResponses.ofList(
-          () ->
-              answer(
-                  queue, new Page(inspector.find(queue, id).stream().toList(), Optional.empty())));
+      String id = onlyId(query);
+      return largeResponses.ofList(() -> find(queue, id));
     }
-    MessageState state = MessageState.of(query.choice("state", "in_flight", "delayed", "waiting"));
+    MessageState state =
+        MessageState.of(query.choice("state", "in_flight", "ready", "delayed", "waiting", "dead"));
     int max = requests.entries(query);
-    Optional<MessageId> after =
-        query
-            .optionalText("cursor", text -> MessageId.parse(text).isPresent())
-            .flatMap(MessageId::parse);
-    return largeResponses.ofList(() -> answer(queue, inspector.list(queue, state, after, max)));
+    Optional<String> cursor = query.optionalText("cursor", text -> inspector.isCursor(state, text));
+    return largeResponses.ofList(() -> answer(queue, inspector.list(queue, state, cursor, max)));
   }
 
-  private static MessageId onlyId(Query query) {
+  private JsonAnswer find(String queue, String id) {
+    MessageSearch search = MessageSearch.run(inspector, queue, id);
+    return answer(queue, new Page(search.found().stream().toList(), Optional.empty()))
+        .withFlag("partial", search.isPartial());
+  }
+
+  private static String onlyId(Query query) {
     for (String other : List.of("state", "cursor")) {
       if (query.optionalName(other).isPresent()) {
         throw Problem.badMember(other, "does not go with message_id");
       }
     }
-    return id(query);
+    String id = query.name("message_id");
+    if (!MessageSearch.isId(id)) {
+      throw Problem.badMember("message_id", "is no id of a message, nor one of JMS or SQS");
+    }
+    return id;
   }
 
   private static MessageId id(Members request) {
@@ -82,20 +94,27 @@ public class MessagesResource {
   }
 
   private JsonAnswer answer(String queue, Page page) {
-    Map<String, String> names = new HashMap<>();
-    if (page.messages().stream().anyMatch(it -> !it.holderMark().isEmpty())) {
-      consumers.of(queue).forEach(it -> names.put(it.consumer().mark(), it.consumer().name()));
-      names.remove("");
+    Map<String, String> names = new HashMap<>(Map.of(Identity.WEBHOOK_MARK, "the webhook"));
+    Set<String> marks =
+        page.messages().stream()
+            .map(InspectedMessage::holderMark)
+            .filter(mark -> !mark.isEmpty())
+            .collect(Collectors.toSet());
+    if (!marks.isEmpty()) {
+      consumers
+          .of(queue, marks)
+          .forEach(it -> names.put(it.consumer().mark(), it.consumer().label()));
     }
     return QueueAnswers.success(queue)
         .with("messages", page.messages().stream().map(it -> describe(it, names)).toList())
-        .with("cursor", page.next().map(MessageId::toString).orElse(null));
+        .with("cursor", page.next().orElse(null));
   }
 
   private static JsonAnswer describe(InspectedMessage message, Map<String, String> names) {
     return QueueAdminAnswers.peeked(message.content())
         .with("state", message.state().word())
         .with("holder", names.get(message.holderMark()))
+        .with("blocked_by", message.blockedBy().isEmpty() ? null : message.blockedBy())
         .with("error", message.error().isEmpty() ? null : message.error())
         .with("last_delivery_ago_ms", message.sinceDelivery().map(Duration::toMillis).orElse(null))
         .with("time_left_ms", message.timeLeft().map(Duration::toMillis).orElse(null));
@@ -108,7 +127,9 @@ public class MessagesResource {
   @Reads(body = "message_id request_id")
   public JsonAnswer giveBack(Body body) {
     String queue = body.call().name();
-    Outcome outcome = inspector.giveBack(queue, id(body), body.requestId());
+    MessageId id = id(body);
+    body.call().noteChange("message " + id);
+    Outcome outcome = inspector.giveBack(queue, id, body.requestId());
     return changed(queue, outcome, "only a message that is in flight or delayed can be given back");
   }
 
@@ -117,7 +138,10 @@ public class MessagesResource {
   @Reads(query = "message_id request_id")
   public JsonAnswer delete(@Context Call call) {
     String queue = call.name();
-    Outcome outcome = inspector.delete(queue, id(call.query()), call.query().requestId());
+    MessageId id = id(call.query());
+    upgrade.require(UpgradeLevel.RELEASE_0_5, "deletions of single messages");
+    call.noteChange("message " + id);
+    Outcome outcome = inspector.delete(queue, id, call.query().requestId());
     return changed(queue, outcome, "the message has just changed its state; call again");
   }
 

@@ -198,6 +198,7 @@ public class QueueAdminResource {
     String what = whatToPurge(body);
     long purged =
         admin.purge(queue, !what.equals("dead"), !what.equals("messages"), body.requestId());
+    body.call().noteChange(purged + " removed");
     return QueueAnswers.success(queue).with("purged", purged);
   }
 
@@ -209,6 +210,7 @@ public class QueueAdminResource {
   public JsonAnswer deleteDeadLetter(@Context Call call) {
     String queue = call.name();
     String id = QueueRequests.messageId("message_id", call.query().name("message_id"));
+    call.noteChange("message " + id);
     if (!admin.deleteDeadLetter(queue, id, call.query().requestId())) {
       throw Problem.notFound("no dead letter of this message id");
     }

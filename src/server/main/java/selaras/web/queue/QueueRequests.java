@@ -248,12 +248,14 @@ class QueueRequests {
    * @param byDefault the lease time of messages if the subscriber does not set one; see {@link
    *     Subscriber.Options}
    */
-  Subscriber.Options options(String queue, Query query, Supplier<Duration> byDefault) {
+  Subscriber.Options options(
+      String queue, Query query, String callerMark, Supplier<Duration> byDefault) {
     int credit = Math.min(DEFAULT_CREDIT, consumers.creditMax());
     Optional<Duration> visibility = visibility(query);
     return new Subscriber.Options(
         queue,
         query.call().owner(),
+        callerMark,
         query.count("credit", credit, consumers.creditMax()),
         () -> visibility.orElseGet(byDefault));
   }

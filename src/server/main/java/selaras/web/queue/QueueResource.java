@@ -29,12 +29,9 @@ import selaras.queue.LeaseOutcome;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.WorkQueue;
 import selaras.queue.consumer.LongPolls;
-import selaras.queue.consumer.RecentConsumers;
 import selaras.queue.policy.ConsumerName;
 import selaras.queue.policy.ConsumerSigns;
 import selaras.queue.policy.StandbyException;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.FastPath;
@@ -57,9 +54,8 @@ public class QueueResource {
   @Inject private LargeResponses largeResponses;
   @Inject private QueueRequests requests;
   @Inject private Sending sending;
-  @Inject private RecentConsumers consumers;
+  @Inject private ConsumerNotes consumers;
   @Inject private ConsumerSigns signs;
-  @Inject private UpgradeGate upgrade;
 
   /** Stores one {@code message}, or several {@code messages}. */
   @POST
@@ -99,11 +95,10 @@ public class QueueResource {
     return deliver(body.call(), requests.consume(body));
   }
 
-  private CompletionStage<JsonAnswer> deliver(Call call, Consume command) {
+  private CompletionStage<JsonAnswer> deliver(Call call, Consume asked) {
     String queue = call.unlessForeign(call.name());
     Duration wait = requests.wait(call.query());
-    RecentConsumers.Identity caller = ConsumersResource.identity(call, "poll");
-    consumers.note(queue, command.consumer().map(it -> caller.named(it.name())).orElse(caller));
+    Consume command = consumers.noted(queue, consumers.caller(call, "poll", ""), asked);
     CompletableFuture<List<Delivery>> deliveries =
         wait.isZero()
             ? queues.consume(queue, command)
@@ -136,9 +131,7 @@ public class QueueResource {
   public CompletionStage<JsonAnswer> heartbeat(Body body) {
     String queue = body.call().name();
     ConsumerName consumer = QueueRequests.consumer(body);
-    if (upgrade.wasOpen(UpgradeLevel.RELEASE_0_5)) { // one that hangs asks for no messages
-      consumers.note(queue, ConsumersResource.identity(body.call(), "poll").named(consumer));
-    }
+    consumers.noteHeartbeat(body.call(), consumer);
     return signs
         .heartbeat(queue, consumer, body.flag("closed"))
         .thenApply(done -> QueueAnswers.success(queue));

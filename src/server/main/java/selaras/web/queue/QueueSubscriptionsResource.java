@@ -55,6 +55,7 @@ public class QueueSubscriptionsResource {
   @Inject private ConsumerLimits consumers;
   @Inject private QueueRequests requests;
   @Inject private RecentConsumers recent;
+  @Inject private ConsumerNotes notes;
 
   @GET
   @Path("/subscribe/{queue}")
@@ -63,12 +64,13 @@ public class QueueSubscriptionsResource {
   @SuppressWarnings("ReturnValueIgnored") // only the call matters
   public void subscribe(@Context Call call, @Suspended AsyncResponse answer) throws IOException {
     String queue = call.unlessForeign(call.name());
+    var consumer = notes.caller(call, "subscribe", "");
     Subscriber.Options options =
-        requests.options(queue, call.query(), () -> definition(queue).visibility());
+        requests.options(
+            queue, call.query(), notes.markOf(consumer), () -> definition(queue).visibility());
     // without Redis, the request is answered with a 503 instead of a stream without messages
     definition(queue);
     BooleanSupplier isConnected = call.connection()::isConnected;
-    var consumer = ConsumersResource.identity(call, "subscribe");
     Streams.EventSender sender =
         stream ->
             serve(

@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
+import selaras.queue.MessageOrigin;
 import selaras.web.http.JsonAnswer;
 import selaras.web.sqs.SqsMessage;
 
@@ -29,7 +30,7 @@ record Envelope(String id, Instant published, Optional<String> subject, SqsMessa
     JsonAnswer json =
         new JsonAnswer()
             .with("Type", "Notification")
-            .with("MessageId", SqsMessage.uuidOf(id))
+            .with("MessageId", MessageOrigin.uuidOf(id))
             .with("SequenceNumber", isFifo ? sequenceOf(id) : null)
             .with("TopicArn", subscription.topic().toString())
             .with("Subject", subject.orElse(null))

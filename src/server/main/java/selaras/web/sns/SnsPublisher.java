@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import selaras.queue.MessageOrigin;
 import selaras.queue.NewMessage;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
@@ -16,7 +17,6 @@ import selaras.store.UpgradeLevel;
 import selaras.topic.Topics;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
-import selaras.web.sqs.SqsMessage;
 
 /** The actions that publish messages. Thread-safe; they block while they read the topic. */
 @Singleton
@@ -150,7 +150,7 @@ public class SnsPublisher {
           default -> throw SnsException.throttled("The topic accepts no message now.");
         };
     return new JsonAnswer()
-        .with("MessageId", SqsMessage.uuidOf(id))
+        .with("MessageId", MessageOrigin.uuidOf(id))
         .with("SequenceNumber", topic.isFifo() ? Envelope.sequenceOf(id) : null);
   }
 }

@@ -48,7 +48,7 @@ final class SqsDeliveries {
     }
     JsonAnswer json =
         new JsonAnswer()
-            .with("MessageId", SqsMessage.uuidOf(delivery.message().id()))
+            .with("MessageId", MessageOrigin.uuidOf(delivery.message().id()))
             .with("ReceiptHandle", delivery.receipt().toString())
             .with("MD5OfBody", Checksums.md5(message.body()))
             .with("Body", message.body())

@@ -1,15 +1,11 @@
 package selaras.web.sqs;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import java.util.Map;
-import java.util.UUID;
 import selaras.queue.Message;
 import selaras.queue.MessageId;
-import selaras.queue.MessageOrigin;
 import selaras.queue.property.MessageProperty;
 import selaras.web.aws.XmlResponse;
 
@@ -143,15 +139,6 @@ public record SqsMessage(
 
   private static JsonObject object(JsonObject members, String name) {
     return members.has(name) ? members.getAsJsonObject(name) : new JsonObject();
-  }
-
-  /**
-   * Returns the id that Amazon SQS has for a message. Many programs need a UUID there. It is
-   * computed from the random part of the id in the queue, which a message keeps when it moves to
-   * another queue.
-   */
-  public static String uuidOf(String messageId) {
-    return UUID.nameUUIDFromBytes(MessageOrigin.randomOf(messageId).getBytes(US_ASCII)).toString();
   }
 
   /** Returns the number that grows with each message of a FIFO queue. */

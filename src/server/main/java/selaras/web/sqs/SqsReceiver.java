@@ -6,9 +6,12 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.QueueCatalog;
@@ -22,13 +25,14 @@ import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.LargeResponses;
 import selaras.web.http.Problem;
-import selaras.web.queue.ConsumersResource;
+import selaras.web.queue.ConsumerNotes;
 
 /** The action that receives messages. Thread-safe. */
 @Singleton
 public class SqsReceiver {
   private static final int MOST_MESSAGES = 10;
   private static final int MOST_WAIT_SECONDS = 20;
+  private static final Pattern APPLICATION = Pattern.compile(" app/([!-~]{1,50})");
 
   /**
    * The receives after which a message of a standard queue goes to the back. A group of a FIFO
@@ -42,11 +46,11 @@ public class SqsReceiver {
   @Inject private LargeResponses largeResponses;
   @Inject private SqsMoves moves;
   @Inject private QueueLimits limits;
-  @Inject private RecentConsumers consumers;
+  @Inject private ConsumerNotes consumers;
   @Inject private UpgradeGate upgrade;
 
   CompletableFuture<JsonAnswer> receive(SqsRequest request) {
-    var consumer = ConsumersResource.identity(request.call(), "sqs");
+    var consumer = consumers.caller(request.call(), "sqs", application(request.call()));
     return SqsQueue.find(catalog, request.queue())
         .thenCompose(queue -> receive(queue, request, consumer));
   }
@@ -54,14 +58,14 @@ public class SqsReceiver {
   private CompletableFuture<JsonAnswer> receive(
       SqsQueue queue, SqsRequest request, RecentConsumers.Identity consumer) {
     request.call().unlessForeign(queue.name());
-    Consume command = command(queue, request);
+    Consume asked = command(queue, request);
     Duration wait =
         Duration.ofSeconds(
             request
                 .number(
                     "WaitTimeSeconds", 0, MOST_WAIT_SECONDS, "Must be >= 0 and <= 20, if provided.")
                 .orElseGet(() -> queue.seconds("ReceiveMessageWaitTimeSeconds")));
-    consumers.note(queue.name(), consumer);
+    Consume command = consumers.noted(queue.name(), consumer, asked);
     SqsDeliveries format = new SqsDeliveries(queue, request, () -> moves.sourcesOf(queue.name()));
     CompletableFuture<List<Delivery>> deliveries =
         wait.isZero()
@@ -70,6 +74,14 @@ public class SqsReceiver {
     return largeResponses
         .ofMessages(deliveries, Delivery::chars)
         .thenApply(all -> result(all, format));
+  }
+
+  /**
+   * Returns the application id that the SDKs of AWS send if they are given one, or an empty text.
+   */
+  private static String application(Call call) {
+    Matcher id = APPLICATION.matcher(Objects.toString(call.request().getHeader("User-Agent"), ""));
+    return id.find() ? id.group(1) : "";
   }
 
   private Consume command(SqsQueue queue, SqsRequest request) {

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import selaras.access.Sha256;
+import selaras.queue.MessageOrigin;
 import selaras.queue.NewMessage;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
@@ -222,7 +223,7 @@ public class SqsSender {
   private static JsonAnswer sent(SqsQueue queue, Letter letter, String messageId) {
     SqsMessage content = letter.content();
     return new JsonAnswer()
-        .with("MessageId", SqsMessage.uuidOf(messageId))
+        .with("MessageId", MessageOrigin.uuidOf(messageId))
         .with("MD5OfMessageBody", Checksums.md5(content.body()))
         .with("MD5OfMessageAttributes", sum(content.attributes()))
         .with("MD5OfMessageSystemAttributes", sum(content.systemAttributes()))

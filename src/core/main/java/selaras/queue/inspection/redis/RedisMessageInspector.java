@@ -1,18 +1,14 @@
 package selaras.queue.inspection.redis;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.function.BiConsumer;
-import selaras.queue.Delivery;
 import selaras.queue.MessageId;
 import selaras.queue.Partition;
-import selaras.queue.PeekedMessage;
+import selaras.queue.PeekedPage;
+import selaras.queue.PeekedPage.Cursor;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueCatalog;
 import selaras.queue.inspection.InspectedMessage;
@@ -25,12 +21,7 @@ import selaras.store.redis.LuaScript;
 
 /** Inspects the queues on Redis. Each script works on one partition. Thread-safe. */
 public final class RedisMessageInspector implements MessageInspector {
-  private static final LuaScript SCAN =
-      LuaScript.load("inspection/scan").alsoWhenFull().expendable();
-  private static final LuaScript DESCRIBE =
-      LuaScript.load("inspection/describe").alsoWhenFull().expendable();
   private static final LuaScript INTERVENE = LuaScript.load("inspection/intervene").alsoWhenFull();
-  private static final String FIRST_AND_LAST_CURSOR = "0";
 
   private final QueueCatalog catalog;
   private final PartitionCalls calls;
@@ -54,94 +45,81 @@ public final class RedisMessageInspector implements MessageInspector {
     this.pageBytes = pageBytes;
   }
 
-  /** A page has messages of only one partition, so that it needs only one scan that finds any. */
   @Override
-  public Page list(String queue, MessageState state, Optional<MessageId> after, int max) {
-    List<Partition> partitions = partitionsOf(queue);
-    long passed = after.map(id -> Long.parseLong(id.sequence())).orElse(0L);
-    for (int at = after.map(MessageId::partition).orElse(0); at < partitions.size(); at++) {
-      List<Long> next = List.copyOf(oldest(partitions.get(at), state, passed, max));
-      if (!next.isEmpty()) {
-        List<InspectedMessage> read = describe(partitions.get(at), next);
-        String last = read.isEmpty() ? next.getLast().toString() : idOf(read.getLast()).sequence();
-        boolean isWhole = next.size() < max && last.equals(next.getLast().toString());
-        return new Page(
-            read.stream().filter(message -> message.state().countsAs(state)).toList(),
-            isWhole && at == partitions.size() - 1
-                ? Optional.empty()
-                : Optional.of(new MessageId(at, last, "0")));
+  public Page list(String queue, MessageState state, Optional<String> cursor, int max) {
+    Page page =
+        switch (state) {
+          case READY -> ready(queue, cursor, max);
+          case DEAD -> dead(queue, cursor, max);
+          default -> new OldestFirst(state, max, pageBytes).page(readersOf(queue), cursor);
+        };
+    return new Page(
+        page.messages().stream().filter(it -> it.state().countsAs(state)).toList(), page.next());
+  }
+
+  @Override
+  public boolean isCursor(MessageState state, String text) {
+    return switch (state) {
+      case READY -> Cursor.parse(text).isPresent();
+      case DEAD -> MessageId.parse(text).isPresent();
+      default -> OldestFirst.isCursor(text);
+    };
+  }
+
+  private Page ready(String queue, Optional<String> cursor, int max) {
+    PeekedPage page =
+        admin.peek(
+            queue, max, Optional.empty(), cursor.flatMap(Cursor::parse).orElse(Cursor.START));
+    return new Page(
+        describe(queue, page.messages().stream().map(it -> it.message().id()).toList()),
+        page.next().map(Cursor::toString));
+  }
+
+  private Page dead(String queue, Optional<String> cursor, int max) {
+    List<String> ids =
+        admin.deadLetters(queue, cursor.orElse(""), max).stream()
+            .map(it -> it.message().id())
+            .toList();
+    boolean isLast = ids.isEmpty() || admin.deadLetters(queue, ids.getLast(), 1).isEmpty();
+    return new Page(describe(queue, ids), isLast ? Optional.empty() : Optional.of(ids.getLast()));
+  }
+
+  /** Describes messages whose size the caller has limited. */
+  private List<InspectedMessage> describe(String queue, List<String> ids) {
+    List<MessageId> parsed = ids.stream().map(id -> MessageId.parse(id).orElseThrow()).toList();
+    List<InspectedMessage> all = new ArrayList<>();
+    for (Partition partition : partitionsOf(queue)) {
+      List<Long> sequences =
+          parsed.stream()
+              .filter(id -> id.partition() == partition.index())
+              .map(id -> Long.valueOf(id.sequence()))
+              .toList();
+      if (!sequences.isEmpty()) {
+        all.addAll(
+            new PartitionReader(calls, partition)
+                .describe(sequences, Integer.MAX_VALUE)
+                .messages());
       }
-      passed = 0;
     }
-    return new Page(List.of(), Optional.empty());
+    return all;
   }
 
-  /** Returns the lowest sequences above one. */
-  private NavigableSet<Long> oldest(Partition partition, MessageState state, long after, int max) {
-    NavigableSet<Long> lowest = new TreeSet<>();
-    scan(
-        partition,
-        state,
-        (sequence, holder) -> {
-          if (sequence > after && lowest.add(sequence) && lowest.size() > max) {
-            lowest.pollLast();
-          }
-        });
-    return lowest;
-  }
-
-  /** Passes on the sequence and the holder of each message in a state. */
-  private void scan(Partition partition, MessageState state, BiConsumer<Long, String> action) {
-    String cursor = FIRST_AND_LAST_CURSOR;
-    do {
-      List<?> reply = (List<?>) calls.run(SCAN, partition, state.word(), cursor);
-      List<?> found = (List<?>) reply.get(1);
-      for (int i = 0; i < found.size(); i += 2) {
-        action.accept(Long.valueOf((String) found.get(i)), (String) found.get(i + 1));
-      }
-      cursor = (String) reply.get(0);
-    } while (!cursor.equals(FIRST_AND_LAST_CURSOR));
-  }
-
-  private List<InspectedMessage> describe(Partition partition, List<?> sequences) {
-    List<Object> args = new ArrayList<>(List.of(pageBytes));
-    args.addAll(sequences);
-    List<?> rows = (List<?>) calls.run(DESCRIBE, partition, args.toArray());
-    return rows.stream().map(row -> parse(partition, (List<?>) row)).toList();
-  }
-
-  private static InspectedMessage parse(Partition partition, List<?> row) {
-    Delivery shown = PartitionCalls.parseShown(partition, (String) row.get(0));
-    return new InspectedMessage(
-        new PeekedMessage(shown.message(), shown.deliveries(), time(row.get(3)).orElseThrow()),
-        MessageState.of((String) row.get(1)),
-        (String) row.get(2),
-        time(row.get(4)),
-        time(row.get(5)),
-        (String) row.get(6));
-  }
-
-  private static Optional<Duration> time(Object millis) {
-    return Optional.of(Duration.ofMillis((Long) millis)).filter(it -> !it.isNegative());
-  }
-
-  private static MessageId idOf(InspectedMessage message) {
-    return MessageId.parse(message.content().message().id()).orElseThrow();
+  private List<PartitionReader> readersOf(String queue) {
+    return partitionsOf(queue).stream().map(it -> new PartitionReader(calls, it)).toList();
   }
 
   @Override
   public Optional<InspectedMessage> find(String queue, MessageId id) {
-    return partitionOf(queue, id).stream()
-        .flatMap(partition -> describe(partition, List.of(id.sequence())).stream())
-        .filter(message -> idOf(message).equals(id))
+    return describe(queue, List.of(id.toString())).stream()
+        .filter(it -> it.id().equals(id))
         .findFirst();
   }
 
   @Override
   public Map<String, Long> countByHolder(String queue) {
     Map<String, Long> counts = new HashMap<>();
-    for (Partition partition : partitionsOf(queue)) {
-      scan(partition, MessageState.IN_FLIGHT, (any, holder) -> counts.merge(holder, 1L, Long::sum));
+    for (PartitionReader reader : readersOf(queue)) {
+      reader.holders().forEach(holder -> counts.merge(holder, 1L, Long::sum));
     }
     return counts;
   }

@@ -1,0 +1,60 @@
+package selaras.web.queue;
+
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import selaras.queue.Consume;
+import selaras.queue.consumer.RecentConsumers;
+import selaras.queue.consumer.RecentConsumers.Identity;
+import selaras.queue.policy.ConsumerName;
+import selaras.store.UpgradeGate;
+import selaras.store.UpgradeLevel;
+import selaras.web.http.Call;
+
+/**
+ * Notes who consumes, so that operators see who holds a message. Names and marks are left out while
+ * nodes of 0.4 run. Thread-safe.
+ */
+@Singleton
+public class ConsumerNotes {
+  @Inject private RecentConsumers consumers;
+  @Inject private UpgradeGate upgrade;
+
+  /**
+   * Returns the caller of a request for messages.
+   *
+   * @param program what the protocol knows of its program, or an empty text
+   */
+  public Identity caller(Call call, String protocol, String program) {
+    return new Identity(
+        call.principal(),
+        call.request().getRemoteAddr(),
+        protocol,
+        isUpgraded() ? program : "",
+        "");
+  }
+
+  /**
+   * Notes a consumer, and returns its command with its mark. A poll with an id gets none, since it
+   * may be withdrawn from another address.
+   */
+  public Consume noted(String queue, Identity caller, Consume command) {
+    consumers.note(queue, command.consumer().map(it -> caller.named(it.name())).orElse(caller));
+    boolean needsMark =
+        command.consumer().isEmpty() && command.pollId().isEmpty() && !command.autoAck();
+    return needsMark ? command.withCallerMark(markOf(caller)) : command;
+  }
+
+  String markOf(Identity caller) {
+    return isUpgraded() ? caller.mark() : "";
+  }
+
+  void noteHeartbeat(Call call, ConsumerName consumer) {
+    if (isUpgraded()) {
+      consumers.note(call.name(), caller(call, "poll", "").named(consumer));
+    }
+  }
+
+  private boolean isUpgraded() {
+    return upgrade.wasOpen(UpgradeLevel.RELEASE_0_5);
+  }
+}

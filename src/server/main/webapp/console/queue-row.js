@@ -1,0 +1,100 @@
+/** The row of a queue, with its figures, details, peek, dead letters, pause and purge. */
+
+import { call, segment } from './api.js';
+import { addressOfQueue } from './view.js';
+import { attempt } from './journal.js';
+import { action, cell, row, rowHead } from './rows.js';
+import { confirm } from './confirm.js';
+import { count, duration, el, number, write } from './text.js';
+import { openDead, openMessages } from './messages.js';
+import { openDetails } from './details.js';
+
+const LONG_MILLIS = 60_000;
+const MANY = 100;
+
+/** Why messages stay in a queue, or nothing while they move on. The manual has a row for each of these. */
+function trouble(queue) {
+  if (queue.paused || queue.held_ms > 0) {
+    return queue.paused ? 'paused' : `held for ${duration(queue.held_ms)}`;
+  }
+  if (queue.dead > 0 && queue.delivered_per_second > 0 && queue.acknowledged_per_second === 0) {
+    return 'consumers fail: read the dead letters';
+  }
+  if (queue.throttled_keys > 0) {
+    return `${count(queue.throttled_keys, 'key waits', 'keys wait')} for a rate or a hold`;
+  }
+  if (queue.depth > 0 && queue.oldest_age_ms > LONG_MILLIS && queue.delivered_per_second === 0) {
+    return queue.in_flight > 0 ? 'consumers hold messages and ask for no more' : 'nobody consumes';
+  }
+  if (queue.waiting > queue.depth && queue.waiting > MANY) {
+    return 'most messages wait for an earlier one of their key';
+  }
+  return queue.depth > MANY && queue.acknowledged_per_second < queue.produced_per_second ? 'more comes in than is done' : '';
+}
+
+/** @param refresh called when an action has changed the queue */
+export function createRow(queue, refresh) {
+  const figure = (label, name) => cell(label, { className: `figure ${name}` });
+  const head = rowHead(el('a', { href: addressOfQueue(queue) }, queue));
+  head.append(el('small', { className: 'why' }));
+  const toggle = action('', '', () => stopOrResume(queue, toggle.dataset.verb).then(refresh), 'toggle');
+  return row(
+    head,
+    figure('Depth', 'depth'),
+    figure('In flight', 'flight'),
+    figure('Held back', 'back'),
+    figure('Oldest', 'oldest'),
+    figure('Dead', 'dead'),
+    figure('In /s', 'in'),
+    figure('Out /s', 'out'),
+    cell('', { className: 'actions' },
+      action('Details', `Details of ${queue}`, () => openDetails(queue, refresh)),
+      action('Peek', `Peek into ${queue}`, () => openMessages(queue)),
+      action('Dead letters', `Dead letters of ${queue}`, () => openDead(queue, refresh)),
+      toggle,
+      action('Purge…', `Purge ${queue}`, () => purge(queue).then(refresh), 'danger')));
+}
+
+/** The API may leave out the figures of a busy queue. */
+export function updateRow(tr, queue) {
+  const put = (name, text) => write(tr.querySelector(`.${name}`), text);
+  put('why', trouble(queue));
+  put('depth', number(queue.depth));
+  put('flight', number(queue.in_flight));
+  put('back', number(queue.delayed + queue.waiting));
+  put('oldest', queue.depth > 0 ? duration(queue.oldest_age_ms) : number(null));
+  put('dead', number(queue.dead));
+  put('in', number(queue.produced_per_second));
+  put('out', number(queue.delivered_per_second));
+  tr.querySelector('.dead').classList.toggle('alarming', queue.dead > 0);
+  const toggle = tr.querySelector('.toggle');
+  const verb = queue.paused || queue.held_ms > 0 ? 'Resume' : 'Pause';
+  write(toggle, verb === 'Pause' ? 'Pause…' : verb);
+  toggle.dataset.verb = verb;
+  toggle.setAttribute('aria-label', `${verb} ${queue.queue}`);
+}
+
+async function stopOrResume(queue, verb) {
+  const text = 'No consumer gets a message until the queue is resumed. Producers go on.';
+  if (verb === 'Resume' || await confirm({ title: `Pause ${queue}?`, text, verb })) {
+    await attempt(`${verb} of ${queue}`, async () => {
+      await call('POST', `/queue/${verb.toLowerCase()}/${segment(queue)}`, {});
+      return `Queue ${queue} ${verb.toLowerCase()}d`;
+    });
+  }
+}
+
+async function purge(queue) {
+  const what = await confirm({
+    title: `Purge ${queue}?`,
+    text: 'Removed messages cannot be restored.',
+    verb: 'Purge',
+    choices: [['messages', 'its messages'], ['dead', 'its dead letters'], ['all', 'both']],
+  });
+  if (what) {
+    await attempt(`Purge of ${queue}`, async () => {
+      const { purged } = await call('POST', `/queue/purge/${segment(queue)}`, { what });
+      return `${count(purged, 'message', 'messages')} of ${queue} removed`;
+    });
+  }
+}
