@@ -54,7 +54,7 @@ final class ReceiveCommandIT {
         selaras queue messages $N | grep -c "^$(cat id) *in_flight .*:$(cat pid) .*stuck"
         selaras queue consumers $N --json | grep -c '"in_flight":1'
         selaras queue give-back $N $(cat id) >/dev/null
-        selaras queue receive $N --count 1
+        selaras queue receive $N --count 1 --wait 20s
         selaras queue messages $N --id $(cat id) 2>/dev/null || echo gone
         later=$(selaras queue send $N later --delay 10m --json | sed 's/.*"message_id":"\\([^"]*\\).*/\\1/')
         selaras queue delete-message $N $later --yes | grep -c deleted

@@ -16,7 +16,6 @@ import selaras.cli.terminal.Terminal;
 import selaras.cli.terminal.TextTable;
 
 /** The commands that find a message in any state, and give it back or delete it. */
-@Command
 final class MessageCommands {
   private static final int MAX_PAGE = 100;
 
@@ -30,10 +29,11 @@ final class MessageCommands {
 
   /** Adds these commands to the command {@code queue}, and returns that. */
   static CommandLine addTo(CommandLine queue, Terminal terminal, ClusterCalls cluster) {
-    new CommandLine(new MessageCommands(terminal, cluster))
-        .getSubcommands()
-        .forEach(queue::addSubcommand);
-    return queue;
+    var commands = new MessageCommands(terminal, cluster);
+    return queue
+        .addSubcommand("messages", commands.new Messages())
+        .addSubcommand("give-back", commands.new GiveBack())
+        .addSubcommand("delete-message", commands.new Delete());
   }
 
   private static String path(String queue) {
@@ -41,48 +41,57 @@ final class MessageCommands {
   }
 
   @Command(description = "Lists the messages in flight with their holders, or finds one by its id.")
-  void messages(
-      @Parameters(paramLabel = "QUEUE") String queue,
-      @Option(
-              names = "--state",
-              paramLabel = "STATE",
-              description = "in_flight (the default), ready, delayed, waiting or dead.")
-          String state,
-      @Option(
-              names = "--id",
-              paramLabel = "ID",
-              description = "Shows this message, in any state. Also takes an id of JMS or SQS.")
-          String id,
-      @Option(
-              names = "--count",
-              defaultValue = "100",
-              paramLabel = "N",
-              description = "How many, the oldest first (100).")
-          int count) {
-    QueueCommands.existing(cluster, queue);
-    TextTable table = table();
-    int left = count;
-    String cursor = "";
-    do {
-      int max = Math.min(left, MAX_PAGE);
-      JsonObject page =
-          cluster.get(
-              path(queue)
-                  + ClusterCalls.query(
-                      "state", state, "message_id", id, "max", max, "cursor", cursor));
-      List<JsonObject> messages = JsonFields.objects(page, "messages");
-      if (id != null && messages.isEmpty()) {
-        throw new CommandFailure(
-            ExitStatus.NOT_FOUND,
-            queue
-                + " has no message "
-                + id
-                + (page.has("partial") ? " among the first ones of each state" : ""));
-      }
-      table.write(messages);
-      left -= messages.size();
-      cursor = JsonFields.text(page, "cursor");
-    } while (left > 0 && !cursor.isEmpty());
+  final class Messages implements Runnable {
+
+    @Parameters(paramLabel = "QUEUE")
+    String queue;
+
+    @Option(
+        names = "--state",
+        paramLabel = "STATE",
+        description = "in_flight (the default), ready, delayed, waiting or dead.")
+    String state;
+
+    @Option(
+        names = "--id",
+        paramLabel = "ID",
+        description = "Shows this message, in any state. Also takes an id of JMS or SQS.")
+    String id;
+
+    @Option(
+        names = "--count",
+        defaultValue = "100",
+        paramLabel = "N",
+        description = "How many, the oldest first (100).")
+    int count;
+
+    @Override
+    public void run() {
+      QueueCommands.existing(cluster, queue);
+      TextTable table = table();
+      int left = count;
+      String cursor = "";
+      do {
+        int max = Math.min(left, MAX_PAGE);
+        JsonObject page =
+            cluster.get(
+                path(queue)
+                    + ClusterCalls.query(
+                        "state", state, "message_id", id, "max", max, "cursor", cursor));
+        List<JsonObject> messages = JsonFields.objects(page, "messages");
+        if (id != null && messages.isEmpty()) {
+          throw new CommandFailure(
+              ExitStatus.NOT_FOUND,
+              queue
+                  + " has no message "
+                  + id
+                  + (page.has("partial") ? " among the first ones of each state" : ""));
+        }
+        table.write(messages);
+        left -= messages.size();
+        cursor = JsonFields.text(page, "cursor");
+      } while (left > 0 && !cursor.isEmpty());
+    }
   }
 
   private static String state(JsonObject message) {
@@ -104,25 +113,40 @@ final class MessageCommands {
         .column("MESSAGE", message -> QueueCommands.shortened(message, "message"));
   }
 
-  @Command(
-      name = "give-back",
-      description = "Takes a message from its consumer, or ends its delay.")
-  void giveBack(
-      @Parameters(index = "0", paramLabel = "QUEUE") String queue,
-      @Parameters(index = "1", paramLabel = "ID") String id) {
-    terminal.result(
-        cluster.change("POST", path(queue) + "/give-back", JsonFields.of("message_id", id)),
-        "the message " + id + " is ready");
+  @Command(description = "Takes a message from its consumer, or ends its delay.")
+  final class GiveBack implements Runnable {
+
+    @Parameters(index = "0", paramLabel = "QUEUE")
+    String queue;
+
+    @Parameters(index = "1", paramLabel = "ID")
+    String id;
+
+    @Override
+    public void run() {
+      terminal.result(
+          cluster.change("POST", path(queue) + "/give-back", JsonFields.of("message_id", id)),
+          "the message " + id + " is ready");
+    }
   }
 
-  @Command(name = "delete-message", description = "Deletes one message, in any state.")
-  void delete(
-      @Parameters(index = "0", paramLabel = "QUEUE") String queue,
-      @Parameters(index = "1", paramLabel = "ID") String id,
-      @Mixin Confirmation confirmation) {
-    confirmation.require(terminal, "delete the message " + id + " of " + queue);
-    terminal.result(
-        cluster.delete(path(queue) + ClusterCalls.query("message_id", id)),
-        "deleted the message " + id);
+  @Command(description = "Deletes one message, in any state.")
+  final class Delete implements Runnable {
+
+    @Parameters(index = "0", paramLabel = "QUEUE")
+    String queue;
+
+    @Parameters(index = "1", paramLabel = "ID")
+    String id;
+
+    @Mixin Confirmation confirmation;
+
+    @Override
+    public void run() {
+      confirmation.require(terminal, "delete the message " + id + " of " + queue);
+      terminal.result(
+          cluster.delete(path(queue) + ClusterCalls.query("message_id", id)),
+          "deleted the message " + id);
+    }
   }
 }
