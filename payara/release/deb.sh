@@ -19,7 +19,7 @@ changelog() {
   cat <<EOF
 selaras ($version) unstable; urgency=medium
 
-  * The changes of each release are in operations.md, under "Versions".
+  * The changes of each release are in upgrade.md, under "Versions".
 
  -- $(sed -n 's/^Maintainer: //p' payara/release/debian/control)  $(date -R)
 EOF

@@ -100,7 +100,7 @@ final class ManualInstallIT {
             HELP.code("locks watch") + " >watched & watcher=$!",
             "until grep -q granted watched; do selaras lock file1 --wait 2m -- true; done",
             "kill $watcher; wait $watcher || true",
-            OPERATIONS.code("selaras.upgrade"),
+            ManualPage.of(Path.of("docs", "upgrade.md")).code("selaras.upgrade"),
             "lock upgraded",
             SECURITY.code("openssl req"),
             "cp ca.crt selaras/conf/",

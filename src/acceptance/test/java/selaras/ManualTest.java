@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -24,7 +23,7 @@ import selaras.testing.Modules;
 
 /**
  * Tests that everything exists to which the manual refers, such as files, headings, configuration
- * keys and tests, and that the manual describes every call, problem and package.
+ * keys and tests, and that the manual describes every group of calls, problem and package.
  */
 final class ManualTest {
   private static final Path RESOURCES = Path.of("src/server/main/resources/META-INF");
@@ -50,7 +49,6 @@ final class ManualTest {
   private static final Pattern PACKAGE = Pattern.compile("`(selaras(?:\\.[a-z]+)+)`");
   private static final Pattern TEST =
       Pattern.compile("\\b([A-Z][a-z][A-Za-z]*(?:Test|IT|Benchmark))\\b");
-  private static final List<String> METHODS = List.of("GET", "PUT", "POST", "DELETE");
   private static final List<ManualPage> PAGES = ManualPage.all();
   private static final ManualPage API = ManualPage.of(Path.of("docs", "api.md"));
 
@@ -106,20 +104,12 @@ final class ManualTest {
         .allSatisfy(page -> assertThat(readme.text()).contains("](" + page.file()));
   }
 
-  /**
-   * The HEAD method is for clients that check a path before they use it, and the page need not list
-   * it.
-   */
+  /** The single calls stand in the OpenAPI document, which {@code OpenApiTest} checks. */
   @Test
-  void api_hasEveryCall() {
-    List<String> calls = new ArrayList<>();
-    openapi()
-        .forEach(
-            (path, methods) ->
-                METHODS.stream()
-                    .filter(method -> methods.containsKey(method.toLowerCase(Locale.ROOT)))
-                    .forEach(method -> calls.add("`" + method + " " + path + "`")));
-    assertThat(API.text()).contains(calls);
+  void api_hasEveryGroupOfCalls() {
+    assertThat(API.text())
+        .contains(
+            openapi().keySet().stream().map(path -> "`/" + path.split("/")[1] + "`").toList());
   }
 
   @SuppressWarnings("unchecked")

@@ -56,7 +56,7 @@ final class ManualUpgradeTest {
 
   private String upgrade(String... releases) throws Exception {
     String commands =
-        ManualPage.of(Path.of("docs", "operations.md"))
+        ManualPage.of(Path.of("docs", "upgrade.md"))
             .code("selaras.upgrade")
             .replace("/opt/", "opt/");
     StringBuilder script = new StringBuilder(INSTALLATION);

@@ -85,6 +85,7 @@ final class ManualJavaTest {
   @CsvSource({
     "../README.md, 17",
     "java.md, 17",
+    "cache.md, 17",
     "pace.md, 17",
     "spring.md, 17",
     "jms.md, 17",

@@ -95,7 +95,7 @@ public final class InitCommand implements Runnable {
     reportFolders(cluster.machines());
     terminal.note(
         "These folders are for new machines. To move those that run:"
-            + " docs/operations.md#move-from-sentinels");
+            + " docs/upgrade.md#move-from-sentinels");
   }
 
   private void write(Consumer<PrivateFolder> writer) {

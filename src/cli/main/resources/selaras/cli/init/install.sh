@@ -28,7 +28,7 @@ check_machine() {
   [ "$(id -u)" = 0 ] || fail 'run this as root'
   command -v systemctl >/dev/null || fail 'this machine has no systemd: docs/install.md#without-systemd'
   check_host
-  [ ! -e $UNITS/selaras-sentinel.service ] || fail 'this machine has a sentinel: docs/operations.md#move-from-sentinels'
+  [ ! -e $UNITS/selaras-sentinel.service ] || fail 'this machine has a sentinel: docs/upgrade.md#move-from-sentinels'
   # the file that comes with Selaras has only comments
   if grep -qs '^[[:space:]]*[^#[:space:]]' "$CONF/selaras.conf"; then
     fail "$CONF/selaras.conf has settings already; move it away if this folder is to replace them"
