@@ -29,6 +29,7 @@ local function find_leader()
   for i = 1, #page[2], 2 do
     if string.sub(page[2][i + 1], 1, #start) == start then
       redis.call('ZADD', FOLLOWS, page[2][i], seq)
+      noted[FOLLOWS] = true
       return nil
     end
   end

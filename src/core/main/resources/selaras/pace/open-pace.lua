@@ -4,9 +4,10 @@
 -- Returns a table with allowed, the number of deliveries; lanes, what open-lanes.lua returns; and close, a function
 --         that takes the number of deliveries that were made
 local settings = ARGV[1] -- '', or the rate of the queue (rate.lua), a comma, and the limits of its keys (lanes.lua)
+local stopped, has_lanes = ARGV[2], ARGV[3] -- the fields stopped and lanes of COUNTS, or false
 
 local rate_text, key_limits = string.match(settings, '^([^,]*),?(.*)$')
-local rate, stopped_until = parse_rate(rate_text), tonumber(noted.stopped_until or 0)
+local rate, stopped_until = parse_rate(rate_text), tonumber(stopped or 0)
 if stopped_until > now then
   if stopped_until < PAUSED then
     wake_at(stopped_until)
@@ -18,7 +19,7 @@ end
 local bucket_key = string.gsub(PERMITS, '/%d+}:permits$', '/0}:permits')
 local permits = rate and permits_in(rate, redis.call('GET', bucket_key))
 local pace = {allowed = rate and math.max(0, math.floor(permits)) or math.huge}
-pace.lanes = (key_limits ~= '' or noted.has_lanes) and open_lanes(KEYS, {key_limits})
+pace.lanes = (key_limits ~= '' or has_lanes) and open_lanes(KEYS, {key_limits})
 
 function pace.close(delivered)
   local left = rate and permits - delivered

@@ -51,12 +51,11 @@ local function split_batches(time)
   end
 end
 
--- Returns the number of messages in batches, after it has split those whose leases have ended; and batch_end. It
--- also notes the fields of COUNTS by which consume.lua knows that a partition is paced.
-local function count_batched(time)
-  local counts = redis.call('HMGET', COUNTS, 'batched', 'batch_end', 'stopped', 'lanes')
+-- Returns the number of messages in batches, after it has split those whose leases have ended; and batch_end.
+-- counts  the fields batched and batch_end, if the caller has read them
+local function count_batched(time, counts)
+  counts = counts or redis.call('HMGET', COUNTS, 'batched', 'batch_end')
   local batched, batch_end = tonumber(counts[1] or 0), tonumber(counts[2] or 0)
-  noted.stopped_until, noted.has_lanes = counts[3], counts[4]
   if batched > 0 and batch_end < time then
     split_batches(time)
     return tonumber(redis.call('HGET', COUNTS, 'batched')), tonumber(redis.call('HGET', COUNTS, 'batch_end'))

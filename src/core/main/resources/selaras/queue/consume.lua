@@ -60,9 +60,12 @@ if not open[1] then
   return out
 end
 
+local counts = redis.call('HMGET', COUNTS, 'batched', 'batch_end', 'stopped', 'lanes')
+local stopped, has_lanes = counts[3], counts[4]
+
 -- Due messages are made ready first, and at least as many as may be delivered, so that no new message is delivered
 -- before one whose lease has ended.
-local batched, batch_end = count_batched(now)
+local batched, batch_end = count_batched(now, counts)
 local before = '(' .. NOW
 if redis.call('ZCOUNT', LEASED, '-inf', before) > 0 or redis.call('ZCOUNT', DELAYED, '-inf', before) > 0 then
   give_back(KEYS, {math.max(DUE_AT_ONCE, #open * max), max_on_return})
@@ -75,7 +78,7 @@ if not_its_turn then
   end
   return out
 end
-local pace = (pace_settings ~= '' or noted.stopped_until or noted.has_lanes) and open_pace(KEYS, {pace_settings})
+local pace = (pace_settings ~= '' or stopped or has_lanes) and open_pace(KEYS, {pace_settings, stopped, has_lanes})
 local allowed = pace and pace.allowed or math.huge
 terms.lanes = pace and pace.lanes
 if noted.has_split then

@@ -17,13 +17,14 @@ end
 local function discard(seqs)
   discard_texts(seqs)
   call_with_all('HDEL', META, seqs)
-  local found = redis.call('EXISTS', DUE, ERRORS, NAMED, NAMED, NAMED, LANES, LANES, LANES) -- two answers in one
-  if found >= 3 then
-    depart(KEYS, seqs)
+  if redis.call('EXISTS', DUE, ERRORS, NAMED, LANES) == 0 then
+    return
   end
-  if found % 3 > 0 then
-    call_with_all('HDEL', DUE, seqs)
-    call_with_all('HDEL', ERRORS, seqs)
+  call_with_all('HDEL', DUE, seqs)
+  if call_with_all('HDEL', ERRORS, seqs) > 0 then
     call_with_all('HDEL', EXCUSED, seqs)
+  end
+  if redis.call('EXISTS', NAMED, LANES) > 0 then
+    depart(KEYS, seqs)
   end
 end

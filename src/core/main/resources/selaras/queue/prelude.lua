@@ -75,11 +75,9 @@ NOTES[PREFIX] = NOTES[PREFIX] or {}
 local noted = NOTES[PREFIX]
 
 -- Returns whether a key exists, and asks Redis only once. Whoever creates the key afterwards has to note that.
--- The same command finds out whether LANES exists, so that a queue without lanes needs none for that.
 local function exists(key)
   if noted[key] == nil then
-    local found = redis.call('EXISTS', key, LANES, LANES)
-    noted[key], noted[LANES] = found % 2 == 1, found >= 2
+    noted[key] = redis.call('EXISTS', key) == 1
   end
   return noted[key]
 end

@@ -2,6 +2,13 @@
 -- Uses    queue/prelude, queue/clock, queue/terms
 -- Calls   pace/refile
 
+-- A plain queue has none of the keys for which a returning message looks. One command finds that out.
+local function note_if_plain()
+  if noted[LANES] == nil and redis.call('EXISTS', HAS_TERMS, FOLLOWS, RETURNS, LANES) == 0 then
+    noted[HAS_TERMS], noted[FOLLOWS], noted[RETURNS], noted[LANES] = false, false, false, false
+  end
+end
+
 -- Returns the message before this one in its chain, if this one was leased together with an earlier one; else false.
 local function leader_of(seq)
   return exists(FOLLOWS) and redis.call('ZSCORE', FOLLOWS, seq)
@@ -20,6 +27,7 @@ end
 -- next message with its key. No other function does this. A message that is not the first of its chain waits there.
 local function make_ready(seq)
   local RETURNS_MAX = 500000
+  note_if_plain()
   local offset = resume_terms(seq)
   if not leader_of(seq) then
     redis.call('ZADD', AGAIN, offset and offset + seq or seq, seq)
@@ -35,6 +43,7 @@ end
 
 -- Makes a returned message ready at a later time.
 local function make_ready_at(seq, due)
+  note_if_plain()
   resume_terms(seq)
   local before = leader_of(seq)
   if before then

@@ -21,7 +21,8 @@ local EPOCH_MS = 600000 -- so that a message is found in the end even if Redis h
 
 move_due(LEASED, due_max, max_deliveries)
 move_due(DELAYED, due_max, max_deliveries)
-if noted.has_lanes then
+local last_text, has_lanes = unpack(redis.call('HMGET', COUNTS, 'sequence', 'lanes'))
+if has_lanes then
   sort_in(KEYS, {})
 end
 
@@ -41,7 +42,7 @@ if not epoch then
   redis.call('PEXPIRE', RETURNS, EPOCH_MS)
 end
 local length, depth = redis.call('LLEN', RETURNS), redis.call('ZCARD', AGAIN)
-local last = tonumber(redis.call('HGET', COUNTS, 'sequence') or 0)
+local last = tonumber(last_text or 0)
 local unseen = last - sequence + length - index
 local is_anew = epoch ~= known_epoch or last < sequence or length < index
   or unseen > AT_ONCE and unseen > AT_ONCE + depth + redis.call('LLEN', FRESH) -- a new search reads less

@@ -37,10 +37,11 @@ public final class RedisQueueControls implements QueueControls {
   private static final LuaScript RELEASE_KEY = HOLD_KEY.alsoWhenFull();
   private static final LuaScript CANCEL = LuaScript.load("pace/cancel").alsoWhenFull();
   private static final LuaScript IS_OPEN = LuaScript.load("pace/is-open").expendable();
-  private static final LuaScript PROBE = LuaScript.load("pace/probe").expendable();
+  private static final LuaScript CROSS_SLOTS = LuaScript.load("pace/cross-slots").expendable();
 
   /** Two keys that are never written, in different hash slots. */
-  private static final List<String> PROBED = List.of("selaras:q:{0}:none", "selaras:q:{1}:none");
+  private static final List<String> IN_TWO_SLOTS =
+      List.of("selaras:q:{0}:none", "selaras:q:{1}:none");
 
   private static final String HOLDS = "pauses and holds";
   private static final long PAUSE = -1;
@@ -184,7 +185,7 @@ public final class RedisQueueControls implements QueueControls {
     }
     return Futures.await(
         scripts
-            .run(new ScriptCall(PROBE, PROBED, List.of()))
+            .run(new ScriptCall(CROSS_SLOTS, IN_TWO_SLOTS, List.of()))
             .thenApply(reply -> true)
             .exceptionallyCompose(
                 failure ->
