@@ -36,6 +36,7 @@ import selaras.cli.lock.LocksCommands;
 import selaras.cli.lock.RunLockedCommand;
 import selaras.cli.queue.QueueCommands;
 import selaras.cli.queue.TopicCommands;
+import selaras.cli.schedule.ScheduleCommands;
 import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.Durations;
 import selaras.cli.terminal.ExitStatus;
@@ -103,6 +104,7 @@ public final class SelarasCommand {
                 .addSubcommand("load", new LoadCommand(terminal, cluster))
                 .addSubcommand("move", new MoveCommand(terminal, cluster)));
     all.put("topic", () -> new TopicCommands(terminal, cluster));
+    all.put("schedule", () -> new ScheduleCommands(terminal, cluster));
     all.put("cache", () -> new CacheCommands(terminal, cluster));
     all.put("export", () -> new ExportCommand(terminal, connection));
     all.put("apply", () -> new ApplyCommand(terminal, connection, cluster));

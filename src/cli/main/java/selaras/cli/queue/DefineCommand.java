@@ -3,6 +3,7 @@ package selaras.cli.queue;
 import com.google.gson.JsonObject;
 import java.time.Duration;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import selaras.cli.connection.ClusterCalls;
@@ -133,6 +134,8 @@ final class DefineCommand implements Runnable {
       description = "Whether all consumers but one stand by.")
   Boolean singleActiveConsumer;
 
+  @Mixin final PaceOptions pace = new PaceOptions();
+
   DefineCommand(Terminal terminal, ClusterCalls cluster) {
     this.terminal = terminal;
     this.cluster = cluster;
@@ -147,6 +150,7 @@ final class DefineCommand implements Runnable {
       definition.remove("retry_immediate");
     }
     definition.asMap().putAll(changes().asMap());
+    pace.applyTo(definition);
     if ("".equals(deadLetterQueue)) {
       definition.remove("dead_letter_queue");
     }

@@ -50,6 +50,10 @@ final class LineSender {
       throw CommandFailure.usage(
           "--dedup-id needs a MESSAGE, because it would drop all lines but the first");
     }
+    if (options.name != null) {
+      throw CommandFailure.usage(
+          "--name needs a MESSAGE, because each line would replace the one before");
+    }
     try {
       sendLines(terminal.input());
     } catch (RuntimeException e) {

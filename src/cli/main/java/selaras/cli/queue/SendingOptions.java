@@ -2,24 +2,13 @@ package selaras.cli.queue;
 
 import com.google.gson.JsonObject;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import selaras.cli.terminal.JsonFields;
-import selaras.cli.terminal.ValueFormat;
 
 /** The options of the commands that send messages. They apply to every message. */
 final class SendingOptions {
-  private static final Pattern TYPED =
-      Pattern.compile("(.+):(string|boolean|byte|short|int|long|float|double|number|binary)");
-
-  @Option(
-      names = "--key",
-      paramLabel = "KEY",
-      description = "Messages with the same key stay in order.")
-  String key;
+  @Mixin final ContentOptions content = new ContentOptions();
 
   @Option(
       names = "--delay",
@@ -27,61 +16,24 @@ final class SendingOptions {
       description = "Nobody gets the message before this time.")
   Duration delay;
 
-  @Option(names = "--priority", paramLabel = "N", description = "From 0 to 9, the most urgent (4).")
-  Integer priority;
-
-  @Option(
-      names = "--ttl",
-      paramLabel = "TIME",
-      description = "Nobody gets the message after this time.")
-  Duration timeToLive;
-
   @Option(
       names = "--dedup-id",
       paramLabel = "ID",
       description = "A second message with this id is not stored.")
   String dedupId;
 
-  @Option(names = "--format", paramLabel = "FORMAT", description = ValueFormat.HELP)
-  ValueFormat format = ValueFormat.AUTO;
-
   @Option(
-      names = "--property",
-      paramLabel = "NAME[:TYPE]=VALUE",
-      description = "A property, such as country=ID or amount:long=12; may be repeated.")
-  Map<String, String> properties = new LinkedHashMap<>();
+      names = "--name",
+      paramLabel = "NAME",
+      description = "Replaces the message that waits under this name.")
+  String name;
 
   /** Returns a message as the API takes it. */
   JsonObject entry(String text, String subject) {
-    JsonObject entry =
-        JsonFields.of(
-            "message",
-            format.read(text, subject),
-            "key",
-            key,
-            "delay_ms",
-            delay,
-            "priority",
-            priority,
-            "ttl_ms",
-            timeToLive,
-            "dedup_id",
-            dedupId);
-    if (!properties.isEmpty()) {
-      JsonObject all = new JsonObject();
-      properties.forEach((name, value) -> add(name, value, all));
-      entry.add("properties", all);
-    }
+    JsonObject entry = content.entry(text, subject);
+    entry
+        .asMap()
+        .putAll(JsonFields.of("delay_ms", delay, "dedup_id", dedupId, "name", name).asMap());
     return entry;
-  }
-
-  /** Adds a property. It is a string, unless its name ends with a colon and a type. */
-  private static void add(String name, String value, JsonObject properties) {
-    Matcher typed = TYPED.matcher(name);
-    if (typed.matches()) {
-      properties.add(typed.group(1), JsonFields.of("type", typed.group(2), "value", value));
-    } else {
-      properties.addProperty(name, value);
-    }
   }
 }

@@ -17,12 +17,14 @@ import java.util.regex.Pattern;
  * @param members the members of {@code POST /queue/pace/{queue}}: numbers and booleans
  */
 public record QueuePace(Map<String, Object> members) {
-  private static final Pattern RATE = Pattern.compile("(\\d{1,9}) ?/ ?(\\d{0,6}) ?(ms|s|min|h|d)");
+  private static final Pattern RATE =
+      Pattern.compile("(\\d{1,9}) ?/ ?(\\d{0,6}) ?(ms|s|m|min|h|d)");
 
   private static final Map<String, Duration> UNITS =
       Map.of(
           "ms", Duration.ofMillis(1),
           "s", Duration.ofSeconds(1),
+          "m", Duration.ofMinutes(1),
           "min", Duration.ofMinutes(1),
           "h", Duration.ofHours(1),
           "d", Duration.ofDays(1));
@@ -83,7 +85,7 @@ public record QueuePace(Map<String, Object> members) {
 
   /**
    * Does the same with a text such as {@code 100/s} or {@code 30/10min}. The units are {@code ms},
-   * {@code s}, {@code min}, {@code h} and {@code d}.
+   * {@code s}, {@code m} or {@code min}, {@code h} and {@code d}.
    *
    * @throws IllegalArgumentException if the text is no rate
    */

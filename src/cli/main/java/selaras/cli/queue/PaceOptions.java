@@ -1,0 +1,92 @@
+package selaras.cli.queue;
+
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.function.Function;
+import picocli.CommandLine.Option;
+import selaras.cli.terminal.CommandFailure;
+import selaras.cli.terminal.JsonFields;
+import selaras.client.queue.QueuePace;
+
+/** The options of {@code queue define} for the rates of a queue and the limits of its keys. */
+final class PaceOptions {
+  private static final String KEY_IN_FLIGHT_MAX = "key_in_flight_max";
+
+  @Option(
+      names = "--rate",
+      paramLabel = "RATE",
+      description = "The most deliveries, such as 100/s or 30/10m; none is no limit.")
+  String rate;
+
+  @Option(
+      names = "--rate-burst",
+      paramLabel = "N",
+      description = "How many of them may come at once; --rate resets it.")
+  Integer burst;
+
+  @Option(names = "--key-rate", paramLabel = "RATE", description = "Like --rate, for each key.")
+  String keyRate;
+
+  @Option(
+      names = "--key-rate-burst",
+      paramLabel = "N",
+      description = "Like --rate-burst, for each key.")
+  Integer keyBurst;
+
+  @Option(
+      names = "--key-in-flight-max",
+      paramLabel = "N",
+      description = "The most leased messages with one key; 0 is no limit.")
+  Integer keyInFlightMax;
+
+  @Option(
+      names = "--key-turns",
+      arity = "1",
+      paramLabel = "true|false",
+      description = "Whether the keys deliver one after the other.")
+  Boolean keyTurns;
+
+  /**
+   * Changes a definition. The turns of the keys end with their last limit, unless they are given.
+   */
+  void applyTo(JsonObject definition) {
+    boolean hadKeyLimits = hasKeyLimits(definition);
+    replaceRate(definition, "rate", rate, QueuePace.unlimited()::withRate);
+    replaceRate(definition, "key_rate", keyRate, QueuePace.unlimited()::withKeyRate);
+    JsonObject given =
+        JsonFields.of(
+            "rate_burst",
+            burst,
+            "key_rate_burst",
+            keyBurst,
+            KEY_IN_FLIGHT_MAX,
+            keyInFlightMax,
+            "key_turns",
+            keyTurns);
+    definition.asMap().putAll(given.asMap());
+    if (JsonFields.number(definition, KEY_IN_FLIGHT_MAX) == 0) {
+      definition.remove(KEY_IN_FLIGHT_MAX);
+    }
+    if (keyTurns == null && hadKeyLimits && !hasKeyLimits(definition)) {
+      definition.remove("key_turns");
+    }
+  }
+
+  private static boolean hasKeyLimits(JsonObject definition) {
+    return definition.has("key_rate") || definition.has(KEY_IN_FLIGHT_MAX);
+  }
+
+  private static void replaceRate(
+      JsonObject definition, String member, String text, Function<String, QueuePace> parser) {
+    if (text == null) {
+      return;
+    }
+    List.of(member, member + "_window_ms", member + "_burst").forEach(definition::remove);
+    try {
+      QueuePace pace = text.equals("none") ? QueuePace.unlimited() : parser.apply(text);
+      pace.members().forEach((name, value) -> definition.addProperty(name, (Number) value));
+    } catch (IllegalArgumentException e) {
+      throw CommandFailure.usage("--" + member.replace('_', '-') + ": " + e.getMessage());
+    }
+  }
+}
