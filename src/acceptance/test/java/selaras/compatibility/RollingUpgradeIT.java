@@ -83,11 +83,31 @@ class RollingUpgradeIT {
         operatorFreesAMessage_andNothingNewIsStored();
         strictWritesOfTheReleaseReachPrograms();
         newCommandsWaitForTheUpgrade();
+        callsOfPace()
+            .forEach(
+                it -> assertThat(it.problem(503).string("title")).isEqualTo("upgrade pending"));
       }
     }
     Eventually.holds("the gate of this build opens", TIMEOUT, () -> hasOpenedGate("0.5"));
     assertThat(api(0).get(1, "/queue/consume/kept").ok().text()).contains("\"by\":\"old\"");
     assertThat(api(0).get(1, "/status").ok().text()).doesNotContain("data-loss");
+    Eventually.holds(
+        "a queue can be paced",
+        TIMEOUT,
+        () -> callsOfPace().stream().allMatch(it -> it.status() < 300));
+  }
+
+  /** Makes the calls at the first node whose effects the release would ignore. */
+  private List<Answer> callsOfPace() {
+    String schedule = "{\"cron\":\"@yearly\",\"queue\":\"paced\",\"message\":1}";
+    return List.of(
+        api(0).send("PUT", 1, "/queue/paced", "application/json", "{\"key_turns\":true}"),
+        api(0).post(1, "/queue/pace/paced", "{\"rate\":1}"),
+        api(0).post(1, "/queue/pause/paced", ""),
+        api(0).post(1, "/queue/hold/paced", "{\"hold_ms\":1}"),
+        api(0).post(1, "/queue/produce/paced", "{\"message\":1,\"name\":\"n\"}"),
+        api(0).post(1, "/queue/cancel/paced", "{\"name\":\"n\"}"),
+        api(0).send("PUT", 1, "/schedule/paced", "application/json", schedule));
   }
 
   private boolean hasOpenedGate(String release) {

@@ -128,9 +128,17 @@ class MessageDrivenBeanIT {
   }
 
   @Test
-  void bean_withAPaceAndASchedule_hasDeclaredThem() {
+  void bean_withAPaceAndASchedule_hasDeclaredThem_andCanHoldItsQueue() {
     assertThat(cluster.api().get(1, "/queue/timed").ok().number("rate")).isEqualTo(7);
     cluster.api().post(1, "/schedule/run/timed", "").ok();
+    Eventually.holds(
+        "the queue is held, and has the message back",
+        BOUND,
+        () ->
+            cluster.api().get(1, "/queue/stats/timed").json().containsKey("held_ms")
+                && stat("timed", "depth") == 1);
+    assertThat(cluster.api().get(1, "/queue/peek/timed").text()).contains("\"deliveries\":0");
+    cluster.api().post(1, "/queue/resume/timed", "").ok();
 
     Eventually.holds(
         "the message is sent on",

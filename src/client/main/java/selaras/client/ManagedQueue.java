@@ -15,6 +15,7 @@ import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.messaging.BrowsedMessage;
 import selaras.client.messaging.MessageBrowser;
+import selaras.client.messaging.ThreadHold;
 import selaras.client.queue.Cancellation;
 import selaras.client.queue.FailedMessage;
 import selaras.client.queue.QueuePace;
@@ -80,15 +81,19 @@ public final class ManagedQueue {
 
   /**
    * Stops the deliveries to all consumers for a time. A longer hold stays as it is. A handler
-   * throws a {@link selaras.client.queue.HoldException} instead, which also returns its message.
+   * throws a {@link selaras.client.queue.HoldException} instead, which also returns its message. If
+   * it calls this method and then fails or rolls back, that delivery does not count towards a dead
+   * letter either.
    */
   public void hold(Duration time) {
     post("hold", Map.of("hold_ms", time.toMillis()));
+    ThreadHold.note(queue, Optional.empty());
   }
 
   /** Does the same for the messages of one key. */
   public void holdKey(String key, Duration time) {
     post("hold", Map.of("hold_ms", time.toMillis(), "key", key));
+    ThreadHold.note(queue, Optional.of(key));
   }
 
   /** Removes a message, unless a consumer is handling it. */

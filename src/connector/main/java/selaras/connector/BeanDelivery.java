@@ -41,7 +41,9 @@ final class BeanDelivery implements Work {
     } else if (endpoint.isLeftToTransaction()) {
       message.leaveToTransaction();
     } else if (endpoint.hasCalled()) {
-      failed(message, endpoint.failure());
+      if (!message.holdIfAskedBy(endpoint.thrown())) {
+        failed(message, endpoint.failure());
+      }
     } else {
       LOG.log(Level.WARNING, () -> message + " was not delivered: " + endpoint.failure());
       LockSupport.parkNanos(NOT_READY_PAUSE.toNanos());

@@ -21,6 +21,7 @@ final class Endpoint implements AutoCloseable {
   private boolean usable = true;
   private boolean called;
   private Throwable failure;
+  private Throwable thrown;
 
   private Endpoint(MessageEndpoint endpoint, BeanMethod method, DeliveryTransaction transaction) {
     this.endpoint = endpoint;
@@ -68,6 +69,7 @@ final class Endpoint implements AutoCloseable {
     usable = false;
     called = false;
     failure = null;
+    thrown = null;
     try {
       endpoint.beforeDelivery(method.method());
       called = true;
@@ -91,6 +93,7 @@ final class Endpoint implements AutoCloseable {
       method.call(endpoint, message, lease);
       return true;
     } catch (Exception | Error e) {
+      thrown = e;
       failure = e; // the transaction still has to be ended
       return false;
     }
@@ -109,6 +112,11 @@ final class Endpoint implements AutoCloseable {
       cause = cause.getCause();
     }
     return cause.toString();
+  }
+
+  /** Returns what the bean has thrown for the latest message, or null. */
+  Throwable thrown() {
+    return thrown;
   }
 
   /** Returns whether the latest message is left to its transaction, which acknowledges it. */

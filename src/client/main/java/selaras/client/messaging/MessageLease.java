@@ -6,9 +6,11 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import selaras.client.http.Answer;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.SharedCalls;
@@ -27,6 +29,7 @@ import selaras.link.PushedMessage;
  */
 public final class MessageLease {
   private static final Logger LOG = System.getLogger("selaras.client");
+  private static final int MAX_CAUSES = 10;
   private static final Duration SHORTEST_PAUSE = Duration.ofMillis(100);
 
   /** The length of an error that a node keeps. */
@@ -278,9 +281,12 @@ public final class MessageLease {
     returnWith(body);
   }
 
-  /** Returns whether the cluster has not taken a send of this thread since the message arrived. */
+  /**
+   * Returns whether the cluster has not taken a send of this thread since the message arrived, or
+   * this thread has held its queue or key.
+   */
   public boolean isExcused() {
-    return RoomWait.hasFailedSince(arrived);
+    return RoomWait.hasFailedSince(arrived) || ThreadHold.covers(source.queue, key, arrived);
   }
 
   private JsonObject failureBody(String error) {
@@ -300,10 +306,29 @@ public final class MessageLease {
   }
 
   /**
-   * Holds the queue or the key of the message, and returns the message without counting this
-   * delivery.
+   * If the failure of a handler is or wraps a {@link HoldException}, holds the queue or the key of
+   * the message, and returns the message without counting this delivery. Otherwise returns false,
+   * and does nothing.
+   *
+   * @param failure may be null
    */
-  void hold(HoldException hold) {
+  public boolean holdIfAskedBy(Throwable failure) {
+    Optional<HoldException> asked =
+        causesOf(failure)
+            .filter(HoldException.class::isInstance)
+            .map(HoldException.class::cast)
+            .findFirst();
+    asked.ifPresent(this::hold);
+    return asked.isPresent();
+  }
+
+  /** Returns a failure and its first causes, since these may form a circle. */
+  static Stream<Throwable> causesOf(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+  }
+
+  private void hold(HoldException hold) {
+    LOG.log(Level.DEBUG, "{0} is returned to its queue: {1}", this, hold.getMessage());
     JsonObject body = receiptBody();
     body.addProperty("hold_ms", hold.time().toMillis());
     key.filter(any -> hold.isOfKey()).ifPresent(it -> body.addProperty("key", it));

@@ -3,15 +3,11 @@ package selaras.client.messaging;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import selaras.client.lease.InterruptGuard;
 import selaras.client.lease.LossReason;
-import selaras.client.queue.HoldException;
 
 /**
  * Runs a handler for the messages of a queue. A message is acknowledged when the handler returns,
@@ -25,9 +21,6 @@ public final class Worker implements Recipient {
 
   /** How long a node waits for a message. Most of a usual lease is left after this time. */
   private static final Duration POLL_WAIT = Duration.ofSeconds(5);
-
-  /** A limit for exceptions that are their own cause. */
-  private static final int MAX_CAUSES = 10;
 
   private final Handler handler;
   private final ConsumeLoop loop;
@@ -96,17 +89,13 @@ public final class Worker implements Recipient {
       message.giveBackUntried();
       return;
     }
-    List<Throwable> chain =
-        Stream.iterate(why, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
-    for (Throwable each : chain) {
-      if (each instanceof HoldException hold) {
-        LOG.log(Level.DEBUG, "{0} is returned to its queue: {1}", message, hold.getMessage());
-        message.hold(hold);
-        return;
-      }
+    if (message.holdIfAskedBy(why)) {
+      return;
     }
     String causes =
-        chain.stream().map(Throwable::toString).collect(Collectors.joining("; caused by "));
+        MessageLease.causesOf(why)
+            .map(Throwable::toString)
+            .collect(Collectors.joining("; caused by "));
     String what = message + " failed and is returned to its queue: ";
     if (LOG.isLoggable(Level.DEBUG)) {
       LOG.log(Level.WARNING, what + why, why);

@@ -129,7 +129,9 @@ final class Acknowledgements {
   void failed(MessageLease message, Throwable why) {
     if (forget(message)) {
       deliveries.holdUntil(message.settled());
-      message.fail(why.toString());
+      if (!message.holdIfAskedBy(why)) {
+        message.fail(why.toString());
+      }
       Waits.end(message.settled(), messaging.timeout());
     }
   }

@@ -18,6 +18,7 @@ import selaras.client.messaging.CurrentTrace;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.Messaging;
 import selaras.client.messaging.SerialConsumer;
+import selaras.client.queue.HoldException;
 import selaras.jms.session.Deliveries.Delivery;
 import selaras.jms.transaction.SessionTransaction;
 
@@ -126,7 +127,8 @@ final class SessionParts {
     try {
       CurrentTrace.run(message.trace(), () -> listener.onMessage(decode(message, from)));
     } catch (Exception | Error e) {
-      LOG.log(Level.WARNING, "the listener of " + from + " has failed with " + message, e);
+      Level level = isAutomatic && e instanceof HoldException ? Level.DEBUG : Level.WARNING;
+      LOG.log(level, "the listener of " + from + " has failed with " + message, e);
       if (isAutomatic) {
         acknowledgements.failed(message, e);
       }
