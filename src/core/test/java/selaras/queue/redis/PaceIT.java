@@ -243,8 +243,10 @@ class PaceIT extends QueueOnOneNode {
     define(ofKeys(budget(2), 0, true));
     produce("c0");
 
-    List<String> got = new ArrayList<>(take());
-    got.addAll(take());
+    // a call may get less while the backlog is being sorted, but never nothing
+    List<String> got =
+        Stream.generate(this::take).takeWhile(it -> !it.isEmpty()).flatMap(List::stream).toList();
+    assertThat(got).containsSubsequence("a0", "a1").containsSubsequence("b0", "b1");
     assertThat(got).containsExactlyInAnyOrder("a0", "a1", "b0", "b1", "c0");
   }
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import selaras.queue.Partition;
 
-/** A queue without priorities, times to live and selectors does not pay for them. */
+/** A queue without priorities, times to live, selectors and a pace does not pay for them. */
 class PlainCostIT extends QueueOnOneNode {
   @Test
   void lifeOfAMessage_takesNoMoreCommandsThanNeeded() {
@@ -30,7 +30,7 @@ class PlainCostIT extends QueueOnOneNode {
     int forPlainScripts = 6;
     assertThat(sum(cheapest) - forLosses - forBytesAndRetries - forBatches - forPlainScripts)
         .as("%s", cheapest)
-        .isLessThanOrEqualTo(65);
+        .isLessThanOrEqualTo(63);
   }
 
   private static int sum(Map<String, Integer> counts) {
