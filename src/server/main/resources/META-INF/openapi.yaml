@@ -1148,7 +1148,7 @@ paths:
             schema: {$ref: "#/components/schemas/Pace"}
             examples:
               hundredASecond: {value: {rate: 100}}
-              unlimited: {value: {}}
+              unlimited: {value: {key_turns: false}}
       responses:
         "200":
           description: The pace of the queue

@@ -32,7 +32,7 @@ final class PacedConsumersIT {
   private static final Duration HOUR = Duration.ofHours(1);
 
   private final String name = "paced-" + UUID.randomUUID();
-  private final Selaras client = Selaras.connect("127.0.0.1:" + SingleNode.httpPort());
+  private final Selaras client = Selaras.connect("http://127.0.0.1:" + SingleNode.httpPort());
   private final ManagedQueue queue = client.queue(name);
   private final SelarasConnectionFactory factory = new SelarasConnectionFactory(client);
 

@@ -2,6 +2,7 @@ package selaras.cli.queue;
 
 import com.google.gson.JsonObject;
 import java.time.Duration;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -14,7 +15,6 @@ import selaras.cli.terminal.Terminal;
 import selaras.client.http.ApiCall;
 
 /** The commands that stop and resume the deliveries of a queue, and cancel its messages. */
-@Command
 final class ControlCommands {
   private final Terminal terminal;
   private final ClusterCalls cluster;
@@ -24,60 +24,95 @@ final class ControlCommands {
     this.cluster = cluster;
   }
 
+  void addTo(CommandLine queue) {
+    queue
+        .addSubcommand("pause", new Pause())
+        .addSubcommand("resume", new Resume())
+        .addSubcommand("hold", new Hold())
+        .addSubcommand("cancel", new Cancel());
+  }
+
   @Command(description = "Stops the deliveries of a queue. Producers go on.")
-  void pause(@Parameters(paramLabel = "QUEUE") String queue) {
-    ApiCall call = ApiCall.post(pathOfExisting("pause", queue), new JsonObject());
-    terminal.result(cluster.repeatable(call), "paused " + queue);
+  final class Pause implements Runnable {
+    @Parameters(paramLabel = "QUEUE")
+    String queue;
+
+    @Override
+    public void run() {
+      ApiCall call = ApiCall.post(pathOfExisting("pause", queue), new JsonObject());
+      terminal.result(cluster.repeatable(call), "paused " + queue);
+    }
   }
 
   @Command(description = "Ends the pause and the hold of a queue.")
-  void resume(
-      @Parameters(paramLabel = "QUEUE") String queue,
-      @Option(
-              names = "--key",
-              paramLabel = "KEY",
-              description = "Ends the hold of this key instead.")
-          String key) {
-    String query = key == null ? "" : "?key=" + ClusterCalls.lastSegment(key);
-    ApiCall call = ApiCall.post(pathOfExisting("resume", queue) + query, new JsonObject());
-    terminal.result(cluster.repeatable(call), "resumed " + subject(queue, key));
+  final class Resume implements Runnable {
+    @Parameters(paramLabel = "QUEUE")
+    String queue;
+
+    @Option(names = "--key", paramLabel = "KEY", description = "Ends the hold of this key instead.")
+    String key;
+
+    @Override
+    public void run() {
+      String query = key == null ? "" : "?key=" + ClusterCalls.lastSegment(key);
+      ApiCall call = ApiCall.post(pathOfExisting("resume", queue) + query, new JsonObject());
+      terminal.result(cluster.repeatable(call), "resumed " + subject(queue, key));
+    }
   }
 
   @Command(description = "Stops the deliveries of a queue for a time.")
-  void hold(
-      @Parameters(index = "0", paramLabel = "QUEUE") String queue,
-      @Parameters(index = "1", paramLabel = "TIME") Duration time,
-      @Option(names = "--key", paramLabel = "KEY", description = "Holds only this key.")
-          String key) {
-    terminal.result(
-        cluster.change(
-            "POST", pathOfExisting("hold", queue), JsonFields.of("hold_ms", time, "key", key)),
-        "held " + subject(queue, key) + " for " + Durations.text(time.toMillis()));
+  final class Hold implements Runnable {
+    @Parameters(index = "0", paramLabel = "QUEUE")
+    String queue;
+
+    @Parameters(index = "1", paramLabel = "TIME")
+    Duration time;
+
+    @Option(names = "--key", paramLabel = "KEY", description = "Holds only this key.")
+    String key;
+
+    @Override
+    public void run() {
+      terminal.result(
+          cluster.change(
+              "POST", pathOfExisting("hold", queue), JsonFields.of("hold_ms", time, "key", key)),
+          "held " + subject(queue, key) + " for " + Durations.text(time.toMillis()));
+    }
   }
 
   @Command(description = "Removes a message, unless a consumer is handling it.")
-  void cancel(
-      @Parameters(paramLabel = "QUEUE") String queue,
-      @Option(names = "--id", paramLabel = "ID", description = "The id of the message.") String id,
-      @Option(
-              names = "--name",
-              paramLabel = "NAME",
-              description = "The name under which it was sent.")
-          String name) {
-    if ((id == null) == (name == null)) {
-      throw CommandFailure.usage("give either --id or --name");
+  final class Cancel implements Runnable {
+    @Parameters(paramLabel = "QUEUE")
+    String queue;
+
+    @Option(names = "--id", paramLabel = "ID", description = "The id of the message.")
+    String id;
+
+    @Option(
+        names = "--name",
+        paramLabel = "NAME",
+        description = "The name under which it was sent.")
+    String name;
+
+    @Override
+    public void run() {
+      if ((id == null) == (name == null)) {
+        throw CommandFailure.usage("give either --id or --name");
+      }
+      JsonObject answer =
+          cluster.changeSlowly(
+              "POST",
+              pathOfExisting("cancel", queue),
+              JsonFields.of("message_id", id, "name", name));
+      String message = "message " + (id == null ? name : id);
+      if (JsonFields.text(answer, "reason").equals("in_flight")) {
+        throw new CommandFailure("a consumer is handling the " + message);
+      }
+      if (!answer.get("cancelled").getAsBoolean()) {
+        throw new CommandFailure(ExitStatus.NOT_FOUND, "no " + message + " waits in " + queue);
+      }
+      terminal.result(answer, "cancelled the " + message);
     }
-    JsonObject answer =
-        cluster.changeSlowly(
-            "POST", pathOfExisting("cancel", queue), JsonFields.of("message_id", id, "name", name));
-    String message = "message " + (id == null ? name : id);
-    if (JsonFields.text(answer, "reason").equals("in_flight")) {
-      throw new CommandFailure("a consumer is handling the " + message);
-    }
-    if (!answer.get("cancelled").getAsBoolean()) {
-      throw new CommandFailure(ExitStatus.NOT_FOUND, "no " + message + " waits in " + queue);
-    }
-    terminal.result(answer, "cancelled the " + message);
   }
 
   private String pathOfExisting(String verb, String queue) {

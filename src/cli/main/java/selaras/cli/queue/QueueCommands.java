@@ -36,9 +36,7 @@ public final class QueueCommands {
   /** Returns the command {@code queue} with all its subcommands. */
   public static CommandLine create(Terminal terminal, ClusterCalls cluster) {
     CommandLine queue = new CommandLine(new QueueCommands(terminal, cluster));
-    new CommandLine(new ControlCommands(terminal, cluster))
-        .getSubcommands()
-        .forEach(queue::addSubcommand);
+    new ControlCommands(terminal, cluster).addTo(queue);
     return MessageCommands.addTo(queue, terminal, cluster)
         .addSubcommand("define", new DefineCommand(terminal, cluster))
         .addSubcommand("receive", new ReceiveCommand(terminal, cluster));
