@@ -42,6 +42,7 @@ end
 function lanes.admits(seq, is_selected)
   local key = key_of(seq, redis.call('HGET', PLACES, seq))
   local is_free = not filed.leases and free_at(key) <= now
+    and not (is_selected and redis.call('SISMEMBER', SOUGHT, key) == 1) -- its earlier matches come first
   if is_selected and filed.leases then
     redis.call('UNLINK', RETURNS) -- the search comes back to this message
   elseif is_selected and not is_free then

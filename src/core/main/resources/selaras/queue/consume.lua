@@ -19,7 +19,7 @@ local in_flight_max = ARGV[5] -- the maximum number of leased messages
 local per_key = tonumber(ARGV[6]) -- the maximum number of messages with one key in a call
 local back_after = ARGV[7] -- the deliveries after which a returned message moves to the back; 0 for never
 local max_on_return = ARGV[8] -- max_deliveries for the end of a lease; greater if only a consume makes dead letters
-local selection = ARGV[9] -- '', or a comma and then <sequence>:<digest>, for each message that may be delivered
+local selection = ARGV[9] -- '', or the epoch of a search (search.lua), a comma, and <sequence>:<digest>, of each match
 local mark = ARGV[10] -- the mark of the consumer (signs.lua), of its program if that is enough, or ''
 local turns = ARGV[11] -- 'single' for a single active consumer, 'shared' for the other rule of turn.lua, or ''
 -- '' if the queue keeps no groups in order, 'one' for a consumer that gets one message of a group at a time, or else a

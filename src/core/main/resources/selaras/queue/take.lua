@@ -50,10 +50,14 @@ end
 -- calls  how many messages are read from FRESH at first; then it is twice as many each time
 local function open_ready(terms, calls)
   local selected = terms.selection ~= '' and {}
-  for one in string.gmatch(terms.selection, '[^,]+') do
+  for one in string.gmatch(terms.selection, ',([^,]+)') do
     selected[#selected + 1] = one
   end
   local ready = {may_pass = DUE_AT_ONCE, has_selected = selected and selected[1] ~= nil, passed = 0}
+  -- A search forgets the matches whose keys have to wait, until the next epoch. Its other matches must not pass those.
+  if ready.has_selected and redis.call('LINDEX', RETURNS, 0) ~= string.match(terms.selection, '^[^,]*') then
+    selected = {}
+  end
 
   -- The first few messages of FRESH, which are no longer in that list; their values in BODY and EXTRAS; and the
   -- position of the next one.

@@ -148,7 +148,12 @@ final class ConsumeCall {
     return searches
         .take(
             partition,
-            new Searches.Call(selector, max, rounds, source, names -> offer(partition, max, names)))
+            new Searches.Call(
+                selector,
+                max,
+                rounds,
+                source,
+                (epoch, names) -> offer(partition, max, epoch, names)))
         .thenCompose(
             isComplete ->
                 isComplete || !command.waits() || !taken.isEmpty()
@@ -157,10 +162,11 @@ final class ConsumeCall {
   }
 
   /** Offers matches. Without any, only a request id needs a script, for its remembered answer. */
-  private CompletableFuture<Offered> offer(Partition partition, int max, List<String> names) {
+  private CompletableFuture<Offered> offer(
+      Partition partition, int max, String epoch, List<String> names) {
     return names.isEmpty() && !request.sent()
         ? CompletableFuture.completedFuture(new Offered(0, true))
-        : lease(partition, max, "," + String.join(",", names));
+        : lease(partition, max, epoch + "," + String.join(",", names));
   }
 
   private CompletableFuture<Void> wake(Partition partition) {

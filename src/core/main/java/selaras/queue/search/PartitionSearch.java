@@ -86,6 +86,10 @@ final class PartitionSearch {
     return isBehind || search.lacks(wanted);
   }
 
+  synchronized String epoch() {
+    return position.epoch();
+  }
+
   synchronized List<Candidate> candidates(Search search, int most) {
     return search.first(most);
   }

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import selaras.async.Futures;
 import selaras.queue.Partition;
@@ -40,7 +40,7 @@ public final class Searches {
    * The result of offering candidates to the store.
    *
    * @param gone how many of the first candidates were taken, or are not ready
-   * @param isDone false if there were candidates, but all were gone
+   * @param isDone false if there were candidates, but all were gone, or their epoch has ended
    */
   public record Offered(int gone, boolean isDone) {}
 
@@ -49,14 +49,15 @@ public final class Searches {
    *
    * @param wanted the number of messages
    * @param rounds how many rounds the call has left for all its partitions; each gets at least one
-   * @param offer has the store lease the first ready ones of the messages with these names
+   * @param offer has the store lease the first ready ones of the messages with these names, if the
+   *     epoch in which they were found still lasts
    */
   public record Call(
       Selector selector,
       int wanted,
       AtomicInteger rounds,
       Round.Source source,
-      Function<List<String>, CompletableFuture<Offered>> offer) {}
+      BiFunction<String, List<String>, CompletableFuture<Offered>> offer) {}
 
   public Searches(Executor threads, LongSupplier nanos) {
     this.threads = threads;
@@ -138,9 +139,10 @@ public final class Searches {
       if (isIncomplete && call.rounds().get() > 0) {
         return round(false);
       }
+      String epoch = partition.epoch(); // first, so that it is not newer than the candidates
       List<Candidate> candidates = partition.candidates(search, call.wanted() + SPARE);
       return call.offer()
-          .apply(candidates.stream().map(Candidate::name).toList())
+          .apply(epoch, candidates.stream().map(Candidate::name).toList())
           .thenCompose(
               offered -> {
                 partition.forget(search, candidates.subList(0, offered.gone()));
@@ -148,7 +150,7 @@ public final class Searches {
                 if (offered.isDone() || call.rounds().decrementAndGet() < 0) {
                   return completedFuture(offered.isDone() && !isIncomplete);
                 }
-                return proceed();
+                return offered.gone() == 0 ? round(true) : proceed();
               });
     }
   }

@@ -276,6 +276,21 @@ class PaceIT extends QueueOnOneNode {
   }
 
   @Test
+  void selector_whenAKeyBecomesFreeAfterTheSearch_keepsItsOrder() {
+    define(ofKeys(Optional.empty(), 1, true));
+    Stream.of("a1", "a2").forEach(it -> queues.produce(orders, Sent.colored(it, "a", "red")));
+    Paces.produce(queues, orders, 100, i -> Sent.colored("other", "", "blue"));
+    Consume red = Sent.selecting(10, "color = 'red'");
+    assertThat(bodies(queues.queue.consume(orders, red))).containsExactly("a1");
+    queues.produce(orders, Sent.colored("a3", "a", "red"));
+
+    define(
+        ofKeys(Optional.empty(), 2, true)); // which the lease learns, and not the search before it
+
+    assertThat(bodies(queues.queue.consume(orders, red))).containsExactly("a2");
+  }
+
+  @Test
   void keyHold_inAQueueWithoutLimits_leavesNothingWhenItHasEnded() {
     produce("a1", "b1");
     queues.controls.hold(orders, Optional.of("a"), HOUR);
