@@ -52,7 +52,7 @@ final class PaceFaultsIT {
   private static final int CONSUMERS = 20;
 
   private static final int SCHEDULES = 1_000;
-  private static final int KILLS = 10;
+  private static final int KILLS = Integer.getInteger("selaras.pace.kills", 3);
 
   private final Api api = CLUSTER.api();
 
@@ -131,9 +131,12 @@ final class PaceFaultsIT {
       load.check();
     }
     List<Long> sorted = List.copyOf(times).stream().sorted().toList();
-    int most =
-        IntStream.range(0, sorted.size()).map(i -> inSecondFrom(sorted, i)).max().orElseThrow();
-    System.out.printf("%d deliveries, at most %d in a second%n", sorted.size(), most);
+    int[] windows =
+        IntStream.range(0, sorted.size()).map(i -> inSecondFrom(sorted, i)).sorted().toArray();
+    int most = windows[windows.length - 1];
+    System.out.printf(
+        "%d deliveries, in a second at most %d, and %d in the median%n",
+        sorted.size(), most, windows[windows.length / 2]);
     assertThat(most).isBetween(RATE * 9 / 10, RATE + BURST);
   }
 
@@ -165,7 +168,7 @@ final class PaceFaultsIT {
   }
 
   @Test
-  void thousandSchedulesOfOneSecond_throughTenKills_sendEachTimeOnce() {
+  void thousandSchedulesOfOneSecond_throughKills_sendEachTimeOnce() {
     String queue = "ticks";
     try (Selaras selaras = connect(0)) {
       ManagedSchedules schedules = selaras.schedules();

@@ -8,7 +8,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
-import selaras.connector.DeliveryHoldException;
+import selaras.connector.pace.DeliveryHoldException;
 
 /**
  * A bean that declares the pace of its queue, and a schedule that sends to it. It holds the queue

@@ -1,4 +1,4 @@
-package selaras.connector;
+package selaras.connector.pace;
 
 import java.time.Duration;
 import selaras.client.queue.HoldException;

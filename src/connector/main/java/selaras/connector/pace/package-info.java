@@ -1,0 +1,2 @@
+/** Lets a message-driven bean slow its queue down. */
+package selaras.connector.pace;
