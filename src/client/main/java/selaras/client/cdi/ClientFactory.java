@@ -2,6 +2,8 @@ package selaras.client.cdi;
 
 import jakarta.enterprise.event.Event;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -11,8 +13,8 @@ import selaras.client.Selaras;
 
 /**
  * Creates the client of an application from the properties {@code selaras.nodes}, {@code
- * selaras.token}, {@code selaras.authority}, {@code selaras.name} and {@code
- * selaras.cache.local-copies} of MicroProfile Config.
+ * selaras.token}, {@code selaras.authority}, {@code selaras.name}, {@code selaras.lease}, {@code
+ * selaras.timeout} and {@code selaras.cache.local-copies} of MicroProfile Config.
  */
 final class ClientFactory {
   static final String MISSING =
@@ -25,6 +27,15 @@ final class ClientFactory {
 
   private static Optional<String> property(String name) {
     return ConfigProvider.getConfig().getOptionalValue(name, String.class);
+  }
+
+  private static Optional<Duration> duration(String name) {
+    try {
+      return property(name).map(Duration::parse);
+    } catch (DateTimeParseException e) {
+      throw new IllegalArgumentException(
+          name + " must be a duration like PT5S, not " + e.getParsedString(), e);
+    }
   }
 
   /** Returns whether the configuration has the addresses of the nodes. */
@@ -53,6 +64,8 @@ final class ClientFactory {
     if (authority.isPresent()) {
       options = options.withAuthority(Path.of(authority.get()));
     }
+    options = duration("selaras.lease").map(options::withLease).orElse(options);
+    options = duration("selaras.timeout").map(options::withTimeout).orElse(options);
     int copies = ConfigProvider.getConfig().getOptionalValue(LOCAL_COPIES, Integer.class).orElse(0);
     options = options.withLocalCache(copies);
     return Selaras.connect(nodes, options);
