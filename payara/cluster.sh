@@ -26,8 +26,8 @@ usage: payara/cluster.sh <command>
   backup FILE  save the locks, the definitions and the messages
   restore FILE start a new cluster from a backup; the nodes must be down, and their state is moved aside.
                A Redis that has queues keeps them; after clean, the messages are restored too
-  redis stop|kill|start [N]                 the same for the Redis that up started; with REDIS_FAILOVER, stop
-               and kill end the server of node N, and start starts it, or all that are down
+  redis stop|kill|pause|resume|start [N]    the same for the Redis that up started; with REDIS_FAILOVER, for the
+               server of node N, and start without N starts all that are down
   down         stop all nodes, then Redis; the state stays
   clean        down, and remove the state; the unpacked server stays
 environment variables (default); those of up, restart and rolling-restart are saved for later calls, until clean;
@@ -220,7 +220,7 @@ logs() { # N
   if [ -t 1 ]; then tail -n 50 -F "$log"; else tail -n 200 "$log"; fi
 }
 
-redis() { # stop|kill|start [N]
+redis() { # stop|kill|pause|resume|start [N]
   local name=redis
   if has_failover && [ "$1$2" != start ]; then
     [[ $2 == [1-9] && " $NODES " == *" $2 "* ]] || is_running "redis-$2" ||
@@ -231,6 +231,8 @@ redis() { # stop|kill|start [N]
     start) if [ "$name" = redis ]; then start_redis; else start_own_servers "$2"; fi ;;
     stop) stop_process "$name" ;;
     kill) kill_now "$name" ;;
+    pause) signal "$name" STOP ;;
+    resume) signal "$name" CONT ;;
     *) usage >&2; exit 2 ;;
   esac
 }

@@ -26,6 +26,7 @@ redis_port() { say $((REDIS_PORT + $1 - 1)); } # N
 
 # redis_role NAME: for one that runs
 redis_role() {
+  ! is_paused "$1" || { say paused; return; }
   [ "$1" != redis ] || { say running; return; }
   case $(redis_reply 127.0.0.1 "$(redis_port "${1#*-}")" 'INFO replication') in
     *role:master*) say master ;;
