@@ -43,19 +43,11 @@ public abstract class ManagedFactory
   private transient PrintWriter log;
   private transient Map<Optional<String>, Account> accounts;
 
-  @ConfigProperty(description = "Addresses of the HTTP API; by default those of the adapter")
+  // The setters have the annotations. For one on a field, Payara would try to create an instance of
+  // this abstract class, and log the failure at each deployment.
   private String nodes;
-
-  @ConfigProperty(description = "Bearer token for nodes that require one", confidential = true)
   private String token;
-
-  @ConfigProperty(description = "PEM file with the certificate authority of the nodes")
   private String authority;
-
-  @ConfigProperty(
-      defaultValue = "3000",
-      description =
-          "Milliseconds to wait for the response of one node before the next one is called")
   private String requestTimeout = "3000";
 
   private record Calls(ClusterConnections connections, TransactedCalls calls) {}
@@ -248,6 +240,7 @@ public abstract class ManagedFactory
    * Sets the addresses of the HTTP API, as {@code http://host:port,...}. The default is the value
    * of the adapter.
    */
+  @ConfigProperty(description = "Addresses of the HTTP API; by default those of the adapter")
   public void setNodes(String value) {
     nodes = value;
   }
@@ -260,6 +253,7 @@ public abstract class ManagedFactory
    * Sets the bearer token for nodes that require one. Its principal needs the role {@code client}.
    * The default is the value of the adapter.
    */
+  @ConfigProperty(description = "Bearer token for nodes that require one", confidential = true)
   public void setToken(String value) {
     token = value;
   }
@@ -272,6 +266,7 @@ public abstract class ManagedFactory
    * Sets the PEM file with the certificate authority of the nodes. The default is the value of the
    * adapter.
    */
+  @ConfigProperty(description = "PEM file with the certificate authority of the nodes")
   public void setAuthority(String value) {
     authority = value;
   }
@@ -284,6 +279,10 @@ public abstract class ManagedFactory
    * Sets how long a node may take to respond, before the next one is called too; 100 to 60000
    * milliseconds.
    */
+  @ConfigProperty(
+      defaultValue = "3000",
+      description =
+          "Milliseconds to wait for the response of one node before the next one is called")
   public void setRequestTimeout(String value) {
     requestTimeout = value;
   }
