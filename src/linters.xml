@@ -39,6 +39,7 @@
             <includes>
               <include>*/main/java/**/*.java</include>
               <include>*/test/java/**/*.java</include>
+              <include>example*/src/**/*.java</include>
             </includes>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
@@ -89,6 +90,7 @@
                     <include>payara/*.sh</include>
                     <include>payara/release/*.sh</include>
                     <include>src/cli/main/**/*.sh</include>
+                    <include>src/example/*.sh</include>
                     <include>src/server/eslint/*.sh</include>
                     <include>src/testkit/*.sh</include>
                   </includes>

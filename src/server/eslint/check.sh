@@ -3,7 +3,8 @@
 # succeeds, but fails if CI is set. Files that passed are not checked again until one changes.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
-CONFIGURATION=src/server/eslint SOURCES=src/server/main/webapp INSTALLED=target/eslint
+CONFIGURATION=src/server/eslint INSTALLED=target/eslint
+SOURCES=(src/server/main/webapp src/example/src/main/webapp)
 
 skip() {
   if [ -n "${CI:-}" ]; then echo "ESLint cannot run: $1" >&2; exit 1; fi
@@ -11,7 +12,7 @@ skip() {
   exit
 }
 
-if [ -e $INSTALLED/passed ] && [ -z "$(find $CONFIGURATION $SOURCES -type f -newer $INSTALLED/passed)" ]; then exit; fi
+if [ -e $INSTALLED/passed ] && [ -z "$(find $CONFIGURATION "${SOURCES[@]}" -type f -newer $INSTALLED/passed)" ]; then exit; fi
 node -e 'process.exit(parseInt(process.versions.node) < 18 ? 1 : 0)' 2>/dev/null || skip 'it needs Node.js 18 or newer'
 command -v npm >/dev/null || skip 'it needs npm'
 
@@ -23,5 +24,5 @@ if ! cmp -s $CONFIGURATION/package-lock.json $INSTALLED/package-lock.json; then
   mv $INSTALLED.new $INSTALLED
 fi
 cp $CONFIGURATION/eslint.config.js $INSTALLED      # it finds its imports there
-$INSTALLED/node_modules/.bin/eslint --config $INSTALLED/eslint.config.js --max-warnings 0 $SOURCES
+$INSTALLED/node_modules/.bin/eslint --config $INSTALLED/eslint.config.js --max-warnings 0 "${SOURCES[@]}"
 touch $INSTALLED/passed

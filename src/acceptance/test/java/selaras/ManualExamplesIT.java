@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,14 +127,9 @@ final class ManualExamplesIT {
     }
     assertThat(lines).as(step.commands()).hasSameSizeAs(step.answers());
     for (String answer : step.answers()) {
-      Pattern expected =
-          Pattern.compile(
-              Stream.of(withoutNumbers(answer).split("\\.\\.\\.", -1))
-                  .map(Pattern::quote)
-                  .collect(Collectors.joining(".*")));
       assertThat(lines)
           .as(step.commands())
-          .anyMatch(line -> expected.matcher(withoutNumbers(line)).matches());
+          .anyMatch(line -> Step.matches(withoutNumbers(answer), withoutNumbers(line)));
     }
   }
 
@@ -145,8 +138,7 @@ final class ManualExamplesIT {
    * the call succeeded.
    */
   private static String withoutNumbers(String line) {
-    return line.replaceAll(" +", " ")
-        .replaceAll("[0-9a-f]{12,}", "ID")
+    return line.replaceAll("[0-9a-f]{12,}", "ID")
         .replaceAll("(?<!\"status\":)\\b\\d+(\\.\\d+)?\\b", "1");
   }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +38,19 @@ public record ManualPage(Path file, String text) {
    * Commands with the lines of their expected output. There are no lines if the page does not show
    * the output.
    */
-  record Step(String commands, List<String> answers) {}
+  record Step(String commands, List<String> answers) {
+    /**
+     * Returns whether a line of output is an answer, in which {@code ...} stands for any text. The
+     * width of columns may differ.
+     */
+    static boolean matches(String answer, String line) {
+      String pattern =
+          Stream.of(answer.replaceAll(" +", " ").split("\\.\\.\\.", -1))
+              .map(Pattern::quote)
+              .collect(Collectors.joining(".*"));
+      return line.replaceAll(" +", " ").matches(pattern);
+    }
+  }
 
   public static ManualPage of(Path file) {
     try {

@@ -19,6 +19,7 @@ public final class Modules {
     try (Stream<Path> modules = Files.list(SOURCES)) {
       return modules
           .filter(module -> !module.equals(TESTKIT))
+          .filter(module -> !module.getFileName().toString().startsWith("example"))
           .map(module -> module.resolve(folder))
           .filter(Files::isDirectory)
           .sorted()

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * The unpacked server with the built WAR and a class data sharing archive, which halves the
  * processor time of a start. All test clusters run from it, including those of other JVMs.
  */
-final class SharedServer {
+public final class SharedServer {
   private static final Path HOME = Path.of("target", "server-it").toAbsolutePath();
   private static final Path APP = HOME.resolve("app");
   private static final Path WAR = Path.of("target", "selaras.war");
@@ -66,7 +66,7 @@ final class SharedServer {
   }
 
   /** Makes the cluster with this state directory run from the shared server. */
-  static void linkInto(Path home) {
+  public static void linkInto(Path home) {
     app();
     try {
       Files.createDirectories(home);

@@ -1,0 +1,35 @@
+package selaras;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Builds a copy of each example as its reader would, which runs the example's own tests. */
+final class ExamplesIT {
+  @ParameterizedTest
+  @ValueSource(strings = {"example", "example-spring"})
+  void copy_passesItsTests(String example) throws Exception {
+    ReaderHome reader = new ReaderHome(example);
+    reader.copyExample(Path.of("src", example));
+
+    String output = reader.run("cd src/" + example + " && mvn -B -ntp verify");
+
+    assertThat(output)
+        .containsPattern("Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0\n")
+        .contains("BUILD SUCCESS");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"example, payara.version", "example-spring, spring-boot.version"})
+  void pom_hasTheVersionThatSelarasIsTestedWith(String example, String property)
+      throws IOException {
+    String version = Files.readString(Path.of("src/pom.xml")).split("</?" + property + ">")[1];
+
+    assertThat(Path.of("src", example, "pom.xml")).content().contains(">" + version + "<");
+  }
+}

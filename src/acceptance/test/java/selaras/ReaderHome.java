@@ -1,0 +1,91 @@
+package selaras;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Stream;
+import selaras.testing.Directories;
+import selaras.testing.Modules;
+import selaras.testing.Processes;
+
+/**
+ * The folder of a reader who has run {@code mvn -Dquick install}. Its Maven repository has the jars
+ * and POMs that this build publishes. It links to all other libraries, so that nothing is
+ * downloaded twice, and nothing of Selaras gets into the real repository.
+ */
+final class ReaderHome {
+  private static final Duration TIMEOUT = Duration.ofMinutes(12);
+  private static final String VERSION = System.getProperty("selaras.version");
+  private static final Map<String, String> MODULES_BY_ARTIFACT =
+      Map.of(
+          "selaras-client", "client-jar",
+          "selaras-jms", "jms",
+          "selaras-connector", "connector",
+          "selaras-spring-boot-starter", "spring",
+          "selaras-testing", "testing");
+
+  private final Path repository;
+  private final Path checkout;
+
+  ReaderHome(String name) throws IOException {
+    Path home = Directories.own(name);
+    Directories.delete(home);
+    checkout = Files.createDirectories(home.resolve("selaras"));
+    repository = Files.createDirectory(home.resolve("repository"));
+    Files.createDirectory(home.resolve(".mvn")); // hides the options of this project from Maven
+    linkOtherLibraries();
+    for (Map.Entry<String, String> module : MODULES_BY_ARTIFACT.entrySet()) {
+      String artifact = module.getKey();
+      install(artifact, "jar", Path.of("target", artifact + ".jar"));
+      install(artifact, "pom", Path.of("src", module.getValue(), "target", ".flattened-pom.xml"));
+    }
+    install("selaras-connector", "rar", Path.of("target", "selaras.rar"));
+  }
+
+  private void linkOtherLibraries() throws IOException {
+    try (Stream<Path> groups = Files.list(Path.of(System.getProperty("localRepository")))) {
+      for (Path group : groups.filter(it -> !it.endsWith("selaras")).toList()) {
+        Files.createSymbolicLink(repository.resolve(group.getFileName()), group.toAbsolutePath());
+      }
+    }
+  }
+
+  private void install(String artifact, String type, Path file) throws IOException {
+    String name = artifact + "-" + VERSION + "." + type;
+    copy(file, repository.resolve(Path.of("selaras", artifact, VERSION, name)));
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    Files.createDirectories(to.getParent());
+    Files.copy(from, to);
+  }
+
+  /** Returns the folder in which the reader types commands. */
+  Path checkout() {
+    return checkout;
+  }
+
+  /** Copies an example into the checkout, without what it has built or stored here. */
+  void copyExample(Path example) throws IOException {
+    for (Path file : Modules.filesIn(example)) {
+      if (Stream.of("target", "data").map(example::resolve).noneMatch(file::startsWith)) {
+        copy(file, checkout.resolve(file));
+      }
+    }
+  }
+
+  /** Runs a script of bash in the checkout, and returns its output. */
+  String run(String script) throws IOException, InterruptedException {
+    ProcessBuilder shell = new ProcessBuilder("bash", "-c", script).directory(checkout.toFile());
+    Map<String, String> environment = shell.environment();
+    environment.keySet().removeIf(name -> name.matches("(SELARAS|SHOP|REDIS)_.*"));
+    String options = String.join(" ", Processes.jvmOptions());
+    environment.put("JAVA_HOME", System.getProperty("java.home"));
+    environment.put("JAVA_OPTS", options);
+    environment.merge(
+        "MAVEN_OPTS", " -Dmaven.repo.local=" + repository + " " + options, String::concat);
+    return Processes.output(shell, TIMEOUT);
+  }
+}

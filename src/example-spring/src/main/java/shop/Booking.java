@@ -1,0 +1,79 @@
+package shop;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+import selaras.client.HeldLock;
+import selaras.client.Selaras;
+import selaras.spring.QueueWorker;
+
+/**
+ * Takes the item of each order from the stock. Messages are no part of Spring's transactions, so
+ * after a crash an order can come again although it is booked. It is then only published again.
+ */
+@Component
+class Booking {
+  private final Selaras selaras;
+  private final JdbcClient database;
+  private final TransactionTemplate transaction;
+
+  Booking(Selaras selaras, JdbcClient database, TransactionTemplate transaction) {
+    this.selaras = selaras;
+    this.database = database;
+    this.transaction = transaction;
+  }
+
+  @QueueWorker(queue = "boot-orders", threads = 4)
+  void receive(Order order) {
+    try (HeldLock lock = selaras.lock("boot-stock:" + order.item(), Duration.ofMinutes(1))) {
+      String state = stateOf(order).orElseGet(() -> book(order, lock.token()));
+      if (state.equals("booked")) {
+        selaras.publish("boot-booked", order);
+      }
+    }
+  }
+
+  private Optional<String> stateOf(Order order) {
+    return database
+        .sql("select state from orders where id = ?")
+        .param(order.id())
+        .query(String.class)
+        .optional();
+  }
+
+  private String book(Order order, long token) {
+    int left = readStock(order.item(), token);
+    String state = left > 0 ? "booked" : "sold-out";
+    transaction.executeWithoutResult(
+        status -> {
+          writeStock(order.item(), Math.max(left - 1, 0), token);
+          database
+              .sql("insert into orders (id, item, cents, state) values (?, ?, ?, ?)")
+              .params(order.id(), order.item(), order.cents(), state)
+              .update();
+        });
+    return state;
+  }
+
+  /** Raises the fence first, so that no earlier holder of the lock can write after this read. */
+  private int readStock(String item, long token) {
+    database
+        .sql("update items set fence = greatest(fence, ?) where name = ?")
+        .params(token, item)
+        .update();
+    return database
+        .sql("select stock from items where name = ?")
+        .param(item)
+        .query(Integer.class)
+        .single();
+  }
+
+  private void writeStock(String item, int stock, long token) {
+    String update = "update items set stock = ? where name = ? and fence = ?";
+    if (database.sql(update).params(stock, item, token).update() == 0) {
+      throw new IllegalStateException(item + " has seen a greater token than " + token);
+    }
+  }
+}
