@@ -4,6 +4,7 @@ import uPlot from './uplot/uPlot.esm.js';
 import { clock, el, number, write } from './text.js';
 
 const DESCRIBE_EVERY = 5;
+const TICK_SECONDS = [1, 2, 5, 10, 30, 60, 120, 240, 360, 720, 1_440, 10_080].map((minutes) => 60 * minutes);
 
 export class Chart {
   #history;
@@ -16,7 +17,7 @@ export class Chart {
 
   /**
    * @param spec {title, unit, max, series: [{name, of}]}, where of names a column of the history
-   * @param history has the columns, and its period: {seconds, text}
+   * @param history has the columns, and its period: {minSeconds, text}
    */
   constructor(parent, spec, history) {
     this.#spec = spec;
@@ -102,11 +103,11 @@ function options(spec, history, box, onCursor) {
     legend: { show: false },
     cursor: { y: false, drag: { x: false, y: false }, sync: { key: 'console' } },
     scales: {
-      x: { range: (_, from, to) => [to - history.period.seconds, to] },
+      x: { range: () => timeRange(history) },
       y: { range: (_, from, to) => [0, spec.max ?? Math.max(1, to * 1.1)] },
     },
     axes: [
-      { ...axis, space: 45, size: 26, gap: 8, grid: { show: false }, values: (_, times) => times.map(hourAndMinute) },
+      { ...axis, space: 55, incrs: TICK_SECONDS, size: 26, gap: 8, grid: { show: false }, values: (_, times) => times.map(hourAndMinute) },
       { ...axis, space: 30, size: 40, gap: 4, grid, values: (_, values) => values.map(short) },
     ],
     series: [
@@ -115,6 +116,13 @@ function options(spec, history, box, onCursor) {
     ],
     hooks: { setCursor: [(plot) => onCursor(plot.cursor.idx)] },
   };
+}
+
+/** A short history fills the width too. */
+function timeRange(history) {
+  const times = history.column('time');
+  const to = times.at(-1) ?? Date.now() / 1000;
+  return [Math.min(times[0] ?? to, to - history.period.minSeconds), to];
 }
 
 /** The indexes of values between two gaps. They need a point, because no line leads to them. */

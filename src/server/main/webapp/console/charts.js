@@ -14,7 +14,7 @@ const SPECS = [
 ].map((spec) => ({ ...spec, series: Object.entries(spec.series).map(([of, name]) => ({ of, name })) }));
 
 const history = new History(SPECS.flatMap(({ series }) => series.map(({ of }) => of)), MAX_SAMPLES);
-history.period = { seconds: MAX_SAMPLES, text: 'last five minutes' };
+history.period = { minSeconds: 60, text: 'last five minutes' };
 const parent = document.getElementById('charts');
 const charts = SPECS.map((spec) => new Chart(parent, spec, history));
 let before = null;

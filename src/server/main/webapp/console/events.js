@@ -34,6 +34,6 @@ function readable(text) {
 
 function createItem({ at, text }) {
   const date = new Date(at);
-  const when = date.toLocaleString('en-GB', { weekday: 'short', hour: '2-digit', minute: '2-digit', second: '2-digit' });
+  const when = date.toLocaleString('en-GB', { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', second: '2-digit' });
   return el('li', {}, el('time', { dateTime: date.toISOString() }, when), el('span', {}, readable(text)));
 }

@@ -17,13 +17,12 @@ export function showHistory(queue, section) {
   let rows = [];
   const history = {
     column: (name) => rows.map((row) => row[name] ?? null),
-    period: { seconds: MIN_SECONDS, text: 'last day' },
+    period: { minSeconds: MIN_SECONDS, text: 'last day' },
   };
   const charts = SPECS.map((spec) => new Chart(section.querySelector('.charts'), spec, history));
   poll(INTERVAL_MILLIS, async () => {
     const { points } = await call('GET', `/queues/${segment(queue)}/history`);
     rows = points.flatMap(rowsOf);
-    history.period.seconds = Math.max(MIN_SECONDS, rows.length === 0 ? 0 : rows.at(-1).time - rows[0].time);
     section.querySelector('.empty').hidden = rows.length > 0;
     charts.forEach((chart) => chart.draw());
   }, section.querySelector('.trouble'));

@@ -30,6 +30,7 @@ import selaras.testing.TestCluster;
 @Tag("long")
 final class ConsoleIT {
   private static final int WIDE = 1280;
+  private static final int MEDIUM = 800;
   private static final int NARROW = 390;
 
   private static TestCluster cluster;
@@ -353,6 +354,7 @@ final class ConsoleIT {
     browser.await("#events li", "leads in term");
     assertThat(browser.value("location.search")).isEqualTo("?queue=" + queue);
     browser.picture("queue");
+    browser.open(page(here) + "/?queue=" + queue);
     browser.await(row + "button", "Give back").click();
     browser.await("#confirm-yes", "Give back").click();
     browser.await("#queue-messages .empty", "There is none");
@@ -408,12 +410,12 @@ final class ConsoleIT {
   }
 
   @Test
-  void page_fits_inBothWidthsAndSchemes() {
+  void page_fits_inAllWidthsAndSchemes() {
     String name = lock(fresh("a-rather-long-name-of-a-resource-that-somebody-thought-of"));
     api.post(here, "/queue/produce/" + name, "{\"message\":1}").ok();
     browser.await("#locks th", name);
     browser.await("#queues th", name);
-    for (int width : List.of(WIDE, NARROW)) {
+    for (int width : List.of(WIDE, MEDIUM, NARROW)) {
       for (String scheme : List.of("light", "dark")) {
         browser.screen(width, 900, scheme);
         browser.picture(width + "-" + scheme);

@@ -20,7 +20,8 @@ public final class ClusterChanges {
   private final Consumer<String> events;
   private long ledTerm = -1;
   private long servedEpoch = -1;
-  private boolean hadRedis = true;
+  private boolean hadRedis;
+  private boolean hasEverHadRedis;
 
   public ClusterChanges(NodeId self, Consumer<String> events) {
     this.self = self;
@@ -39,10 +40,11 @@ public final class ClusterChanges {
       silent.clear();
     }
     failover.filter(it -> it.epoch() != servedEpoch && isOwnMaster(it)).ifPresent(this::newMaster);
-    if (hasRedis != hadRedis) {
-      hadRedis = hasRedis;
+    if (hasEverHadRedis && hasRedis != hadRedis) {
       events.accept(self + (hasRedis ? " reaches Redis again" : " does not reach Redis"));
     }
+    hadRedis = hasRedis;
+    hasEverHadRedis |= hasRedis;
   }
 
   private void lookAt(ConsensusView.PeerView peer) {

@@ -51,6 +51,7 @@ class EventJournalTest {
   void changes_areReportedOnce_andOnlyByTheirOwnNode() {
     var changes = new ClusterChanges(SELF, text -> journal.note(Kind.CLUSTER, text));
 
+    changes.look(raft(Role.FOLLOWER, 0), Optional.empty(), false);
     changes.look(raft(Role.FOLLOWER, 1), master("other:1", 1), true);
     changes.look(raft(Role.LEADER, 2), master("other:1", 1), false);
     changes.look(raft(Role.LEADER, 2), master("own:1", 2), true);

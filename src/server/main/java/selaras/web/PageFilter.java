@@ -33,7 +33,8 @@ public class PageFilter extends HttpFilter {
       throws IOException, ServletException {
     String path = request.getRequestURI();
     if (path.substring(request.getContextPath().length()).matches("/(console|docs)/?")) {
-      response.sendRedirect(path + (path.endsWith("/") ? "" : "/") + "index.html");
+      String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
+      response.sendRedirect(path + (path.endsWith("/") ? "" : "/") + "index.html" + query);
     } else {
       response.setHeader("Cache-Control", "no-cache");
       send(request, response, chain);
