@@ -5,15 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Builds a copy of each example as its reader would, which runs the example's own tests. */
 final class ExamplesIT {
-  @ParameterizedTest
-  @ValueSource(strings = {"example", "example-spring"})
-  void copy_passesItsTests(String example) throws Exception {
+  @Test
+  void shopOnPayara_passesItsTests_andStartsWithoutAnError() throws Exception {
+    String log = Files.readString(verifyCopy("example").resolve("target/test-data/shop.log"));
+
+    assertThat(log.substring(0, log.indexOf(" ready in "))).doesNotContain("SEVERE", "\tat ");
+  }
+
+  @Test
+  void shopInSpringBoot_passesItsTests() throws Exception {
+    verifyCopy("example-spring");
+  }
+
+  /** Returns the folder of the copy. */
+  private static Path verifyCopy(String example) throws Exception {
     ReaderHome reader = new ReaderHome(example);
     reader.copyExample(Path.of("src", example));
 
@@ -22,6 +33,7 @@ final class ExamplesIT {
     assertThat(output)
         .containsPattern("Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0\n")
         .contains("BUILD SUCCESS");
+    return reader.checkout().resolve(Path.of("src", example));
   }
 
   @ParameterizedTest

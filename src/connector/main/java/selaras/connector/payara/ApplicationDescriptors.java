@@ -3,6 +3,7 @@ package selaras.connector.payara;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What Payara has read from an application that is being deployed. This class adds what the adapter
@@ -22,10 +23,23 @@ record ApplicationDescriptors(PayaraObject application, Supplier<String> adapter
   void complete() {
     definitions("JMSCFDD").forEach(this::completeFactory);
     definitions("JMSDD").forEach(this::completeDestination);
-    environments().stream()
+    beans("jakarta.jms.").forEach(this::completeBean);
+    // Payara finds the adapter of these by their listener, but its recovery would look for jmsra.
+    beans("selaras.connector.")
+        .filter(bean -> adapterOf(bean).isEmpty())
+        .forEach(bean -> bean.call("setResourceAdapterMid", adapter.get()));
+  }
+
+  private Stream<PayaraObject> beans(String listenerPackage) {
+    return environments().stream()
         .filter(each -> each.isA(DEPLOYMENT + "EjbMessageBeanDescriptor"))
-        .filter(bean -> bean.call("getMessageListenerType").text().startsWith("jakarta.jms."))
-        .forEach(this::completeBean);
+        .filter(bean -> bean.call("getMessageListenerType").text().startsWith(listenerPackage));
+  }
+
+  /** Returns the adapter that the bean or an operator has named, or else an empty text. */
+  private static String adapterOf(PayaraObject bean) {
+    String named = bean.call("getResourceAdapterMid").text();
+    return named.isEmpty() ? System.getProperty(DEFAULT_ADAPTER, "") : named;
   }
 
   private boolean isForThisAdapter(String named) {
@@ -86,8 +100,7 @@ record ApplicationDescriptors(PayaraObject application, Supplier<String> adapter
   }
 
   private void completeBean(PayaraObject bean) {
-    String named = bean.call("getResourceAdapterMid").text();
-    if (!isForThisAdapter(named.isEmpty() ? System.getProperty(DEFAULT_ADAPTER, "") : named)) {
+    if (!isForThisAdapter(adapterOf(bean))) {
       return;
     }
     bean.call("setResourceAdapterMid", adapter.get());
