@@ -26,7 +26,7 @@ final class TutorialIT {
   private static final String END = "-- end of a step --";
 
   /** The only command that is left out. {@link ReaderHome} has its result. */
-  private static final String INSTALL = "mvn -q -Dquick install\n";
+  private static final String INSTALL = "mvn -Dquick install\n";
 
   private final int nodePort = Ports.free(3);
   private final int shopPort = Ports.free(1);

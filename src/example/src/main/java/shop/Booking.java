@@ -28,6 +28,7 @@ public class Booking implements TypedQueueListener<Order> {
 
   @Override
   public void onMessage(Order order, QueueMessage message) {
+    // The server commits after the lock is released. Stock.read lets the next holder wait for that.
     try (HeldLock lock = selaras.lock("stock:" + order.item, Duration.ofMinutes(3))) {
       book(order, lock.token());
     }

@@ -74,6 +74,11 @@ class ShopIT {
   }
 
   @Test
+  void brokenJson_isRefused() {
+    given().contentType(ContentType.JSON).body("{").post("/api/orders").then().statusCode(400);
+  }
+
+  @Test
   void schedule_makesAReport() {
     try (Selaras selaras = node.connect()) {
       selaras.schedules().runNow("daily-report");
