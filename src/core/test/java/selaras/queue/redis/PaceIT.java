@@ -223,7 +223,11 @@ class PaceIT extends QueueOnOneNode {
   void turns_letASingleMessagePassTheBacklogOfAnotherKey(Ordering ordering) {
     queues.define(orders, Paces.paced(1, ordering, ofKeys(Optional.empty(), 0, true)));
     sweep();
-    Paces.produce(queues, orders, 5_000, i -> message("a" + i, "a"));
+    Paces.produce(
+        queues,
+        orders,
+        Integer.getInteger("selaras.pace.backlog", 5_000),
+        i -> message("a" + i, "a"));
     produce("b0");
 
     List<String> order = new ArrayList<>();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import selaras.access.Capacity;
 import selaras.access.PrincipalShare;
 import selaras.async.ElasticExecutor;
 import selaras.async.Futures;
@@ -33,13 +34,21 @@ import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
+import selaras.queue.pace.QueueControls;
+import selaras.queue.pace.redis.RedisQueueControls;
 import selaras.queue.redis.BlockingWorkQueue;
+import selaras.queue.redis.PartitionCalls;
 import selaras.queue.redis.PartitionScripts;
 import selaras.queue.redis.RedisLiveNodes;
 import selaras.queue.redis.RedisQueueAdmin;
 import selaras.queue.redis.RedisQueueCatalog;
 import selaras.queue.redis.RedisTransactions;
 import selaras.queue.redis.RedisWorkQueue;
+import selaras.schedule.Scheduler;
+import selaras.schedule.Schedules;
+import selaras.schedule.cron.CronTimetables;
+import selaras.schedule.redis.RedisScheduleOutlet;
+import selaras.schedule.redis.RedisScheduleStore;
 import selaras.store.Fence;
 import selaras.testing.Eventually;
 
@@ -68,6 +77,9 @@ final class RedisBackedNode implements AutoCloseable {
   final BlockingWorkQueue queue;
   final RedisTransactions transactions;
   final RedisQueueAdmin admin;
+  final QueueControls controls;
+  final Schedules schedules;
+  final Scheduler scheduler;
   final RedisLiveNodes liveNodes;
   final RedisMirror mirror;
   final CoherentCache cache;
@@ -95,6 +107,14 @@ final class RedisBackedNode implements AutoCloseable {
         new RedisTransactions(
             store.scripts(), work, 100, LIMITS.rememberFor(), PrincipalShare.WHOLE);
     admin = new RedisQueueAdmin(catalog, scripts, LIMITS);
+    var calls = new PartitionCalls(catalog, work, LIMITS);
+    controls = new RedisQueueControls(store.scripts(), catalog, calls, level -> true);
+    var declared =
+        new RedisScheduleStore(
+            store.scripts(), Capacity.ofCluster("schedules", 10, PrincipalShare.WHOLE));
+    var outlet = new RedisScheduleOutlet(work, calls, controls);
+    schedules = new Schedules(declared, outlet, new CronTimetables(), level -> true);
+    scheduler = new Scheduler(declared, outlet, new CronTimetables(), schedules);
     mirror = new RedisMirror(self, store, "selaras:locks");
     ChannelSettings channels = channels();
     origin = new RedisOrigin(self, store, channels, fences, new RememberedAnswers(() -> true));

@@ -28,9 +28,14 @@ import selaras.queue.NewMessage;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.ProduceOutcome.Produced;
 import selaras.queue.ProduceOutcome.StaleFence;
+import selaras.queue.policy.PacePolicy;
+import selaras.queue.policy.QueuePolicy;
+import selaras.queue.policy.Rate;
 import selaras.queue.transaction.TransactedMessage;
 import selaras.queue.transaction.TransactionId;
 import selaras.queue.transaction.TransactionOutcome;
+import selaras.schedule.ScheduleDefinition;
+import selaras.schedule.Timing;
 import selaras.store.Fence;
 import selaras.store.Store;
 import selaras.store.StoreUnavailableException;
@@ -128,6 +133,43 @@ class RedisClusterIT {
         .join();
     assertThat(two.transactions.commit(id).join()).isEqualTo(new TransactionOutcome.Committed(3));
     assertThat(queues).allSatisfy(name -> assertThat(one.take(name, 10)).containsExactly("1"));
+  }
+
+  @Test
+  void schedulesAndLimits_workAtAllMasters_butPartitionsShareNoRate() {
+    var once = Optional.of(new Rate(1, Duration.ofDays(1), 1));
+    var policy = QueuePolicy.PLAIN.withPace(new PacePolicy(once, once, 1, true));
+    var message = new NewMessage("1", Optional.of("key"), Duration.ZERO, Optional.empty());
+    List<String> queues =
+        IntStream.range(0, 3).mapToObj(i -> queuesOf(i, "paced-", 1).get(0)).toList();
+    for (String queue : queues) {
+      one.catalog.define(
+          Owner.NOBODY, queue, RedisBackedNode.BY_KEY.withPolicy(policy), Optional.empty());
+      var definition =
+          new ScheduleDefinition(
+              new Timing.Every(Duration.ofSeconds(1)),
+              new ScheduleDefinition.Destination(queue, false),
+              message,
+              ScheduleDefinition.Missed.ALL,
+              FAILOVER,
+              true);
+      one.schedules.declare(Owner.NOBODY, queue, definition, Optional.empty());
+    }
+
+    Eventually.holds(
+        "all have sent",
+        FAILOVER,
+        () -> {
+          two.scheduler.round(Duration.ZERO);
+          return queues.stream().allMatch(it -> one.admin.stats(it).depth() == 1);
+        });
+
+    for (String queue : queues) {
+      one.produce(queue, "2", Optional.empty());
+      assertThat(one.take(queue, 10)).containsExactly("1");
+      assertThat(one.schedules.delete(queue)).isTrue();
+    }
+    assertThat(one.controls.canPartitionsShareRate()).isFalse();
   }
 
   @Test
