@@ -96,6 +96,18 @@ class LinkIT {
     assertThat(link.call(ask(1, "GET", "/status", "")).status()).isEqualTo(Frame.Reply.DECLINED);
   }
 
+  @Test
+  void endOfWait_answersAConsumeCall_whichTakesNoLaterMessage() throws IOException {
+    link.send(ask(1, "GET", "/queue/consume/" + name + "?wait_ms=20000", ""));
+    link.send(ask(2, "GET", "/queue/consume/" + name + "?wait_ms=10000", ""));
+    link.send(new Frame.EndWait(1));
+
+    Frame.Reply first = link.next(Frame.Reply.class);
+    assertThat(first).extracting(Frame.Reply::id, Frame.Reply::status).containsExactly(1, 200);
+    node.post(1, "/queue/produce/" + name, "{\"message\":1}");
+    assertThat(link.next(Frame.Push.class).id()).isEqualTo(2);
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void waitForALock_endsWithItsCallOrItsLink(boolean breaks) throws IOException {

@@ -138,7 +138,7 @@ class FramesTest {
       case 0 -> new Frame.Welcome(List.of(text(random), text(random)));
       case 1 ->
           new Frame.Ask(id, "POST", text(random), "", text(random), List.of(text(random)), 500);
-      case 2 -> new Frame.Cancel(id);
+      case 2 -> id % 2 == 0 ? new Frame.Cancel(id) : new Frame.EndWait(id);
       case 3 -> new Frame.Reply(id, 429, "1", random.nextBoolean(), text(random));
       default ->
           new Frame.Push(

@@ -12,8 +12,19 @@ import selaras.queue.property.MessageProperty;
  * @param producedMillis when the message was produced, in milliseconds since 1970 by the clock of
  *     the store
  * @param firstMillis when it was delivered for the first time
+ * @param isLast whether the queue is known to have had no other ready message then, for any
+ *     consumer
  */
-public record Delivery(Message message, Receipt receipt, long producedMillis, long firstMillis) {
+public record Delivery(
+    Message message, Receipt receipt, long producedMillis, long firstMillis, boolean isLast) {
+  public Delivery(Message message, Receipt receipt, long producedMillis, long firstMillis) {
+    this(message, receipt, producedMillis, firstMillis, false);
+  }
+
+  public Delivery asLast() {
+    return new Delivery(message, receipt, producedMillis, firstMillis, true);
+  }
+
   /** Returns how often the message has been delivered, including this delivery. */
   public int deliveries() {
     return receipt.delivery();
@@ -23,7 +34,7 @@ public record Delivery(Message message, Receipt receipt, long producedMillis, lo
   public static long chars(List<Delivery> deliveries) {
     return deliveries.stream()
         .map(Delivery::message)
-        .mapToLong(it -> (long) it.body().length() + MessageProperty.bytes(it.properties()))
+        .mapToLong(it -> (long) it.body().length() + MessageProperty.chars(it.properties()))
         .sum();
   }
 

@@ -6,19 +6,23 @@
 -- in ms when the delay ends. It returns the id of the message, or nil if the partition is full. The second writes all
 -- of these messages at once.
 -- limits    depth_max: the maximum number of messages; bytes_max: the limit in bytes, or 0; by_key: whether the queue
---           is ordered by key
+--           is ordered by key; only_if_used: whether a partition that is new or was removed counts as full
 -- expected  how many messages are appended at most
 local function open_partition(limits, expected)
   local stored, by_key = redis.call('HLEN', BODY), limits.by_key
   local count = stored + redis.call('ZCARD', DEAD)
   local size, has_lanes = unpack(redis.call('HMGET', COUNTS, 'size', 'lanes'))
   local room, bytes = room_for(count, size, limits.depth_max, limits.bytes_max), 0
+  if limits.only_if_used and not size then
+    room = 0
+  end
   local usual, is_mixed = count > 0 and tonumber(size or ''), false
   if by_key and stored == 0 then
     redis.call('DEL', TAILS, NEXT) -- these exist only if texts were lost; no message must wait for a lost one
   end
   local bodies, all_extras, fresh, names = {}, {}, {}, {}
   local appended, with_extras, ready = 0, 0, 0
+  local latest -- the id of the latest message
   local base, digits -- the sequence before the reserved ones, and their format
 
   local function append(random, extras, content, due)
@@ -53,7 +57,8 @@ local function open_partition(limits, expected)
         fresh[ready] = seq
       end
     end
-    return seq .. '-' .. random
+    latest = seq .. '-' .. random
+    return latest
   end
 
   local function finish()
@@ -73,7 +78,7 @@ local function open_partition(limits, expected)
     end
     if ready > 0 then
       call_with_all('RPUSH', FRESH, fresh)
-      announce()
+      announce(latest)
     end
     if names[1] then
       take_names(KEYS, names)

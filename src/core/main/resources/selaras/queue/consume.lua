@@ -3,7 +3,8 @@
 -- Calls   queue/give-back, queue/turn, pace/open-pace
 -- KEYS    of each call: the key of the remembered answer
 -- ARGV    of each call: the token of its deliveries
--- Returns for each call a list. It begins with 'done', or with one of these outcomes, which are not remembered:
+-- Returns for each call a list. It begins with 'done'; with 'emptied' if no message is ready after those of this call;
+--         or with one of these outcomes, which are not remembered:
 --         'too many in flight' if there are messages but the maximum number is leased; 'later' if the calls before it
 --         have received so much that this call has to be made again; 'call again' if it has met only messages that
 --         expire, wait or are gone, but there may be others; 'standby' or 'unconfirmed' (turn.lua); 'superseded'.
@@ -98,7 +99,8 @@ if may_batch and not terms.lanes and batched < BATCHED_MAX and redis.call('EXIST
     if not seqs then
       break
     end
-    out[call] = seqs == '' and {'done', 0, 0} or {'done', 0, 0, token, seqs, '1', NOW, all_extras, bodies}
+    local outcome = not pace and #bodies < most and bytes < bytes_max and 'emptied' or 'done'
+    out[call] = seqs == '' and {'done', 0, 0} or {outcome, 0, 0, token, seqs, '1', NOW, all_extras, bodies}
     if seqs ~= '' or keeps_empty then
       remember_batch(terms, KEYS[PARTITION_KEYS + call], token, seqs)
     end

@@ -93,9 +93,11 @@ end
 
 -- Notifies the waiting consumers on all nodes that messages of the queue are ready, at most once in a script.
 -- Without waiting consumers the channel of the queue has no subscribers, and the notification costs almost nothing.
-local function announce()
+-- new_id  the id of a message that this script has stored, if any. A node that has taken it need not ask again
+local function announce(new_id)
   if not noted.has_announced then
-    redis.call('PUBLISH', 'selaras:q:ready:' .. string.match(FRESH, '{(.+)/'), '')
+    local queue, partition = string.match(FRESH, '{(.+)/(%d+)}')
+    redis.call('PUBLISH', 'selaras:q:ready:' .. queue, new_id and '#' .. partition .. '-' .. new_id or '')
     noted.has_announced = true
   end
 end

@@ -26,12 +26,14 @@ end
 local function send_all(open, keys, args)
   local each = tonumber(args[1]) -- the number of messages of a call
   local span = tonumber(args[2]) -- the number of messages of an answer: those of the call, or 1
-  local limits = {depth_max = tonumber(args[3]), bytes_max = tonumber(args[4]), by_key = args[5] == '1'}
+  local limits = { -- see open_partition
+    depth_max = tonumber(args[3]), bytes_max = tonumber(args[4]), by_key = args[5] == '1', only_if_used = args[9] == '1'
+  }
   local answer_ms = args[6] -- how long the answers are remembered
   local dedup_ms = args[7] -- how long deduplication ids are remembered; 0 if no message has one
   local has_delays = args[8] == '1'
-  local seen_elsewhere, token, fence_ms = args[9], args[10], args[11] -- see store/fence.lua
-  local RANDOMS = 11 -- the number of common arguments
+  local seen_elsewhere, token, fence_ms = args[10], args[11], args[12] -- see store/fence.lua
+  local RANDOMS = 12 -- the number of common arguments
 
   local messages = (#args - RANDOMS) / (has_delays and 4 or 3)
   local calls, has_dedup = messages / each, dedup_ms ~= '0'

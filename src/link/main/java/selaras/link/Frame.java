@@ -58,6 +58,9 @@ public sealed interface Frame {
   /** Says that nobody waits for the reply to a call any more. */
   record Cancel(int id) implements Frame {}
 
+  /** Asks for the reply to a consume call now, as if its time to wait were over. */
+  record EndWait(int id) implements Frame {}
+
   /** A message for a consume call. All of them come before its reply. */
   record Push(int id, PushedMessage message) implements Frame {}
 

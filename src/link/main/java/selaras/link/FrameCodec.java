@@ -25,6 +25,7 @@ public final class FrameCodec {
   private static final byte CANCEL = 3;
   private static final byte PUSH = 4;
   private static final byte REPLY = 5;
+  private static final byte END_WAIT = 8;
 
   /** The maximum number of entries of a list, each of which takes more memory than bytes. */
   private static final int MAX_ENTRIES = 10_000;
@@ -49,7 +50,7 @@ public final class FrameCodec {
     } else if (frame instanceof Frame.Welcome it) {
       out = new Out(WELCOME, frame, 0).texts(it.operations());
     } else {
-      out = new Out(CANCEL, frame, 0);
+      out = new Out(frame instanceof Frame.Cancel ? CANCEL : END_WAIT, frame, 0);
     }
     return out.bytes.flip();
   }
@@ -80,6 +81,7 @@ public final class FrameCodec {
         case ASK ->
             new Frame.Ask(id, text(in), text(in), text(in), text(in), texts(in), in.getInt());
         case CANCEL -> new Frame.Cancel(id);
+        case END_WAIT -> new Frame.EndWait(id);
         case PUSH -> new Frame.Push(id, message(in));
         case REPLY -> new Frame.Reply(id, in.getInt(), text(in), in.getInt() != 0, text(in));
         default -> throw new ProtocolException("a frame has the unknown type " + type);

@@ -79,6 +79,11 @@ public final class HttpTransport implements Transport {
     return start(call.withOwnId(id.toString()), timeouts, () -> series.end(id));
   }
 
+  @Override
+  public void endWait(CompletableFuture<Answer> answer) {
+    open.stream().filter(call -> call.endsWith(answer)).forEach(RetriedCall::endWait);
+  }
+
   private CompletableFuture<Answer> start(ApiCall call, CallTimeouts timeouts, Runnable atEnd) {
     if (closed) {
       String why = call + ": the client is closed";

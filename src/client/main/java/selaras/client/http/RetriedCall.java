@@ -148,6 +148,14 @@ final class RetriedCall {
     stay = timeouts.total(); // early repetitions would add to the peak
   }
 
+  boolean endsWith(CompletableFuture<Answer> answer) {
+    return result == answer;
+  }
+
+  void endWait() {
+    locked(() -> List.copyOf(attempts).forEach(attempt -> attempt.exchange.endWait()));
+  }
+
   void fail(String why) {
     locked(() -> giveUp(why));
   }

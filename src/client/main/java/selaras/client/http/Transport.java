@@ -16,6 +16,13 @@ public interface Transport extends AutoCloseable {
   CompletableFuture<Answer> send(ApiCall call, CallTimeouts timeouts);
 
   /**
+   * Asks the node to respond to a consume call now, if it can be told. Does not block.
+   *
+   * @param answer what {@link #send} has returned
+   */
+  default void endWait(CompletableFuture<Answer> answer) {}
+
+  /**
    * Sends a call once to every node, since only one of them has its subject. Does not block.
    *
    * @return the first success, or else a refusal if all nodes refuse. Otherwise it fails

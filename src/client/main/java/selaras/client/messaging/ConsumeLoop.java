@@ -194,6 +194,9 @@ public final class ConsumeLoop {
   }
 
   private Duration foundNothing() {
+    if (poll.isCancelled()) {
+      return Duration.ZERO;
+    }
     checkQueue();
     Duration wait = poll.waitAtNode();
     boolean wasToWait =

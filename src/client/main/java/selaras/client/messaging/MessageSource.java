@@ -211,6 +211,10 @@ public final class MessageSource {
     return transport.send(consumeCall(path).withCredit(max), timeouts);
   }
 
+  void endWait(CompletableFuture<Answer> poll) {
+    transport.endWait(poll);
+  }
+
   /** Returns a GET, unless the selector is too long for a URL, or the consumer holds groups. */
   private ApiCall consumeCall(String path) {
     JsonObject body = new JsonObject();

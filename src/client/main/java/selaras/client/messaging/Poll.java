@@ -32,6 +32,7 @@ final class Poll {
   private List<String> received = List.of();
 
   private boolean mayHaveLostMessages = true;
+  private volatile boolean isCancelled;
 
   /**
    * Sends the request.
@@ -74,12 +75,21 @@ final class Poll {
     mayHaveLostMessages = !(why instanceof NoAnswerException none) || none.mayHaveBeenApplied();
   }
 
-  /** Cancels the request. May be called by any thread. */
+  boolean isCancelled() {
+    return isCancelled;
+  }
+
+  /**
+   * Cancels the request, or asks for its response while it is too young. May be called by any
+   * thread.
+   */
   void cancel() {
+    isCancelled = true;
     Duration tooYoung = MIN_AGE.minusNanos(ageNanos());
     if (tooYoung.isNegative()) {
       answer.cancel(true);
     } else {
+      source.endWait(answer);
       source.delayedTasks.after(tooYoung, () -> answer.cancel(true));
     }
   }

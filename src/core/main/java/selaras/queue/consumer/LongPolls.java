@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -47,6 +48,8 @@ public final class LongPolls implements AutoCloseable {
    * The number of threads for polls. A poll that finds the store busy does not block its thread.
    */
   private static final int POLL_THREADS = 4;
+
+  private static final long END_AGAIN_MILLIS = 5;
 
   private final WorkQueue queue;
   private final ReadyNotifications notifications;
@@ -105,18 +108,34 @@ public final class LongPolls implements AutoCloseable {
    */
   public CompletableFuture<ConsumeOutcome> consume(
       String name, Consume command, Duration wait, BooleanSupplier isConnected) {
+    return consume(name, command, wait, isConnected, new CompletableFuture<>());
+  }
+
+  /** Does the same, and stops waiting early when {@code endOfWait} is completed. */
+  public CompletableFuture<ConsumeOutcome> consume(
+      String name,
+      Consume command,
+      Duration wait,
+      BooleanSupplier isConnected,
+      CompletionStage<?> endOfWait) {
     LongPoll waiter = new LongPoll(command.waiting(), isConnected);
-    LineState state = state(name, command);
-    (state.nobodyWaits()
+    LineState state = state(name, command, wait);
+    (state.consumesFirst()
             ? consumeOrEmpty(name, waiter.command())
             : CompletableFuture.completedFuture(List.<Delivery>of()))
         .thenAccept(found -> deliverOrJoin(name, waiter, found, state, wait))
+        .thenRun(() -> endOfWait.thenRun(() -> endWait(name, waiter)))
         .exceptionally(failure -> fail(waiter, failure));
     return waiter.outcome();
   }
 
   private void deliverOrJoin(
       String name, LongPoll waiter, List<Delivery> found, LineState state, Duration wait) {
+    if (state.line() != null && state.consumesFirst()) {
+      synchronized (lock) {
+        state.line().consumed(state.signals(), found);
+      }
+    }
     if (found.isEmpty()) {
       join(name, waiter, state, wait);
     } else {
@@ -127,7 +146,7 @@ public final class LongPolls implements AutoCloseable {
   /**
    * The state of a waiting line before a consume call; {@code line} is null if there is no line.
    */
-  private record LineState(WaitingLine line, boolean nobodyWaits, long signals) {}
+  private record LineState(WaitingLine line, boolean consumesFirst, long signals) {}
 
   /** What the consumers of one line share. One that holds groups waits for messages of its own. */
   private record Wish(Optional<Selector> selector, Optional<ConsumerName> holder) {
@@ -144,12 +163,19 @@ public final class LongPolls implements AutoCloseable {
     return lines.getOrDefault(name, Map.of());
   }
 
-  private LineState state(String name, Consume command) {
+  /**
+   * A consumer that has just emptied the queue would only find it empty. It does without that call
+   * if a regular poll is sure to follow while it waits, and no answer may be remembered for it.
+   */
+  private LineState state(String name, Consume command, Duration wait) {
+    boolean mayTrustLine =
+        command.requestId().isEmpty() && wait.compareTo(limits.poll().multipliedBy(2)) >= 0;
     synchronized (lock) {
       WaitingLine line = linesOf(name).get(Wish.of(command));
       return line == null
           ? new LineState(null, true, 0)
-          : new LineState(line, line.size() == 0, line.signals());
+          : new LineState(
+              line, line.size() == 0 && !(mayTrustLine && line.isJustEmptied()), line.signals());
     }
   }
 
@@ -163,10 +189,10 @@ public final class LongPolls implements AutoCloseable {
           notifications.listen(name);
         }
         WaitingLine line =
-            lines.get(name).computeIfAbsent(Wish.of(waiter.command()), any -> new WaitingLine());
-        if (line == state.line() && state.nobodyWaits()) {
-          line.foundNothing(state.signals());
-        }
+            lines
+                .get(name)
+                .computeIfAbsent(
+                    Wish.of(waiter.command()), any -> new WaitingLine(System::nanoTime));
         line.join(waiter);
         scheduleTimeout(wait, line, waiter);
         pollIfDue(name, line);
@@ -204,6 +230,23 @@ public final class LongPolls implements AutoCloseable {
         });
   }
 
+  /**
+   * A poll in flight ends first, so that its messages are not on their way back after the response.
+   */
+  private void endWait(String name, LongPoll waiter) {
+    synchronized (lock) {
+      WaitingLine line = linesOf(name).get(Wish.of(waiter.command()));
+      if (closed || line == null || waiter.outcome().isDone()) {
+        return;
+      }
+      if (line.isPolling()) {
+        timer.schedule(() -> endWait(name, waiter), END_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+      } else if (line.leave(waiter)) {
+        timeOut(waiter);
+      }
+    }
+  }
+
   private void timeOut(LongPoll waiter) {
     callbacks.execute(() -> waiter.end(new ConsumeOutcome.Delivered(List.of())));
   }
@@ -216,11 +259,13 @@ public final class LongPolls implements AutoCloseable {
 
   /**
    * Polls the queue for its waiting consumers. To be called when messages may have become ready.
+   *
+   * @param message the id of a new message that the notification names, or an empty text
    */
-  public void messagesReady(String name) {
+  public void messagesReady(String name, String message) {
     synchronized (lock) {
       for (WaitingLine line : linesOf(name).values()) {
-        line.signal();
+        line.signal(message);
         pollIfDue(name, line);
       }
     }
@@ -264,7 +309,7 @@ public final class LongPolls implements AutoCloseable {
                 return false;
               });
     }
-    awaited.forEach(this::messagesReady);
+    awaited.forEach(name -> messagesReady(name, ""));
   }
 
   private void pollIfDue(String name, WaitingLine line) {

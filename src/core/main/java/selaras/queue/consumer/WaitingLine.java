@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 
@@ -20,20 +21,18 @@ final class WaitingLine {
    */
   private static final int BACKLOG_POLLS = 3;
 
+  /** Short, since only a consume call finds a lease or a delay that has ended meanwhile. */
+  private static final long JUST_NANOS = 25_000_000;
+
   /*
    * One shared poll at a time is in flight. It is due when a consumer waits and the queue is not known to be empty.
    * It fetches messages for the first consumer in the line, or for all consumers at the front of the line that
    * want one message with the same command.
-   *
-   * How a queue is known to be empty: each message that becomes ready causes a notification. If a poll began after
-   * n notifications and found nothing, then a message that becomes ready later causes notification n+1. So the
-   * queue is empty as long as the number of notifications is n. This also holds for the consume calls of other
-   * consumers, however late their response arrives. A notification may be lost, so the regular poll counts as a
-   * notification.
    */
   private final LinkedHashSet<LongPoll> line = new LinkedHashSet<>();
-  private long signals;
-  private long emptyAtSignal = -1;
+  private final KnownEmptiness emptiness = new KnownEmptiness();
+  private final LongSupplier nanos;
+  private long justEmptiedUntil;
   private boolean polling;
   private long filledInARow;
 
@@ -60,8 +59,13 @@ final class WaitingLine {
    */
   record Found(List<Handed> handed, List<Delivery> left) {}
 
+  WaitingLine(LongSupplier nanos) {
+    this.nanos = nanos;
+    this.justEmptiedUntil = nanos.getAsLong();
+  }
+
   long signals() {
-    return signals;
+    return emptiness.signals();
   }
 
   int size() {
@@ -77,27 +81,47 @@ final class WaitingLine {
     line.add(waiter);
   }
 
-  /** Removes a consumer, unless it has left before or has received messages. */
-  void leave(LongPoll waiter) {
-    line.remove(waiter);
+  /**
+   * Removes a consumer, unless it has left before or has received messages. Returns whether it was
+   * there.
+   */
+  boolean leave(LongPoll waiter) {
+    return line.remove(waiter);
   }
 
   void signal() {
-    signals++;
+    signal("");
+  }
+
+  /** Counts a notification that names a new message. */
+  void signal(String message) {
+    emptiness.signal(message);
   }
 
   /**
-   * Records that a consume call found nothing.
+   * Takes the result of a consume call, also of one that was no shared poll.
    *
    * @param signalsBefore the number of notifications that had come when the call began
    */
-  void foundNothing(long signalsBefore) {
-    emptyAtSignal = Math.max(emptyAtSignal, signalsBefore);
+  void consumed(long signalsBefore, List<Delivery> found) {
+    emptiness.consumed(signalsBefore, found);
+    if (!found.isEmpty() && found.getLast().isLast()) {
+      justEmptiedUntil = nanos.getAsLong() + JUST_NANOS;
+    }
+  }
+
+  /** Returns whether the last message was taken a moment ago, and no other has been announced. */
+  boolean isJustEmptied() {
+    return emptiness.isEmpty() && nanos.getAsLong() - justEmptiedUntil < 0;
+  }
+
+  boolean isPolling() {
+    return polling;
   }
 
   /** Begins a shared poll if one is due. It ends with {@link #end} or {@link #fail}. */
   Optional<SharedPoll> begin(int batchMax) {
-    if (polling || line.isEmpty() || emptyAtSignal == signals) {
+    if (polling || line.isEmpty() || emptiness.isEmpty()) {
       return Optional.empty();
     }
     polling = true;
@@ -118,7 +142,7 @@ final class WaitingLine {
       }
       count++;
     }
-    return new SharedPoll(signals, terms, isShared ? count : terms.max());
+    return new SharedPoll(signals(), terms, isShared ? count : terms.max());
   }
 
   /** A command without the mark of a caller serves all callers. */
@@ -131,12 +155,7 @@ final class WaitingLine {
   Found end(SharedPoll poll, List<Delivery> found) {
     polling = false;
     filledInARow = found.size() < poll.max() ? 0 : filledInARow + 1;
-    if (found.isEmpty()) {
-      foundNothing(poll.signals());
-      return new Found(List.of(), List.of());
-    }
-    // there may be more messages, even if their notification was lost
-    emptyAtSignal = -1;
+    consumed(poll.signals(), found);
     return assign(poll.terms(), found);
   }
 

@@ -55,6 +55,18 @@ public record MessageProperty(PropertyType type, String text, String label) {
     return property == null ? null : property.value();
   }
 
+  /**
+   * Returns the length of the names, labels and values, which is quicker to find than their size.
+   */
+  public static int chars(Map<String, MessageProperty> properties) {
+    int chars = 0;
+    for (Map.Entry<String, MessageProperty> each : properties.entrySet()) {
+      chars +=
+          each.getKey().length() + each.getValue().label.length() + each.getValue().text.length();
+    }
+    return chars;
+  }
+
   /** Returns the size that properties add to their message: names, labels and values in UTF-8. */
   public static int bytes(Map<String, MessageProperty> properties) {
     int bytes = 0;

@@ -12,6 +12,7 @@ import java.util.Map;
  */
 public final class MessageSize {
   private static final int MEBIBYTE = 1 << 20;
+  private static final int MAX_BYTES_OF_CHAR = 3;
   private static final int FREE_PROPERTY_BYTES = 64 << 10;
 
   private MessageSize() {}
@@ -22,7 +23,8 @@ public final class MessageSize {
   }
 
   public static boolean fits(String json, Map<String, MessageProperty> properties, int limit) {
-    return bytes(json, properties) <= limit
+    return ((long) json.length() + MessageProperty.chars(properties)) * MAX_BYTES_OF_CHAR <= limit
+        || bytes(json, properties) <= limit
         || (limit >= MEBIBYTE
             && json.startsWith("\"")
             && MessageProperty.bytes(properties) <= FREE_PROPERTY_BYTES

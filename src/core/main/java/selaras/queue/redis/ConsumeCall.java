@@ -290,6 +290,9 @@ final class ConsumeCall {
     isInFlightLimitReached |= outcome.equals("too many in flight");
     if (answer.size() > BEFORE_MESSAGES) {
       taken.addAll(PackedMessage.parse(partition, answer.subList(BEFORE_MESSAGES, answer.size())));
+      if (outcome.equals("emptied") && definition.partitions() == 1) {
+        taken.add(taken.removeLast().asLast());
+      }
     }
     return new Offered(((Long) answer.get(1)).intValue(), !outcome.equals("call again"));
   }

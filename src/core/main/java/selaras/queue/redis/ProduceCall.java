@@ -31,12 +31,13 @@ final class ProduceCall {
   private static final int SURELY_ACCEPTED_BYTES = 1 << 10;
 
   static final String VERB = "produce";
-  private static final Limits NO_LIMITS = new Limits(Integer.MAX_VALUE, 0);
+  private static final Limits NO_LIMITS = new Limits(Integer.MAX_VALUE, 0, false);
 
   /**
    * @param bytesMax 0 for no limit
+   * @param isOnlyIfUsed whether a partition that has no data counts as full
    */
-  private record Limits(int depthMax, long bytesMax) {}
+  private record Limits(int depthMax, long bytesMax, boolean isOnlyIfUsed) {}
 
   private final String queue;
   private final Produce command;
@@ -73,13 +74,22 @@ final class ProduceCall {
    * @param depthMax the maximum number of messages in a partition
    */
   CompletableFuture<List<ProduceOutcome>> run(int depthMax) {
+    return run(new Limits(depthMax, bytesMax, false));
+  }
+
+  /** Does the same, but a partition that is new or has been removed counts as full. */
+  CompletableFuture<List<ProduceOutcome>> runIfUsed() {
+    return run(new Limits(definition.depthMax(), bytesMax, true));
+  }
+
+  private CompletableFuture<List<ProduceOutcome>> run(Limits limits) {
     return PartitionScripts.inTurn(
             byPartition(),
             (partition, indexes) ->
                 Chunks.inTurn(
                     indexes,
                     i -> Chunks.chars(message(i)),
-                    those -> send(partition, those, new Limits(depthMax, bytesMax))))
+                    those -> send(partition, those, limits)))
         .thenApply(done -> List.of(outcomes));
   }
 
@@ -232,7 +242,8 @@ final class ProduceCall {
             definition.ordering() == Ordering.KEY,
             request.rememberMillis(),
             hasDedupIds ? definition.dedupWindow().toMillis() : 0,
-            hasDelays);
+            hasDelays,
+            limits.isOnlyIfUsed());
     List<String> keys = new ArrayList<>(answerKeys);
     if (hasDedupIds) {
       indexes.forEach(i -> keys.add(dedupKey(partition, message(i))));

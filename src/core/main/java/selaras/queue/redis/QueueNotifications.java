@@ -2,6 +2,7 @@ package selaras.queue.redis;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import selaras.queue.HiddenQueue;
 import selaras.queue.consumer.ReadyNotifications;
@@ -14,11 +15,11 @@ import selaras.store.redis.SubscriptionSettings;
 
 /**
  * Receives the notifications that the Lua scripts of the queue publish. Each queue has a channel
- * for ready messages, on which a number says in how many milliseconds the queue may deliver again.
- * Each node has a channel for the receipts of messages that it has pushed to subscribers. All
- * topics share a channel, on which one is named when it gets work. One connection receives all. A
- * node subscribes only to queues that its own consumers wait for, so publishing for other queues
- * has no receiver and costs little.
+ * for ready messages, on which a number says in how many milliseconds the queue may deliver again,
+ * and # comes before the id of a new message. Each node has a channel for the receipts of messages
+ * that it has pushed to subscribers. All topics share a channel, on which one is named when it gets
+ * work. One connection receives all. A node subscribes only to queues that its own consumers wait
+ * for, so publishing for other queues has no receiver and costs little.
  *
  * <p>Thread-safe.
  */
@@ -30,9 +31,9 @@ public final class QueueNotifications
 
   private final RedisSubscription subscription;
   private final Settlements settlements;
-  private volatile Consumer<String> readyListener = queue -> {};
+  private volatile BiConsumer<String, String> readyListener = (queue, message) -> {};
   private volatile Consumer<String> topicListener = topic -> {};
-  private final WakeTimer wakes = new WakeTimer(queue -> readyListener.accept(queue));
+  private final WakeTimer wakes = new WakeTimer(queue -> readyListener.accept(queue, ""));
 
   public QueueNotifications(
       RedisStore store, SubscriptionSettings settings, Settlements settlements) {
@@ -45,9 +46,10 @@ public final class QueueNotifications
   /**
    * Starts the subscription. Must be called only once.
    *
-   * @param onReady receives the name of a queue that may have messages; it must return quickly
+   * @param onReady receives the name of a queue that may have messages, and the id of a new one or
+   *     an empty text; it must return quickly
    */
-  public void start(Consumer<String> onReady) {
+  public void start(BiConsumer<String, String> onReady) {
     readyListener = onReady;
     subscription.start();
   }
@@ -79,6 +81,8 @@ public final class QueueNotifications
       settlements.receiptUsed(words[1], words[2], Long.parseLong(words[0]));
     } else if (channel.equals(PUBLISHED)) {
       HiddenQueue.topicOf(PartitionKeys.unescaped(message)).ifPresent(topicListener);
+    } else if (channel.startsWith(READY) && message.startsWith("#")) {
+      readyListener.accept(queueOf(channel), message.substring(1));
     } else if (channel.startsWith(READY) && !message.isEmpty()) {
       wakes.wakeAfter(queueOf(channel), Duration.ofMillis(Long.parseLong(message)));
     } else {
@@ -88,7 +92,7 @@ public final class QueueNotifications
 
   private void notifyReady(String channel) {
     if (channel.startsWith(READY)) {
-      readyListener.accept(queueOf(channel));
+      readyListener.accept(queueOf(channel), "");
     }
   }
 

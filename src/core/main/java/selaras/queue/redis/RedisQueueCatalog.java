@@ -103,10 +103,13 @@ public final class RedisQueueCatalog implements QueueCatalog {
 
   @Override
   public CompletableFuture<Optional<QueueDefinition>> lookUp(String queue) {
-    Known last = known.get(queue);
-    return isFresh(last)
-        ? CompletableFuture.completedFuture(Optional.of(last.definition))
-        : read(queue);
+    Optional<QueueDefinition> cached = cached(queue);
+    return cached.isPresent() ? CompletableFuture.completedFuture(cached) : read(queue);
+  }
+
+  /** Returns the definition if this node has read it recently. */
+  Optional<QueueDefinition> cached(String queue) {
+    return Optional.ofNullable(known.get(queue)).filter(this::isFresh).map(Known::definition);
   }
 
   /** Returns the definition that this node has last read, however long ago. */

@@ -141,9 +141,29 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
               asked ->
                   asked.stream().map(it -> it instanceof QueueFull ? refusal.get() : it).toList());
     }
+    if (TemporaryName.QUEUE.matches(queue) && command.fence().isEmpty()) {
+      return storeInTemporary(queue, command, request);
+    }
     return command.fence().isEmpty() || HiddenQueue.isOne(queue)
         ? store(queue, command, request, UnaryOperator.identity())
         : storeUnlessStale(queue, command, request);
+  }
+
+  /**
+   * The end of a temporary queue removes its data. So while it has some, a reply needs no round
+   * trip to ask whether the queue still exists.
+   */
+  private CompletableFuture<List<ProduceOutcome>> storeInTemporary(
+      String queue, Produce command, RequestId request) {
+    return catalog
+        .cached(queue)
+        .map(it -> call(queue, command, it, request).runIfUsed())
+        .orElseGet(() -> completedFuture(List.of()))
+        .thenCompose(
+            all ->
+                all.stream().anyMatch(ProduceOutcome.Produced.class::isInstance)
+                    ? completedFuture(all)
+                    : store(queue, command, request, UnaryOperator.identity()));
   }
 
   /** Checks the fence before the queue is created, so that a refused message does not create it. */

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.Message;
@@ -42,7 +45,7 @@ class WaitingLineTest {
 
   @Test
   void begin_noNotificationSinceAnEmptyPoll_startsNoPoll() {
-    WaitingLine line = new WaitingLine();
+    WaitingLine line = new WaitingLine(() -> 0);
     line.join(waiter(1));
     WaitingLine.SharedPoll poll = line.begin(BATCH).orElseThrow();
     assertThat(line.begin(BATCH)).isEmpty();
@@ -55,7 +58,7 @@ class WaitingLineTest {
 
   @Test
   void begin_notificationDuringAPoll_pollsAgain() {
-    WaitingLine line = new WaitingLine();
+    WaitingLine line = new WaitingLine(() -> 0);
     line.join(waiter(1));
     WaitingLine.SharedPoll poll = line.begin(BATCH).orElseThrow();
     line.signal();
@@ -65,7 +68,7 @@ class WaitingLineTest {
 
   @Test
   void begin_differentCallers_keepTheirMarksUntilThereIsABacklog() {
-    WaitingLine line = new WaitingLine();
+    WaitingLine line = new WaitingLine(() -> 0);
     for (String mark : "a b a b a b".split(" ")) {
       line.join(new LongPoll(waiter(1).command().withCallerMark(mark), () -> true));
     }
@@ -78,9 +81,39 @@ class WaitingLineTest {
     assertThat(served).containsExactly("a1", "b1", "a1", "3");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void begin_notificationOfTheLastMessageTaken_startsNoPoll(boolean comesFirst) {
+    WaitingLine line = new WaitingLine(() -> 0);
+    line.join(waiter(3));
+    WaitingLine.SharedPoll poll = line.begin(BATCH).orElseThrow();
+    Delivery last = delivery(1).asLast();
+    if (comesFirst) {
+      line.signal(last.message().id());
+    }
+    line.end(poll, List.of(last));
+    if (!comesFirst) {
+      line.signal(last.message().id());
+    }
+    line.join(waiter(3));
+    assertThat(line.begin(BATCH)).isEmpty();
+    line.signal(delivery(2).message().id());
+    assertThat(line.begin(BATCH)).isPresent();
+  }
+
+  @Test
+  void isJustEmptied_afterAWhile_returnsFalse() {
+    AtomicLong nanos = new AtomicLong();
+    WaitingLine line = new WaitingLine(nanos::get);
+    line.consumed(0, List.of(delivery(1).asLast()));
+    assertThat(line.isJustEmptied()).isTrue();
+    nanos.set(Duration.ofMillis(25).toNanos());
+    assertThat(line.isJustEmptied()).isFalse();
+  }
+
   @Test
   void begin_severalWithTheSameTerms_shareOnePoll() {
-    WaitingLine line = new WaitingLine();
+    WaitingLine line = new WaitingLine(() -> 0);
     for (int max : new int[] {1, 1, 3, 1}) {
       line.join(waiter(max));
     }
@@ -92,7 +125,7 @@ class WaitingLineTest {
 
   @Test
   void end_servedWaiterHasLeft_nextOneGetsItOrItIsHandedBack() {
-    WaitingLine line = new WaitingLine();
+    WaitingLine line = new WaitingLine(() -> 0);
     LongPoll gone = waiter(1);
     LongPoll next = waiter(1);
     line.join(gone);
@@ -184,14 +217,14 @@ class WaitingLineTest {
 
     private void produce() {
       queue.add(delivery(produced++));
-      signal();
+      signal(queue.getLast().message().id());
     }
 
     /** Sends a notification to both nodes; each may receive it later or never. */
-    private void signal() {
+    private void signal(String message) {
       for (Node node : nodes) {
         if (allSignalsArrive || random.nextInt(10) > 0) {
-          node.pendingSignals++;
+          node.pendingSignals.add(message);
         }
       }
     }
@@ -199,16 +232,17 @@ class WaitingLineTest {
     private List<Delivery> take(int max) {
       List<Delivery> taken = new ArrayList<>();
       while (taken.size() < max && !queue.isEmpty()) {
-        taken.add(queue.poll());
+        Delivery next = queue.poll();
+        taken.add(queue.isEmpty() && random.nextBoolean() ? next.asLast() : next);
       }
       return taken;
     }
 
     /** A simulated node. A shared poll takes two steps, and anything can happen in between. */
     private final class Node {
-      final WaitingLine line = new WaitingLine();
+      final WaitingLine line = new WaitingLine(() -> 0);
       final Map<LongPoll, Integer> arrival = new HashMap<>();
-      int pendingSignals;
+      final Deque<String> pendingSignals = new ArrayDeque<>();
       int polls;
       private WaitingLine.SharedPoll poll;
       List<Delivery> taken;
@@ -219,20 +253,21 @@ class WaitingLineTest {
        */
       void arrive() {
         LongPoll waiter = waiter(random.nextInt(4) == 0 ? 3 : 1);
-        if (line.size() == 0) {
+        if (line.size() == 0 && !line.isJustEmptied()) {
           long signals = line.signals();
           List<Delivery> found = take(waiter.command().max());
-          if (!found.isEmpty()) {
-            served += found.size();
-            return;
-          }
+
           if (random.nextBoolean()) {
             produce();
           }
           if (random.nextBoolean()) {
             receiveSignals();
           }
-          line.foundNothing(signals);
+          line.consumed(signals, found);
+          if (!found.isEmpty()) {
+            served += found.size();
+            return;
+          }
         }
         arrival.put(waiter, arrival.size());
         line.join(waiter);
@@ -248,8 +283,8 @@ class WaitingLineTest {
       }
 
       void receiveSignals() {
-        for (; pendingSignals > 0; pendingSignals--) {
-          line.signal();
+        while (!pendingSignals.isEmpty()) {
+          line.signal(pendingSignals.poll());
         }
       }
 
@@ -276,10 +311,10 @@ class WaitingLineTest {
         taken = null;
         found.handed().forEach(this::serve);
         for (int i = found.left().size() - 1; i >= 0; i--) {
-          queue.addFirst(found.left().get(i));
+          queue.addFirst(delivery(Integer.parseInt(found.left().get(i).message().body())));
         }
         if (!found.left().isEmpty()) {
-          signal();
+          signal("");
         }
         return true;
       }

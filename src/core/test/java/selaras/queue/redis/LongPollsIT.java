@@ -130,6 +130,33 @@ class LongPollsIT {
   }
 
   @Test
+  void consume_batchThatLeavesNothing_marksOnlyItsLastMessage() {
+    List.of("1", "2", "3", "4").forEach(body -> there.redis.produce(queue, body));
+    assertThat(deliveries(here.await(queue, command(2, Optional.empty()), LONG)))
+        .extracting(Delivery::isLast)
+        .containsExactly(false, false);
+    assertThat(deliveries(here.await(queue, command(3, Optional.empty()), LONG)))
+        .extracting(Delivery::isLast)
+        .containsExactly(false, true);
+  }
+
+  @Test
+  void consume_rightAfterTheQueueWasEmptied_missesNoMessageWithoutARegularPoll() {
+    for (int i = 0; i < 200; i++) {
+      boolean isSentFirst = i % 2 == 1;
+      if (isSentFirst) {
+        there.redis.produce(queue, "" + i);
+      }
+      var waiting = here.await(queue, command(5, Optional.empty()), LONG.multipliedBy(2));
+      if (!isSentFirst) {
+        there.redis.produce(queue, "" + i);
+      }
+      assertThat(body(waiting)).isEqualTo("" + i);
+      there.redis.ack(queue, deliveries(waiting).getFirst());
+    }
+  }
+
+  @Test
   void consume_timeOver_emptyAndALaterMessageIsForOthers() {
     assertThat(deliveries(here.await(queue, command(1, Optional.empty()), Duration.ofMillis(50))))
         .isEmpty();

@@ -107,6 +107,18 @@ final class RedisTemporariesIT {
   }
 
   @Test
+  void send_throughANodeThatHasJustSentToADeletedQueue_isRefusedAndLeavesNothing() {
+    try (TopicNode other = new TopicNode(settings)) {
+      String queue = create(TemporaryName.QUEUE, LONG);
+      assertThat(send(other, queue)).isInstanceOf(ProduceOutcome.Produced.class);
+      assertThat(send(other, queue)).isInstanceOf(ProduceOutcome.Produced.class);
+      temporaries.delete(List.of(queue));
+      assertThat(send(other, queue)).isInstanceOf(ProduceOutcome.NoSuchQueue.class);
+      assertThat(lastingKeys()).noneMatch(key -> key.contains(queue));
+    }
+  }
+
+  @Test
   void manyComeAndGo_andLeaveNothing() {
     List<String> deleted = new ArrayList<>();
     for (int i = 0; i < 250; i++) {

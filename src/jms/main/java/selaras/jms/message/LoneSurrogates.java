@@ -1,5 +1,7 @@
 package selaras.jms.message;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.HexFormat;
 
 /**
@@ -12,16 +14,9 @@ final class LoneSurrogates {
 
   private LoneSurrogates() {}
 
+  /** The JDK encodes, decodes and compares a text faster than a loop looks at its characters. */
   static boolean areIn(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (Character.isSurrogate(text.charAt(i))) {
-        if (!Character.isSupplementaryCodePoint(text.codePointAt(i))) {
-          return true;
-        }
-        i++;
-      }
-    }
-    return false;
+    return !new String(text.getBytes(UTF_8), UTF_8).equals(text);
   }
 
   static String escape(String text) {

@@ -3,6 +3,7 @@ package selaras.web.http;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * The connection between this node and the client of one request. It shows whether the client has
@@ -53,5 +54,12 @@ public interface ClientConnection {
   /** The part of the server that has the connections. */
   interface Source {
     ClientConnection connectionOf(HttpServletRequest request);
+  }
+
+  /**
+   * Is completed if the client asks for its response before its time to wait is over. HTTP cannot.
+   */
+  default CompletionStage<Void> endOfWait() {
+    return new CompletableFuture<>();
   }
 }

@@ -1,11 +1,22 @@
 package selaras.web.link;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import selaras.web.http.ClientConnection;
 
 /** A call of a link that has no reply yet. Its client hangs up by cancelling it. Thread-safe. */
 final class OpenCall implements ClientConnection {
   private final CompletableFuture<Void> hungUp = new CompletableFuture<>();
+  private final CompletableFuture<Void> endOfWait = new CompletableFuture<>();
+
+  void endWait() {
+    endOfWait.complete(null);
+  }
+
+  @Override
+  public CompletionStage<Void> endOfWait() {
+    return endOfWait;
+  }
 
   void hangUp() {
     hungUp.complete(null);

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -122,10 +123,9 @@ final class ServedLink {
 
   private void received(Frame frame) throws ProtocolException {
     if (frame instanceof Frame.Cancel) {
-      OpenCall call = calls.get(frame.id());
-      if (call != null) {
-        call.hangUp();
-      }
+      Optional.ofNullable(calls.get(frame.id())).ifPresent(OpenCall::hangUp);
+    } else if (frame instanceof Frame.EndWait) {
+      Optional.ofNullable(calls.get(frame.id())).ifPresent(OpenCall::endWait);
     } else if (frame instanceof Frame.Ask ask) {
       OpenCall call = new OpenCall();
       if (!unwritten.tryAcquire() || calls.putIfAbsent(ask.id(), call) != null) {

@@ -102,7 +102,13 @@ public class QueueResource {
     CompletableFuture<List<Delivery>> deliveries =
         wait.isZero()
             ? queues.consume(queue, command)
-            : call.waitFor(longPolls.consume(queue, command, wait, call.connection()::isConnected))
+            : call.waitFor(
+                    longPolls.consume(
+                        queue,
+                        command,
+                        wait,
+                        call.connection()::isConnected,
+                        call.connection().endOfWait()))
                 .thenApply(QueueAnswers::deliveries);
     return largeResponses
         .ofMessages(deliveries, Delivery::chars)

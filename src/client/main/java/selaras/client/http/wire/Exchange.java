@@ -59,6 +59,13 @@ public final class Exchange {
     return hasReceived.getAndSet(false);
   }
 
+  /** Asks the node to respond to a consume call now. Only a link can do that. */
+  public void endWait() {
+    if (connection instanceof NodeLink link) {
+      link.endWait(this);
+    }
+  }
+
   /** Reports that the response came from the wrong server, so another connection may do better. */
   public void avoidPeer() {
     Carrier its = connection;

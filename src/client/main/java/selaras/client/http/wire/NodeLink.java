@@ -123,6 +123,15 @@ final class NodeLink implements Carrier {
     return true;
   }
 
+  void endWait(Exchange exchange) {
+    calls.forEach(
+        (id, call) -> {
+          if (call.exchange() == exchange) {
+            write(WebSockets.BINARY, FrameCodec.encode(new Frame.EndWait(id)));
+          }
+        });
+  }
+
   private boolean takes(Request request) {
     if (exceedsLimit(request)) {
       return false;
