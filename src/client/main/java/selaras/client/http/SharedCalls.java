@@ -3,6 +3,7 @@ package selaras.client.http;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,7 @@ public final class SharedCalls<T> {
   private static final long MAX_RETURN_NANOS = 1_000_000;
 
   private final boolean awaitsCallers;
+  private final Comparator<Entry<T>> order;
   private final DelayedTasks delayedTasks;
   private final Function<List<T>, CompletableFuture<Answer>> call;
   private final ReentrantLock lock = new ReentrantLock();
@@ -51,13 +53,15 @@ public final class SharedCalls<T> {
    * @param call sends entries. The response to several has their results in the same order
    */
   public SharedCalls(DelayedTasks delayedTasks, Function<List<T>, CompletableFuture<Answer>> call) {
-    this(delayedTasks, call, false);
+    this(delayedTasks, call, false, (one, other) -> 0);
   }
 
   private SharedCalls(
       DelayedTasks delayedTasks,
       Function<List<T>, CompletableFuture<Answer>> call,
-      boolean awaitsCallers) {
+      boolean awaitsCallers,
+      Comparator<T> order) {
+    this.order = Comparator.comparing(Entry::content, order);
     this.delayedTasks = delayedTasks;
     this.call = call;
     this.awaitsCallers = awaitsCallers;
@@ -67,10 +71,14 @@ public final class SharedCalls<T> {
    * Returns calls for threads that each wait for their response, and may then send again. These
    * would split into two groups that take turns. So if there are several, a call waits for those of
    * the previous one: half as long as that took, and a millisecond at most.
+   *
+   * @param order that of the entries in a call. Any will do, since their callers wait side by side
    */
   public static <T> SharedCalls<T> ofBlockedCallers(
-      DelayedTasks delayedTasks, Function<List<T>, CompletableFuture<Answer>> call) {
-    return new SharedCalls<>(delayedTasks, call, true);
+      DelayedTasks delayedTasks,
+      Function<List<T>, CompletableFuture<Answer>> call,
+      Comparator<T> order) {
+    return new SharedCalls<>(delayedTasks, call, true, order);
   }
 
   /** Sends an entry, alone or with others, and returns the response for it. */
@@ -135,6 +143,7 @@ public final class SharedCalls<T> {
     } finally {
       lock.unlock();
     }
+    batch.sort(order);
     long begun = System.nanoTime();
     CompletableFuture<Answer> sent = call(batch);
     sent.whenComplete(

@@ -3,6 +3,7 @@ package selaras.client.messaging;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,8 +56,12 @@ public final class MessageSender {
     return shared.computeIfAbsent(path, this::callsTo).send(entry);
   }
 
+  /**
+   * If the smallest message comes first, a node remembers one answer for all, and not one for each.
+   */
   private SharedCalls<Payload> callsTo(String path) {
-    return SharedCalls.ofBlockedCallers(delayedTasks, entries -> send(path, entries));
+    return SharedCalls.ofBlockedCallers(
+        delayedTasks, entries -> send(path, entries), Comparator.comparingLong(Payload::length));
   }
 
   /**

@@ -6,6 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -97,10 +98,10 @@ final class SharedCallsTest {
   @Test
   void blockedCallers_thatSendAgain_shareACallWithThoseThatWaited() {
     try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
-      var ofThreads = SharedCalls.ofBlockedCallers(frozen, this::call);
+      var ofThreads = SharedCalls.ofBlockedCallers(frozen, this::call, Comparator.naturalOrder());
       ofThreads.send(1).thenRun(() -> ofThreads.send(4));
-      ofThreads.send(2);
       ofThreads.send(3);
+      ofThreads.send(2);
       answers.get(0).complete(answer(200, new JsonObject()));
       assertThat(calls).containsExactly(List.of(1), List.of(2, 3, 4));
     }
@@ -109,7 +110,7 @@ final class SharedCallsTest {
   @Test
   void blockedCaller_alone_neverWaits() {
     try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
-      var ofThreads = SharedCalls.ofBlockedCallers(frozen, this::call);
+      var ofThreads = SharedCalls.ofBlockedCallers(frozen, this::call, Comparator.naturalOrder());
       ofThreads.send(1);
       answers.get(0).complete(answer(200, new JsonObject()));
       ofThreads.send(2);
@@ -120,7 +121,8 @@ final class SharedCallsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void blockedCaller_thatDoesNotSendAgain_holdsNobodyUp(boolean isClosed) {
-    var ofThreads = SharedCalls.ofBlockedCallers(delayedTasks, this::call);
+    var ofThreads =
+        SharedCalls.ofBlockedCallers(delayedTasks, this::call, Comparator.naturalOrder());
     ofThreads.send(1);
     ofThreads.send(2);
     if (isClosed) {

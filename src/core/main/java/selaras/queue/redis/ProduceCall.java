@@ -224,7 +224,12 @@ final class ProduceCall {
 
   /** Returns whether a lower limit of the size could refuse this message, and accept another. */
   private boolean mayBeRefusedAlone(NewMessage message) {
-    return outcomes.length > 1 && message.bytes() > SURELY_ACCEPTED_BYTES;
+    if (outcomes.length == 1) {
+      return false;
+    }
+    int bytes = message.bytes();
+    return bytes > SURELY_ACCEPTED_BYTES
+        && command.messages().stream().anyMatch(other -> other.fits(bytes - 1));
   }
 
   /** Builds the call of the script, as {@code sending.lua} describes it. */
