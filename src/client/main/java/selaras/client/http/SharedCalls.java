@@ -53,7 +53,7 @@ public final class SharedCalls<T> {
    * @param call sends entries. The response to several has their results in the same order
    */
   public SharedCalls(DelayedTasks delayedTasks, Function<List<T>, CompletableFuture<Answer>> call) {
-    this(delayedTasks, call, false, (one, other) -> 0);
+    this(delayedTasks, call, false, Comparator.comparingInt(any -> 0));
   }
 
   private SharedCalls(

@@ -137,7 +137,7 @@ public final class LongPolls implements AutoCloseable {
       }
     }
     if (found.isEmpty()) {
-      join(name, waiter, state, wait);
+      join(name, waiter, wait);
     } else {
       deliver(name, waiter, found);
     }
@@ -179,7 +179,7 @@ public final class LongPolls implements AutoCloseable {
     }
   }
 
-  private void join(String name, LongPoll waiter, LineState state, Duration wait) {
+  private void join(String name, LongPoll waiter, Duration wait) {
     Optional<ConsumeOutcome> refusal;
     synchronized (lock) {
       refusal = takePlace(name, waiter);
