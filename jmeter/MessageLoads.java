@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /**
  * Uses a broker as fast as it allows, with persistent messages of 1 KB. Each line of the input has
  * a load, a number of sessions and a number of seconds, and gets one line with the messages a
- * second. Each session has its own connection.
+ * second and their number. Each session has its own connection.
  *
  * <p>The load is {@code send}, {@code transact} (sends 100 at a time), {@code listen} (takes a
  * backlog), {@code topic} (one publisher, and a durable subscriber for each session) or {@code
@@ -54,6 +54,7 @@ final class MessageLoads {
   private final Broker broker;
   private final long nanos;
   private final LongAdder arrived = new LongAdder();
+  private int counted;
 
   private MessageLoads(Broker broker, long nanos) {
     this.broker = broker;
@@ -74,7 +75,8 @@ final class MessageLoads {
       String[] words = line.split(" ");
       var turn = new MessageLoads(broker, TimeUnit.SECONDS.toNanos(Long.parseLong(words[2])));
       try {
-        System.out.printf("%.0f%n", turn.rate(words[0], Integer.parseInt(words[1])));
+        double rate = turn.rate(words[0], Integer.parseInt(words[1]));
+        System.out.printf("%.0f %d%n", rate, turn.counted);
       } finally {
         broker.closeSessions();
       }
@@ -180,7 +182,8 @@ final class MessageLoads {
     }
   }
 
-  private static double perSecond(int count, long begun) {
+  private double perSecond(int count, long begun) {
+    counted = count;
     return count * 1e9 / (System.nanoTime() - begun);
   }
 }

@@ -39,7 +39,19 @@ start_jms_program() { # NAME URLS: JmsSpeed.java with the provider of Selaras
     selaras.jms.SelarasConnectionFactory "$2"
 }
 
-turn() { ask "$2" 300 "${1/-/ } $SECONDS_EACH"; }     # LOAD PROGRAM: messages/s
+processor_micros() { # PROGRAM: the processor time of it and its servers so far; 0 without /proc
+  local file
+  for file in "$HOME_DIR/$1"{.program,/pid,/*/pid}; do
+    [ ! -s "$file" ] || cat "/proc/$(cat "$file")/stat" 2>/dev/null || true
+  done | awk -v hertz="$(getconf CLK_TCK)" '{ ticks += $14 + $15 } END { printf "%.0f", ticks * 1e6 / hertz }'
+}
+
+turn() { # LOAD PROGRAM: messages/s, and the µs of processor time for a message from its send to its acknowledgement
+  local before answer
+  before=$(processor_micros "$2")
+  answer=$(ask "$2" 300 "${1/-/ } $SECONDS_EACH") || exit
+  echo "${answer% *} $((($(processor_micros "$2") - before) / ${answer#* }))"
+}
 
 compare() { # PROGRAM TITLE: of the broker
   local pass load
@@ -48,10 +60,11 @@ compare() { # PROGRAM TITLE: of the broker
   done
   echo "$(machine); $TURNS turns of $SECONDS_EACH s. $SPREAD"
   echo
-  echo "| messages/s | Selaras | $2 | Selaras / $2 |"
-  echo '|---|---|---|---|'
+  echo "| messages/s | Selaras | $2 | Selaras / $2 | µs of processor: Selaras | $2 |"
+  echo '|---|---|---|---|---|---|'
   for load in $LOADS; do
     in_turns "$TURNS" "$load" "selaras $1" turn "$load"
-    echo "| $(title "$load") | $(figure "$load-selaras") | $(figure "$load-$1") | $(ratio "$load-selaras" "$load-$1") |"
+    echo "| $(title "$load") | $(figure "$load-selaras") | $(figure "$load-$1") | $(ratio "$load-selaras" "$load-$1") |" \
+      "$(figure "$load-selaras" 2 '%.0f!') | $(figure "$load-$1" 2 '%.0f!') |"
   done
 }

@@ -19,7 +19,8 @@ environment (default)
   QUICK=1     three minutes instead of fifteen, to see that it works; the figures mean little
   TURNS (5)  SECONDS_EACH (3)  of each load
   BATCHES ('1 10')  messages in a call      CONNECTIONS ('50 1')      WAKES (300)  0 leaves the last row out
-  COMPARED ('empty webdis elasticmq sqs')   what is measured beside Selaras
+  COMPARED ('empty webdis elasticmq sqs')   what is measured beside Selaras; with RELEASE, the absolute path
+              of another checkout, also release and release_sqs
   MAY_FAIL    percent of the calls that may fail (0, to other systems 1); a busy machine needs more
   HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399)  OTHER_PORT (8191): the first of each
 EOF
@@ -76,6 +77,11 @@ sqs_up() {                       # the same queue by the protocol of Amazon SQS,
 sqs_url() { selaras_url "$1"; }
 sqs_purge() { selaras_purge; }
 
+release_purge() { second selaras_purge; }
+release_sqs_up() { second sqs_up; }
+release_sqs_url() { release_url "$1"; }
+release_sqs_purge() { release_purge; }
+
 elasticmq_up() {
   local dir=$HOME_DIR/elasticmq
   need mvn maven
@@ -102,8 +108,9 @@ elasticmq_purge() { curl -s -m 120 -o /dev/null -d Action=PurgeQueue "$(elasticm
 
 # One call in a hundred to another system may fail; the run then prints it and continues.
 calls() { # SYSTEM VERB CONNECTIONS SECONDS: calls/s, p50 ms, p99 ms
+  local protocol=${1#release_}
   case $1 in empty | selaras | sqs) ;; *) local MAY_FAIL=${MAY_FAIL:-1} ;; esac
-  load "$HERE/beside-queues.lua" "$("$1_url" 1)" "$3" "$4" "$1" "$2"
+  load "$HERE/beside-queues.lua" "$("$1_url" 1)" "$3" "$4" "${protocol/release/selaras}" "$2"
 }
 
 # Produces, and then consumes and acknowledges. In between the queue gets more messages, so that no consumer finds it
@@ -121,7 +128,7 @@ throughput() { # BATCH
   local system c AT_LEAST
   for system in $ALL; do      # the first calls can take longer than wrk waits
     case "$system $1" in
-      "selaras ${BATCHES%% *}" | "elasticmq ${BATCHES%% *}") AT_LEAST=$FIRST_LOAD ;;
+      "selaras ${BATCHES%% *}" | "elasticmq ${BATCHES%% *}" | "release ${BATCHES%% *}") AT_LEAST=$FIRST_LOAD ;;
       *) AT_LEAST=0 ;;
     esac
     MAY_FAIL=100 warm_up $((2 * MEASURE + 1)) $WARM_UPS "$system: batches of $1" turn "$1" 50 "$system"
@@ -136,7 +143,7 @@ throughput() { # BATCH
 }
 
 wake_up() { # SYSTEM
-  case $1 in empty | sqs) return ;; esac
+  case $1 in empty | sqs | release*) return ;; esac
   "$JAVA" "$HERE/BesideQueues.java" "$1" "$WAKES" "$("$1_url" 1)" "$("$1_url" 2)"
 }
 
@@ -149,6 +156,8 @@ title() {
     elasticmq) echo ElasticMQ ;;
     sqs) echo 'Selaras by SQS' ;;
     selaras) echo Selaras ;;
+    release) echo 'the release' ;;
+    release_sqs) echo 'the release by SQS' ;;
     produce-1) echo 'produce' ;;
     consume-1) echo 'consume, then acknowledge' ;;
     produce-*) echo "produce ${1#*-} at once" ;;
@@ -159,14 +168,14 @@ title() {
 row() { # VERB-BATCH CONNECTIONS
   local system
   printf '| %s, connections: %s |' "$(title "$1")" "$2"
-  for system in $ALL; do printf ' %s |' "$(figures "$1-$2-$system" | sed 's/ | /; /; s/ | /, /')"; done
+  for system in $ALL; do printf ' %s |' "$(figure "$1-$2-$system")"; done
   echo " $(ratio "$1-$2-selaras" "$1-$2-${ALL%% *}") |"
 }
 
 table() {
   local batch verb c system head='| |' line='|---|'
   echo "$(machine), ElasticMQ $(sed -n 's/.*<elasticmq.version>\(.*\)<.*/\1/p' "$HERE/elasticmq/pom.xml");" \
-    "messages of 100 characters; $TURNS turns of $MEASURE s; calls/s, then p50 and p99 in ms. $SPREAD"
+    "messages of 100 characters; $TURNS turns of $MEASURE s; calls/s. $SPREAD"
   for system in $ALL; do head+=" $(title "$system") |" line+='---|'; done
   printf '\n%s Selaras / %s |\n%s---|\n' "$head" "$(title "${ALL%% *}")" "$line"
   for batch in $BATCHES; do
@@ -187,7 +196,7 @@ table() {
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 need redis-server redis-server
-prepare beside-queues webdis elasticmq selaras
+prepare beside-queues webdis elasticmq release selaras
 with_empty_calls
 selaras_up
 for system in ${ALL% selaras}; do "${system}_up"; done

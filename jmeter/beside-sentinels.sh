@@ -22,16 +22,13 @@ SECONDS_EACH=${SECONDS_EACH:-2} WARM_UP=${WARM_UP:-12} TURNS=${TURNS:-9} LOADS='
 . "$(dirname "${BASH_SOURCE[0]}")/beside-broker.sh"
 export REDIS_FAILOVER=yes
 
-# Its state stays in that checkout, since the class archive takes a minute.
-release() { SELARAS_HOME=$RELEASE/target/measured "$RELEASE/payara/cluster.sh" "$@" >&2; }
-sentinels_down() { second release clean; }
-
 case ${1:-} in -h | --help | help) usage; exit ;; '') usage >&2; exit 2 ;; esac
 [ -e "$1/docker/redis-failover.sh" ] || fail "$1 is no checkout of release 0.4"
 RELEASE=$(cd "$1" && pwd)
 check_loads
-prepare beside-sentinels programs sentinels selaras
-second release up
+prepare beside-sentinels programs release selaras
+release_up
+ln -s "$RELEASE/target/measured" "$HOME_DIR/sentinels"     # where its processes are looked up
 selaras_up
 start_jms_program selaras "$(selaras_urls)"
 start_jms_program sentinels "$(second selaras_urls)"

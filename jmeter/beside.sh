@@ -36,6 +36,12 @@ second() { # COMMAND...: a function of Selaras, for a second cluster, whose port
   SELARAS_HOME=$home HTTP_PORT=$((HTTP_PORT + 10)) RAFT_PORT=$((RAFT_PORT + 10)) REDIS_PORT=$((REDIS_PORT + 10)) "$@"
 }
 
+# A cluster of the checkout RELEASE, on the second ports. Its state stays there, since the class archive takes a minute.
+release() { SELARAS_HOME=$RELEASE/target/measured "$RELEASE/payara/cluster.sh" "$@" >&2; }
+release_up() { second release up; }
+release_down() { [ -z "${RELEASE:-}" ] || second release clean; }
+release_url() { second selaras_url "$1"; }
+
 live_heap() { # NODE: bytes after a collection
   local pid
   pid=$(selaras_pid "$1")
@@ -106,18 +112,23 @@ warm_up() { # SECONDS of a pass, PASSES at most, NAME, COMMAND... as load
 
 # --- programs ---------------------------------------------------------------------------------------
 
-# At most three programs run for the whole time, so that their code stays compiled. Each answers a line with a line,
-# and ends with its input. NAME_INPUT is the file descriptor of that input, and the next one that of the output.
+# At most three programs run for the whole time, so that their code stays compiled. Each answers a line with a line.
+# NAME_INPUT is the file descriptor of its input, and the next one that of the output.
 NEXT_DESCRIPTOR=4
 start_program() { # NAME COMMAND...
   local pipe=$HOME_DIR/$1
   mkfifo "$pipe.in" "$pipe.out"
   "${@:2}" <"$pipe.in" >"$pipe.out" &
+  echo $! >"$pipe.program"
+  disown
   eval "exec $NEXT_DESCRIPTOR>\"\$pipe.in\" $((NEXT_DESCRIPTOR + 1))<\"\$pipe.out\""
   printf -v "$1_INPUT" %d $NEXT_DESCRIPTOR
   NEXT_DESCRIPTOR=$((NEXT_DESCRIPTOR + 2))
 }
-programs_down() { exec 4>&- 6>&- 8>&-; }
+programs_down() {
+  local file
+  for file in "$HOME_DIR"/*.program; do [ ! -s "$file" ] || kill "$(cat "$file")" 2>/dev/null || true; done
+}
 
 ask() { # NAME SECONDS LINE: the answer, which may take so long
   local input=$1_INPUT answer=''
