@@ -33,6 +33,10 @@ run_cli() {
   local options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -XX:+DisplayVMOutputToStderr -Xss1m
     -Xlog:disable -Xlog:all=warning:stderr "-Dselaras.local.SCRIPT=$SELF")
   [ -e "$CLI_JAR" ] || fail "the command line is not built; run: mvn -Dquick -pl :selaras-cli -am package"
+  # only the second compiler uses the processor's instructions for TLS and SHA-256
+  case $1 in backup | bridge) options+=(-XX:TieredStopAtLevel=4 -Xmn16m) ;; esac
+  # the clients of most brokers use Netty, of which Java would warn
+  [ "$1" != bridge ] || options+=(--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow)
   if needs_local_settings "$@"; then
     settings=$(local_settings) || fail 'correct the settings, or name the nodes with --nodes or SELARAS_NODES'
   fi

@@ -46,6 +46,7 @@ final class BackupFormat {
   private final String source;
   private final LongConsumer progress;
   private final MessageDigest whole = sha256();
+  private final byte[] buffer = new byte[BUFFER_BYTES];
   private long bytes;
 
   /**
@@ -109,7 +110,7 @@ final class BackupFormat {
   private void copyFrames() throws IOException {
     int length;
     do {
-      length = ByteBuffer.wrap(take(Integer.BYTES)).getInt();
+      length = take(Integer.BYTES).getInt();
       require(length >= 0);
       copyBytes(length, piece -> {});
       progress.accept(bytes);
@@ -132,17 +133,17 @@ final class BackupFormat {
         .forEach(it -> facts.addProperty(it.group(1), Long.valueOf(it.group(2))));
   }
 
-  private void copyBytes(long count, Consumer<byte[]> pieces) throws IOException {
+  private void copyBytes(long count, Consumer<ByteBuffer> pieces) throws IOException {
     for (long left = count; left > 0; left -= BUFFER_BYTES) {
       pieces.accept(take((int) Math.min(left, BUFFER_BYTES)));
     }
   }
 
-  private byte[] take(int count) throws IOException {
-    byte[] piece = new byte[count];
-    require(in.readNBytes(piece, 0, count) == count);
-    pass(piece);
-    return piece;
+  /** Copies some bytes, and returns them in a buffer that the next call overwrites. */
+  private ByteBuffer take(int count) throws IOException {
+    require(in.readNBytes(buffer, 0, count) == count);
+    pass(buffer, count);
+    return ByteBuffer.wrap(buffer, 0, count);
   }
 
   private String readLine() throws IOException {
@@ -154,14 +155,14 @@ final class BackupFormat {
   }
 
   private String pass(String text) throws IOException {
-    pass(text.getBytes(ISO_8859_1));
+    pass(text.getBytes(ISO_8859_1), text.length());
     return text;
   }
 
-  private void pass(byte[] piece) throws IOException {
-    whole.update(piece);
-    out.write(piece);
-    bytes += piece.length;
+  private void pass(byte[] piece, int length) throws IOException {
+    whole.update(piece, 0, length);
+    out.write(piece, 0, length);
+    bytes += length;
   }
 
   private void require(boolean isWhole) {

@@ -83,7 +83,7 @@ final class ClusterSurvey {
 
   /** Returns the nanoseconds to wait for silent nodes, given those that the others have taken. */
   private long patience(Duration afterFirst, long othersNanos) {
-    long least = awaitsLiveMember() ? FOR_LIVE_MEMBER.toNanos() : 0;
+    long least = awaitsLiveMember() || awaitsStatus() ? FOR_LIVE_MEMBER.toNanos() : 0;
     return Math.max(Math.max(least, afterFirst.toNanos()), othersNanos);
   }
 
@@ -100,6 +100,16 @@ final class ClusterSurvey {
         .filter(peer -> peer.has("last_contact_ms"))
         .map(peer -> JsonFields.number(peer, "last_contact_ms"))
         .anyMatch(millis -> millis >= 0 && millis <= RECENT_CONTACT_MILLIS);
+  }
+
+  /**
+   * Returns whether a member has told only its health, as it does over plain HTTP, and may be the
+   * one at a named address that has not answered yet.
+   */
+  private boolean awaitsStatus() {
+    return knowsMembers()
+        && members().stream().anyMatch(it -> it.hasAnswered() && it.status().size() == 0)
+        && reports.stream().anyMatch(it -> it.id().isEmpty() && !it.isComplete());
   }
 
   private boolean awaitsOnlySilentNodes() {
@@ -121,6 +131,7 @@ final class ClusterSurvey {
     return asked == reports.size()
         && (allEnded
             || (knowsMembers()
+                && !awaitsStatus()
                 && members().stream().allMatch(it -> it.isComplete() && it.hasAnswered())));
   }
 

@@ -11,7 +11,9 @@ import java.io.InputStream;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 import selaras.cli.connection.ClusterCalls;
+import selaras.cli.connection.ConnectionOptions;
 import selaras.cli.terminal.Terminal;
 
 /** Runs {@code status} against a node that serves locks, with various states of the rest. */
@@ -63,6 +65,22 @@ final class StatusCommandTest {
   void slowMember_thatTheLeaderHasLost_isNotAwaited() {
     assertThat(statusWithSlowMember(9_000)).isOne();
     assertThat(text()).containsPattern("node-2 .* no answer in time");
+  }
+
+  @Test
+  void memberThatTellsItsStatusOnlyAtASlowAddress_isAwaited() {
+    try (FakeNode plain = new FakeNode();
+        FakeNode named = new FakeNode(Duration.ofSeconds(1))) {
+      plain.on("/status", call -> answer(call, 403, "{}"));
+      named.on("/status", call -> answer(call, 200, "{node_id: node-2, version: '4.5.6'}"));
+      String status = "{node_id: node-1, peers: [{node_id: node-2, http: '%s'}]}";
+      node.on("/status", call -> answer(call, 200, status.formatted(plain.address())));
+      ConnectionOptions both = node.connection();
+      new CommandLine(both).parseArgs("--nodes", node.address() + "," + named.address());
+
+      assertThat(new StatusCommand(terminal, both).call()).isZero();
+      assertThat(text()).contains("4.5.6");
+    }
   }
 
   private int statusWithSlowMember(int lastContactMillis) {

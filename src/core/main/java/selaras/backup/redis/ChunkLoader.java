@@ -1,61 +1,85 @@
 package selaras.backup.redis;
 
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import redis.clients.jedis.util.JedisClusterCRC16;
 import selaras.async.Futures;
 import selaras.backup.KeyChunk;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.LuaScript;
-import selaras.store.redis.RedisScripts;
+import selaras.store.redis.RedisStore;
 import selaras.store.redis.ScriptCall;
 
 /** Writes chunks into Redis, several in one round trip. */
 final class ChunkLoader implements KeyChunk.Sink {
   private static final LuaScript RESTORE = LuaScript.load("backup/restore");
+  private static final System.Logger LOG = System.getLogger(ChunkLoader.class.getName());
+  private static final int MAX_CHUNKS = 2_000;
+  private static final int MAX_BYTES = 512 << 10;
+  private static final int MEGABYTE = 1_000_000;
+  private static final int BYTES_BETWEEN_REPORTS = 50 * MEGABYTE;
+
+  /** In a Redis Cluster each chunk may need a call, and only so many calls may wait. */
   private static final int MAX_CALLS = 200;
-  private static final int MAX_BYTES = 256 << 10;
 
-  private final RedisScripts scripts;
-  private final List<ScriptCall> calls = new ArrayList<>();
+  private final RedisStore store;
+  private final Map<Integer, List<KeyChunk>> bySlot = new HashMap<>();
+  private int chunks;
   private long bytes;
+  private long written;
 
-  ChunkLoader(RedisScripts scripts) {
-    this.scripts = scripts;
+  ChunkLoader(RedisStore store) {
+    this.store = store;
   }
 
   @Override
   public void accept(KeyChunk chunk) {
-    // calls of one round trip can overtake each other when Redis redirects them
-    if (chunk.offset() > 0 || calls.size() == MAX_CALLS || bytes >= MAX_BYTES) {
+    if (chunks == MAX_CHUNKS || bySlot.size() == MAX_CALLS || bytes >= MAX_BYTES) {
       flush();
     }
-    List<Object> args =
-        new ArrayList<>(
-            List.of(chunk.type().name(), chunk.expiresAt(), chunk.offset(), chunk.size()));
-    args.addAll(chunk.words());
-    calls.add(new ScriptCall(RESTORE, List.of(chunk.key()), args));
-    bytes += chunk.bytes();
+    int slot = store.isPartitioned() ? JedisClusterCRC16.getSlot(chunk.key()) : 0;
+    bySlot.computeIfAbsent(slot, any -> new ArrayList<>()).add(chunk);
+    chunks++;
+    bytes += chunk.key().length() + chunk.bytes();
   }
 
   /** Blocks until Redis has acknowledged all chunks. */
   void flush() {
-    List<CompletableFuture<Object>> replies = scripts.runAll(calls);
+    List<ScriptCall> calls = bySlot.values().stream().map(ChunkLoader::callFor).toList();
+    List<CompletableFuture<Object>> replies = store.scripts().runAll(calls);
     for (int i = 0; i < calls.size(); i++) {
       if (!resultOf(calls.get(i), replies.get(i)).equals(1L)) {
-        throw new StoreUnavailableException(
-            "Redis has lost a part of " + calls.get(i).keys().getFirst(), false, null);
+        throw new StoreUnavailableException("Redis has lost a part of a key", false, null);
       }
     }
-    calls.clear();
+    written += bytes;
+    if (written % BYTES_BETWEEN_REPORTS < bytes) {
+      LOG.log(Level.INFO, "has restored {0} MB", written / MEGABYTE);
+    }
+    bySlot.clear();
+    chunks = 0;
     bytes = 0;
+  }
+
+  private static ScriptCall callFor(List<KeyChunk> ofSlot) {
+    List<Object> args = new ArrayList<>();
+    for (KeyChunk it : ofSlot) {
+      args.addAll(
+          List.of(it.type().name(), it.expiresAt(), it.offset(), it.size(), it.words().size()));
+      args.addAll(it.words());
+    }
+    return new ScriptCall(RESTORE, ofSlot.stream().map(KeyChunk::key).toList(), args);
   }
 
   private Object resultOf(ScriptCall call, CompletableFuture<Object> reply) {
     try {
       return Futures.await(reply);
     } catch (StoreUnavailableException e) {
-      return Futures.await(scripts.runWithRetries(call));
+      return Futures.await(store.scripts().runWithRetries(call));
     }
   }
 }

@@ -92,7 +92,7 @@ public final class RedisRestore {
 
     LOG.log(Level.INFO, "fills Redis from {0}", file.path());
     long start = System.nanoTime();
-    var loader = new ChunkLoader(store.scripts());
+    var loader = new ChunkLoader(store);
     file.copyTo(loader);
     loader.flush();
     LOG.log(
