@@ -18,7 +18,7 @@ import selaras.cli.process.StopRequest;
 import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.Counts;
 import selaras.cli.terminal.JsonFields;
-import selaras.cli.terminal.Progress;
+import selaras.cli.terminal.ProgressLine;
 import selaras.cli.terminal.Terminal;
 
 /** Drains queues of another broker into Selaras, each on a thread of its own. */
@@ -140,7 +140,7 @@ public final class BridgeCommand implements Callable<Integer> {
   }
 
   private void awaitEnd(List<Thread> threads, List<QueueBridge> bridges) {
-    Progress progress = new Progress(terminal);
+    ProgressLine progress = new ProgressLine(terminal);
     long shown = 0;
     while (threads.stream().anyMatch(Thread::isAlive)) {
       long moved = bridges.stream().mapToLong(QueueBridge::moved).sum();

@@ -22,7 +22,7 @@ import selaras.cli.connection.NodeCalls;
 import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.Counts;
 import selaras.cli.terminal.JsonFields;
-import selaras.cli.terminal.Progress;
+import selaras.cli.terminal.ProgressLine;
 import selaras.cli.terminal.Terminal;
 
 /** The commands that save a cluster and prepare its restore. A file appears whole or not at all. */
@@ -153,7 +153,7 @@ public final class BackupCommands {
   }
 
   private JsonObject copy(InputStream in, OutputStream out, String source) throws IOException {
-    Progress progress = new Progress(terminal);
+    ProgressLine progress = new ProgressLine(terminal);
     // in a log, any output of a backup passes for a warning
     LongConsumer shown = bytes -> progress.show(() -> "read " + bytes / MEGABYTE + " MB");
     return new BackupFormat(in, out, source, terminal.isInteractive() ? shown : bytes -> {}).copy();

@@ -22,7 +22,7 @@ import selaras.cli.process.StopRequest;
 import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.Counts;
 import selaras.cli.terminal.JsonFields;
-import selaras.cli.terminal.Progress;
+import selaras.cli.terminal.ProgressLine;
 import selaras.cli.terminal.Terminal;
 import selaras.cli.transfer.ProgressQueue.Step;
 
@@ -65,7 +65,7 @@ public final class LoadCommand implements Callable<Integer> {
       try (InputStream in = Files.newInputStream(file)) {
         var lines = new MessageFileReader(file, in);
         skipLoaded(lines, progress);
-        Progress shown = new Progress(terminal);
+        ProgressLine shown = new ProgressLine(terminal);
         while (read < total && !stop.isMade()) {
           loadBatch(lines, (int) Math.min(batchMax, total - read), progress);
           shown.show(() -> "loaded " + read + " of " + Counts.of(total, "message"));

@@ -12,7 +12,7 @@ import selaras.cli.process.StopRequest;
 import selaras.cli.queue.QueueCommands;
 import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.JsonFields;
-import selaras.cli.terminal.Progress;
+import selaras.cli.terminal.ProgressLine;
 import selaras.cli.terminal.Terminal;
 import selaras.client.http.Names;
 
@@ -58,7 +58,7 @@ public final class MoveCommand implements Callable<Integer> {
   }
 
   private void moveAll(MessageSupply supply, StopRequest stop) {
-    Progress progress = new Progress(terminal);
+    ProgressLine progress = new ProgressLine(terminal);
     int batchMax = BatchCommit.sizeFor(cluster, to);
     if (choice.dead) { // letters that fail again in their own queue would keep the loop going
       choice.count =

@@ -13,7 +13,7 @@ import selaras.cli.connection.ClusterCalls;
 import selaras.cli.process.StopRequest;
 import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.JsonFields;
-import selaras.cli.terminal.Progress;
+import selaras.cli.terminal.ProgressLine;
 import selaras.cli.terminal.Terminal;
 
 /** Writes messages into a file, and removes them from their queue if asked to. */
@@ -59,7 +59,7 @@ public final class SaveCommand implements Callable<Integer> {
 
   private void saveAll(MessageSupply supply, MessageFileWriter writer, StopRequest stop)
       throws IOException {
-    Progress progress = new Progress(terminal);
+    ProgressLine progress = new ProgressLine(terminal);
 
     while (saved < choice.count && !stop.isMade()) {
       List<JsonObject> batch = supply.next(choice.next(saved, BatchCommit.MAX_MESSAGES));

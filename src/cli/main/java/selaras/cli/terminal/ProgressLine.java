@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Shows how far long work has come: often on a terminal, and rarely in a log. Thread-safe. */
-public final class Progress {
+public final class ProgressLine {
   private static final Duration ON_TERMINAL = Duration.ofMillis(200);
   private static final Duration IN_LOG = Duration.ofSeconds(30);
 
@@ -12,7 +12,7 @@ public final class Progress {
   private final boolean isInteractive;
   private long shownAt = System.nanoTime();
 
-  public Progress(Terminal terminal) {
+  public ProgressLine(Terminal terminal) {
     this.terminal = terminal;
     this.isInteractive = terminal.isInteractive();
   }
