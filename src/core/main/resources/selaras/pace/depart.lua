@@ -1,5 +1,5 @@
 -- Frees the names and the places in the lanes of messages that have left the queue or become dead letters.
--- Uses    queue/prelude
+-- Uses    pace/keys
 -- Calls   pace/refile
 -- ARGV    the sequence of each message
 if redis.call('EXISTS', NAMED) == 1 then
@@ -10,6 +10,9 @@ if redis.call('EXISTS', NAMED) == 1 then
     end
   end
 end
-if exists(LANES) then
-  refile(KEYS, ARGV)
+-- A delivered message has a place only if the leases of its key are limited.
+for _, seq in ipairs(ARGV) do
+  if redis.call('HEXISTS', PLACES, seq) == 1 then
+    return refile(KEYS, ARGV)
+  end
 end

@@ -40,7 +40,7 @@ local function key_of(seq, place)
 end
 
 local function first_place(key)
-  return redis.call('ZRANGEBYLEX', LINED, '[' .. key .. '\1', '(' .. key .. '\2', 'LIMIT', 0, 1)[1]
+  return redis.call('ZRANGEBYLEX', LINED, '[' .. key .. '\1', '(' .. key .. '\2', 'LIMIT', '0', '1')[1]
 end
 
 -- Returns when the hold of a key ends, and its bucket.
@@ -72,7 +72,7 @@ local function turn_of(key, first, has_had_turn)
   local level, order = string.match(first, '\1(%d)(%d+%.%d%d%d%d%d)')
   if limits.takes_turns then
     local before = not has_had_turn and redis.call('ZSCORE', TURNS, key)
-    order = before and before % LEVEL or redis.call('HINCRBY', LANES, 'ticket', 1)
+    order = before and before % LEVEL or redis.call('HINCRBY', LANES, 'ticket', '1')
   end
   return (level - 5) * LEVEL + order
 end
@@ -100,24 +100,26 @@ local function line_up(key, has_had_turn)
   end
 end
 
--- Moves a message from one place to another. Either may be false.
+-- Moves a message from one place to another. Either may be false. Returns whether its key has to be lined up again.
 local function move(seq, key, old, new)
   local lease = key .. '\1'
-  if old == lease and redis.call('HINCRBY', BUSY, key, -1) <= 0 then
+  local leases_left = old == lease and redis.call('HINCRBY', BUSY, key, '-1')
+  if leases_left and leases_left <= 0 then
     redis.call('HDEL', BUSY, key)
   elseif old and old ~= lease then
     redis.call('ZREM', LINED, old)
   end
   if new == lease then
-    redis.call('HINCRBY', BUSY, key, 1)
+    redis.call('HINCRBY', BUSY, key, '1')
   elseif new then
-    redis.call('ZADD', LINED, 0, new)
+    redis.call('ZADD', LINED, '0', new)
   end
   if new then
     redis.call('HSET', PLACES, seq, new)
   elseif old then
     redis.call('HDEL', PLACES, seq)
   end
+  return new or not leases_left or leases_left + 1 >= limits.leases_max
 end
 
 local function place_of_lease(key)
@@ -134,8 +136,7 @@ local function file_messages(seqs, bytes_max)
     local is_leased = not score and limits.leases_max > 0 and redis.call('ZSCORE', LEASED, seq)
     local key = (old or score or is_leased) and key_of(seq, old)
     local new = score and place_of(key, seq, score) or is_leased and place_of_lease(key)
-    if new ~= old then
-      move(seq, key, old, new)
+    if new ~= old and move(seq, key, old, new) then
       keys[#keys + 1] = not has_changed[key] and key or nil
       has_changed[key] = true
     end

@@ -18,7 +18,7 @@ end
 -- Returns the first message of the key whose turn it is, and its score in AGAIN; or false.
 function lanes.first()
   for _ = 1, KEYS_AT_ONCE do
-    local key = redis.call('ZRANGE', TURNS, 0, 0)[1]
+    local key = redis.call('ZRANGE', TURNS, '0', '0')[1]
     if not key then
       lanes.is_behind = filed.has_more
       return false
