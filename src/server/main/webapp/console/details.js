@@ -20,7 +20,7 @@ const FACTS = [
   ['key_in_flight_max', 'In flight of a key at most', number],
   ['key_turns', 'Keys take turns', (does) => (does ? 'yes' : 'no')],
 ];
-const PROTOCOLS = { poll: 'polls', subscribe: 'subscribes', sqs: 'polls by SQS' };
+const PROTOCOLS = { poll: 'polls', subscribe: 'reads a stream', sqs: 'polls by SQS' };
 
 const dialog = document.getElementById('details');
 const title = document.getElementById('details-title');
@@ -80,7 +80,7 @@ export function consumerItems(answer) {
     return [el('li', { className: 'empty' }, 'Nobody has asked for a message.')];
   }
   return answer.consumers.map(({ name, principal, address, protocol, in_flight: held, seen_ago_ms: ago }) => el('li', {},
-    el('b', {}, [name, principal ? `${principal} at ${address}` : address].filter(Boolean).join(', ')),
+    el('b', {}, el('bdi', {}, [name, principal].filter(Boolean).join(' as ')), name || principal ? ' at ' : '', address),
     ` ${PROTOCOLS[protocol] ?? protocol}${held === undefined ? '' : `, holds ${number(held)}`}, seen ${duration(ago)} ago`));
 }
 

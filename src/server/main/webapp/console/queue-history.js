@@ -24,6 +24,7 @@ export function showHistory(queue, section) {
     const { points } = await call('GET', `/queues/${segment(queue)}/history`);
     rows = points.flatMap(rowsOf);
     section.querySelector('.empty').hidden = rows.length > 0;
+    section.querySelector('.charts').hidden = rows.length === 0;
     charts.forEach((chart) => chart.draw());
   }, section.querySelector('.trouble'));
 }

@@ -4,13 +4,13 @@ import { call, segment } from './api.js';
 import { attempt } from './journal.js';
 import { action, cell, row, rowHead, updateChildren } from './rows.js';
 import { confirm } from './confirm.js';
-import { duration, el, number, NO_VALUE, write } from './text.js';
+import { duration, el, number, write } from './text.js';
 import { Pager } from './pager.js';
 import { poll } from './polling.js';
 
 const PAGE_SIZE = 20;
 const INTERVAL_MILLIS = 5_000;
-const MAX_CHARACTERS = 120;
+const MAX_CHARACTERS = 300;
 const OBSTACLES = {
   pause: 'the queue is paused',
   hold: 'the queue is held',
@@ -49,19 +49,16 @@ export function showMessages(queue, section) {
 }
 
 function createRow(id, path, refresh) {
-  const text = (label, name) => cell(label, { className: `line ${name}` });
   const figure = (label, name) => cell(label, { className: `figure ${name}` });
   const head = rowHead(id);
-  head.append(el('small', { className: 'key' }));
+  head.append(' ', el('small', { className: 'key' }), el('div', { className: 'content' }), el('div', { className: 'last-error' }));
   return row(
     head,
     cell('State', { className: 'state-of' }, el('span'), ' ', el('small', { className: 'left' }), el('small', { className: 'why' })),
-    text('Holder', 'holder'),
+    cell('Holder', { className: 'line holder' }),
     figure('Age', 'age'),
     figure('Delivered', 'delivered'),
     figure('Deliveries', 'deliveries'),
-    text('Last error', 'last-error'),
-    text('Message', 'content'),
     cell('', { className: 'actions' },
       action('Give back…', `Give back ${id}`, () => giveBack(id, path).then(refresh), 'give-back'),
       action('Delete…', `Delete ${id}`, () => remove(id, path).then(refresh), 'danger')));
@@ -73,11 +70,11 @@ function updateRow(tr, message) {
   put('state-of span', message.state.replace('_', ' '));
   put('left', message.time_left_ms === undefined ? '' : `${duration(message.time_left_ms)}\u00a0left`);
   put('why', OBSTACLES[message.blocked_by] ?? '');
-  put('holder', message.holder ?? NO_VALUE);
+  put('holder', message.holder ?? (message.state === 'in_flight' ? 'not known' : ''));
   put('age', duration(message.age_ms));
-  put('delivered', message.deliveries > 0 ? `${duration(message.last_delivery_ago_ms)} ago` : NO_VALUE);
+  put('delivered', message.deliveries > 0 ? `${duration(message.last_delivery_ago_ms)}\u00a0ago` : '');
   put('deliveries', number(message.deliveries));
-  put('last-error', shortened(message.error ?? NO_VALUE));
+  put('last-error', message.error ? `Last error: ${shortened(message.error)}` : '');
   put('content', shortened(JSON.stringify(message.message)));
   tr.querySelector('.give-back').hidden = !['in_flight', 'delayed'].includes(message.state);
 }

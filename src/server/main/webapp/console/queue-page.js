@@ -26,7 +26,8 @@ function showPresent(queue, section) {
   section.append(table);
   const refresh = poll(INTERVAL_MILLIS, async () => {
     updateRow(row, await call('GET', `/queue/stats/${segment(queue)}`));
-    await call('GET', `/queue/${segment(queue)}`);
+    table.hidden = await call('GET', `/queue/${segment(queue)}`).then(() => false, (failure) => failure.status === 404);
+    section.querySelector('.empty').hidden = !table.hidden;
   }, section.querySelector('.trouble'));
 }
 

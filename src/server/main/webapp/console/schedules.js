@@ -40,8 +40,8 @@ function createRow({ schedule }) {
   const toggle = action('', '', () => change(schedule, toggle.dataset.verb), 'toggle');
   return row(
     head,
-    cell('When', { className: 'when' }),
-    cell('Sends to', { className: 'to' }),
+    cell('When', { className: 'line when' }),
+    cell('Sends to', { className: 'line to' }),
     cell('Next', { className: 'next' }),
     cell('Last', { className: 'last' }),
     cell('Sent', { className: 'figure sent' }),

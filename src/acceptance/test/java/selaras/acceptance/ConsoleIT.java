@@ -314,13 +314,14 @@ final class ConsoleIT {
 
   @Test
   void schedule_isShown_paused_run_andDeleted() {
-    String name = fresh("nightly");
+    String name = fresh("nightly" + "w".repeat(150));
     String definition = "{\"cron\":\"30 2 1 1 *\",\"queue\":\"" + name + "\",\"message\":1}";
     api.send("PUT", here, "/schedule/" + name, "application/json", definition).ok();
     String row = "#schedules [data-key='" + name + "'] ";
 
     browser.await(row + ".when", "30 2 1 1 * (UTC)");
     browser.picture("schedules");
+    assertThat(browser.value("document.documentElement.scrollWidth <= innerWidth")).isEqualTo(true);
     browser.await(row + ".toggle", "Pause").click();
     browser.await(row + ".next", "paused");
     browser.await(row + "button", "Run now").click();

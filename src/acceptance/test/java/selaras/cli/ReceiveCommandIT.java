@@ -58,7 +58,7 @@ final class ReceiveCommandIT {
         selaras queue messages $N --id $(cat id) 2>/dev/null || echo gone
         later=$(selaras queue send $N later --delay 10m --json | sed 's/.*"message_id":"\\([^"]*\\).*/\\1/')
         selaras queue delete-message $N $later --yes | grep -c deleted
-        await sh -c 'selaras events --kind operator | grep -q give-back'
+        await sh -c 'selaras events --kind operator | grep -q $N/messages/give-back'
         """;
     assertThat(Shell.run(directory, script)).containsExactly("1", "1", "stuck", "gone", "1");
   }

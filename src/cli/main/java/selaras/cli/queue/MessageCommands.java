@@ -22,18 +22,16 @@ final class MessageCommands {
   private final Terminal terminal;
   private final ClusterCalls cluster;
 
-  private MessageCommands(Terminal terminal, ClusterCalls cluster) {
+  MessageCommands(Terminal terminal, ClusterCalls cluster) {
     this.terminal = terminal;
     this.cluster = cluster;
   }
 
-  /** Adds these commands to the command {@code queue}, and returns that. */
-  static CommandLine addTo(CommandLine queue, Terminal terminal, ClusterCalls cluster) {
-    var commands = new MessageCommands(terminal, cluster);
-    return queue
-        .addSubcommand("messages", commands.new Messages())
-        .addSubcommand("give-back", commands.new GiveBack())
-        .addSubcommand("delete-message", commands.new Delete());
+  void addTo(CommandLine queue) {
+    queue
+        .addSubcommand("messages", new Messages())
+        .addSubcommand("give-back", new GiveBack())
+        .addSubcommand("delete-message", new Delete());
   }
 
   private static String path(String queue) {

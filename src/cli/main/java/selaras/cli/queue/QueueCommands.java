@@ -37,7 +37,8 @@ public final class QueueCommands {
   public static CommandLine create(Terminal terminal, ClusterCalls cluster) {
     CommandLine queue = new CommandLine(new QueueCommands(terminal, cluster));
     new ControlCommands(terminal, cluster).addTo(queue);
-    return MessageCommands.addTo(queue, terminal, cluster)
+    new MessageCommands(terminal, cluster).addTo(queue);
+    return queue
         .addSubcommand("define", new DefineCommand(terminal, cluster))
         .addSubcommand("receive", new ReceiveCommand(terminal, cluster));
   }

@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
 import selaras.async.Throttle;
 import selaras.history.ClusterEvent;
 import selaras.history.EventJournal;
@@ -26,6 +27,9 @@ public class RequestLog {
 
   /** No class has this name, but operators' filters for the log do. */
   private static final System.Logger OPERATORS = System.getLogger("selaras.web.access.OperatorLog");
+
+  private static final Pattern ESCAPED_LETTER =
+      Pattern.compile("(?i)%(3[0-9]|[46][1-9a-f]|[57][0-9a])");
 
   private final Meters meters;
   private final RequestLogSettings settings;
@@ -99,8 +103,15 @@ public class RequestLog {
     String pattern = call.operation == null ? "" : call.operation.path();
     String path = call.path().startsWith("/session/") ? "/session/{session_id}" : call.path();
     String action = pattern.startsWith("/?") ? pattern.substring(1) : "";
-    String shown = pattern.contains("{session_id}") ? pattern : path;
+    String shown = pattern.contains("{session_id}") ? pattern : withPlainLetters(path);
     return call.method + " " + call.contextPath + shown + action;
+  }
+
+  /** The command line escapes a letter of each name, by which a search would miss the name. */
+  private static String withPlainLetters(String path) {
+    return ESCAPED_LETTER
+        .matcher(path)
+        .replaceAll(it -> Character.toString(Integer.parseInt(it.group(1), 16)));
   }
 
   private static String line(String what, int status, long nanos) {
