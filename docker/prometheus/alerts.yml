@@ -157,7 +157,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "a transaction has been prepared for {{ $value | humanizeDuration }} and has not ended"
-          description: GET /transactions names it. Start the server that prepared it, which recovers it, or commit or roll it back as the other systems have done. See docs/queue.md#transactions.
+          description: GET /transactions names it. Start the server that prepared it, which recovers it, or commit or roll it back as the other systems have done. See docs/transactions.md#over-http.
 
       - alert: SelarasCacheStale
         expr: >-
