@@ -54,4 +54,15 @@ final class HistoryIT {
     assertThat(operatorsEvents())
         .containsExactly("somebody at 127.0.0.1: POST /queue/purge/" + queue + " (1 removed)");
   }
+
+  @Test
+  void dryRun_isNoEvent() {
+    api.post(1, "/queue/purge/" + queue, "{}").ok();
+    api.post(1, "/definitions", "{\"yaml\":\"queues: {}\",\"dry_run\":true}").ok();
+    api.post(1, "/queue/purge/" + queue, "{}").ok();
+
+    Eventually.holds("both purges", BOUND, () -> operatorsEvents().size() == 2);
+    assertThat(entries("/events?kind=operator&max=2", "events"))
+        .noneMatch(event -> event.getString("text").contains("/definitions"));
+  }
 }

@@ -46,6 +46,9 @@ public class DefinitionsResource {
         body.optionalText("yaml", any -> true)
             .orElseThrow(() -> Problem.badMember("yaml", "is required"));
     boolean isDryRun = body.flag("dry_run");
+    if (isDryRun) {
+      body.call().noteDryRun();
+    }
     return texts.run(
         () -> {
           DefinitionsPlan plan = applier.plan(text);

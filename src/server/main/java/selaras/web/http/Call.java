@@ -38,6 +38,8 @@ public final class Call {
   /** What the event of that change has after the path. */
   String change = "";
 
+  boolean isDryRun;
+
   /** Whether the caller has asked to wait. */
   volatile boolean waits;
 
@@ -121,6 +123,11 @@ public final class Call {
 
   public Owner owner() {
     return caller().owner();
+  }
+
+  /** Keeps a call that changes nothing out of the events of the cluster. */
+  public void noteDryRun() {
+    isDryRun = true;
   }
 
   /** Says in the events of the cluster what an operator has changed, where the path does not. */

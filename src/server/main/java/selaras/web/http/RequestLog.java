@@ -63,7 +63,7 @@ public class RequestLog {
     }
     if (call.operator != null) {
       OPERATORS.log(Level.INFO, "{0}: {1}, {2}", call.operator, what(call), status);
-      if (status < 300) {
+      if (status < 300 && !call.isDryRun) {
         journal.note(ClusterEvent.Kind.OPERATOR, call.operator + ": " + what(call) + call.change);
       }
     }
