@@ -351,7 +351,7 @@ final class ConsoleIT {
     browser.await(row + ".holder", "mail@web-1:47");
     browser.await(row + ".content", "<b>stuck</b>");
     browser.await("#queue-consumers li", "holds 1");
-    browser.await("#queue-history .chart:first-child .legend", "ready 12");
+    browser.await("#queue-history .plot[aria-label*='highest 9,012']", "");
     browser.await("#events li", "leads in term");
     assertThat(browser.value("location.search")).isEqualTo("?queue=" + queue);
     browser.picture("queue");
@@ -369,7 +369,6 @@ final class ConsoleIT {
     browserLoggedNoErrors();
   }
 
-  /** Its last sample is new, so that no node adds one for half a minute. */
   private static void storeDayWithBacklog(String queue) {
     long now = System.currentTimeMillis();
     try (Jedis redis = new Jedis(cluster.redisUri())) {
