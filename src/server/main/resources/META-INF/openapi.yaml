@@ -2854,6 +2854,7 @@ components:
               raft_port: {type: integer}
         changing: {type: boolean, description: whether a membership change is in progress}
         release: {type: string, description: "only in the list: the latest release that all members are known to have reached"}
+        time: {type: integer, format: int64, description: "only in the list: the clock of this node, in ms since 1970"}
     Fence:
       type: object
       description: refuses the call if a newer fencing token of the resource was used before

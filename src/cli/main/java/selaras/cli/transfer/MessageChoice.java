@@ -33,7 +33,7 @@ final class MessageChoice {
       throw CommandFailure.usage("--count must be at least 1");
     }
     QueueCommands.existing(cluster, queue);
-    UpgradeCheck.require(cluster);
+    MoveConditions.require(cluster);
     Predicate<JsonObject> matches = ListedMessages.matching(condition);
     if (dead) {
       return new ListedMessages(cluster, queue, matches, State.DEAD);

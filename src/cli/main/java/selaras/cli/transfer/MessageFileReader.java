@@ -1,5 +1,6 @@
 package selaras.cli.transfer;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.BufferedInputStream;
 import java.io.InputStream;
@@ -43,8 +44,7 @@ final class MessageFileReader {
   }
 
   private JsonObject message(String text) {
-    if (!(ValueFormat.JSON.read(text, place()) instanceof JsonObject message)
-        || !message.has("message")) {
+    if (!(parse(text) instanceof JsonObject message) || !message.has("message")) {
       throw new CommandFailure(
           place()
               + " is no object with the member \"message\"; for plain lines, use: selaras queue send");
@@ -60,6 +60,15 @@ final class MessageFileReader {
       }
     }
     return message;
+  }
+
+  private JsonElement parse(String text) {
+    try {
+      return ValueFormat.JSON.read(text, place());
+    } catch (CommandFailure e) {
+      throw new CommandFailure(
+          e.getMessage() + "; each line must be one whole object, like {\"message\":1}");
+    }
   }
 
   private String place() {

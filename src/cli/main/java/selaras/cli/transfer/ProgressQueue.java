@@ -41,7 +41,7 @@ public final class ProgressQueue {
     this.name = Names.accepted(PREFIX, task);
     this.progress = new LeasedMessages(cluster, name, "");
     this.commit = new BatchCommit(cluster);
-    UpgradeCheck.require(cluster);
+    MoveConditions.require(cluster);
     cluster.change(
         "PUT",
         QueueCommands.path("", name),

@@ -48,6 +48,12 @@ final class RdbReader {
   private static final int STREAM_ID_BYTES = 16;
   private static final int TIME_BYTES = 8;
 
+  /** The types of Valkey 9, Redis 8.6 and Redis 8.8, which the library does not know. */
+  private static final int HASH_WITH_EXPIRIES = 22;
+
+  private static final int STREAM_WITH_PRODUCERS = 26;
+  private static final int STREAM_WITH_NACKS = 27;
+
   private final RedisInputStream in;
   private final BaseRdbParser parser;
   private final int wantedDatabase;
@@ -107,7 +113,11 @@ final class RdbReader {
           case RDB_TYPE_SET, RDB_TYPE_SET_INTSET, RDB_TYPE_SET_LISTPACK -> KeyChunk.Type.SET;
           case RDB_TYPE_ZSET_2, RDB_TYPE_ZSET_LISTPACK -> KeyChunk.Type.SORTED_SET;
           case RDB_TYPE_HASH, RDB_TYPE_HASH_LISTPACK -> KeyChunk.Type.HASH;
-          case RDB_TYPE_STREAM_LISTPACKS_2, RDB_TYPE_STREAM_LISTPACKS_3 -> KeyChunk.Type.STREAM;
+          case RDB_TYPE_STREAM_LISTPACKS_2,
+              RDB_TYPE_STREAM_LISTPACKS_3,
+              STREAM_WITH_PRODUCERS,
+              STREAM_WITH_NACKS ->
+              KeyChunk.Type.STREAM;
           default -> null;
         });
   }
@@ -152,26 +162,58 @@ final class RdbReader {
     skipLengths(8); // its length, three ids and a total
     long groups = length();
     for (long group = 0; group < groups; group++) {
-      string();
-      skipLengths(3);
-      for (long pending = length(); pending > 0; pending--) {
-        in.readBytes(STREAM_ID_BYTES + TIME_BYTES);
-        length();
-      }
-      for (long consumers = length(); consumers > 0; consumers--) {
-        string();
-        in.readBytes(code == RDB_TYPE_STREAM_LISTPACKS_3 ? 2 * TIME_BYTES : TIME_BYTES);
-        for (long held = length(); held > 0; held--) {
-          in.readBytes(STREAM_ID_BYTES);
-        }
-      }
+      skipGroup(code);
+    }
+    if (code >= STREAM_WITH_PRODUCERS) {
+      skipProducers();
     }
     return groups > 0;
+  }
+
+  private void skipGroup(int code) throws IOException {
+    string();
+    skipLengths(3);
+    for (long pending = length(); pending > 0; pending--) {
+      in.readBytes(STREAM_ID_BYTES + TIME_BYTES);
+      length();
+    }
+    for (long consumers = length(); consumers > 0; consumers--) {
+      string();
+      in.readBytes(code >= RDB_TYPE_STREAM_LISTPACKS_3 ? 2 * TIME_BYTES : TIME_BYTES);
+      skipIds();
+    }
+    if (code >= STREAM_WITH_NACKS) {
+      skipIds();
+    }
+  }
+
+  private void skipIds() throws IOException {
+    for (long left = length(); left > 0; left--) {
+      in.readBytes(STREAM_ID_BYTES);
+    }
+  }
+
+  private void skipProducers() throws IOException {
+    skipLengths(2); // the limits of what the stream remembers
+    for (long producers = length(); producers > 0; producers--) {
+      string();
+      for (long sends = length(); sends > 0; sends--) {
+        string();
+        skipLengths(2);
+      }
+    }
+    skipLengths(2); // two totals
   }
 
   /** Skips a value of a type that only other programs use. Returns false if it is unknown. */
   private boolean skipForeign(int code) throws IOException {
     switch (code) {
+      case HASH_WITH_EXPIRIES -> {
+        for (long fields = length(); fields > 0; fields--) {
+          words(2);
+          in.readBytes(TIME_BYTES);
+        }
+      }
       case RDB_TYPE_MODULE_2 -> skipModule();
       case RDB_TYPE_HASH_METADATA -> new SkipRdbValueVisitor(null).applyHashMetadata(in, 0);
       case RDB_TYPE_HASH_LISTPACK_EX -> new SkipRdbValueVisitor(null).applyHashListPackEx(in, 0);

@@ -173,6 +173,13 @@ final class RedisBackupIT {
     from.xadd("other", XAddParams.xAddParams(), Map.of("a", "b"));
     from.xgroupCreate("other", "group", new StreamEntryID(), false);
     from.sendCommand(Command.XREADGROUP, "GROUP", "group", "consumer", "STREAMS", "other", ">");
+    // only newer servers have these commands
+    from.eval(
+        """
+        redis.pcall('XADD', 'other', 'IDMP', 'producer', 'send', '*', 'a', 'b')
+        redis.pcall('XNACK', 'other', 'group', 'FAIL', 'IDS', 1, redis.call('XRANGE', 'other', '-', '+')[1][1])
+        redis.pcall('HSETEX', 'fields', 'EX', 600, 'FIELDS', 1, 'a', 'b')
+        """);
     from.select(1);
     from.set("selaras:q:elsewhere", "1");
 

@@ -71,7 +71,10 @@ public class ClusterResource {
     return membership
         .isChanging()
         .thenApply(
-            changing -> answer(membership.members(), changing).with("release", commonRelease()));
+            changing ->
+                answer(membership.members(), changing)
+                    .with("release", commonRelease())
+                    .with("time", System.currentTimeMillis()));
   }
 
   /** Returns the latest release that all members are known to have reached, or null. */
