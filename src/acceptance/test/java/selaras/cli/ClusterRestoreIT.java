@@ -34,8 +34,13 @@ final class ClusterRestoreIT {
       cli.run("queue", "define", "to", "--max-deliveries", "7").ok();
       cli.run("topic", "subscribe", "news", "readers").ok();
       cli.run("cache", "put", "old", "value").ok();
-      api.put(1, "/schedule/leap", "{\"cron\":\"0 0 29 2 *\",\"queue\":\"to\",\"message\":1}");
-      api.put(1, "/queue/guarded", "{\"rate\":5}");
+      api.send(
+          "PUT",
+          1,
+          "/schedule/leap",
+          "application/json",
+          "{\"cron\":\"0 0 29 2 *\",\"queue\":\"to\",\"message\":1}");
+      api.send("PUT", 1, "/queue/guarded", "application/json", "{\"rate\":5}");
       long kept = lock(api, "kept");
       fenced(api, kept).ok();
       List<String> numbers = cli.fill("from", 3_000);
