@@ -39,7 +39,6 @@ start_rabbit() { # NODE
     RABBITMQ_CONFIG_FILE=$dir/rabbitmq.conf RABBITMQ_MNESIA_BASE=$dir/data RABBITMQ_LOG_BASE=$dir/log \
     RABBITMQ_PID_FILE=$dir/pid RABBITMQ_ENABLED_PLUGINS_FILE=$dir/plugins rabbitmq-server >"$dir/output" 2>&1 &
   disown
-  control "$1" wait "$dir/pid" --timeout 120 || fail "RabbitMQ has not started: $(tail -3 "$dir/output")"
 }
 
 rabbitmq_up() {
@@ -50,6 +49,9 @@ rabbitmq_up() {
   echo $! >"$dir/epmd/pid"
   disown
   for node in $NODES; do start_rabbit "$node"; done
+  for node in $NODES; do     # a node that starts alone looks for its peers for minutes
+    control "$node" wait "$dir/$node/pid" --timeout 120 || fail "RabbitMQ has not started: $(tail -3 "$dir/$node/output")"
+  done
   control 1 await_online_nodes 3
 }
 
