@@ -24,8 +24,10 @@ public final class SharedCalls<T> {
   /** How long an entry waits for the call in flight, whose node may be silent. */
   private static final Duration LONGEST_WAIT = Duration.ofMillis(50);
 
-  /** How long an entry that is in no hurry waits for others. */
+  /** How long entries that are in no hurry wait for the next one, and how long in all. */
   private static final Duration GATHERING = Duration.ofMillis(5);
+
+  private static final Duration MAX_GATHERING = Duration.ofMillis(25);
 
   /** The longest wait for the callers of the previous call. */
   private static final long MAX_RETURN_NANOS = 1_000_000;
@@ -47,7 +49,11 @@ public final class SharedCalls<T> {
   /** Set while entries wait for others. */
   private Future<?> gathered;
 
-  private record Entry<T>(T content, CompletableFuture<Answer> answer) {}
+  private record Entry<T>(T content, CompletableFuture<Answer> answer, long arrived) {
+    Entry(T content) {
+      this(content, new CompletableFuture<>(), System.nanoTime());
+    }
+  }
 
   /**
    * @param call sends entries. The response to several has their results in the same order
@@ -83,7 +89,7 @@ public final class SharedCalls<T> {
 
   /** Sends an entry, alone or with others, and returns the response for it. */
   public CompletableFuture<Answer> send(T content) {
-    Entry<T> entry = new Entry<>(content, new CompletableFuture<>());
+    Entry<T> entry = new Entry<>(content);
     lock.lock();
     try {
       waiting.add(entry);
@@ -105,13 +111,13 @@ public final class SharedCalls<T> {
 
   /** Does the same after a few milliseconds, unless a call is sent before or is full. */
   public CompletableFuture<Answer> sendSoon(T content) {
-    Entry<T> entry = new Entry<>(content, new CompletableFuture<>());
+    Entry<T> entry = new Entry<>(content);
     lock.lock();
     try {
       waiting.add(entry);
       if (waiting.size() < LARGEST) {
         if (gathered == null) {
-          gathered = delayedTasks.after(GATHERING, this::sendWaiting);
+          gathered = delayedTasks.after(GATHERING, this::sendUnlessMoreCome);
         }
         return entry.answer();
       }
@@ -120,6 +126,28 @@ public final class SharedCalls<T> {
     }
     sendWaiting();
     return entry.answer();
+  }
+
+  /** Each call costs Redis a write to its disks, which a steady trickle of entries can share. */
+  private void sendUnlessMoreCome() {
+    lock.lock();
+    try {
+      long now = System.nanoTime();
+      long left =
+          waiting.isEmpty()
+              ? 0
+              : Math.min(
+                  waiting.getLast().arrived() - now + GATHERING.toNanos(),
+                  waiting.getFirst().arrived() - now + MAX_GATHERING.toNanos());
+      if (left > 0) {
+        cancelled(gathered);
+        gathered = delayedTasks.after(Duration.ofNanos(left), this::sendUnlessMoreCome);
+        return;
+      }
+    } finally {
+      lock.unlock();
+    }
+    sendWaiting();
   }
 
   /** Sends the entries that wait, if there are any. */
