@@ -128,6 +128,7 @@ start_program() { # NAME COMMAND...
 programs_down() {
   local file
   for file in "$HOME_DIR"/*.program; do [ ! -s "$file" ] || kill "$(cat "$file")" 2>/dev/null || true; done
+  rm -f "$HOME_DIR"/*.program
 }
 
 ask() { # NAME SECONDS LINE: the answer, which may take so long
