@@ -1,12 +1,12 @@
 -- Frees the names and the places in the lanes of messages that have left the queue or become dead letters.
--- Uses    pace/keys
+-- Uses    pace/keys, pace/give-up-name
 -- Calls   pace/refile
 -- ARGV    the sequence of each message
 if redis.call('EXISTS', NAMED) == 1 then
   for _, seq in ipairs(ARGV) do
     local field = redis.call('HGET', NAMED, seq)
     if field then
-      redis.call('HDEL', NAMED, seq, field)
+      give_up_name(seq, field)
     end
   end
 end

@@ -9,6 +9,7 @@ import static selaras.queue.redis.Paces.named;
 import static selaras.queue.redis.RedisQueues.message;
 import static selaras.queue.redis.Sent.HOUR;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -97,6 +98,19 @@ class CancelIT extends QueueOnOneNode {
     queues.produce(orders, change("5"));
     assertThat(queues.takeBodies(orders)).containsExactly("5");
     assertThat(queues.admin.stats(orders).delayed()).isZero();
+  }
+
+  @Test
+  void name_thatALaterMessageHasTaken_isNoLongerShown() {
+    queues.produce(orders, Paces.named(Sent.colored("old", "", "red"), "n"));
+    var old = queues.take(orders);
+    queues.produce(orders, Paces.named(Sent.colored("new", "", "red"), "n"));
+    queues.nack(orders, old, Duration.ZERO);
+
+    var again = queues.take(orders).message();
+    assertThat(again.terms().name()).isEmpty();
+    assertThat(again.properties()).containsKey("color");
+    assertThat(queues.take(orders).message().terms().name()).contains("n");
   }
 
   @Test
