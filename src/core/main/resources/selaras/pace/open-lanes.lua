@@ -10,25 +10,26 @@ if not filed then
 end
 local lanes = {is_behind = false, close = announce_next_wake}
 
--- Returns whether no earlier message of a lane can be missing in it, and no lease in its count.
+-- Returns whether no earlier message of a lane can be missing in it.
 local function is_in_reach(seq, score)
-  return not filed.leases and not (filed.rank and score > filed.rank) and tonumber(seq) <= filed.sorted
+  return not (filed.rank and score > filed.rank) and tonumber(seq) <= filed.sorted
 end
 
 -- Returns the first message of the key whose turn it is, and its score in AGAIN; or false.
 function lanes.first()
   for _ = 1, KEYS_AT_ONCE do
     local key = redis.call('ZRANGE', TURNS, '0', '0')[1]
-    if not key then
+    if not key or filed.leases then
       lanes.is_behind = filed.has_more
       return false
     end
     local place = first_place(key)
     local seq = place and select(2, unpack_place(place))
     local score = seq and tonumber(redis.call('ZSCORE', AGAIN, seq) or '')
-    if score and place == place_of(key, seq, score) then
-      lanes.is_behind = not is_in_reach(seq, score)
-      return not lanes.is_behind and seq, score
+    if score and not is_in_reach(seq, score) then
+      move(seq, key, place, false) -- tend.lua files it again, after the earlier ones
+    elseif score and place == place_of(key, seq, score) then
+      return seq, score
     elseif seq then -- this call has taken the message, but not delivered it
       move(seq, key, place, score and place_of(key, seq, score))
     end

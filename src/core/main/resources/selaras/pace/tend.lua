@@ -1,7 +1,8 @@
 -- Starts and stops the lanes, sorts messages into them, and wakes the keys whose time has come.
 --
--- A partition has lanes while its queue has limits or turns for keys, or a key is held. The field lanes of COUNTS then
--- exists. Lanes can start beside any backlog, which is filed a part at a time. Three fields of LANES say how far:
+-- A partition has lanes while its queue has limits or turns for keys, or a key is held. After a hold they stay until
+-- the backlog is short, so that the next hold need not sort it again. The field lanes of COUNTS exists with them.
+-- Lanes can start beside any backlog, which is filed a part at a time. Three fields of LANES say how far:
 --   leases  the cursor in LEASED; missing when all leases are counted
 --   rank    the score in AGAIN up to which the older messages are filed; missing when all are
 --   sorted  the sequence up to which the newer messages are filed
@@ -37,14 +38,17 @@ local function file_leases(cursor)
 end
 
 -- Returns the next rank, or false at the end. A page begins with the last message of the one before, since two
--- messages can have one score.
-local function file_older(rank)
+-- messages can have one score. The messages after sorted are left to file_newer.
+local function file_older(rank, sorted)
   local page, seqs = redis.call('ZRANGEBYSCORE', AGAIN, rank, '+inf', 'WITHSCORES', 'LIMIT', 0, FILED_AT_ONCE), {}
+  local scores = {}
   for i = 1, #page, 2 do
-    seqs[#seqs + 1] = page[i]
+    if tonumber(page[i]) <= sorted then
+      seqs[#seqs + 1], scores[#seqs + 1] = page[i], page[i + 1]
+    end
   end
   local count = file_messages(seqs, bytes_read + FILED_BYTES)
-  return (count < #seqs or count == FILED_AT_ONCE) and page[2 * count]
+  return count < #seqs and scores[count] or page[2 * FILED_AT_ONCE] or false
 end
 
 -- Moves new messages from FRESH to AGAIN, which changes no order, and files them. Returns the next value of sorted, and
@@ -97,7 +101,9 @@ end
 -- wanted  the limits of the queue's definition, as adopt_limits takes them; nil to keep the present ones
 local function tend_lanes(wanted)
   wanted = wanted or limits.text
-  if not wanted or wanted == '' and redis.call('EXISTS', CLOCKS) == 0 then
+  local is_needless = wanted == '' and redis.call('EXISTS', CLOCKS) == 0
+    and (limits.text ~= '' or redis.call('ZCARD', AGAIN) < FILED_AT_ONCE)
+  if not wanted or is_needless then
     drop_lanes()
     return false
   elseif wanted ~= limits.text or redis.call('HEXISTS', COUNTS, 'lanes') == 0 then
@@ -106,8 +112,11 @@ local function tend_lanes(wanted)
   local leases, rank, sorted = unpack(redis.call('HMGET', LANES, 'leases', 'rank', 'sorted'))
   local filed = {}
   filed.leases = leases and keep_cursor('leases', limits.leases_max > 0 and file_leases(leases))
-  filed.rank = rank and tonumber(keep_cursor('rank', file_older(rank)) or '')
-  filed.sorted, filed.has_newer = file_newer(tonumber(sorted))
+  filed.rank = rank and tonumber(keep_cursor('rank', file_older(rank, tonumber(sorted))) or '')
+  filed.sorted = tonumber(sorted)
+  if not filed.rank then
+    filed.sorted, filed.has_newer = file_newer(filed.sorted)
+  end
   filed.has_more = wake_and_forget_keys() or filed.leases or filed.rank or filed.has_newer
   return filed
 end

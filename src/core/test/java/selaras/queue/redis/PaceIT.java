@@ -255,6 +255,27 @@ class PaceIT extends QueueOnOneNode {
   }
 
   @Test
+  void keyHold_besideABacklog_deliversWhileItIsSorted_andHasItSortedOnce() {
+    define(PacePolicy.FREE);
+    Paces.produce(queues, orders, 8_000, i -> message("b" + i, "b"));
+    queues.produce(orders, Sent.with("urgent", "c", 9, HOUR));
+    queues.produce(orders, Sent.delayed(Sent.with("due", "c", 9, HOUR), Duration.ofMinutes(1)));
+    queues.controls.hold(orders, Optional.of("a"), HOUR);
+    queues.shortenDelays(orders, HOUR);
+
+    assertThat(queues.take(orders).message().body()).isEqualTo("b0");
+    Eventually.holds("all are sorted", () -> sweep() == 0);
+    queues.controls.resume(orders, Optional.of("a"));
+    IntStream.range(0, 2).forEach(i -> sweep());
+    queues.controls.hold(orders, Optional.of("b"), HOUR);
+
+    assertThat(
+            CommandCounts.during(redis, () -> assertThat(take()).containsExactly("urgent", "due"))
+                .get("zscore"))
+        .isLessThan(100);
+  }
+
+  @Test
   void returnedMessage_goesToTheBackOfItsLane_ifTheConsumerSaysSo() {
     define(ofKeys(Optional.empty(), 5, false));
     produce("a1", "a2", "b1");
