@@ -3450,7 +3450,7 @@ components:
         last_message_id: {type: string}
         skipped_at: {type: integer, format: int64, description: "the latest time that gave no message, or the first of several in a row"}
         sent: {type: integer, format: int64, description: the number of its messages}
-        late_ms: {type: integer, format: int64, description: for how long the next time has been due}
+        late_ms: {type: integer, format: int64, description: for how long the next time has been due or messages have been refused}
         error: {type: string, description: "why the message of that time was refused; the nodes keep trying"}
     ScheduleChanged:
       type: object

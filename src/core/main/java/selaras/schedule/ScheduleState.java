@@ -12,7 +12,7 @@ import selaras.access.Owner;
  * @param principal who has declared it last, and owns a queue that its message creates
  * @param revision rises with each declaration that changes something
  * @param next the next time; {@link Timetable#NEVER} while it is paused
- * @param error why the message of that time was refused, or an empty text
+ * @param refusal lasts until a message is sent, even if its time is skipped as missed meanwhile
  */
 public record ScheduleState(
     String series,
@@ -20,7 +20,7 @@ public record ScheduleState(
     long revision,
     boolean isPaused,
     long next,
-    String error,
+    Refusal refusal,
     History history) {
   /**
    * What a schedule has done.
@@ -32,14 +32,33 @@ public record ScheduleState(
    */
   public record History(long sent, long lastAt, String lastMessageId, long skippedAt) {}
 
-  static ScheduleState fresh() {
-    String series = UUID.randomUUID().toString();
-    return new ScheduleState(series, "", 0, false, Timetable.NEVER, "", new History(0, 0, "", 0));
+  /**
+   * Why the latest attempt to send has failed.
+   *
+   * @param since the first time whose message was refused
+   */
+  public record Refusal(String why, long since) {
+    public static final Refusal NONE = new Refusal("", 0);
   }
 
-  /** Returns for how long the next time has been due. */
+  static ScheduleState fresh() {
+    String series = UUID.randomUUID().toString();
+    return new ScheduleState(
+        series, "", 0, false, Timetable.NEVER, Refusal.NONE, new History(0, 0, "", 0));
+  }
+
+  /** Returns why the latest message was refused, or an empty text. */
+  public String error() {
+    return refusal.why;
+  }
+
+  private long dueSince() {
+    return refusal.equals(Refusal.NONE) ? next : refusal.since;
+  }
+
+  /** Returns for how long the next time has been due, or messages have been refused. */
   public Duration lateness(long now) {
-    return Duration.ofMillis(next == Timetable.NEVER ? 0 : Math.max(0, now - next));
+    return Duration.ofMillis(next == Timetable.NEVER ? 0 : Math.max(0, now - dueSince()));
   }
 
   /** Returns the request id under which the message of a time is produced. */
@@ -48,32 +67,41 @@ public record ScheduleState(
   }
 
   ScheduleState declaredBy(Owner owner) {
-    return new ScheduleState(series, owner.principal(), revision + 1, isPaused, next, "", history);
+    return new ScheduleState(
+        series, owner.principal(), revision + 1, isPaused, next, Refusal.NONE, history);
   }
 
   ScheduleState paused() {
-    return new ScheduleState(series, principal, revision, true, Timetable.NEVER, "", history);
+    return new ScheduleState(
+        series, principal, revision, true, Timetable.NEVER, Refusal.NONE, history);
   }
 
   ScheduleState runningFrom(long time) {
-    return new ScheduleState(series, principal, revision, false, time, "", history);
+    return new ScheduleState(series, principal, revision, false, time, Refusal.NONE, history);
   }
 
   ScheduleState refused(String why) {
-    return new ScheduleState(series, principal, revision, isPaused, next, why, history);
+    return new ScheduleState(
+        series, principal, revision, isPaused, next, new Refusal(why, dueSince()), history);
+  }
+
+  /** Skips the next time as missed. */
+  ScheduleState missedUntil(long time) {
+    return new ScheduleState(series, principal, revision, false, time, refusal, history)
+        .withSkipped(next);
   }
 
   ScheduleState withSent(long time, String messageId) {
     return messageId.equals(history.lastMessageId)
         ? this
-        : with(new History(history.sent + 1, time, messageId, history.skippedAt));
+        : with(Refusal.NONE, new History(history.sent + 1, time, messageId, history.skippedAt));
   }
 
   ScheduleState withSkipped(long time) {
-    return with(new History(history.sent, history.lastAt, history.lastMessageId, time));
+    return with(refusal, new History(history.sent, history.lastAt, history.lastMessageId, time));
   }
 
-  private ScheduleState with(History other) {
-    return new ScheduleState(series, principal, revision, isPaused, next, error, other);
+  private ScheduleState with(Refusal its, History other) {
+    return new ScheduleState(series, principal, revision, isPaused, next, its, other);
   }
 }

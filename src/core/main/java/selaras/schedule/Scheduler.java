@@ -120,7 +120,11 @@ public final class Scheduler implements AutoCloseable {
   private CompletableFuture<ScheduleStore.Advance> sendOrSkip(Schedule schedule) {
     DueTime due = DueTime.of(schedule, timetables.of(schedule.definition().timing()));
     ScheduleState onward = schedule.state().runningFrom(due.following());
-    if (!due.sends() || isHeldUp(schedule)) {
+    if (!due.sends()) {
+      return CompletableFuture.completedFuture(
+          moved(schedule, schedule.state().missedUntil(due.following())));
+    }
+    if (isHeldUp(schedule)) {
       return CompletableFuture.completedFuture(moved(schedule, onward.withSkipped(due.time())));
     }
     Produce command = schedule.produce(due.time(), schedule.state().requestId(due.time()));

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param next the next time; empty while the schedule is paused
  * @param last the time of the latest message
  * @param sent the number of its messages
- * @param lateness for how long the next time has been due
+ * @param lateness for how long the next time has been due, or messages have been refused
  * @param error why the message of that time was refused; the cluster keeps trying
  */
 public record ScheduleStatus(

@@ -86,7 +86,9 @@ class SchedulesIT extends QueueOnOneNode {
     Schedule schedule = current();
     ScheduleState was = schedule.state();
     long next = was.next() - times * DAY.toMillis();
-    var state = new ScheduleState(was.series(), "", was.revision(), false, next, "", was.history());
+    var state =
+        new ScheduleState(
+            was.series(), "", was.revision(), false, next, was.refusal(), was.history());
     store.advance(List.of(new ScheduleStore.Advance(schedule, state, next)));
     return LongStream.range(0, times).mapToObj(i -> next + i * DAY.toMillis()).toList();
   }
@@ -245,6 +247,28 @@ class SchedulesIT extends QueueOnOneNode {
           return current().state().error().isEmpty();
         });
     assertThat(sentTimes()).isEqualTo(times);
+  }
+
+  @Test
+  void refusedTime_thatIsSkippedAsMissed_leavesTheScheduleLateUntilItSends() {
+    queues.define(orders, RedisQueues.DEFAULTS);
+    Paces.produce(
+        queues, orders, RedisQueues.DEFAULTS.depthMax(), i -> Sent.colored("1", "", "red"));
+    declare(daily("1", Missed.SKIP, false));
+    long refused = fallBehind(1).getFirst();
+    catchUp(store);
+    fallBehind(2);
+
+    new Scheduler(store, outlet, new CronTimetables(), schedules).round(Duration.ZERO);
+
+    ScheduleState state = current().state();
+    assertThat(state.history().skippedAt()).isPositive();
+    assertThat(state.error()).contains("full");
+    assertThat(state.refusal().since()).isEqualTo(refused);
+
+    queues.admin.purge(orders, true, true, Optional.empty());
+    schedules.runNow("daily", Optional.empty());
+    assertThat(current().state().error()).isEmpty();
   }
 
   @Test
