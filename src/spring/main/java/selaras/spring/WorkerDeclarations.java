@@ -89,6 +89,15 @@ final class WorkerDeclarations {
                 .withSkipWhileOpen(given.skipWhileOpen())));
   }
 
+  /** Returns whether the two would overwrite each other's pace or schedule. */
+  boolean contradicts(WorkerDeclarations other) {
+    boolean isOfOnePace = queue.equals(other.queue) && pace.isPresent() && other.pace.isPresent();
+    boolean isOfOneSchedule =
+        schedule.map(NamedSchedule::name).equals(other.schedule.map(NamedSchedule::name));
+    return (isOfOnePace && !pace.equals(other.pace))
+        || (isOfOneSchedule && !schedule.equals(other.schedule));
+  }
+
   void declare(Selaras selaras) {
     pace.ifPresent(selaras.queue(queue)::setPace);
     schedule.ifPresent(it -> selaras.schedules().declare(it.name(), it.spec()));

@@ -61,6 +61,15 @@ final class WorkerMethod {
     this.type = GenericTypeResolver.resolveType(method.getGenericParameterTypes()[0], beanClass);
   }
 
+  /** Throws if another worker declares the same pace or schedule differently. */
+  void requireAgreementWith(WorkerMethod other) {
+    require(
+        !declarations.contradicts(other.declarations),
+        "would overwrite the pace or the schedule of "
+            + other.method
+            + "; a queue has one pace, and each schedule needs its own name");
+  }
+
   private void require(boolean holds, String rule) {
     if (!holds) {
       throw new IllegalStateException("@QueueWorker on " + method + " " + rule);

@@ -118,6 +118,7 @@ final class WorkerMethods
             finished(bean, name), type, method, annotation, resolver::resolveStringValue);
     boolean isLate;
     synchronized (workers) {
+      workers.forEach(other -> worker.requireAgreementWith(other.worker()));
       workers.add(new Owned(withoutProxies(bean), worker));
       isLate = isRunning;
     }

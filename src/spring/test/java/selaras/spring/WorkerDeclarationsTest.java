@@ -32,6 +32,13 @@ final class WorkerDeclarationsTest {
     }
   }
 
+  static class SecondMailer {
+    @QueueWorker(queue = "mails")
+    @Paced(keyRate = "1/h")
+    @ScheduledMessage(cron = "${second:-}")
+    void send(String mail) {}
+  }
+
   static class WithoutWorker {
     @Paced(rate = "1/s")
     void send() {}
@@ -67,6 +74,20 @@ final class WorkerDeclarationsTest {
         .withBean(Mailer.class)
         .withPropertyValues("cron=@hourly", property)
         .run(context -> assertThat(context).getFailure().hasStackTraceContaining(cause));
+  }
+
+  @Test
+  void twoDeclarations_failTheStart_onlyIfTheyDiffer() {
+    var both = application.withBean(Mailer.class).withBean(SecondMailer.class);
+
+    both.run(context -> assertThat(context).hasNotFailed());
+    for (var differing :
+        List.of(
+            both.withPropertyValues("rate=2/h"),
+            both.withPropertyValues("cron=@daily", "second=@hourly"))) {
+      differing.run(
+          context -> assertThat(context).getFailure().hasStackTraceContaining("would overwrite"));
+    }
   }
 
   @Test
