@@ -56,9 +56,15 @@ public record ScheduleState(
     return refusal.equals(Refusal.NONE) ? next : refusal.since;
   }
 
-  /** Returns for how long the next time has been due, or messages have been refused. */
+  /**
+   * Returns for how long the next time has been due, or messages have been refused; or how far the
+   * clock has gone back behind the latest message.
+   */
   public Duration lateness(long now) {
-    return Duration.ofMillis(next == Timetable.NEVER ? 0 : Math.max(0, now - dueSince()));
+    return Duration.ofMillis(
+        next == Timetable.NEVER
+            ? 0
+            : Math.max(0, Math.max(now - dueSince(), history.lastAt - now)));
   }
 
   /** Returns the request id under which the message of a time is produced. */
@@ -74,6 +80,12 @@ public record ScheduleState(
   ScheduleState paused() {
     return new ScheduleState(
         series, principal, revision, true, Timetable.NEVER, Refusal.NONE, history);
+  }
+
+  /** Forgets which times have been sent, so that earlier ones can be. */
+  ScheduleState inNewSeries() {
+    History rest = new History(history.sent, 0, history.lastMessageId, 0);
+    return new ScheduleState(fresh().series, principal, revision, isPaused, next, refusal, rest);
   }
 
   ScheduleState runningFrom(long time) {

@@ -29,6 +29,9 @@ public final class Schedules {
   /** How often a change is tried while others come between. */
   private static final int ATTEMPTS = 50;
 
+  /** A schedule that begins anew waits for a clock that has gone back by at most this much. */
+  private static final Duration MAX_CLOCK_STEP = Duration.ofMinutes(1);
+
   private final ScheduleStore store;
   private final ScheduleOutlet outlet;
   private final Timetables timetables;
@@ -99,8 +102,10 @@ public final class Schedules {
 
   /** Begins after the latest message too, in case that the clock has gone back. */
   private ScheduleState started(ScheduleState state, ScheduleDefinition definition, long now) {
-    long from = Math.max(now, state.history().lastAt());
-    return state.runningFrom(timetables.of(definition.timing()).after(from));
+    boolean wasClockWrong = state.history().lastAt() - now > MAX_CLOCK_STEP.toMillis();
+    ScheduleState kept = wasClockWrong ? state.inNewSeries() : state;
+    long from = Math.max(now, kept.history().lastAt());
+    return kept.runningFrom(timetables.of(definition.timing()).after(from));
   }
 
   public Optional<Schedule> get(String name) {

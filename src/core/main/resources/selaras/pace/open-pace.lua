@@ -13,6 +13,8 @@ if stopped_until > now then
     wake_at(stopped_until)
   end
   return {allowed = 0, close = function() end}
+elseif stopped then
+  redis.call('HDEL', COUNTS, 'stopped')
 end
 
 -- All partitions use the bucket of the first one. A queue with several gets no rate where Redis has hash slots.

@@ -136,6 +136,9 @@ final class CronExpression {
       if (!parts.matches()) {
         throw invalid(field + " is no list of values, ranges and steps");
       }
+      if (place == DAY_OF_WEEK && item.startsWith("7/")) {
+        throw invalid(item + " begins at the end of the week; write Sunday as 0");
+      }
       boolean endsOnSunday = place == DAY_OF_WEEK && "SUN".equals(parts.group(2));
       if (parts.group(2) != null
           && !endsOnSunday

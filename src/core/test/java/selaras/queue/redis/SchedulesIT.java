@@ -272,6 +272,24 @@ class SchedulesIT extends QueueOnOneNode {
   }
 
   @Test
+  void clockThatWasFarAhead_makesTheScheduleLate_untilItIsResumed() {
+    long next = declare(daily("1", Missed.ALL, false)).state().next();
+    fallBehind(-5);
+    store.advance(List.of(new ScheduleStore.Advance(current(), current().state(), 1)));
+    catchUp(store);
+    assertThat(sentTimes()).hasSize(1);
+    assertThat(schedules.lateness().get("daily")).isGreaterThan(DAY);
+
+    schedules.pause("daily");
+    schedules.resume("daily");
+
+    assertThat(current().state().next()).isLessThanOrEqualTo(next + DAY.toMillis());
+    List<Long> due = fallBehind(1);
+    catchUp(store);
+    assertThat(sentTimes()).isEqualTo(due);
+  }
+
+  @Test
   void deletion_leavesOnlyAPositionThatExpiresSoon() {
     declare(daily("1", Missed.ALL, false));
     fallBehind(1);

@@ -168,6 +168,7 @@ class CronTimetablesTest {
           0 0 1,L * *       | is no list
           0 0 * * L         | is no list
           0 1,9-3/2 * * *   | runs backwards
+          0 0 * * 7/2       | write Sunday as 0
           0 0 5L * *        | no valid cron expression
           L * * * *         | no valid cron expression
           0 0 15W * *       | no valid cron expression
