@@ -143,6 +143,7 @@ class LinkIT {
 
       assertThatThrownBy(() -> wrong.next(Frame.Reply.class))
           .isInstanceOfAny(EOFException.class, SocketException.class);
+      assertThat(wrong.closeStatus).isEqualTo(WebSockets.PROTOCOL_ERROR);
     }
     assertThat(link.call(ask(1, "POST", produce, ONE, "1")).status()).isEqualTo(200);
   }
@@ -200,6 +201,14 @@ class LinkIT {
   }
 
   @Test
+  void subprotocolsInSeveralLines_areAllRead() throws IOException {
+    try (RawLink other =
+        new RawLink(SingleNode.httpPort(), "Sec-WebSocket-Protocol: selaras.v2\r\n")) {
+      assertThat(other.head).startsWith("HTTP/1.1 101");
+    }
+  }
+
+  @Test
   void pageInABrowser_getsNoLink() throws IOException {
     try (RawLink page = new RawLink(SingleNode.httpPort(), "Origin: http://localhost\r\n")) {
       assertThat(page.head).startsWith("HTTP/1.1 403");
@@ -252,7 +261,7 @@ class LinkIT {
 
       assertThat(((Frame.Reply) reply.get(60, TimeUnit.SECONDS)).status()).isEqualTo(200);
       socket.sendClose(WebSocket.NORMAL_CLOSURE, "").join();
-      assertThat(closeCode.get(60, TimeUnit.SECONDS)).as("no abnormal end").isNotEqualTo(1006);
+      assertThat(closeCode.get(60, TimeUnit.SECONDS)).isEqualTo(WebSocket.NORMAL_CLOSURE);
     }
   }
 }

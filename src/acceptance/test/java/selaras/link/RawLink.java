@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 final class RawLink implements AutoCloseable {
   final String head;
 
+  /** The status of the node's Close, or 0. */
+  int closeStatus;
+
   private final Socket socket;
   private final Deque<Frame> frames = new ArrayDeque<>();
   private final FrameParts parts = new FrameParts();
   private final WebSocketReader reader =
-      new WebSocketReader(
-          Frame.MAX_PART_BYTES,
-          false,
-          (opcode, payload) -> Optional.ofNullable(parts.join(payload)).ifPresent(frames::add));
+      new WebSocketReader(Frame.MAX_PART_BYTES, false, this::received);
 
   /**
    * @param fields further header fields, each with the end of its line
@@ -34,17 +34,24 @@ final class RawLink implements AutoCloseable {
     socket.setSoTimeout(60_000);
     String request =
         "GET /link HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
+            + fields
             + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Protocol: selaras.v1\r\nSec-WebSocket-Key: "
             + WebSockets.newKey()
-            + "\r\n"
-            + fields
-            + "\r\n";
+            + "\r\n\r\n";
     write(ByteBuffer.wrap(request.getBytes(ISO_8859_1)));
     StringBuilder text = new StringBuilder();
     for (int next; text.indexOf("\r\n\r\n") < 0 && (next = socket.getInputStream().read()) >= 0; ) {
       text.append((char) next);
     }
     head = text.toString();
+  }
+
+  private void received(int opcode, ByteBuffer payload) throws IOException {
+    if (opcode == WebSockets.CLOSE) {
+      closeStatus = payload.getChar();
+    } else {
+      Optional.ofNullable(parts.join(payload)).ifPresent(frames::add);
+    }
   }
 
   static Frame.Ask ask(int id, String method, String target, String json, String... contents) {

@@ -23,6 +23,9 @@ public final class WebSockets {
   public static final int PING = 9;
   public static final int PONG = 10;
 
+  public static final int NORMAL_CLOSURE = 1000;
+  public static final int PROTOCOL_ERROR = 1002;
+
   static final int FINAL = 0x80;
   static final int MASKED = 0x80;
   static final int SHORT_LENGTH = 126;
@@ -54,6 +57,11 @@ public final class WebSockets {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java platform has SHA-1", e);
     }
+  }
+
+  /** Returns the payload of a Close. */
+  public static ByteBuffer closing(int status) {
+    return ByteBuffer.allocate(Character.BYTES).putChar((char) status).flip();
   }
 
   /** Returns a message of a client, whose payload is masked. */

@@ -6,8 +6,8 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import selaras.link.Frame;
 import selaras.link.WebSockets;
 import selaras.web.http.Call;
@@ -59,8 +59,8 @@ class LinkEntrance {
             && "websocket".equalsIgnoreCase(request.getHeader("Upgrade"))
             && WebSockets.VERSION.equals(request.getHeader("Sec-WebSocket-Version"))
             && request.getHeader(KEY) != null
-            && List.of(Objects.toString(request.getHeader(PROTOCOLS), "").split(" *, *"))
-                .contains(Frame.PROTOCOL);
+            && Collections.list(request.getHeaders(PROTOCOLS)).stream()
+                .anyMatch(line -> List.of(line.split("\\s*,\\s*")).contains(Frame.PROTOCOL));
     if (!isHandshake) {
       throw Problem.of(
               426,

@@ -43,8 +43,8 @@ final class Outbox {
   private boolean isWriting;
   private boolean isClosed;
 
-  /** Whether the client has sent a Close, which is answered before the link ends. */
-  private boolean isClosing;
+  /** The status of the Close that is written before the link ends, or 0. */
+  private int closeStatus;
 
   /** The thread that is going to call {@link #flush}, or null. */
   private Thread holder;
@@ -130,16 +130,16 @@ final class Outbox {
     writeSoon();
   }
 
-  /** Answers the Close of the client, and then ends the link. */
-  void answerClose() {
+  /** Writes a Close instead of what waits, and then ends the link. */
+  void writeClose(int status) {
     synchronized (this) {
-      isClosing = true;
+      closeStatus = status;
     }
     writeSoon();
   }
 
-  private synchronized boolean isClosing() {
-    return isClosing;
+  private synchronized int closeStatus() {
+    return closeStatus;
   }
 
   synchronized boolean isFull() {
@@ -182,7 +182,7 @@ final class Outbox {
   }
 
   private boolean hasMore() {
-    return !isClosed && (pong != null || isClosing || !waiting.isEmpty());
+    return !isClosed && (pong != null || closeStatus != 0 || !waiting.isEmpty());
   }
 
   private synchronized boolean goesOn() {
@@ -194,9 +194,10 @@ final class Outbox {
     List<Parcel> ending = new ArrayList<>();
     do {
       try {
-        boolean isLast = isClosing();
+        int status = closeStatus();
+        boolean isLast = status != 0;
         if (isLast) {
-          WebSockets.putOfNode(buffer.clear(), WebSockets.CLOSE, ByteBuffer.allocate(0));
+          WebSockets.putOfNode(buffer.clear(), WebSockets.CLOSE, WebSockets.closing(status));
         } else {
           fill(ending);
         }

@@ -43,6 +43,7 @@ final class ServedLink {
   private static final Duration CAUTION = Duration.ofSeconds(3);
 
   private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+  private static final Duration MAX_CLOSING = Duration.ofSeconds(1);
 
   private final WebConnection connection;
   private final InputStream in;
@@ -63,6 +64,9 @@ final class ServedLink {
   private final AtomicReference<Serving> serving = new AtomicReference<>();
 
   private volatile long cautiousUntil = System.nanoTime();
+
+  /** The calls before a Close are still begun, and nothing after it counts. */
+  private volatile boolean isClosedByClient;
 
   private record Serving(Together together, long since) {}
 
@@ -89,7 +93,10 @@ final class ServedLink {
   private void read() {
     try {
       while (!ended.isDone()) {
-        if (arrived.isEmpty()) {
+        if (arrived.isEmpty() && isClosedByClient) {
+          closeWith(WebSockets.NORMAL_CLOSURE);
+          return;
+        } else if (arrived.isEmpty()) {
           int count = in.read(buffer.array());
           if (count < 0) {
             throw new EOFException();
@@ -101,22 +108,34 @@ final class ServedLink {
           return;
         }
       }
-    } catch (IOException | InterruptedException | RuntimeException | Error e) {
-      boolean isWrong = e instanceof ProtocolException;
-      if (isWrong && links.mayLogRefusal()) {
+    } catch (ProtocolException e) {
+      if (links.mayLogRefusal()) {
         LOG.log(
             Level.WARNING, "the link of {0} is closed: {1}", handshake.address(), e.getMessage());
       }
+      closeWith(WebSockets.PROTOCOL_ERROR);
+    } catch (IOException | InterruptedException | RuntimeException | Error e) {
       LOG.log(Level.DEBUG, "a link has ended", e);
       close();
     }
   }
 
+  /** Cancels the calls at once, and ends the link when it has said why, or has failed to. */
+  private void closeWith(int status) {
+    outbox.writeClose(status);
+    calls.values().forEach(OpenCall::hangUp);
+    CompletableFuture.delayedExecutor(MAX_CLOSING.toSeconds(), TimeUnit.SECONDS, links.threads)
+        .execute(this::close);
+  }
+
   private void received(int opcode, ByteBuffer payload) throws IOException {
+    if (isClosedByClient) {
+      return;
+    }
     switch (opcode) {
       case WebSockets.BINARY -> received(FrameCodec.decode(payload));
       case WebSockets.PING -> outbox.pong(payload);
-      case WebSockets.CLOSE -> outbox.answerClose();
+      case WebSockets.CLOSE -> isClosedByClient = true;
       default -> {} // a pong needs no answer
     }
   }

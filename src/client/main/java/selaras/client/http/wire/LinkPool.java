@@ -152,6 +152,7 @@ final class LinkPool implements AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
+    all.forEach(NodeLink::writeClose);
     all.forEach(link -> link.fail(new IOException("the client is closed")));
   }
 }

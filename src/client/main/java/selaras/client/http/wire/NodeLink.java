@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
+import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.util.ArrayDeque;
@@ -72,6 +73,7 @@ final class NodeLink implements Carrier {
   private volatile long doubtedSince = opened;
   private volatile boolean isRetired;
   private volatile boolean isClosed;
+  private volatile Exception writeFailure;
 
   private record Pending(Exchange exchange, List<PushedMessage> pushed) {}
 
@@ -161,7 +163,25 @@ final class NodeLink implements Carrier {
         writing.unlock();
       }
     } catch (IOException | RuntimeException e) {
-      fail(e);
+      failSoon(e);
+    }
+  }
+
+  /**
+   * Leaves the failure to the thread that reads. A thread that writes holds the lock of its call,
+   * so two that failed each other's calls would wait forever.
+   */
+  private void failSoon(Exception why) {
+    isRetired = true;
+    writeFailure = why;
+    if (key == null) {
+      return; // it has no calls yet, and the next sweep ends it
+    }
+    try {
+      key.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
+      watch.wakeUp();
+    } catch (CancelledKeyException e) {
+      // the link has failed already
     }
   }
 
@@ -178,6 +198,10 @@ final class NodeLink implements Carrier {
 
   @Override
   public void ready(SelectionKey its, ByteBuffer buffer) {
+    if (writeFailure != null) {
+      fail(writeFailure);
+      return;
+    }
     try {
       if (its.isWritable()) {
         writing.lock();
@@ -209,7 +233,10 @@ final class NodeLink implements Carrier {
           write(WebSockets.PONG, payload);
         }
       }
-      case WebSockets.CLOSE -> throw new EOFException("the link was closed by the node");
+      case WebSockets.CLOSE -> {
+        writeClose();
+        throw new EOFException("the link was closed by the node");
+      }
       default -> {} // a pong is only a sign of life
     }
   }
@@ -282,12 +309,19 @@ final class NodeLink implements Carrier {
       isRetired = true;
     }
     if (isRetired && calls.isEmpty()) {
-      write(WebSockets.CLOSE, ByteBuffer.allocate(0));
+      writeClose();
       fail(new ClosedChannelException());
     } else if (now - lastHeard >= PING_NANOS) {
       doubt(now);
     } else if (now - lastWritten >= PING_NANOS) {
       write(WebSockets.PING, ByteBuffer.allocate(0)); // a node ends a link that says nothing
+    }
+  }
+
+  /** Says that the link ends, since a gateway counts an end without that as an error. */
+  void writeClose() {
+    if (key != null) {
+      write(WebSockets.CLOSE, WebSockets.closing(WebSockets.NORMAL_CLOSURE));
     }
   }
 
