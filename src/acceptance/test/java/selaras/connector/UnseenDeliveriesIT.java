@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import selaras.client.Options;
@@ -89,6 +90,16 @@ class UnseenDeliveriesIT {
     gateway.delay = Duration.ZERO;
     start(kind);
     assertAllHandledOnce();
+  }
+
+  @Test
+  void consume_responsesAreLost_theOnlyConsumerKeepsTheOrder() {
+    gateway.loses = 2;
+    Selaras selaras = Selaras.connect(gateway.address());
+    stop = selaras::close;
+    selaras.listen(queue, 1, Integer.class, number -> handled.add("" + number));
+    assertAllHandledOnce();
+    assertThat(handled).isSorted();
   }
 
   private void assertAllHandledOnce() {

@@ -128,11 +128,12 @@ final class QueueInMemory implements Transport {
   @Override
   public CompletableFuture<Answer> send(ApiCall call, CallTimeouts timeouts) {
     long first = time.getAsLong();
+    long sent = first;
     do {
       try {
-        return CompletableFuture.completedFuture(answer(call, first, time.getAsLong()));
+        return CompletableFuture.completedFuture(answer(call, first, sent));
       } catch (LostException e) {
-        // retried or not, at random
+        sent = time.getAsLong(); // retried or not, at random
       }
     } while (chance.of(0.5));
     return CompletableFuture.failedFuture(new NoAnswerException("lost on the way", true));

@@ -23,6 +23,10 @@ public final class FaultyNetwork {
     SILENCE,
     /** It is carried out, but its response is lost. */
     LOST_RESPONSE,
+    /** Its first response is lost, and it is carried out again after the repair. */
+    REPETITION,
+    /** Only its second attempt arrives. */
+    FAILED_FIRST_ATTEMPT,
     /** It is carried out, but its response arrives only with the repair. */
     LATE_RESPONSE,
     /** The cluster refuses it. */
@@ -77,10 +81,21 @@ public final class FaultyNetwork {
         case UNREACHABLE -> CompletableFuture.failedFuture(new NoAnswerException("" + call, false));
         case SILENCE -> failedLater(call, timeouts);
         case LOST_RESPONSE -> withoutResponse(call, timeouts);
+        case REPETITION ->
+            CompletableFuture.allOf(cluster.send(call, timeouts), now.repaired())
+                .thenCompose(lost -> repeated(call, timeouts));
+        case FAILED_FIRST_ATTEMPT -> repeated(call, timeouts);
         case LATE_RESPONSE ->
             cluster.send(call, timeouts).thenCombine(now.repaired(), (answer, done) -> answer);
         case REFUSAL -> cluster.send(ApiCall.get("/queue/consume/any?max=-1"), timeouts);
       };
+    }
+
+    private CompletableFuture<Answer> repeated(ApiCall call, CallTimeouts timeouts) {
+      return cluster
+          .send(call, timeouts)
+          .thenApply(
+              it -> new Answer(it.status(), it.body(), it.retryAfter(), it.sent() - 1, it.sent()));
     }
 
     private CompletableFuture<Answer> failedLater(ApiCall call, CallTimeouts timeouts) {

@@ -102,6 +102,17 @@ public record ApiCall(String method, String path, Payload payload, String ownId,
     return !path.startsWith("/queue/consume/");
   }
 
+  /**
+   * Returns the call for a further attempt. A poll then does not wait, since the message that it
+   * would wait for may be leased to the attempt before, until the poll has ended and is withdrawn.
+   */
+  ApiCall repeated() {
+    return isIdempotent() || !path.contains("&poll_id=")
+        ? this
+        : new ApiCall(
+            method, path.replaceFirst("&wait_ms=\\d+", "&wait_ms=0"), payload, ownId, credit);
+  }
+
   boolean isChange() {
     return !method.equals("GET") && !path.equals("/cache/get") && isIdempotent();
   }

@@ -216,8 +216,9 @@ final class RetriedCall {
     asked.add(node);
     wakeAfter(stay);
     long sent = transport.nanos.getAsLong();
+    ApiCall its = firstSent == null ? call : call.repeated();
     firstSent = firstSent == null ? sent : firstSent;
-    Attempt attempt = new Attempt(node, call, transport.ask(node, call, kind, mayReuse), sent);
+    Attempt attempt = new Attempt(node, call, transport.ask(node, its, kind, mayReuse), sent);
     if (timeouts.takesSilence() && !attempts.isEmpty()) {
       transport.delayedTasks.after(OVERLAP, () -> locked(() -> cancelLost(node, sent)));
     } else {

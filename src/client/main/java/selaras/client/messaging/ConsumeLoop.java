@@ -118,7 +118,7 @@ public final class ConsumeLoop {
       return;
     }
     Duration wait = nextPollWaits ? settings.pollWait() : shorter(GLANCE, settings.pollWait());
-    Poll sent = new Poll(source, timeouts, max, recipient.pollWait(wait));
+    Poll sent = new Poll(source, timeouts, max, recipient.pollWait(wait), poll);
     poll = sent;
     if (stopped) {
       sent.cancel();
@@ -128,8 +128,17 @@ public final class ConsumeLoop {
   }
 
   private void endPoll(Answer answer, Throwable failure) {
+    if (failure == null && poll.drops(answer)) {
+      recipient.polled(null, new CancellationException("the response is dropped"));
+      withdrawAndStepAfter(Duration.ZERO);
+      return;
+    }
     Duration pause = take(answer, failure);
     recipient.polled(answer, failure);
+    withdrawAndStepAfter(pause);
+  }
+
+  private void withdrawAndStepAfter(Duration pause) {
     poll.withdrawIfNeeded()
         .thenRun(
             () -> {

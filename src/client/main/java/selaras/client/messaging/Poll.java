@@ -14,12 +14,20 @@ import selaras.client.http.NoAnswerException;
  * it is late or lost, or because the consumer stops. So each poll has an id by which it can be
  * withdrawn. That returns these messages to the queue, and their delivery does not count. Nodes of
  * release 0.3 ignore the id and refuse the withdrawal, and then the leases have to end.
+ *
+ * <p>While lost messages are leased, a node delivers later ones. So a response is dropped, and its
+ * messages are withdrawn too, if an earlier attempt or an earlier poll may still have had some.
  */
 final class Poll {
   /** The age below which a poll is not cancelled, since its withdrawal could overtake it. */
   private static final Duration MIN_AGE = Duration.ofMillis(100);
 
   private static final Duration MAX_WITHDRAWAL = Duration.ofSeconds(30);
+
+  /**
+   * How many responses in a row are dropped. A way that needs a retry for every call still works.
+   */
+  private static final int MAX_DROPPED = 5;
 
   private final MessageSource source;
   private final PollTimeouts timeouts;
@@ -31,6 +39,11 @@ final class Poll {
   /** The receipts of the messages that have arrived. */
   private List<String> received = List.of();
 
+  /** Completed when the withdrawals of all polls up to this one have ended. */
+  private CompletableFuture<?> withdrawn;
+
+  private final boolean mayOvertakeWithdrawal;
+  private int droppedInARow;
   private boolean mayHaveLostMessages = true;
   private volatile boolean isCancelled;
 
@@ -38,8 +51,13 @@ final class Poll {
    * Sends the request.
    *
    * @param wait how long the node waits for a message if the queue is empty
+   * @param previous the poll before this one, or null
    */
-  Poll(MessageSource source, PollTimeouts timeouts, int max, Duration wait) {
+  Poll(MessageSource source, PollTimeouts timeouts, int max, Duration wait, Poll previous) {
+    this.withdrawn =
+        previous == null ? CompletableFuture.completedFuture(null) : previous.withdrawn;
+    this.mayOvertakeWithdrawal = !withdrawn.isDone();
+    this.droppedInARow = previous == null ? 0 : previous.droppedInARow;
     this.source = source;
     this.timeouts = timeouts;
     this.wait = wait;
@@ -57,6 +75,14 @@ final class Poll {
 
   long ageNanos() {
     return source.clock.getAsLong() - sent;
+  }
+
+  /** Drops a response that may have passed over lost messages, and returns whether it has. */
+  boolean drops(Answer response) {
+    boolean mayOvertake = response.isToRepetition() || mayOvertakeWithdrawal;
+    boolean drops = mayOvertake && response.isSuccess() && droppedInARow < MAX_DROPPED;
+    droppedInARow = drops ? droppedInARow + 1 : 0;
+    return drops;
   }
 
   /** Takes the response, and returns its messages; none if it is a refusal. */
@@ -106,7 +132,8 @@ final class Poll {
       return CompletableFuture.completedFuture(null);
     }
     CompletableFuture<Void> ended = new CompletableFuture<>();
-    withdraw().whenComplete((response, failure) -> ended.complete(null));
+    withdrawn = CompletableFuture.allOf(withdrawn, withdraw());
+    withdrawn.whenComplete((response, failure) -> ended.complete(null));
     source.delayedTasks.after(source.beforeNext.multipliedBy(3), () -> ended.complete(null));
     source.delayedTasks.after(shorter(source.lease.dividedBy(2), MAX_WITHDRAWAL), this::withdraw);
     return ended;

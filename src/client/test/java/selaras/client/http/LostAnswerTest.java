@@ -25,13 +25,7 @@ final class LostAnswerTest {
   void get_nodeDiesWithTheAnswer_mayHaveBeenApplied() throws Exception {
     try (ServerSocket node = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         DelayedTasks delayedTasks = new DelayedTasks(Optional.empty());
-        HttpTransport transport =
-            new HttpTransport(
-                ServiceNodes.parse("http://127.0.0.1:" + node.getLocalPort()),
-                delayedTasks,
-                System::nanoTime,
-                Optional::empty,
-                Optional.empty())) {
+        HttpTransport transport = transportTo(node, delayedTasks)) {
       CompletableFuture<String> asked = CompletableFuture.supplyAsync(() -> readAndDie(node));
 
       CompletableFuture<Answer> answer =
@@ -43,6 +37,31 @@ final class LostAnswerTest {
           .isInstanceOfSatisfying(
               NoAnswerException.class, none -> assertThat(none.mayHaveBeenApplied()).isTrue());
     }
+  }
+
+  @Test
+  void poll_afterABrokenConnection_isRepeatedWithoutItsWait() throws Exception {
+    try (ServerSocket node = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        DelayedTasks delayedTasks = new DelayedTasks(Optional.empty());
+        HttpTransport transport = transportTo(node, delayedTasks)) {
+      node.setSoTimeout(60_000);
+      transport.send(
+          ApiCall.get("/queue/consume/orders?max=1&wait_ms=5000&poll_id=a"),
+          CallTimeouts.of(Duration.ofMinutes(1)));
+
+      node.accept().close();
+
+      assertThat(readAndDie(node)).contains("?max=1&wait_ms=0&poll_id=a");
+    }
+  }
+
+  private static HttpTransport transportTo(ServerSocket node, DelayedTasks delayedTasks) {
+    return new HttpTransport(
+        ServiceNodes.parse("http://127.0.0.1:" + node.getLocalPort()),
+        delayedTasks,
+        System::nanoTime,
+        Optional::empty,
+        Optional.empty());
   }
 
   /** Reads a request, stops the node, and returns the first line of the request. */
