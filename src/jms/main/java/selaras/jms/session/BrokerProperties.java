@@ -25,7 +25,7 @@ final class BrokerProperties {
    */
   static long delay(Message message, long now) throws JMSException {
     for (String name : REPETITIONS) {
-      Object value = message.getObjectProperty(name);
+      Object value = valueOf(message, name);
       if (value != null && !value.toString().matches("0?")) {
         throw new JMSException(name + " is not supported: Selaras does not repeat messages");
       }
@@ -34,12 +34,17 @@ final class BrokerProperties {
   }
 
   private static long millis(Message message, String name) throws JMSException {
-    Object value = message.getObjectProperty(name);
+    Object value = valueOf(message, name);
     try {
       return value == null ? 0 : Math.max(0, Long.parseLong(value.toString()));
     } catch (NumberFormatException e) {
       throw new MessageFormatException(name + " must be a whole number of milliseconds: " + value);
     }
+  }
+
+  /** A message of another provider may throw when it is asked for a property that it lacks. */
+  private static Object valueOf(Message message, String name) throws JMSException {
+    return message.propertyExists(name) ? message.getObjectProperty(name) : null;
   }
 
   /** ActiveMQ removes the delay, so that a consumer does not delay the message when it forwards. */
@@ -48,7 +53,7 @@ final class BrokerProperties {
   }
 
   static Optional<String> dedupId(Message message) throws JMSException {
-    return Optional.ofNullable(message.getObjectProperty(DUPLICATE_ID))
+    return Optional.ofNullable(valueOf(message, DUPLICATE_ID))
         .map(id -> Names.accepted("", id.toString()));
   }
 }

@@ -137,13 +137,17 @@ final class SendTest extends InMemoryFixture {
   }
 
   @Test
-  void send_ofAForeignMessageWithoutADeliveryTime_succeeds() throws JMSException {
+  void send_ofAForeignMessageThatThrowsForWhatItLacks_succeeds() throws JMSException {
     Session session = connection.createSession();
     TextMessage content = session.createTextMessage("old");
     InvocationHandler old =
         (proxy, method, arguments) -> {
           if (method.getName().endsWith("JMSDeliveryTime")) {
             throw new UnsupportedOperationException();
+          }
+          if (method.getName().matches("get.+Property")
+              && !content.propertyExists((String) arguments[0])) {
+            throw new JMSException("no such property");
           }
           return method.invoke(content, arguments);
         };
