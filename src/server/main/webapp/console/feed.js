@@ -1,8 +1,18 @@
 /** Follows Server-Sent Events of this node. An EventSource cannot send a token, so this uses fetch. */
 
 import { Refusal, send } from './api.js';
+import { shownQueue } from './view.js';
 
 const RETRY_MILLIS = [500, 1_000, 2_000];
+const RESTING = 'resting';
+const watchdogs = new Set();
+
+// A browser has only six connections to a node. So a page that it keeps for its back button gives up its streams, and
+// so does that of a queue in a hidden tab. The overview goes on there, for its charts.
+const isResting = () => shownQueue !== null && document.hidden;
+const rest = () => watchdogs.forEach((watchdog) => watchdog.stop(RESTING));
+window.addEventListener('pagehide', rest);
+document.addEventListener('visibilitychange', () => isResting() && rest());
 
 /**
  * Calls onEvent with the data of each event, and onLost with the reason when the connection is lost. Never ends.
@@ -11,21 +21,27 @@ const RETRY_MILLIS = [500, 1_000, 2_000];
  */
 export async function follow(path, silence, onEvent, onLost) {
   for (let failures = 0; ; failures++) {
+    while (isResting()) {
+      await pause(RETRY_MILLIS[0]);
+    }
+    const watchdog = new Watchdog(silence);
     try {
-      await listen(path, silence, (event) => {
+      await listen(path, watchdog, (event) => {
         failures = 0;
         onEvent(event);
       });
       onLost('it has ended the stream');
     } catch (failure) {
-      onLost(failure instanceof Refusal ? failure.message : 'it does not answer');
+      if (watchdog.signal.reason !== RESTING) {
+        onLost(failure instanceof Refusal ? failure.message : 'it does not answer');
+      }
     }
     await pause(RETRY_MILLIS[Math.min(failures, RETRY_MILLIS.length - 1)]);
   }
 }
 
-async function listen(path, silence, onEvent) {
-  const watchdog = new Watchdog(silence);
+async function listen(path, watchdog, onEvent) {
+  watchdogs.add(watchdog);
   try {
     const response = await send('GET', path, undefined, watchdog.signal);
     const chunks = response.body.pipeThrough(new TextDecoderStream()).getReader();
@@ -37,6 +53,7 @@ async function listen(path, silence, onEvent) {
       messages.flatMap(dataOf).forEach(onEvent);
     }
   } finally {
+    watchdogs.delete(watchdog);
     watchdog.stop();
   }
 }
@@ -65,9 +82,9 @@ class Watchdog {
     this.#timer = setTimeout(() => this.#abort.abort(), this.millis);
   }
 
-  stop() {
+  stop(reason) {
     clearTimeout(this.#timer);
-    this.#abort.abort();
+    this.#abort.abort(reason);
   }
 }
 

@@ -84,4 +84,6 @@ pause.addEventListener('click', () => {
 });
 
 follow('/status/events', SILENCE_MILLIS, (snapshot) => onSnapshot({ ...snapshot, nodes: withPatience(snapshot.nodes) }), onLost);
-announceRevocations();
+if (!shownQueue) {
+  announceRevocations();
+}

@@ -369,6 +369,17 @@ final class ConsoleIT {
     browserLoggedNoErrors();
   }
 
+  /** The browser keeps the pages that were left, and has only six connections to a node. */
+  @Test
+  void queuePages_oneAfterAnother_leaveConnectionsForTheNext() {
+    for (int visits = 0; visits < 3; visits++) {
+      browser.open(page(here) + "/?queue=" + fresh("none"));
+      browser.await("#queue-now .empty", "no queue with this name");
+      browser.await("#queue-now .head a", "Back").click();
+      browser.await("#events li", "leads in term");
+    }
+  }
+
   private static void storeDayWithBacklog(String queue) {
     long now = System.currentTimeMillis();
     try (Jedis redis = new Jedis(cluster.redisUri())) {
