@@ -66,6 +66,13 @@ final class ArtemisBroker {
     return factory.createContext(JMSContext.SESSION_TRANSACTED);
   }
 
+  void sendWithoutJms(String queue) throws Exception {
+    try (var sessions = factory.getServerLocator().createSessionFactory();
+        var session = sessions.createSession()) {
+      session.createProducer(queue).send(session.createMessage(true).writeBodyBufferString("body"));
+    }
+  }
+
   long depth(String queue) {
     return server.getActiveMQServer().locateQueue(queue).getMessageCount();
   }

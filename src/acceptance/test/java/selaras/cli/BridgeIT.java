@@ -119,7 +119,7 @@ final class BridgeIT {
       assertThat(((MapMessage) consumer.receive(5_000)).getObject("short")).isEqualTo((short) 5);
       assertThat(((StreamMessage) consumer.receive(5_000)).readObject()).isEqualTo('c');
       assertThat(consumer.receiveBody(Integer.class, 5_000)).isEqualTo(42);
-      assertThat(consumer.receive(5_000).getJMSType()).isEqualTo("bare");
+      assertThat(consumer.receive(5_000).getJMSCorrelationIDAsBytes()).containsExactly(1, -1);
     }
   }
 
@@ -147,7 +147,9 @@ final class BridgeIT {
           .send(source, Map.<String, Object>of("short", (short) 5))
           .send(source, stream)
           .send(source, Integer.valueOf(42));
-      jms.createProducer().setJMSType("bare").send(source, jms.createMessage());
+      jms.createProducer()
+          .setJMSCorrelationIDAsBytes(new byte[] {1, -1})
+          .send(source, jms.createMessage());
       jms.commit();
       return text;
     }
@@ -218,6 +220,17 @@ final class BridgeIT {
     awaitEnd(bridge(false, queue), 1);
     assertThat(output()).contains("refuses the message ID:");
     assertThat(artemis.depth(queue)).isOne();
+  }
+
+  @Test
+  void messageWhoseBodyJmsCannotShow_stays() throws Exception {
+    send(0, 1);
+    artemis.sendWithoutJms(queue);
+
+    awaitEnd(bridge(false, queue), 1);
+
+    assertThat(output()).contains("its body would be lost");
+    assertThat(arrived() + artemis.depth(queue)).isEqualTo(2);
   }
 
   @Test

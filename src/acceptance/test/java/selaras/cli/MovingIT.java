@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,7 +89,8 @@ final class MovingIT {
 
     cli.run("queue", "load", to, file()).ok();
     cli.run("queue", "load", to, file()).ok();
-    assertThat(cli.texts(to)).isEqualTo(Stream.concat(numbers.stream(), numbers.stream()).toList());
+    assertThat(cli.texts(to))
+        .isEqualTo(Collections.nCopies(2, numbers).stream().flatMap(List::stream).toList());
   }
 
   @Test
@@ -202,6 +203,31 @@ final class MovingIT {
     assertThat(cli.texts(to)).isEqualTo(numbers.subList(0, 3));
     assertThat(cli.texts(from)).isEqualTo(numbers.subList(3, 5));
     assertThat(cli.peek(from)).allMatch(message -> message.get("deliveries").getAsInt() == 0);
+  }
+
+  @Test
+  void move_toAQueueWithFewBytes_fillsIt() {
+    cli.pipe(("x".repeat(20_000) + "\n").repeat(12), "queue", "send", from).ok();
+    api.send("PUT", 1, "/queue/" + to, "application/json", "{\"depth_max_bytes\":100000}");
+
+    assertThat(cli.run("queue", "move", from, to, "--timeout", "2s").failure(1))
+        .contains("queue full");
+
+    assertThat(cli.texts(to)).isNotEmpty().hasSize(12 - cli.texts(from).size());
+  }
+
+  @Test
+  @Tag("long")
+  void largestMessage_returnsFromItsFile() {
+    int bytes = 16 << 20;
+    cli.run("queue", "define", from, "--message-max-bytes", "" + bytes).ok();
+    api.post(1, "/queue/produce/" + from, "{\"message\":\"" + "x".repeat(bytes - 2) + "\"}").ok();
+
+    cli.run("queue", "save", from, file(), "--remove", "--timeout", "1m").ok();
+
+    assertThat(cli.run("queue", "load", from, file(), "--timeout", "1m").ok())
+        .startsWith("loaded 1 message");
+    cli.run("queue", "purge", from, "--yes").ok();
   }
 
   @Test

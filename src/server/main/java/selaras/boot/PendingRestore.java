@@ -2,9 +2,9 @@ package selaras.boot;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import selaras.backup.RestoreFile;
@@ -23,35 +23,46 @@ final class PendingRestore {
 
   private final RedisRestore restore;
   private final NodeId writer;
-  private final Path mark;
+  private final RestoreMarks marks;
+  private final Instant decided;
 
-  private PendingRestore(Parts parts, RestoreFile file, Path mark) throws IOException {
+  private PendingRestore(Parts parts, RestoreFile file, RestoreMarks marks) throws IOException {
     this.writer =
         parts.topology.peers().stream()
             .map(Peer::id)
             .min(Comparator.comparing(NodeId::value))
             .orElseThrow();
     this.restore = new RedisRestore(parts.store, file, writer.equals(parts.topology.self()));
-    this.mark = mark;
+    this.marks = marks;
+    this.decided = file.decided();
   }
 
   /**
    * Returns empty if there is nothing to wait for.
    *
-   * @throws IllegalArgumentException if the restore file is damaged
+   * @throws IllegalArgumentException if the restore file is damaged, used up or missing too early
    */
   static Optional<PendingRestore> of(Parts parts) {
     Optional<Path> path = parts.settings.raft.restoreFile();
     try {
       Optional<RestoreFile> file = path.isEmpty() ? Optional.empty() : RestoreFile.at(path.get());
+      var marks = new RestoreMarks(parts.settings.raft.dir());
       if (file.isEmpty()) {
+        marks.requireNoneUnfinished();
         return Optional.empty();
       }
-      Path mark =
-          parts.settings.raft.dir().resolve("restored-" + file.get().decided().getEpochSecond());
-      return Files.exists(mark)
-          ? Optional.empty()
-          : Optional.of(new PendingRestore(parts, file.get(), mark));
+      if (marks.hasEnded(file.get().decided())) {
+        LOG.log(
+            Level.WARNING,
+            "{0} was used before, and restores nothing now; each restore needs a new file",
+            path.get());
+        return Optional.empty();
+      }
+      var pending = new PendingRestore(parts, file.get(), marks);
+      if (file.get().isFresh()) {
+        marks.begin(file.get().decided());
+      }
+      return Optional.of(pending);
     } catch (IOException e) {
       throw new IllegalArgumentException("raft.restore.file=" + path.orElseThrow() + ": " + e, e);
     }
@@ -77,8 +88,7 @@ final class PendingRestore {
       if (!restore.attempt()) {
         return Optional.of(writer + " has not filled it yet");
       }
-      Files.createDirectories(mark.getParent());
-      Files.writeString(mark, "");
+      marks.end(decided);
       return Optional.empty();
     } catch (IOException | RuntimeException e) {
       return Optional.of(String.valueOf(e.getMessage()));

@@ -2,11 +2,16 @@ package selaras.cli.bridge;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
+import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.ObjectMessage;
 import jakarta.jms.Session;
+import jakarta.jms.StreamMessage;
+import jakarta.jms.TextMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +28,13 @@ import selaras.jms.message.MessageCodec;
  * Receives from a queue of the provider in local transactions. Closing it rolls the open one back.
  */
 final class ForeignQueue implements AutoCloseable {
+  private static final List<Class<?>> BODIES =
+      List.of(
+          TextMessage.class,
+          BytesMessage.class,
+          MapMessage.class,
+          StreamMessage.class,
+          ObjectMessage.class);
   private static final long FIRST_MILLIS = 250;
   private static final long NEXT_MILLIS = 10;
   private static final Duration MAX_GATHERING = Duration.ofMillis(200);
@@ -72,6 +84,11 @@ final class ForeignQueue implements AutoCloseable {
 
   /** Converts a message as the provider of Selaras does, but keeps its id and its times. */
   private static JsonObject content(Message message) throws JMSException {
+    if (message.getJMSMessageID() == null
+        && BODIES.stream().noneMatch(type -> type.isInstance(message))) {
+      throw new CommandFailure(
+          "a message has neither an id nor a type of JMS, so its body would be lost. See docs/moving.md#a-message-that-cannot-move");
+    }
     EncodedMessage encoded;
     try {
       encoded = MessageCodec.DEFAULT.encode(message);

@@ -15,9 +15,15 @@ public final class InputLines {
   private static final int MAX_BYTES = 16 << 20;
 
   private final InputStream in;
+  private final int maxBytes;
   private long number;
 
   public InputLines(InputStream in) {
+    this(in, MAX_BYTES);
+  }
+
+  public InputLines(InputStream in, int maxBytes) {
+    this.maxBytes = maxBytes;
     this.in = in;
   }
 
@@ -47,8 +53,9 @@ public final class InputLines {
     try {
       int next;
       while ((next = in.read()) != end && next >= 0) {
-        if (bytes.size() == MAX_BYTES) {
-          throw new CommandFailure("line " + number + " of the input is longer than 16 MB");
+        if (bytes.size() == maxBytes) {
+          throw new CommandFailure(
+              "line " + number + " of the input is longer than " + (maxBytes >> 20) + " MB");
         }
         bytes.write(next);
       }

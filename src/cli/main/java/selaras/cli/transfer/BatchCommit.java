@@ -16,6 +16,9 @@ public final class BatchCommit {
 
   public static final int MAX_CHARS = 512 << 10;
 
+  /** More than a queue counts for a message beside its content. */
+  private static final int MAX_OVERHEAD_BYTES = 1 << 10;
+
   /** How often in a row a commit may find its leases lost. */
   private static final int MAX_LOSSES = 10;
 
@@ -30,8 +33,20 @@ public final class BatchCommit {
   public static int sizeFor(ClusterCalls cluster, String queue) {
     return cluster
         .find(QueueCommands.path("", queue))
-        .map(definition -> (int) Math.min(JsonFields.number(definition, "depth_max"), MAX_MESSAGES))
+        .map(BatchCommit::sizeFor)
         .orElse(MAX_MESSAGES);
+  }
+
+  private static int sizeFor(JsonObject definition) {
+    long bytes = JsonFields.number(definition, "depth_max_bytes");
+    long fitting =
+        bytes == 0
+            ? MAX_MESSAGES
+            : bytes / (JsonFields.number(definition, "message_max_bytes") + MAX_OVERHEAD_BYTES);
+    return (int)
+        Math.min(
+            Math.max(1, fitting),
+            Math.min(JsonFields.number(definition, "depth_max"), MAX_MESSAGES));
   }
 
   /**

@@ -22,6 +22,7 @@ final class LiveMessages implements MessageSupply {
   private final Predicate<JsonObject> matches;
   private final LeasedMessages leased;
   private MessageSupply present;
+  private boolean wasPaused;
 
   /**
    * @param selector empty for all messages
@@ -37,6 +38,10 @@ final class LiveMessages implements MessageSupply {
   /** Ends only when both ways give nothing, since a removal frees the next message with its key. */
   @Override
   public List<JsonObject> next(int max) {
+    if (wasPaused && !isPaused()) {
+      wasPaused = false;
+      present = leased;
+    }
     List<JsonObject> batch = present.next(max);
     for (int turn = 0; turn < 2 && batch.isEmpty(); turn++) {
       present = present instanceof LeasedMessages ? listed() : leased;
@@ -45,8 +50,13 @@ final class LiveMessages implements MessageSupply {
     return batch;
   }
 
+  private boolean isPaused() {
+    return cluster.get(QueueCommands.path("stats", queue)).has("paused");
+  }
+
   private ListedMessages listed() {
-    return cluster.get(QueueCommands.path("stats", queue)).has("paused")
+    wasPaused = isPaused();
+    return wasPaused
         ? new ListedMessages(cluster, queue, matches, State.READY, State.DELAYED)
         : new ListedMessages(
             cluster, queue, matches.and(LiveMessages::staysDelayed), State.DELAYED);

@@ -12,6 +12,9 @@ import selaras.cli.terminal.ValueFormat;
 
 /** Reads a file with one message on each line, and refuses a mistake with its line. */
 final class MessageFileReader {
+  /** The largest message has 16 MiB, and its line has escapes and further members. */
+  private static final int MAX_LINE_BYTES = 64 << 20;
+
   private final Path path;
   private final InputLines lines;
   private long lineNumber;
@@ -19,7 +22,7 @@ final class MessageFileReader {
 
   MessageFileReader(Path path, InputStream content) {
     this.path = path;
-    this.lines = new InputLines(new BufferedInputStream(content));
+    this.lines = new InputLines(new BufferedInputStream(content), MAX_LINE_BYTES);
   }
 
   /** Returns the next message, or empty at the end. It skips blank lines. */

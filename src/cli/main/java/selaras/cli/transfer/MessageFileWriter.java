@@ -33,15 +33,12 @@ final class MessageFileWriter implements AutoCloseable {
   private final FileChannel file;
   private final Set<String> latestIds = new LinkedHashSet<>();
 
-  /**
-   * @param continues whether the file may exist already
-   */
-  MessageFileWriter(Path path, boolean continues) throws IOException {
+  MessageFileWriter(Path path) throws IOException {
     this.path = path;
     if (!Files.exists(path)) {
       create(path);
-    } else if (!continues || !Files.isRegularFile(path)) {
-      throw CommandFailure.usage(path + " exists already");
+    } else if (!Files.isRegularFile(path)) {
+      throw CommandFailure.usage(path + " is not a regular file");
     }
     this.file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
     try {

@@ -2,6 +2,7 @@ package selaras.cli.transfer;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -45,8 +46,12 @@ public final class SaveCommand implements Callable<Integer> {
   public Integer call() {
     MessageSupply supply = choice.supply(cluster, queue, removes);
     StopRequest stop = new StopRequest();
-    try (var writer = new MessageFileWriter(file, removes)) {
-      saveAll(supply, writer, stop);
+    try {
+      if (removes) {
+        saveInto(file, supply, stop);
+      } else if (!copy(supply, stop)) {
+        return stop.exitStatus();
+      }
     } catch (IOException e) {
       throw CommandFailure.ofFile(file, "write", e);
     }
@@ -55,6 +60,30 @@ public final class SaveCommand implements Callable<Integer> {
         (removes ? "moved " : "copied ") + choice.counted(saved) + " to " + file);
     choice.noteLeft(terminal, cluster, queue, removes);
     return stop.exitStatus();
+  }
+
+  /** A copy cannot be continued, so its file appears whole or not at all. Returns which. */
+  private boolean copy(MessageSupply supply, StopRequest stop) throws IOException {
+    if (Files.exists(file)) {
+      throw CommandFailure.usage(file + " exists already");
+    }
+    Path part = Files.createTempFile(file.toAbsolutePath().getParent(), ".selaras-", ".part");
+    try {
+      saveInto(part, supply, stop);
+      if (stop.isMade()) {
+        return false;
+      }
+      Files.move(part, file);
+      return true;
+    } finally {
+      Files.deleteIfExists(part);
+    }
+  }
+
+  private void saveInto(Path path, MessageSupply supply, StopRequest stop) throws IOException {
+    try (var writer = new MessageFileWriter(path)) {
+      saveAll(supply, writer, stop);
+    }
   }
 
   private void saveAll(MessageSupply supply, MessageFileWriter writer, StopRequest stop)

@@ -100,7 +100,8 @@ final class RdbReader {
         throw new IOException("a backup cannot hold the consumer groups of " + key);
       }
     } else if (isWanted || !skipForeign(code)) {
-      throw new IOException("the snapshot of Redis has a key of the unsupported type " + code);
+      throw new IOException(
+          "this release cannot read the type " + code + " in the snapshot of a newer Redis");
     }
     expiresAt = 0;
   }

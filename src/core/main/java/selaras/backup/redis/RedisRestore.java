@@ -67,7 +67,7 @@ public final class RedisRestore {
     } else {
       LOG.log(
           Level.WARNING,
-          "Redis keeps its queues and topics; those in {0} are not restored",
+          "Redis keeps its queues and topics; those in {0} are not restored. To get them, empty Redis and make a new restore file",
           file.path());
       advance(state, ended);
     }

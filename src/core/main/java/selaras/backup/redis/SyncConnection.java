@@ -86,8 +86,9 @@ final class SyncConnection implements StoreSnapshot {
   void request() throws IOException {
     try {
       call("REPLCONF", "capa", "eof", "rdb-only", "1");
+      call("REPLCONF", "version", "9.0.0"); // or Valkey fails at keys that its old format lacks
     } catch (JedisDataException notAllowed) {
-      // SYNC works without it, by way of the server's disk
+      // Redis does not know the second; without the first, SYNC works by way of the server's disk
     }
     socket.setSoTimeout((int) MAX_SILENCE.toMillis());
     send("SYNC");

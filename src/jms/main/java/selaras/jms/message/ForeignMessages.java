@@ -21,7 +21,7 @@ final class ForeignMessages {
     SelarasMessage copy = withBodyOf(foreign);
     copy.setJMSMessageID(foreign.getJMSMessageID());
     copy.setJMSTimestamp(foreign.getJMSTimestamp());
-    copy.setJMSCorrelationID(foreign.getJMSCorrelationID());
+    copyCorrelationId(foreign, copy);
     copy.setJMSReplyTo(foreign.getJMSReplyTo());
     copy.setJMSDeliveryMode(foreign.getJMSDeliveryMode());
     copy.setJMSType(foreign.getJMSType());
@@ -30,12 +30,25 @@ final class ForeignMessages {
     for (Enumeration<?> names = foreign.getPropertyNames(); names.hasMoreElements(); ) {
       String name = (String) names.nextElement();
       Object value = foreign.getObjectProperty(name);
+      value = value instanceof Character letter ? letter.toString() : value; // Artemis has them
       if (!(value instanceof byte[])) { // some providers have them, and so does the queue
         PropertyRules.checkValue(name, value);
       }
       copy.properties().put(name, value);
     }
     return copy;
+  }
+
+  private static void copyCorrelationId(Message foreign, SelarasMessage copy) throws JMSException {
+    copy.setJMSCorrelationID(foreign.getJMSCorrelationID());
+    try {
+      if (copy.getJMSCorrelationID() == null) {
+        byte[] bytes = foreign.getJMSCorrelationIDAsBytes();
+        copy.setJMSCorrelationIDAsBytes(bytes == null || bytes.length == 0 ? null : bytes);
+      }
+    } catch (JMSException | RuntimeException e) {
+      // the form in bytes is optional, and some providers fail if there is no id
+    }
   }
 
   private static long deliveryTimeOf(Message foreign) throws JMSException {

@@ -7,6 +7,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import java.math.BigDecimal;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
@@ -51,6 +59,7 @@ final class YamlValues {
   /** Returns the top of a text, or empty if it has only comments. */
   static Optional<Node> parse(String text) {
     try {
+      checkNesting(text);
       return new Compose(SETTINGS).composeString(text).filter(top -> !isNull(top));
     } catch (MarkedYamlEngineException e) {
       String context =
@@ -63,10 +72,25 @@ final class YamlValues {
       long breaks = text.codePoints().limit(e.getPosition()).filter(it -> it == '\n').count();
       throw mistake(
           (int) breaks + 1, "YAML does not allow the character U+%04X".formatted(e.getCodePoint()));
-    } catch (YamlEngineException e) {
+    } catch (YamlEngineException | NumberFormatException e) {
       throw mistake(1, e.getMessage());
-    } catch (StackOverflowError e) { // the parser is recursive, and has no limit of its own
-      throw mistake(1, "the text is nested too deeply");
+    }
+  }
+
+  /** The composer is recursive, and never ends if a mapping is merged into itself. */
+  private static void checkNesting(String text) {
+    Deque<Optional<Anchor>> open = new ArrayDeque<>();
+    for (Event event : new Parse(SETTINGS).parseString(text)) {
+      if (event instanceof CollectionStartEvent start) {
+        open.push(start.getAnchor());
+      } else if (event instanceof CollectionEndEvent) {
+        open.pop();
+      } else if (event instanceof AliasEvent alias && open.contains(alias.getAnchor())) {
+        throw mistake(lineOf(event.getStartMark()), "the alias stands inside its own anchor");
+      }
+      if (open.size() > 2 * MAX_DEPTH) {
+        throw mistake(lineOf(event.getStartMark()), "the text is nested too deeply");
+      }
     }
   }
 

@@ -42,7 +42,8 @@ final class DefinitionsReaderTest {
         "queues:~\ta: {}|line 2: found character",
         "queues:~  a: {depth_max: 010}|line 2: 010 is no plain decimal",
         "queues:~  a: {b: !file c}|line 2: the tag !file",
-        "queues:~  a: &a {b: *a}|line 2: the value is nested too deeply",
+        "queues:~  a: &a {b: *a}|line 2: the alias stands inside its own anchor",
+        "queues:~  a: &a~    <<: *a|line 3: the alias stands inside its own anchor",
         "queues: {}~---~topics: {}|line 2: but found another document"
       })
   void mistake_isRefusedWithItsLine(String text, String message) {
