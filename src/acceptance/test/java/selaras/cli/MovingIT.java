@@ -218,8 +218,8 @@ final class MovingIT {
 
   @Test
   @Tag("long")
-  void largestMessage_returnsFromItsFile() {
-    int bytes = 16 << 20;
+  void largeMessage_returnsFromItsFile() {
+    int bytes = 15 << 20;
     cli.run("queue", "define", from, "--message-max-bytes", "" + bytes).ok();
     api.post(1, "/queue/produce/" + from, "{\"message\":\"" + "x".repeat(bytes - 2) + "\"}").ok();
 

@@ -81,7 +81,6 @@ final class FakeNode implements AutoCloseable {
    */
   static void answer(HttpExchange call, int status, String json) throws IOException {
     try (call) {
-      call.getResponseHeaders().set("Content-Type", "application/json");
       call.sendResponseHeaders(status, 0);
       call.getResponseBody().write(JsonParser.parseString(json).toString().getBytes(UTF_8));
     }

@@ -14,7 +14,7 @@ final class WrongClockTest {
     try (var node = new FakeNode();
         var cluster = new ClusterCalls(node.connection())) {
       String members =
-          "{success: true, release: '0.5', time: %d}"
+          "{success: true, members: [], changing: false, release: '0.5', time: %d}"
               .formatted(System.currentTimeMillis() + millis);
       node.on("/cluster/members", call -> FakeNode.answer(call, 200, members));
 

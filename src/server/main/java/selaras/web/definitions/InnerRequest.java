@@ -2,12 +2,10 @@ package selaras.web.definitions;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import jakarta.servlet.ReadListener;
-import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
-import java.io.ByteArrayInputStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import selaras.web.http.ArrivedBody;
 
 /** Makes the request of a call that a node sends to itself, without a connection. */
 final class InnerRequest {
@@ -25,44 +23,11 @@ final class InnerRequest {
               case "getQueryString", "getHeader" -> null;
               case "getContentType" -> "application/json";
               case "getContentLengthLong" -> (long) body.length;
-              case "getInputStream" -> new ArrivedBody(new ByteArrayInputStream(body));
+              case "getInputStream" -> new ArrivedBody(body);
               default -> throw new UnsupportedOperationException(method.getName());
             };
     return (HttpServletRequest)
         Proxy.newProxyInstance(
             InnerRequest.class.getClassLoader(), new Class<?>[] {HttpServletRequest.class}, parts);
-  }
-
-  private static final class ArrivedBody extends ServletInputStream {
-    private final ByteArrayInputStream bytes;
-
-    ArrivedBody(ByteArrayInputStream bytes) {
-      this.bytes = bytes;
-    }
-
-    @Override
-    public int read() {
-      return bytes.read();
-    }
-
-    @Override
-    public int read(byte[] into, int from, int count) {
-      return bytes.read(into, from, count);
-    }
-
-    @Override
-    public boolean isFinished() {
-      return bytes.available() == 0;
-    }
-
-    @Override
-    public boolean isReady() {
-      return true;
-    }
-
-    @Override
-    public void setReadListener(ReadListener listener) {
-      throw new IllegalStateException("the body has arrived");
-    }
   }
 }

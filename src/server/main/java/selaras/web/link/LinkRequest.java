@@ -1,12 +1,11 @@
 package selaras.web.link;
 
-import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import selaras.link.Frame;
+import selaras.web.http.ArrivedBody;
 
 /** A call of a link as a request, so that it passes the very checks that one by HTTP does. */
 final class LinkRequest extends HttpServletRequestWrapper {
@@ -110,32 +109,6 @@ final class LinkRequest extends HttpServletRequestWrapper {
 
   @Override
   public ServletInputStream getInputStream() {
-    ByteArrayInputStream in = new ByteArrayInputStream(body);
-    return new ServletInputStream() {
-      @Override
-      public int read() {
-        return in.read();
-      }
-
-      @Override
-      public int read(byte[] into, int from, int count) {
-        return in.read(into, from, count);
-      }
-
-      @Override
-      public boolean isFinished() {
-        return in.available() == 0;
-      }
-
-      @Override
-      public boolean isReady() {
-        return true;
-      }
-
-      @Override
-      public void setReadListener(ReadListener listener) {
-        throw new IllegalStateException("the body has arrived");
-      }
-    };
+    return new ArrivedBody(body);
   }
 }
