@@ -124,7 +124,11 @@ class HttpQueueIT {
     assertThat(asked.get(stranger)).containsExactly("/queue/consume/orders");
     assertThat(asked.get(other))
         .filteredOn(path -> !path.matches("/queue/(nack|extend)/orders"))
-        .containsExactly("/queue/consume/orders", "/queue/ack/orders", "/queue/consume/orders");
+        .containsExactly(
+            "/queue/consume/orders", // a repetition, whose response is withdrawn
+            "/queue/consume/orders",
+            "/queue/ack/orders",
+            "/queue/consume/orders");
   }
 
   @Test
