@@ -201,6 +201,15 @@ class LinkIT {
   }
 
   @Test
+  void largeMessage_overTheLimitOfItsQueue_isToldThatLimit() {
+    node.send("PUT", 1, "/queue/" + name, "application/json", "{\"message_max_bytes\":2000000}")
+        .ok();
+
+    assertThat(node.post(1, produce, "{\"message\":\"" + "-".repeat(2_000_001) + "\"}").text())
+        .contains("at most 2000000");
+  }
+
+  @Test
   void subprotocolsInSeveralLines_areAllRead() throws IOException {
     try (RawLink other =
         new RawLink(SingleNode.httpPort(), "Sec-WebSocket-Protocol: selaras.v2\r\n")) {

@@ -26,10 +26,12 @@ public final class TransactedWork {
    * @throws IllegalStateException if the transaction is full; it then stays as it was
    */
   public synchronized void add(Outgoing message, int max) {
-    if (messages.size() >= max || chars + message.json().length() > CHARS_MAX) {
+    if (messages.size() >= max) {
+      throw new IllegalStateException("a transaction sends at most " + max + " messages");
+    }
+    if (chars + message.json().length() > CHARS_MAX) {
       throw new IllegalStateException(
-          "a transaction sends at most %d messages of %d characters in all"
-              .formatted(max, CHARS_MAX));
+          "a transaction sends at most " + CHARS_MAX + " characters, with bytes counted in Base64");
     }
     chars += message.json().length();
     messages.add(message);

@@ -211,6 +211,14 @@ class TransactedSessionTest {
   }
 
   @Test
+  void send_tooLargeForATransaction_namesOnlyThatLimit() {
+    var options = new MessageOptions(Optional.empty(), Duration.ZERO, Optional.empty(), Map.of());
+    var message = new Outgoing("in", '"' + "A".repeat(16 << 20) + '"', options);
+    assertThatThrownBy(() -> transactions.local(() -> {}).send(message))
+        .hasMessageContaining("at most 16777216 characters");
+  }
+
+  @Test
   void send_transactionIsFull_refusesOnlyThatMessage() throws JMSException {
     SessionTransaction transaction = transactions.local(() -> {});
     var options = new MessageOptions(Optional.empty(), Duration.ZERO, Optional.empty(), Map.of());

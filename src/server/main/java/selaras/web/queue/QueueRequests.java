@@ -111,11 +111,16 @@ class QueueRequests {
     return name;
   }
 
+  /** Throws the 413 itself if the queue has a higher limit than the API, so that it names that. */
   private boolean fits(String json, Optional<String> queue) {
-    return MessageSize.fits(json, Map.of(), api.valueBytes())
-        || queue
-            .filter(it -> MessageSize.fits(json, Map.of(), largeMessages.limitOf(it)))
-            .isPresent();
+    if (MessageSize.fits(json, Map.of(), api.valueBytes())) {
+      return true;
+    }
+    int limit = queue.map(largeMessages::limitOf).orElse(0);
+    if (limit > 0 && !MessageSize.fits(json, Map.of(), limit)) {
+      throw Problem.tooLarge("message", MessageSize.bytes(json, Map.of()), limit);
+    }
+    return limit > 0;
   }
 
   private MessageTerms terms(Body body) {
