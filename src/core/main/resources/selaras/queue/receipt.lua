@@ -4,14 +4,12 @@
 -- Returns for each call 'done', 'superseded', or 'not latest' if the receipt is not that of the latest delivery.
 -- keys  of each call: the key of the remembered answer
 -- args  of each call: how long the answer is remembered; the sequence, delivery and token of the receipt; and more
--- verb  carries out the operation. It gets the sequence, the token, the value in META, and the further arguments
+-- verb  carries out the operation. It gets the sequence, the token, the value in META, and the further arguments.
+--       It returns a result only if it refuses
 local function by_receipt(keys, args, verb)
   local function carry_out(reference, answer_ms, seq, delivery, token, ...)
     local meta = held(seq, delivery, token)
-    if meta then
-      verb(seq, token, meta, ...)
-    end
-    local result = meta and 'done' or 'not latest'
+    local result = meta and (verb(seq, token, meta, ...) or 'done') or 'not latest'
     keep_answer(reference, result, answer_ms)
     return result
   end

@@ -187,6 +187,23 @@ class PaceIT extends QueueOnOneNode {
   }
 
   @Test
+  void keyInFlightMax_revivesAnEndedLeaseOnlyIfASlotIsFree() {
+    define(ofKeys(Optional.empty(), 2, false));
+    produce("a1", "a2");
+    Delivery slow = queues.consume(orders, 2, Duration.ofMillis(1)).getLast();
+    define(ofKeys(Optional.empty(), 1, false));
+    Delivery other =
+        Eventually.found(
+            "the leases end",
+            HOUR.dividedBy(360),
+            () -> queues.consume(orders, 2, HOUR).stream().findAny());
+
+    assertThat(queues.extend(orders, slow, HOUR)).isEqualTo(LeaseOutcome.NOT_LATEST);
+    queues.ack(orders, other);
+    assertThat(queues.extend(orders, slow, HOUR)).isEqualTo(LeaseOutcome.DONE);
+  }
+
+  @Test
   void keyInFlightMax_countsLeasesFromBeforeTheLimit_alsoThoseOfABatch() {
     define(PacePolicy.FREE);
     produce("a1", "a2");
