@@ -35,6 +35,10 @@ final class OwnResponses {
           entry("cache", List.of("key", "entries", "results", "hit_rate")),
           entry("cache-watch", List.of("watch_id")),
           entry("transactions", List.of("transaction_id", "transactions")),
+          entry("schedule", List.of("schedule")),
+          entry("schedules", List.of("schedules")),
+          entry("events", List.of("events")),
+          entry("definitions", List.of("yaml", "changes")),
           entry("role", List.of("role")),
           entry("status", List.of("node_id")),
           entry("cluster", List.of("members", "node_id", "possible_loss")));

@@ -54,7 +54,7 @@ final class KnownMembersTest {
           DELETE /queue/{queue} | if_empty | | if_empty: is unknown; this call takes request_id in the query
           DELETE /lock/{resource_id} | | {'holder_id':1} | holder_id: is unknown
           DELETE /lock/{resource_id} | | holder_id=1 | body: malformed JSON
-          GET /cluster/backup | x=1 | | x: is unknown; this call takes none
+          GET /cluster/members | x=1 | | x: is unknown; this call takes none
           """)
   void request_withAMistake_isRefused(String operation, String query, String body, String detail) {
     assertThatThrownBy(() -> send(operation, query, body))
