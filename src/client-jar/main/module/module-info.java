@@ -9,6 +9,7 @@ open module selaras.client {
   exports selaras.client.lease;
   exports selaras.client.micrometer;
   exports selaras.client.queue;
+  exports selaras.client.schedule;
   exports selaras.client.shedlock;
   exports selaras.client.temporary;
   exports selaras.client.value;

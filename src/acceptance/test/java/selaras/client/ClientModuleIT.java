@@ -30,6 +30,7 @@ final class ClientModuleIT {
             ".lease",
             ".micrometer",
             ".queue",
+            ".schedule",
             ".shedlock",
             ".temporary",
             ".value");

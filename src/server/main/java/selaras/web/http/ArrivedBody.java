@@ -1,6 +1,5 @@
 package selaras.web.http;
 
-
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import java.io.ByteArrayInputStream;
