@@ -244,9 +244,9 @@ class OneScriptIT {
     };
   }
 
-  /** Returns the text without the random parts of ids. */
+  /** Returns the text without the random parts of ids, and the hint that only a batch gives. */
   private static String shown(Object what) {
-    return what.toString().replaceAll("[0-9a-f]{16}\\b|Millis=\\d+", "");
+    return what.toString().replaceAll("[0-9a-f]{16}\\b|Millis=\\d+|isLast=\\w+", "");
   }
 
   private static List<String> state(Side side) {
