@@ -30,29 +30,60 @@ final class SelectorTokens {
               "N[lL]",
               "(?:N(?:\\.(?:N)?)?|\\.N)(?:[eE][+-]?N)?[fFdD]?")
           .replace("N", DIGITS);
-  private static final Pattern TOKEN =
-      Pattern.compile(
-          "\\G[ \\t\\f\\r\\n]*+((?:'[^']*+')++|(?:\"[^\"\\p{Cntrl}]*+\")++"
-              + "|\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*+|"
-              + NUMBER
-              + "|<>|<=|>=|[-+*/=<>(),])[ \\t\\f\\r\\n]*+");
+
+  /** All tokens but those that {@link #endOfCommonToken} finds. */
+  private static final Pattern OTHER_TOKEN =
+      Pattern.compile("(?:\"[^\"\\p{Cntrl}]*+\")++|" + NUMBER + "|<>|<=|>=|[<>]");
 
   private final Deque<String> tokens = new ArrayDeque<>();
 
   SelectorTokens(String text) {
     require(text.length() <= MAX_CHARS, "it is longer than " + MAX_CHARS + " characters");
-    Matcher token = TOKEN.matcher(text);
-    int end = 0;
-    while (token.find()) {
-      tokens.add(token.group(1));
-      end = token.end();
+    Matcher other = OTHER_TOKEN.matcher(text);
+    for (int read = 0; read < text.length(); ) {
+      int start = afterSpaces(text, read);
+      int end = start == text.length() ? start : endOfCommonToken(text, start);
+      if (end == start) {
+        require(
+            other.region(start, text.length()).lookingAt(),
+            "it cannot be read from column " + (read + 1));
+        end = other.end();
+      }
+      tokens.add(text.substring(start, end));
+      read = afterSpaces(text, end);
     }
-    require(end == text.length(), "it cannot be read from column " + (end + 1));
     require(tokens.size() <= MAX_TOKENS, "it has more than " + MAX_TOKENS + " words and signs");
     require(
         tokens.stream().filter(it -> it.length() <= 3 && OPERATORS.contains(word(it))).count()
             <= MAX_OPERATORS,
         "it has more than " + MAX_OPERATORS + " of NOT, +, -, * and /");
+  }
+
+  private static int afterSpaces(String text, int start) {
+    int at = start;
+    while (at < text.length() && " \t\f\r\n".indexOf(text.charAt(at)) >= 0) {
+      at++;
+    }
+    return at;
+  }
+
+  /**
+   * Returns the end of a word, a text in single quotes or a simple sign, and else {@code start}. A
+   * pattern would take a millisecond for the selector of a thousand callers, which is new for each
+   * reply.
+   */
+  private static int endOfCommonToken(String text, int start) {
+    int end = start;
+    if (Character.isJavaIdentifierStart(text.codePointAt(start))) {
+      while (end < text.length() && Character.isJavaIdentifierPart(text.codePointAt(end))) {
+        end += Character.charCount(text.codePointAt(end));
+      }
+      return end;
+    }
+    for (int close; text.startsWith("'", end) && (close = text.indexOf('\'', end + 1)) >= 0; ) {
+      end = close + 1;
+    }
+    return "-+*/=(),".indexOf(text.charAt(start)) >= 0 ? start + 1 : end;
   }
 
   static void require(boolean holds, String otherwise) {

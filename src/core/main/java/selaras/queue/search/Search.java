@@ -10,10 +10,16 @@ import selaras.selector.Selector;
  * the cursor is a candidate. A candidate may be gone by now. Not thread-safe.
  */
 final class Search {
-  /** The number of candidates beyond which the cursor goes back. Also the smallest page. */
+  /** The number of candidates beyond which the cursor goes back. Also the usual first page. */
   static final int CANDIDATES_MAX = 128;
 
   private static final int PAGE_MAX = 1024;
+
+  /**
+   * The first page of a long selector. It lists waiting callers, so it matches early and is used
+   * once.
+   */
+  private static final int SHORT_PAGE = 16;
 
   private final Selector selector;
 
@@ -22,7 +28,7 @@ final class Search {
       new TreeMap<>(Comparator.comparingDouble(Candidate::rank).thenComparing(Candidate::name));
 
   private double cursor = Double.NEGATIVE_INFINITY;
-  private int pageSize = CANDIDATES_MAX;
+  private int pageSize;
 
   /** The number of consume calls that use this search now. */
   int users;
@@ -34,6 +40,11 @@ final class Search {
 
   Search(Selector selector) {
     this.selector = selector;
+    this.pageSize = isLong() ? SHORT_PAGE : CANDIDATES_MAX;
+  }
+
+  boolean isLong() {
+    return selector.toString().length() > Selector.MAX_FILTER_CHARS;
   }
 
   /** Returns whether more of the backlog has to be read to have so many candidates. */

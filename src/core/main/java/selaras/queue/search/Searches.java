@@ -117,13 +117,9 @@ public final class Searches {
     }
 
     PartitionSearch close() {
-      boolean hasRoom = kept.get() <= (isLong() ? LONG_KEPT_MAX : KEPT_MAX);
+      boolean hasRoom = kept.get() <= (search.isLong() ? LONG_KEPT_MAX : KEPT_MAX);
       return change(
           partition, () -> partition.close(call.selector(), hasTaken, hasRoom, nanos.getAsLong()));
-    }
-
-    private boolean isLong() {
-      return call.selector().toString().length() > Selector.MAX_FILTER_CHARS;
     }
 
     /** Makes a round. The first one looks for a whole batch, and later ones for any match. */
