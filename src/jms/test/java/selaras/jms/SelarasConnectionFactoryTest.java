@@ -22,6 +22,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,6 +109,35 @@ final class SelarasConnectionFactoryTest {
     assertThatThrownBy(factory::createConnection)
         .isInstanceOfSatisfying(
             JMSException.class, e -> assertThat(e.getErrorCode()).isEqualTo("unavailable"));
+    awaitNoThread();
+  }
+
+  @Test
+  void connectionsThatOpenTogether_shareOneCheckOfAccess() throws Exception {
+    AtomicInteger checks = new AtomicInteger();
+    List<FutureTask<Connection>> opened =
+        Stream.generate(() -> new FutureTask<>(() -> factory.createConnection("", TOKEN)))
+            .limit(50)
+            .toList();
+    List<Thread> callers = opened.stream().map(Thread::new).toList();
+    server.createContext(
+        "/role",
+        exchange -> {
+          if (checks.incrementAndGet() == 1) {
+            Eventually.holds(
+                "all callers wait",
+                Duration.ofSeconds(8),
+                () -> callers.stream().allMatch(it -> it.getState() == Thread.State.WAITING));
+          }
+          refuse(exchange);
+        });
+
+    callers.forEach(Thread::start);
+    for (FutureTask<Connection> each : opened) {
+      each.get().close();
+    }
+
+    assertThat(checks).as("one check, and its repetition after a second").hasValueBetween(1, 2);
     awaitNoThread();
   }
 

@@ -29,6 +29,8 @@ final class SelectorParser {
   private static final Set<String> WORDS =
       Set.of("NULL", "NOT", "AND", "OR", "BETWEEN", "LIKE", "ESCAPE", "IN", "IS");
   private static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=");
+  private static final Set<String> OF_SUMS = Set.of("+", "-");
+  private static final Set<String> OF_PRODUCTS = Set.of("*", "/");
 
   private final SelectorTokens tokens;
   private int depth;
@@ -202,7 +204,7 @@ final class SelectorParser {
   }
 
   private Term sum() {
-    return calculation(Set.of("+", "-"), () -> calculation(Set.of("*", "/"), this::signed));
+    return calculation(OF_SUMS, () -> calculation(OF_PRODUCTS, this::signed));
   }
 
   private Term calculation(Set<String> operators, Supplier<Term> part) {

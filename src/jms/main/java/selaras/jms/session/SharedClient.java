@@ -2,6 +2,7 @@ package selaras.jms.session;
 
 import jakarta.jms.JMSException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import selaras.client.Selaras;
 import selaras.client.http.Answer;
@@ -30,6 +31,9 @@ public final class SharedClient {
   private long releases;
   private long releasedAt = System.nanoTime() - SOON.toNanos();
   private volatile long checkedAt = releasedAt;
+
+  /** The latest check of access, or null. */
+  private CompletableFuture<Answer> check;
 
   private SharedClient(Supplier<Selaras> factory, boolean isOwned) {
     this.factory = factory;
@@ -84,22 +88,31 @@ public final class SharedClient {
     if (isRecent(checkedAt)) {
       return;
     }
-    Answer answer = ping(get().messaging());
+    Answer answer = Waits.answer(sharedCheck());
     if (answer.status() == UNAUTHORIZED) {
       throw Failures.of(answer);
     }
     checkedAt = System.nanoTime();
   }
 
-  private static Answer ping(Messaging messaging) throws JMSException {
-    try {
-      return Waits.answer(messaging.ping(SOON));
-    } catch (JMSException e) {
-      if (!Failures.OUTCOME_UNKNOWN.equals(e.getErrorCode())) {
-        throw e;
-      }
-      return Waits.answer(messaging.ping(messaging.timeout())); // a node is slow
+  /** Connections that open together share a check, since each would need a socket of its own. */
+  private synchronized CompletableFuture<Answer> sharedCheck() {
+    if (check == null || check.isDone()) {
+      Messaging messaging = client.messaging();
+      check =
+          messaging
+              .ping(SOON)
+              .exceptionallyCompose(
+                  failure ->
+                      isOfSlowNode(failure)
+                          ? messaging.ping(messaging.timeout())
+                          : CompletableFuture.failedFuture(failure));
     }
+    return check;
+  }
+
+  private static boolean isOfSlowNode(Throwable failure) {
+    return Failures.OUTCOME_UNKNOWN.equals(Failures.of(failure).getErrorCode());
   }
 
   void release() {
@@ -130,6 +143,7 @@ public final class SharedClient {
       unused = client;
       client = null;
       transactions = null;
+      check = null;
     }
     Waits.despiteInterrupt(unused::close);
   }
