@@ -5,6 +5,7 @@
 --         its maximum number of queues
 local ANSWER = KEYS[3] -- the remembered answer
 local CREATORS = KEYS[4] -- see creator.lua
+local queue = ARGV[1] -- the name of the queue
 local queues_max = tonumber(ARGV[2]) -- the maximum number of queues
 local wanted = ARGV[3] -- the new definition
 local answer_ms = ARGV[4] -- how long the answer is remembered

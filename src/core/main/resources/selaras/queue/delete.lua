@@ -6,6 +6,7 @@
 --         earlier one with this request id has ended; or {'none'} if there is no such queue
 local DELETIONS = KEYS[3] -- hash: name -> id of the deletion in progress, a space, and the ms when it began
 local ANSWER = KEYS[4] -- the remembered answer; only for 'begin'
+local queue = ARGV[1] -- the name of the queue
 local step = ARGV[2] -- 'begin', 'finish' to take over only an abandoned deletion, or 'end'
 local own_id = ARGV[3] -- the id of this deletion
 local abandoned_ms = tonumber(ARGV[4]) -- the time after which an unfinished deletion counts as abandoned

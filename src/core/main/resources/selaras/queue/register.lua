@@ -3,6 +3,7 @@
 -- Returns the definition of the queue, '' if the maximum number of queues is reached, or 'share' if the principal has
 --         its maximum number of queues
 local CREATORS = KEYS[3] -- see creator.lua
+local queue = ARGV[1] -- the name of the queue
 local queues_max = tonumber(ARGV[2]) -- the maximum number of queues
 local definition = ARGV[3] -- that of a new queue
 local creator = ARGV[4] -- the principal that creates it

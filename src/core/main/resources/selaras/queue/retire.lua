@@ -3,6 +3,7 @@
 -- Returns 1 if it has done so, else 0
 local CREATORS = KEYS[3] -- see creator.lua
 local RETIRED = KEYS[4] -- hash: name -> <ms when it was taken out> <partitions> <ordering> <creator>
+local queue = ARGV[1] -- the name of the queue
 local is_back = ARGV[2] == '1'
 
 local known = redis.call('HGET', DEFINITIONS, queue)

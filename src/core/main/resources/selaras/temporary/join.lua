@@ -2,6 +2,7 @@
 -- Uses    temporary/adding, temporary/ending
 -- Returns 'joined', the queue, and the remains (ending.lua) of a replaced subscription; or only a refusal: one of
 --         adding.lua, 'ended' for a late repetition, 'other kind', 'in use' or 'in use otherwise'
+local linger_ms = ARGV[1] -- see ending.lua
 local field, consumer, principal, lease_ms = ARGV[2], ARGV[3], ARGV[4], ARGV[5]
 local topic, filter, durable, shared = ARGV[6], ARGV[7], ARGV[8] == '1', ARGV[9] == '1'
 local new_queue = ARGV[10] -- the queue if the subscription is new
@@ -28,7 +29,7 @@ end
 
 if not is_same then
   if it then
-    leave_remains(it.queue)
+    leave_remains(it.queue, linger_ms)
   end
   if not durable then
     add(new_queue, principal, 'inf')

@@ -2,6 +2,7 @@
 -- Uses    temporary/ending
 -- Returns 'deleted', 'unknown' or 'in use', and the remains (ending.lua)
 local ANSWER = KEYS[10] -- the remembered answer
+local linger_ms = ARGV[1] -- see ending.lua
 local field = ARGV[2]
 local answer_ms = ARGV[3] -- how long the answer is remembered
 
@@ -13,7 +14,7 @@ local it = read_named(field)
 local answer = not it and 'unknown' or it.consumers > 0 and 'in use' or 'deleted'
 if answer == 'deleted' then
   redis.call('HDEL', NAMED, field)
-  leave_remains(it.queue)
+  leave_remains(it.queue, linger_ms)
 end
 redis.call('SET', ANSWER, answer, 'PX', answer_ms)
 return {answer, remains}

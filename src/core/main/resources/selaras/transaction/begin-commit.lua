@@ -3,10 +3,13 @@
 -- Uses    transaction/state
 -- Returns {outcome} if the transaction has ended or its messages stay hidden, {'unknown'}, or {'committing' or 'shown',
 --         the messages}
+local id = ARGV[1]
 local stay_hidden = ARGV[2] == '1' -- whether the messages stay hidden until the next call
 local coordinator = ARGV[3] -- the kind of coordinator that calls
 
-local heuristic = heuristic_for(coordinator)
+local ended = redis.call('GET', OUTCOME)
+local state, entry = read_state(id)
+local heuristic = heuristic_for(id, coordinator)
 if heuristic then
   return {heuristic}
 end
@@ -24,7 +27,7 @@ if stay_hidden and (state == 'prepared' or state == 'decided') then
   return {'committed ' .. string.match(entry, '"messages":(%d+)')}
 end
 if state == 'prepared' or state == 'decided' then
-  keep_if_heuristic(coordinator, 'committed')
+  keep_if_heuristic(id, entry, coordinator, 'committed')
   state = 'committing'
   redis.call('HSET', ENTRIES, id, (string.gsub(entry, '^%l+', state)))
 end

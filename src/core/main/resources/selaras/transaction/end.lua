@@ -3,11 +3,14 @@
 -- Returns the outcome, which is the earlier one if the transaction had ended before, 'unknown' if it did not exist,
 --         or 'committing' if a transaction was to be rolled back whose commit has begun; then the receipts that have to
 --         be settled now, or ''
+local id = ARGV[1]
 local wanted = ARGV[2] -- the outcome
 local outcome_ms = ARGV[3] -- how long the outcome is remembered
 local coordinator = ARGV[4] -- the kind of coordinator that calls
 
-local heuristic = heuristic_for(coordinator)
+local ended = redis.call('GET', OUTCOME)
+local state, entry = read_state(id)
+local heuristic = heuristic_for(id, coordinator)
 if heuristic then
   return {heuristic, ''}
 end
@@ -17,7 +20,7 @@ end
 if wanted == 'rolled back' and state and state ~= 'prepared' then
   return {'committing', ''}
 end
-keep_if_heuristic(coordinator, 'rolled back')
+keep_if_heuristic(id, entry, coordinator, 'rolled back')
 redis.call('HDEL', ENTRIES, id)
 redis.call('HDEL', MESSAGES, id)
 redis.call('SET', OUTCOME, wanted, 'PX', outcome_ms)

@@ -2,6 +2,7 @@
 -- Uses    transaction/state, queue/start-life
 -- Returns {'prepared', the time in ms, the receipts that the transaction has, or ''}, {'ended'}, {'too many'}, or
 --         {'share'} if the principal has its maximum number of transactions
+local id = ARGV[1]
 local summary = ARGV[2] -- the summary for lists
 local messages = ARGV[3]
 local transactions_max = tonumber(ARGV[4]) -- the maximum number of transactions
@@ -9,11 +10,11 @@ local principal = ARGV[5] -- the principal, with which its ids begin
 local share = tonumber(ARGV[6]) -- the maximum number of transactions of this principal
 local receipts = ARGV[7] -- the receipts, or ''
 
-if ended then
+if redis.call('EXISTS', OUTCOME) == 1 then
   return {'ended'}
 end
 local now = now_ms()
-if state then
+if read_state(id) then
   return {'prepared', now, redis.call('HGET', RECEIPTS, id) or ''}
 end
 if redis.call('HLEN', ENTRIES) >= transactions_max then
