@@ -1,31 +1,31 @@
--- The first step of the scripts that change an entry, which have set answer_ms. It ends the script if its request id is
--- remembered, or if its fencing token is older than the newest one. Otherwise the script goes on with the version of
--- the entry in current, which is 0 if the entry is absent, and ends with respond.
+-- Changes an entry once for each request id, and only with the newest fencing token.
 -- Uses    store/fence, store/answers
+
 -- Returns {remembered 0|1, published 0|1, and the members of the response}. If the token is too old, returns
---         {0, 0, 0, 'stale', newest token}; this is not remembered, because a token that is too old stays too old.
---         A delayed duplicate in a series gets {0, 0, 0, 'superseded'}.
-local ENTRY, PARTITION = KEYS[1], KEYS[2] -- see read.lua and change.lua
-local ANSWER = KEYS[3] -- the remembered response, if there is a request id
-local fence, seen_elsewhere, token, fence_ms = KEYS[#KEYS], unpack(ARGV, #ARGV - 2) -- see store/fence.lua
-
-local remembered = answer_ms ~= '' and recall_answers({ANSWER}, 1, 1)[1]
-if remembered == 'superseded' then
-  return {0, 0, 0, remembered}
-elseif remembered then
-  return {1, 0, unpack(cjson.decode(remembered))}
-end
-local newer = newer_token(fence, seen_elsewhere, token, fence_ms)
-if newer then
-  return {0, 0, 0, 'stale', newer}
-end
-local current = tonumber(redis.call('HGET', ENTRY, 'n') or 0)
-
--- Remembers the response, and returns the result of the script. The first parameter is 1 if the script has published
--- an invalidation, else 0.
-local function respond(published, response)
+-- {0, 0, 0, 'stale', newest token}; this is not remembered, because a token that is too old stays too old. A delayed
+-- duplicate in a series gets {0, 0, 0, 'superseded'}.
+-- keys       the entry, its partition, the remembered response if there is a request id, and the fence
+-- args       end with those of store/fence.lua
+-- answer_ms  how long the response is remembered, or '' without a request id
+-- change     takes the version of the entry, which is 0 if it is absent. Returns 1 if it has published an
+--            invalidation, else 0; and the response
+local function change_once(keys, args, answer_ms, change)
+  local known, keep_answer = {}, nil
   if answer_ms ~= '' then
-    keep_answer(ANSWER, cjson.encode(response), answer_ms)
+    known, keep_answer = recall_answers(keys, 3, 3)
+  end
+  if known[1] == 'superseded' then
+    return {0, 0, 0, known[1]}
+  elseif known[1] then
+    return {1, 0, unpack(cjson.decode(known[1]))}
+  end
+  local newer = newer_token(keys[#keys], unpack(args, #args - 2))
+  if newer then
+    return {0, 0, 0, 'stale', newer}
+  end
+  local published, response = change(tonumber(redis.call('HGET', keys[1], 'n') or 0))
+  if keep_answer then
+    keep_answer(1, cjson.encode(response), answer_ms)
   end
   return {0, published, unpack(response)}
 end

@@ -1,7 +1,8 @@
 -- Writes an entry and makes the writer its only holder.
--- Uses    cache/change
+-- Uses    cache/change, cache/once
 -- Returns the result of once.lua with this response: the change number, or 0 after a conflict;
 -- 'written'|'conflict'; the version; the state M|I.
+local ENTRY, PARTITION = KEYS[1], KEYS[2] -- see read.lua and change.lua
 local key = ARGV[1] -- as the client named it
 local node = ARGV[2] -- the writing node
 local ticket = ARGV[3] -- the ticket of its copy, or '' if it will not store one
@@ -14,21 +15,21 @@ local ttl_ms = ARGV[7] -- the time to live, or ''
 local if_version = ARGV[8]
 local answer_ms = ARGV[9] -- how long the response is remembered, or '' without a request id
 
--- Uses    cache/once
-
-local existed = current > 0
-if if_version ~= '' and tonumber(if_version) ~= current
-    and (existed or tonumber(if_version) ~= absent_version(PARTITION, key)) then
-  return respond(0, {0, 'conflict', current, 'I'})
-end
-local version = (existed and current or floor_of(PARTITION)) + 1
-local holders = ticket == '' and '' or node .. ':' .. ticket
-redis.call('HSET', ENTRY, 'v', value, 'n', version, 'h', holders)
-if ttl_ms == '' then
-  redis.call('PERSIST', ENTRY)
-else
-  redis.call('PEXPIRE', ENTRY, ttl_ms)
-  raise_floor(PARTITION, version)
-end
-local sequence = changed(PARTITION, key, node, changes, invalidations, existed)
-return respond(existed and 1 or 0, {sequence, 'written', version, ticket == '' and 'I' or 'M'})
+return change_once(KEYS, ARGV, answer_ms, function(current)
+  local existed = current > 0
+  if if_version ~= '' and tonumber(if_version) ~= current
+      and (existed or tonumber(if_version) ~= absent_version(PARTITION, key)) then
+    return 0, {0, 'conflict', current, 'I'}
+  end
+  local version = (existed and current or floor_of(PARTITION)) + 1
+  local holders = ticket == '' and '' or node .. ':' .. ticket
+  redis.call('HSET', ENTRY, 'v', value, 'n', version, 'h', holders)
+  if ttl_ms == '' then
+    redis.call('PERSIST', ENTRY)
+  else
+    redis.call('PEXPIRE', ENTRY, ttl_ms)
+    raise_floor(PARTITION, version)
+  end
+  local sequence = changed(PARTITION, key, node, changes, invalidations, existed)
+  return existed and 1 or 0, {sequence, 'written', version, ticket == '' and 'I' or 'M'}
+end)

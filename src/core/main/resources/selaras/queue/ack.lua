@@ -6,34 +6,45 @@
 -- Returns for each call a text with commas between the results: for each message 'done', or 'not latest' if the
 --         receipt is not that of the latest delivery. Or 'superseded' for the whole call
 local calls = #ARGV / 2
-local known = recall_answers(KEYS, PARTITION_KEYS + 1, #KEYS)
-local has_batches = redis.call('EXISTS', BATCHES) == 1
+local known, keep_answer = recall_answers(KEYS, PARTITION_KEYS + 1, #KEYS)
+
+local all_runs, tokens = {}, {}
+for call = 1, calls do
+  for receipt, token, seqs in runs(known[call] and '' or ARGV[calls + call]) do
+    all_runs[#tokens + 1] = {call, receipt, seqs}
+    tokens[#tokens + 1] = token
+  end
+end
 
 local results = {} -- by call: the result of each message
 local of_batches = {} -- the sequences that were taken out of batches
 local singles, claims = {}, {} -- the other sequences; and for each its receipt and the place of its result
+local rests, ended = {}, {} -- by token: what is left of a batch; and the tokens of those of which nothing is left
 
-for call = 1, calls do
-  local words, count = {}, 0
-  for receipt, token, seqs in runs(known[call] and '' or ARGV[calls + call]) do
-    local rest = has_batches and is_first_delivery(receipt) and batch_without(token, seqs)
-    if rest == '' then
-      redis.call('HDEL', BATCHES, token)
-    elseif rest then
-      redis.call('HSET', BATCHES, token, rest)
-    end
-    for seq in string.gmatch(seqs, '%d+') do
-      count = count + 1
-      words[count] = 'done'
-      if rest then
-        of_batches[#of_batches + 1] = seq
-      else
-        singles[#singles + 1], claims[#claims + 1] = seq, {receipt = receipt, token = token, words = words, at = count}
-      end
+for i, stored in ipairs(tokens[1] and redis.call('HMGET', BATCHES, unpack(tokens)) or {}) do
+  local token, call, receipt, seqs = tokens[i], unpack(all_runs[i])
+  local batch, rest = rests[token] or stored, nil
+  if batch and batch ~= '' and is_first_delivery(receipt) then
+    rest = batch_without(token, batch, seqs)
+    rests[token] = rest or ''
+  end
+  if rest == '' then
+    ended[#ended + 1] = token
+  elseif rest then
+    redis.call('HSET', BATCHES, token, rest)
+  end
+  local words = results[call] or {}
+  results[call] = words
+  for seq in string.gmatch(seqs, '%d+') do
+    words[#words + 1] = 'done'
+    if rest then
+      of_batches[#of_batches + 1] = seq
+    else
+      singles[#singles + 1], claims[#claims + 1] = seq, {receipt = receipt, token = token, words = words, at = #words}
     end
   end
-  results[call] = words
 end
+call_with_all('HDEL', BATCHES, ended)
 
 local settled, is_settled, keyed = {}, {}, {}
 for i, meta in ipairs(singles[1] and redis.call('HMGET', META, unpack(singles)) or {}) do
@@ -75,10 +86,10 @@ end
 
 local out = {}
 for call = 1, calls do
-  local kept = known[call]
+  local kept, words = known[call], results[call] or {}
   if not kept then
-    keep_answer(KEYS[PARTITION_KEYS + call], cmsgpack.pack(results[call]), ARGV[call])
+    keep_answer(call, cmsgpack.pack(words), ARGV[call])
   end
-  out[call] = kept == 'superseded' and kept or table.concat(kept and cmsgpack.unpack(kept) or results[call], ',')
+  out[call] = kept == 'superseded' and kept or table.concat(kept and cmsgpack.unpack(kept) or words, ',')
 end
 return out

@@ -11,7 +11,7 @@
 local function open_partition(limits, expected)
   local stored, by_key = redis.call('HLEN', BODY), limits.by_key
   local count = stored + redis.call('ZCARD', DEAD)
-  local size, has_lanes = unpack(redis.call('HMGET', COUNTS, 'size', 'lanes'))
+  local last, size, has_lanes = unpack(redis.call('HMGET', COUNTS, 'sequence', 'size', 'lanes'))
   local room, bytes = room_for(count, size, limits.depth_max, limits.bytes_max), 0
   if limits.only_if_used and not size then
     room = 0
@@ -23,19 +23,19 @@ local function open_partition(limits, expected)
   local bodies, all_extras, fresh, names = {}, {}, {}, {}
   local appended, with_extras, ready = 0, 0, 0
   local latest -- the id of the latest message
-  local base, digits -- the sequence before the reserved ones, and their format
+  local base, digits -- the sequence before the new ones, and their format
 
   local function append(random, extras, content, due)
     if appended >= room then
       return nil
     end
     if not base then
-      base = count_new(expected) - expected
+      base = tonumber(last or count_new(0))
       digits = base + expected < 2^31 and '%d' or '%.0f' -- %d is faster, but may have only 32 bits
     end
     appended = appended + 1
     local seq, packed = string.format(digits, base + appended), pack_message(random, NOW, content)
-    local with_terms = has_terms(extras)
+    local with_terms = extras ~= '' and has_terms(extras)
     extras = with_terms and start_life(extras, now) or extras
     local name = with_terms and name_in(extras)
     if name then
@@ -57,7 +57,7 @@ local function open_partition(limits, expected)
         fresh[ready] = seq
       end
     end
-    latest = seq .. '-' .. random
+    last, latest = seq, seq .. '-' .. random
     return latest
   end
 
@@ -65,17 +65,14 @@ local function open_partition(limits, expected)
     if appended == 0 then
       return
     end
-    call_with_all('HSET', BODY, bodies)
-    call_with_all('HSET', EXTRAS, all_extras)
     local mean = mean_size(count, size, appended, bytes)
     if is_mixed or count == 0 then
-      redis.call('HSET', COUNTS, 'size', mean, 'mixed', is_mixed and '1' or '0')
+      redis.call('HSET', COUNTS, 'sequence', last, 'size', mean, 'mixed', is_mixed and '1' or '0')
     else
-      redis.call('HSET', COUNTS, 'size', mean)
+      redis.call('HSET', COUNTS, 'sequence', last, 'size', mean)
     end
-    if appended < expected then
-      redis.call('HINCRBY', COUNTS, 'sequence', appended - expected)
-    end
+    call_with_all('HSET', BODY, bodies)
+    call_with_all('HSET', EXTRAS, all_extras)
     if ready > 0 then
       call_with_all('RPUSH', FRESH, fresh)
       announce(latest)

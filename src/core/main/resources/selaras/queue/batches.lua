@@ -65,9 +65,9 @@ end
 
 -- Returns a batch without some sequences, or '' if no others are left. Returns nil if the token has no batch; if the
 -- sequences do not follow each other in it, it is split first.
--- seqs  with spaces between them
-local function batch_without(token, seqs)
-  local batch = redis.call('HGET', BATCHES, token)
+-- batch  the value in BATCHES, or false
+-- seqs   with spaces between them
+local function batch_without(token, batch, seqs)
   local from, to = string.find(batch or '', ' ' .. seqs .. ' ', 1, true)
   if not from then
     return batch and split(token, batch) or nil

@@ -1,5 +1,5 @@
 -- Leases the next messages to several calls (prelude.lua), or removes them at once.
--- Uses    queue/recall, queue/take-batch, queue/deliver
+-- Uses    queue/recall, queue/take-batch, queue/at-once
 -- Calls   queue/give-back, queue/turn, pace/open-pace
 -- KEYS    of each call: the key of the remembered answer
 -- ARGV    of each call: the token of its deliveries
@@ -10,8 +10,8 @@
 --         expire, wait or are gone, but there may be others; 'standby' or 'unconfirmed' (turn.lua); 'superseded'.
 --         Then come the number of selected messages that are gone, and 1 if the script has made dead letters.
 --         If there are messages, their token follows; three texts with spaces, of their sequences, the numbers of their
---         deliveries and the ms of their first deliveries, of which the last two may have one value for all; and two
---         lists, of their extras and their values in BODY
+--         deliveries and the ms of their first deliveries, of which the last two may have one value for all; and then
+--         the extras and the value in BODY of each
 local lease_ms = tonumber(ARGV[1]) -- 0 to remove the messages at once
 local max = tonumber(ARGV[2]) -- the maximum number of messages of a call
 local bytes_max = tonumber(ARGV[3]) -- the size after which a call gets no more messages
@@ -33,7 +33,7 @@ local may_batch = ARGV[16] == '1' -- whether the messages may be leased as a bat
 local pace_settings = ARGV[17] -- see pace/open-pace.lua
 local TOKENS = 17 -- the number of arguments before the first token
 
-local BATCHED_MAX = 20000 -- a script may have to split all batches
+local BATCHES_MAX, BATCHED_MAX = 500, 20000 -- a script may have to read all batches, and to split them
 
 local terms = {
   lease_ms = lease_ms, max = max, bytes_max = bytes_max, max_deliveries = max_deliveries, per_key = per_key,
@@ -45,7 +45,7 @@ local calls = #ARGV - TOKENS
 local out, all_bytes = {}, 0
 
 local open = {} -- the calls that have no answer yet
-local known = recall_answers(KEYS, PARTITION_KEYS + 1, #KEYS)
+local known, keep_answer = recall_answers(KEYS, PARTITION_KEYS + 1, #KEYS)
 for call = 1, calls do
   local messages = known[call] and all_bytes < BYTES_AT_ONCE
     and recall_messages(terms, KEYS[PARTITION_KEYS + call], known[call])
@@ -67,51 +67,65 @@ local stopped, has_lanes = counts[3], counts[4]
 -- Due messages are made ready first, and at least as many as may be delivered, so that no new message is delivered
 -- before one whose lease has ended.
 local batched, batch_end = count_batched(now, counts)
-local before = '(' .. NOW
-if redis.call('ZCOUNT', LEASED, '-inf', before) > 0 or redis.call('ZCOUNT', DELAYED, '-inf', before) > 0 then
+local before, is_plain = '(' .. NOW, redis.call('EXISTS', LEASED, DELAYED, AGAIN, TAILS) == 0
+if not is_plain and redis.call('ZCOUNT', LEASED, '-inf', before) + redis.call('ZCOUNT', DELAYED, '-inf', before) > 0
+then
   give_back(KEYS, {math.max(DUE_AT_ONCE, #open * max), max_on_return})
 end
 
-local not_its_turn = turns ~= '' and max > 0 and turn(KEYS, {mark, turns == 'single' and '1' or '0', max_on_return})
-if not_its_turn then
-  for _, call in ipairs(open) do
-    out[call] = {not_its_turn, 0, 0}
+if turns ~= '' and max > 0 then
+  -- Uses    queue/signs
+  local is_let_in = turns == 'shared' and has_fresh_sign(program_of(mark))
+  local not_its_turn = not is_let_in and turn(KEYS, {mark, turns == 'single' and '1' or '0', max_on_return})
+  if not_its_turn then
+    for _, call in ipairs(open) do
+      out[call] = {not_its_turn, 0, 0}
+    end
+    return out
   end
-  return out
 end
 local pace = (pace_settings ~= '' or stopped or has_lanes) and open_pace(KEYS, {pace_settings, stopped, has_lanes})
 local allowed = pace and pace.allowed or math.huge
-terms.lanes = pace and pace.lanes
+terms.is_paced, terms.lanes = pace and true, pace and pace.lanes
+is_plain = is_plain and not pace and not noted.has_split
 if noted.has_split then
   batched, batch_end = count_batched(now)
 end
 
-local may_lease = lease_ms == 0 and math.huge or in_flight_max - redis.call('ZCARD', LEASED) - batched
+local may_lease = lease_ms == 0 and math.huge
+  or in_flight_max - (is_plain and 0 or redis.call('ZCARD', LEASED)) - batched
 local lease_end = string.format('%.0f', now + lease_ms)
 local served, delivered = 0, 0
 
-if may_batch and not terms.lanes and batched < BATCHED_MAX and redis.call('EXISTS', AGAIN, TAILS) == 0 then
-  while open[served + 1] and all_bytes < BYTES_AT_ONCE and may_lease > 0 and delivered < allowed do
-    local call = open[served + 1]
-    local token = ARGV[TOKENS + call]
-    local most = math.min(max, may_lease, allowed - delivered)
-    local seqs, bodies, all_extras, bytes = take_batch(terms, most, token, lease_end)
-    if not seqs then
+local most = math.min(#open * max, may_lease, allowed)
+if may_batch and most >= 1 and not terms.lanes and (is_plain or redis.call('EXISTS', AGAIN, TAILS) == 0)
+  and (batched < BATCHES_MAX or batched < BATCHED_MAX and redis.call('HLEN', BATCHES) < BATCHES_MAX) then
+  local tokens = {}
+  for i = 1, #open do
+    tokens[i] = ARGV[TOKENS + open[i]]
+  end
+  local take, finish = open_batches(terms, tokens, most, lease_end)
+  while open[served + 1] and all_bytes < BYTES_AT_ONCE and delivered < most do
+    local answer, seqs, count, bytes = take(served + 1, math.min(max, most - delivered))
+    if not answer then
       break
     end
-    local outcome = not pace and #bodies < most and bytes < bytes_max and 'emptied' or 'done'
-    out[call] = seqs == '' and {'done', 0, 0} or {outcome, 0, 0, token, seqs, '1', NOW, all_extras, bodies}
-    if seqs ~= '' or keeps_empty then
-      remember_batch(terms, KEYS[PARTITION_KEYS + call], token, seqs)
+    served, delivered, may_lease, all_bytes = served + 1, delivered + count, may_lease - count, all_bytes + bytes
+    out[open[served]] = answer
+    if count > 0 or keeps_empty then
+      keep_answer(open[served], memory_of_batch(tokens[served], seqs), answer_ms)
     end
-    served, delivered, may_lease, all_bytes = served + 1, delivered + #bodies, may_lease - #bodies, all_bytes + bytes
   end
-  if delivered > 0 then
-    redis.call('HSET', COUNTS, 'batched', batched + delivered, 'batch_end', math.min(batch_end, now + lease_ms))
+  finish()
+  if delivered > 0 and batch_end <= now + lease_ms then
+    redis.call('HINCRBY', COUNTS, 'batched', delivered)
+  elseif delivered > 0 then
+    redis.call('HSET', COUNTS, 'batched', batched + delivered, 'batch_end', lease_end)
   end
 end
 
 if open[served + 1] then
+  -- Uses    queue/deliver
   local deliver, finish = open_deliveries(terms, #open - served, may_lease, lease_end)
   for i = served + 1, #open do
     local call = open[i]
@@ -122,7 +136,7 @@ if open[served + 1] then
       out[call] = answer_of(outcome, passed, messages)
       delivered, all_bytes = delivered + #messages, all_bytes + messages.bytes
       if messages[1] or keeps_empty and outcome == 'done' then
-        remember_messages(terms, KEYS[PARTITION_KEYS + call], messages)
+        keep_answer(call, memory_of_messages(terms, KEYS[PARTITION_KEYS + call], messages), answer_ms)
       end
     end
   end

@@ -13,21 +13,20 @@ local function answer_of(outcome, passed, messages)
   if not messages[1] then
     return {outcome, passed, 0}
   end
-  local seqs, deliveries, firsts, all_extras, bodies = {}, {}, {}, {}, {}
+  local answer, seqs, deliveries, firsts = {outcome, passed, 0, messages.token, '', '', '', '', ''}, {}, {}, {}
   for i, it in ipairs(messages) do
     seqs[i], deliveries[i], firsts[i] = it.seq, it.delivery, it.first
-    all_extras[i], bodies[i] = it.extras or '', it.packed
+    answer[6 + 2 * i], answer[7 + 2 * i] = it.extras or '', it.packed
   end
-  local concat = table.concat
-  return {outcome, passed, 0, messages.token, concat(seqs, ' '), concat(deliveries, ' '), concat(firsts, ' '),
-    all_extras, bodies}
+  answer[5], answer[6], answer[7] = table.concat(seqs, ' '), table.concat(deliveries, ' '), table.concat(firsts, ' ')
+  return answer
 end
 
-local function remember_batch(terms, reference, token, seqs)
-  keep_answer(reference, cmsgpack.pack({token = token, seqs = seqs}), terms.answer_ms)
+local function memory_of_batch(token, seqs)
+  return cmsgpack.pack({token = token, seqs = seqs})
 end
 
-local function remember_messages(terms, reference, messages)
+local function memory_of_messages(terms, reference, messages)
   local kept, kept_extras = {}, nil
   local needs_text = terms.lease_ms == 0 or terms.is_clients and not select(4, keys_of_answer(reference))
   for i, it in ipairs(messages) do
@@ -40,7 +39,7 @@ local function remember_messages(terms, reference, messages)
       kept_extras[it.seq] = it.extras
     end
   end
-  keep_answer(reference, kept_extras and cmsgpack.pack(kept, kept_extras) or cmsgpack.pack(kept), terms.answer_ms)
+  return kept_extras and cmsgpack.pack(kept, kept_extras) or cmsgpack.pack(kept)
 end
 
 -- Splits a batch, and returns the list that would have been remembered for its messages.
@@ -62,7 +61,8 @@ local function recall_messages(terms, reference, answer)
   if answer == 'superseded' then
     return answer
   end
-  local age = terms.answer_ms - redis.call('PTTL', (keys_of_answer(reference)))
+  local own_key = keys_of_answer(reference)
+  local age = own_key and terms.answer_ms - redis.call('PTTL', own_key) or math.huge
   local kept, kept_extras = cmsgpack.unpack(answer)
   kept = kept.token and list_of_batch(kept) or kept
   local messages = {token = kept[3], bytes = 0}

@@ -7,20 +7,22 @@
 -- verb  carries out the operation. It gets the sequence, the token, the value in META, and the further arguments.
 --       It returns a result only if it refuses
 local function by_receipt(keys, args, verb)
-  local function carry_out(reference, answer_ms, seq, delivery, token, ...)
+  local out, keep_answer = recall_answers(keys, PARTITION_KEYS + 1, #keys)
+
+  local function carry_out(call, answer_ms, seq, delivery, token, ...)
     local meta = held(seq, delivery, token)
     local result = meta and (verb(seq, token, meta, ...) or 'done') or 'not latest'
-    keep_answer(reference, result, answer_ms)
+    keep_answer(call, result, answer_ms)
     return result
   end
 
-  local calls, out = #keys - PARTITION_KEYS, recall_answers(keys, PARTITION_KEYS + 1, #keys)
+  local calls = #keys - PARTITION_KEYS
   for call = 1, calls do
     local own = {}
     for i = call, #args, calls do
       own[#own + 1] = args[i]
     end
-    out[call] = out[call] or carry_out(keys[PARTITION_KEYS + call], unpack(own))
+    out[call] = out[call] or carry_out(call, unpack(own))
   end
   return out
 end

@@ -65,27 +65,32 @@ local function send_all(open, keys, args)
     return id or 'full', id
   end
 
+  local known, keep_answer = recall_answers(keys, ANSWERS + 1, DEDUPS)
+  local results, out = {}, {}
+
   local function store_span(first)
-    local results, is_kept = {}, false
+    local is_kept = false
     for place = 1, span do
       local result, is_lasting = store(first + (place - 1) * calls)
       results[place], is_kept = result, is_kept or is_lasting
     end
-    local answer = table.concat(results, ',')
+    local answer = span == 1 and results[1] or table.concat(results, ',')
     if is_kept then
-      keep_answer(keys[ANSWERS + first], answer, answer_ms)
+      keep_answer(first, answer, answer_ms)
     end
     return answer
   end
 
-  local known, out = recall_answers(keys, ANSWERS + 1, DEDUPS), {}
   for call = 1, calls do
     local is_known_as_whole = known[call] and (known[call] == 'superseded' or string.find(known[call], ',', 1, true))
-    local answers = {}
-    for first = call, is_known_as_whole and call or messages / span, calls do
-      answers[#answers + 1] = known[first] or store_span(first)
+    out[call] = known[call] or store_span(call)
+    if span < each and not is_known_as_whole then
+      local answers = {out[call]}
+      for first = call + calls, messages, calls do
+        answers[#answers + 1] = known[first] or store_span(first)
+      end
+      out[call] = table.concat(answers, ',')
     end
-    out[call] = table.concat(answers, ',')
   end
   finish()
   return out

@@ -13,6 +13,13 @@ local function program_of(mark)
   return string.match(mark, '^[xy]%x%x%x%x%x%x%x%x')
 end
 
+-- Returns whether a program was let in, and owes no new sign.
+local function has_fresh_sign(program)
+  local REFRESH_MS = 10000
+  local sign, knocked = unpack(redis.call('MGET', SIGN .. program, PREFIX .. 'knocked'))
+  return sign and now - sign < REFRESH_MS and not (knocked and knocked - sign >= 0)
+end
+
 local function give_sign(program)
   local SIGN_MS = 30000
   redis.call('SET', SIGN .. program, NOW, 'PX', SIGN_MS)

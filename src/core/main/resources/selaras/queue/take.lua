@@ -1,8 +1,6 @@
 -- Takes the ready messages out of FRESH and AGAIN, in the order of their scores. A message is a table as in recall.lua.
--- Uses    queue/prelude, queue/clock, queue/terms, queue/meta, queue/counted
+-- Uses    queue/prelude, queue/clock, queue/terms, queue/meta, queue/counted, queue/at-once
 -- Calls   queue/exhausted, queue/expire
-local DUE_AT_ONCE = 256 -- how many messages may move, expire, wait or become dead letters in one script
-local BYTES_AT_ONCE = 4000000 -- more would delay other calls, and a slow network would exceed its timeout
 
 -- Returns the message that waits behind a leased one, unless it is delayed, leased, expired, or about to become a dead
 -- letter. It keeps its place in the chain.

@@ -11,7 +11,7 @@
 local mark = ARGV[1] -- that of the consumer or its program; '' if it has no name
 local is_single = ARGV[2] == '1'
 local max_deliveries = ARGV[3]
-local SILENCE_MS, REFRESH_MS, KNOCK_MS, PAUSE_MS = 5000, 10000, 1000, 2500
+local SILENCE_MS, KNOCK_MS, PAUSE_MS = 5000, 1000, 2500
 local STANDBY_MS = 35000 -- longer than the usual leases; a longer one must not stop the queue
 local program = program_of(mark)
 
@@ -25,7 +25,7 @@ if not program then
   end
   return is_taken and 'standby'
 end
-local sign, knocked, active = unpack(redis.call('MGET', SIGN .. program, PREFIX .. 'knocked', ACTIVE))
+local sign, active = unpack(redis.call('MGET', SIGN .. program, ACTIVE))
 
 -- Returns the times of the first knock, and of the first one since the caller last paused.
 local function knock()
@@ -99,7 +99,7 @@ elseif not is_single and not sign then
     end
   end
 end
-if not sign or now - sign >= REFRESH_MS or knocked and tonumber(knocked) >= tonumber(sign) then
+if not (sign and has_fresh_sign(program)) then
   give_sign(program)
   redis.call('DEL', PREFIX .. 'knock:' .. program)
 end

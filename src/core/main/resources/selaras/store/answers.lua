@@ -8,56 +8,62 @@
 --   stem     followed by \30, it is the key of the series
 --   mode     s to write that key. Nodes of release 0.3 know only the own key, so during an upgrade the mode is p, and
 --            that is written. Both are always read, since two attempts of a call may see different modes.
+--            n for a number that a node has given to a call, which has no own key.
 --   own key  the key that the id would have if it were plain; left out if that is <stem><number>
 -- The value of a series is <number><own key>\30<answer>. No two calls in one script are of the same series (RoundTrip).
 
--- Returns the own key of a request. For a numbered id, also returns the key of its series, the beginning of the value
--- there, and whether that key is to be written.
+-- Returns the own key of a request, if it has one. For a numbered id, also returns the key of its series, the beginning
+-- of the value there, and whether that key is to be written.
 local function keys_of_answer(reference)
   local at = string.find(reference, '\30', 1, true)
   if not at then
     return reference
   end
-  local digits, mode, own = string.match(reference, '^(%d+)(.)(.*)$', at + 1)
-  local own_key = own == '' and string.sub(reference, 1, at - 1) .. digits or own
-  return own_key, string.sub(reference, 1, at), digits .. own .. '\30', mode == 's'
+  local digits, mode, own = string.match(reference, '^(%d+)(.)(.*)', at + 1)
+  local own_key = mode ~= 'n' and (own == '' and string.sub(reference, 1, at - 1) .. digits or own)
+  return own_key, string.sub(reference, 1, at), digits .. own, mode ~= 'p'
 end
 
--- Returns a list with the remembered answer, 'superseded' or false for each of the references in a range.
-local function recall_answers(references, from, to)
-  local count, keys, heads, places = to - from + 1, {}, {}, {}
-  for i = 1, count do
-    local own_key, of_series, head = keys_of_answer(references[from + i - 1])
-    keys[i] = own_key
-    if of_series then
-      local next_one = #heads + 1
-      keys[count + next_one], heads[next_one], places[next_one] = of_series, head, i
-    end
+local function answer_in_series(latest, head)
+  if string.match(latest, '^%d+') - string.match(head, '^%d+') < 0 then
+    return false
   end
-  local known = redis.call('MGET', unpack(keys))
-  for i, head in ipairs(heads) do
-    local latest = known[count + i]
-    known[count + i] = nil
-    if latest and not known[places[i]] then
-      if string.sub(latest, 1, #head) == head then
-        known[places[i]] = string.sub(latest, #head + 1)
-      elseif tonumber(string.match(latest, '^%d+')) >= tonumber(string.match(head, '^%d+')) then
-        known[places[i]] = 'superseded'
+  return string.sub(latest, 1, #head + 1) == head .. '\30' and string.sub(latest, #head + 2) or 'superseded'
+end
+
+-- Returns a list with the remembered answer, 'superseded' or false for each of the references in a range. Also returns
+-- a function that remembers an answer. It takes the place in that list, the answer, and for how many ms; '0' is for a
+-- step of a script that remembers its outcome itself.
+local function recall_answers(references, from, to)
+  local count = to - from + 1
+  -- Lists that have their size from the start cost less than ones that grow.
+  local keys, heads = {unpack(references, from, to)}, {unpack(references, from, to)}
+  local own_places, in_mode_p = {}, {} -- by place: that of its own key among the keys; and that key if it is written
+  for i = 1, count do
+    local own_key, of_series, head, is_in_series = keys_of_answer(keys[i])
+    keys[i], heads[i] = of_series or own_key, head or false
+    if of_series and own_key then
+      keys[#keys + 1] = own_key
+      own_places[i] = #keys
+      if not is_in_series then
+        in_mode_p[i] = own_key
       end
     end
   end
-  return known
-end
-
--- for_ms  '0' for a step of a script that remembers its outcome itself
-local function keep_answer(reference, answer, for_ms)
-  if for_ms == '0' then
-    return
+  local known = redis.call('MGET', unpack(keys))
+  for i = 1, count do
+    if heads[i] then
+      known[i] = own_places[i] and known[own_places[i]] or known[i] and answer_in_series(known[i], heads[i])
+    end
   end
-  local own_key, of_series, head, is_in_series = keys_of_answer(reference)
-  if is_in_series then
-    redis.call('SET', of_series, head .. answer, 'PX', for_ms)
-  else
-    redis.call('SET', own_key, answer, 'PX', for_ms)
+  for i = #keys, count + 1, -1 do
+    known[i] = nil
+  end
+
+  return known, function(place, answer, for_ms)
+    if for_ms ~= '0' then
+      local head = not in_mode_p[place] and heads[place]
+      redis.call('SET', in_mode_p[place] or keys[place], head and head .. '\30' .. answer or answer, 'PX', for_ms)
+    end
   end
 end

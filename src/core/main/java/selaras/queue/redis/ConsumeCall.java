@@ -213,11 +213,11 @@ final class ConsumeCall {
   }
 
   /**
-   * Returns whether the messages may be leased as a batch. Calls for single messages gain more by
-   * sharing their commands, and the answer to a plain request id has to keep the messages.
+   * Returns whether the messages may be leased as a batch. The answer to a plain request id has to
+   * keep the messages.
    */
   private boolean mayBatch(Partition partition, int max) {
-    return max > 1
+    return max > 0
         && partitions.mayWriteCompactly()
         && !command.autoAck()
         && command.selector().isEmpty()

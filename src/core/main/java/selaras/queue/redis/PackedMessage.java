@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -216,8 +217,7 @@ final class PackedMessage {
     String[] sequences = ((String) columns.get(1)).split(" ");
     long[] deliveries = numbers(columns.get(2));
     long[] firsts = numbers(columns.get(3));
-    List<?> extras = (List<?>) columns.get(4);
-    List<?> packed = (List<?>) columns.get(5);
+    Iterator<?> texts = columns.listIterator(4);
     List<Delivery> all = new ArrayList<>(sequences.length);
     for (int i = 0; i < sequences.length; i++) {
       var head =
@@ -226,7 +226,7 @@ final class PackedMessage {
               (int) deliveries[i % deliveries.length],
               token,
               firsts[i % firsts.length]);
-      all.add(delivery(partition, head, (String) extras.get(i), (String) packed.get(i)));
+      all.add(delivery(partition, head, (String) texts.next(), (String) texts.next()));
     }
     return all;
   }

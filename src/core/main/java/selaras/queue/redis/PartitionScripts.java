@@ -78,7 +78,7 @@ public final class PartitionScripts {
     }
     NumberedId id = series.begin();
     String key =
-        answers.reference(PartitionKeys.answer(partition, verb, id.series() + id.number()), id);
+        RememberedAnswers.referenceOfNode(PartitionKeys.answer(partition, verb, id.series()), id);
     return Futures.begun(() -> call.apply(onlyPart -> key))
         .thenCompose(its -> run(partition, its))
         .whenComplete((reply, failure) -> series.end(id));

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>{@code -- Uses queue/prelude, queue/clock} is replaced by these files, except those that
- *       the script has already.
+ *       the script has already. Within a block, their functions are known and created only there.
  *   <li>{@code -- Calls queue/give-back} adds another script as a function. It has the name of its
  *       file, takes KEYS and ARGV, and returns what that script returns. Its inner functions are
  *       created only when it is called, so a script that is rarely needed costs little.
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  */
 public record LuaScript(String name, String source, String digest, boolean isExpendable) {
   private static final Pattern USES =
-      Pattern.compile("^-- Uses +([a-z]+/.*)\\R", Pattern.MULTILINE);
+      Pattern.compile("^ *-- Uses +([a-z]+/.*)\\R", Pattern.MULTILINE);
   private static final Pattern CALLS =
       Pattern.compile("^-- Calls +([a-z]+/.*)$", Pattern.MULTILINE);
 

@@ -54,6 +54,15 @@ public final class RememberedAnswers {
         .orElse(key);
   }
 
+  /**
+   * Does the same for a number that this node has given to a call. No other node looks for it.
+   *
+   * @param stem the key of the result, without the number
+   */
+  public static String referenceOfNode(String stem, NumberedId id) {
+    return stem + SEPARATOR + id.number() + 'n';
+  }
+
   private char mode() {
     return areAllUpgraded.getAsBoolean() ? 's' : 'p';
   }

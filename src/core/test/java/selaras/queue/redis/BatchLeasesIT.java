@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseOutcome;
+import selaras.queue.Ordering;
 import selaras.queue.Partition;
 import selaras.testing.Pause;
 
@@ -54,6 +56,20 @@ class BatchLeasesIT extends QueueOnOneNode {
 
     assertThat(queues.admin.stats(orders).inFlight()).isEqualTo(2);
     assertThat(queues.consume(orders, 5, LONG)).map(Delivery::deliveries).containsExactly(2, 2, 1);
+  }
+
+  @Test
+  void manyConsumersOfOneMessage_makeNoMoreBatchesThanAScriptCanRead() {
+    queues.define(orders, Sent.roomy(1, Ordering.FIFO));
+    produce(510);
+    List<Delivery> all =
+        Stream.generate(() -> queues.consume(orders, 1, LONG).getFirst()).limit(510).toList();
+
+    String batches = PartitionKeys.part(new Partition(orders, 0), "batches");
+    assertThat(queues.store.<Long>call(redis -> redis.hlen(batches))).isEqualTo(500);
+    assertThat(queues.admin.stats(orders).inFlight()).isEqualTo(510);
+    assertThat(ack(all)).containsOnly(DONE);
+    assertThat(List.of("batches", "leased", "meta", "body")).noneMatch(this::has);
   }
 
   @Test

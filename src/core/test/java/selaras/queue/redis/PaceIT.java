@@ -155,7 +155,7 @@ class PaceIT extends QueueOnOneNode {
               redis, () -> assertThat(WaitingNode.body(node.await(orders))).isEqualTo("a2"));
 
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(SHORT);
-      assertThat(commands.get("zcount")).as("two for each poll").isLessThanOrEqualTo(2 * 8);
+      assertThat(commands.get("mget")).as("one for each poll").isLessThanOrEqualTo(8);
     }
   }
 

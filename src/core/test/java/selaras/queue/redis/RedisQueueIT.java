@@ -328,8 +328,8 @@ class RedisQueueIT extends QueueOnOneNode {
     Partition partition = new Partition(orders, 0);
     List<String> keys = new ArrayList<>(PartitionKeys.of(partition));
     keys.add(
-        new RememberedAnswers(() -> true)
-            .reference(PartitionKeys.answer(partition, "consume", "n:1"), new NumberedId("n:", 1)));
+        RememberedAnswers.referenceOfNode(
+            PartitionKeys.answer(partition, "consume", "n:"), new NumberedId("n:", 1)));
     List<?> args =
         List.of(
             30_000, 2, 1000, 3, 20, 1, 0, 3, "", "", "", "", 10_000, false, false, asBatch, "",

@@ -79,6 +79,22 @@ class LuaScriptTest {
         .isEmpty();
   }
 
+  @Test
+  void usedFiles_readNoArgumentsOfTheScript() throws IOException {
+    List<String> used = new ArrayList<>();
+    for (Path file : filesIn(FILES, ".lua")) {
+      Files.readAllLines(file).stream()
+          .map(String::strip)
+          .filter(line -> line.startsWith("-- Uses "))
+          .forEach(line -> used.addAll(List.of(line.replaceFirst("-- Uses +", "").split(", "))));
+    }
+
+    assertThat(used)
+        .isNotEmpty()
+        .allSatisfy(
+            name -> assertThat(FILES.resolve(name + ".lua")).content().doesNotContain("ARGV"));
+  }
+
   /** Skipped without luacheck, except in continuous integration. */
   @Test
   void luacheck_findsNothing(@TempDir Path directory) throws Exception {
