@@ -29,6 +29,12 @@ public final class SharedCalls<T> {
 
   private static final Duration MAX_GATHERING = Duration.ofMillis(25);
 
+  /**
+   * They wait at least as long as so many calls take, since a program that replies to each message
+   * makes two calls between two entries.
+   */
+  private static final int GATHERED_CALLS = 4;
+
   /** The longest wait for the callers of the previous call. */
   private static final long MAX_RETURN_NANOS = 1_000_000;
 
@@ -39,6 +45,7 @@ public final class SharedCalls<T> {
   private final ReentrantLock lock = new ReentrantLock();
   private final Deque<Entry<T>> waiting = new ArrayDeque<>();
   private int callsInFlight;
+  private long latestCallNanos;
 
   /** Set while an entry waits for the call in flight. */
   private Future<?> overdue;
@@ -133,11 +140,12 @@ public final class SharedCalls<T> {
     lock.lock();
     try {
       long now = System.nanoTime();
+      long quiet = Math.max(GATHERING.toNanos(), GATHERED_CALLS * latestCallNanos);
       long left =
           waiting.isEmpty()
               ? 0
               : Math.min(
-                  waiting.getLast().arrived() - now + GATHERING.toNanos(),
+                  waiting.getLast().arrived() - now + quiet,
                   waiting.getFirst().arrived() - now + MAX_GATHERING.toNanos());
       if (left > 0) {
         cancelled(gathered);
@@ -198,6 +206,7 @@ public final class SharedCalls<T> {
     lock.lock();
     try {
       callsInFlight--;
+      latestCallNanos = callNanos;
       int all = Math.min(callers + waiting.size(), LARGEST);
       if (awaitsCallers && callers > 0 && all > 1 && callsInFlight == 0 && gathered == null) {
         awaited = all;
