@@ -177,9 +177,9 @@ final class BridgeIT {
       Process doomed = bridge(false, queue);
       artemis.insteadOfNextCommit(doomed::destroyForcibly);
       awaitEnd(doomed, 137);
-      assertThat(arrived() + artemis.depth(queue))
-          .as("both have a batch")
-          .isGreaterThan(texts.size());
+      // Artemis does not count the messages that it is just taking back from a dead consumer
+      Eventually.holds(
+          "both have a batch", TIMEOUT, () -> arrived() + artemis.depth(queue) > texts.size());
 
       Process next = bridge(false, queue);
       awaitArrived(arrived() + 200);
