@@ -46,8 +46,8 @@ public record LocalCommit(Outcome outcome, String reason, Optional<Answer> refus
   }
 
   /**
-   * A single message or receipt is atomic by itself. But only a transaction takes the receipt of a
-   * temporary queue that has ended.
+   * A single message or receipt is atomic by itself, so Redis need not keep an outcome for each.
+   * But only a transaction takes the receipt of a temporary queue that has ended.
    */
   private static boolean isSingle(TransactedWork work) {
     return work.messageCount() + work.receivedCount() == 1

@@ -145,7 +145,7 @@ public final class TransactionalQueues {
 
   /** Sends the messages and acknowledges the received ones, all of them or none. */
   CompletableFuture<Answer> commitAtOnce(String id, TransactedWork work) {
-    return send("POST", path(id), work.messages(), work.received(), timeoutsWhenDecided);
+    return send("POST", path(id), work, timeoutsWhenDecided);
   }
 
   /**
@@ -159,7 +159,7 @@ public final class TransactionalQueues {
 
   private CompletableFuture<Answer> prepare(String id, String coordinator, TransactedWork work) {
     String path = path(id) + "?" + coordinator + "&when_full=keep";
-    return untilRoom(() -> send("PUT", path, work.messages(), work.received(), timeouts));
+    return untilRoom(() -> send("PUT", path, work, timeouts));
   }
 
   /** Does the same for a caller that commits at once. The nodes roll back what it leaves. */
@@ -167,20 +167,10 @@ public final class TransactionalQueues {
     return prepare(id, "coordinator=local", work);
   }
 
-  /**
-   * Prepares the acknowledgement of a message, which stays leased until the transaction ends. Nodes
-   * of earlier versions refuse that with a 400.
-   */
-  public CompletableFuture<Answer> prepare(String id, MessageLease message) {
-    return send("PUT", path(id) + "?" + AS_XA, List.of(), List.of(message), timeouts);
-  }
-
   private CompletableFuture<Answer> send(
-      String method,
-      String path,
-      List<Outgoing> messages,
-      List<MessageLease> received,
-      CallTimeouts ofSmallCall) {
+      String method, String path, TransactedWork work, CallTimeouts ofSmallCall) {
+    List<Outgoing> messages = work.messages();
+    List<MessageLease> received = work.received();
     List<Payload> lists = new ArrayList<>();
     if (!messages.isEmpty()) {
       lists.add(list("messages", messages.stream().map(TransactionalQueues::entry)));

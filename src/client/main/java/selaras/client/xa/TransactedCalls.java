@@ -98,8 +98,10 @@ public final class TransactedCalls {
    * earlier version, in which a transaction cannot acknowledge messages.
    */
   public boolean prepare(String id, MessageLease message) throws XAException {
+    TransactedWork work = new TransactedWork();
+    work.add(message, 1);
     Answer answer =
-        prepare(id, queues.prepare(id, message), it -> it.isSuccess() || it.status() == 400);
+        prepare(id, queues.prepare(id, work), it -> it.isSuccess() || it.status() == 400);
     if (!answer.isSuccess()) {
       rollBackSoon(id); // another node may have a later version, and have received the call too
       return false;
