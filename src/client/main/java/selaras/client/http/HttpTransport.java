@@ -18,8 +18,7 @@ import java.util.function.Supplier;
 import selaras.client.http.wire.Exchange;
 import selaras.client.http.wire.Request;
 import selaras.client.http.wire.Response;
-import selaras.client.http.wire.WireClient;
-import selaras.client.http.wire.WireClient.Urgency;
+import selaras.client.http.wire.Urgency;
 
 /**
  * A transport that calls the nodes over their links, and else by HTTP/1.1, where a request is

@@ -3,7 +3,7 @@ package selaras.client.http;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.URI;
-import selaras.client.http.wire.Address;
+import selaras.client.http.socket.Address;
 
 /**
  * A node and its recent failures. Safe for use by many threads without a lock: a lost update only

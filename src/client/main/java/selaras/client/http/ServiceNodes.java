@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
-import selaras.client.http.wire.Address;
+import selaras.client.http.socket.Address;
 
 /**
  * The nodes of a cluster, in the order in which this process calls them. After a failure, a node is

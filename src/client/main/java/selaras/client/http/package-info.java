@@ -12,7 +12,10 @@
  * which the transport numbers ({@code RequestSeries}).
  *
  * <p>Everything here is asynchronous and limited by the timeouts of {@link
- * selaras.client.http.CallTimeouts}. Cancelling the future of a call closes the connections of its
- * attempts, which cancels the call at the nodes.
+ * selaras.client.http.CallTimeouts}. Cancelling the future of a call cancels its attempts at the
+ * nodes: by a frame on a link, and by closing a connection of HTTP.
+ *
+ * <p>Below {@code WireClient}, each package knows only those after it: {@code link}, {@code wire}
+ * with HTTP, and {@code socket}.
  */
 package selaras.client.http;

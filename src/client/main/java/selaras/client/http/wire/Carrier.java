@@ -1,12 +1,25 @@
 package selaras.client.http.wire;
 
-import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
+import java.util.concurrent.TimeUnit;
+import selaras.client.http.socket.SocketWatch;
 
 /** An open socket that carries exchanges: a connection of HTTP, or a link. */
-interface Carrier {
-  /** Continues on the thread of the {@link SocketWatch} when the socket is ready. */
-  void ready(SelectionKey key, ByteBuffer buffer);
+public interface Carrier extends SocketWatch.Listener {
+  /**
+   * Behind one address, only a new connection leads to another node. So a server error or the
+   * response of another service ends a connection, unless it is younger than this, which limits the
+   * new ones while all nodes fail.
+   */
+  long MIN_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** The age after which a connection is replaced, so that a busy client follows its name. */
+  long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+  /** Nodes and balancers close connections that were idle for a minute or so. */
+  long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  /** See {@link Exchange#endWait}. */
+  default void endWait(Exchange exchange) {}
 
   /** See {@link Exchange#distrust}. */
   void distrust(long since);

@@ -7,11 +7,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLException;
-import selaras.client.http.wire.Dialer.Route;
+import selaras.client.http.socket.Dialer.Route;
+import selaras.client.http.socket.SocketWatch;
 
 /**
  * A connection to a node, for one exchange at a time. The thread of a caller writes the request, or
@@ -19,18 +19,7 @@ import selaras.client.http.wire.Dialer.Route;
  * for the other.
  */
 final class Connection implements Carrier {
-  /**
-   * Behind one address, only a new connection leads to another node. So a server error or the
-   * response of another service ends a connection, unless it is younger than this, which limits the
-   * new ones while all nodes fail.
-   */
-  static final long MIN_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-  /** The age after which a connection is replaced, so that a busy client follows its name. */
-  static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(5);
-
   private static final int REQUEST_TIMEOUT = 408;
-  static final int SERVER_ERROR = 500;
 
   private final Route route;
   private final ConnectionPool pool;
@@ -101,7 +90,7 @@ final class Connection implements Carrier {
    * Sends a request. If its response is cancelled, the connection is closed, which the node sees.
    */
   void begin(Exchange exchange, boolean wasIdle) {
-    Use use = new Use(exchange, exchange.request.encode(pool.node(), route.endsAtProxy()));
+    Use use = new Use(exchange, exchange.request().encode(pool.node(), route.endsAtProxy()));
     exchange.begin(this, wasIdle);
     current.set(use);
     exchange
@@ -202,7 +191,7 @@ final class Connection implements Carrier {
       use.isReusable = isOpen && use.reader.isReusable() && isWorthKeeping(response.get());
       leave(use);
       if (use.reader.offersLink()) {
-        pool.links.offered(use.exchange.request);
+        pool.onLinkOffer.accept(use.exchange.request());
       }
       use.exchange.response().complete(response.get());
     } else if (!isOpen) {
@@ -212,7 +201,7 @@ final class Connection implements Carrier {
 
   private boolean isWorthKeeping(Response response) {
     long age = idleSince - opened;
-    if (response.status() < SERVER_ERROR) {
+    if (response.status() < Response.SERVER_ERROR) {
       return age < MAX_AGE_NANOS && response.status() != REQUEST_TIMEOUT;
     }
     pool.avoid(peer());

@@ -7,21 +7,22 @@ import java.util.Deque;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import selaras.client.http.wire.WireClient.Urgency;
+import java.util.function.Consumer;
+import selaras.client.http.socket.Address;
+import selaras.client.http.socket.Dialer;
+import selaras.client.http.socket.SocketWatch;
 
 /**
  * The connections to one node. The one that was used last is used next, so that those of a peak
  * become idle and are closed. Safe for use by many threads.
  */
-final class ConnectionPool implements AutoCloseable {
-  /** Nodes and balancers close connections that were idle for a minute or so. */
-  static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
-
+public final class ConnectionPool implements AutoCloseable {
   /**
    * How many connections are opened at the same time. Each takes a thread, for long if the name
    * server or the node is silent.
@@ -30,7 +31,8 @@ final class ConnectionPool implements AutoCloseable {
 
   private static final int IDLE_THREAD_SECONDS = 10;
 
-  final LinkPool links;
+  /** Receives each request whose response has offered the link. */
+  final Consumer<Request> onLinkOffer;
 
   private final Address node;
   private final Dialer dialer;
@@ -42,13 +44,18 @@ final class ConnectionPool implements AutoCloseable {
   private final Set<Exchange> unconnected = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  ConnectionPool(Address node, Network network, SocketWatch watch, ThreadFactory threads) {
+  public ConnectionPool(
+      Address node,
+      Dialer dialer,
+      SocketWatch watch,
+      ThreadFactory threads,
+      Consumer<Request> onLinkOffer) {
     this.node = node;
-    this.dialer = new Dialer(node, network);
+    this.dialer = dialer;
     this.watch = watch;
     this.dials = executor(threads);
     this.urgentDials = executor(threads);
-    this.links = new LinkPool(this, dialer, watch, dials);
+    this.onLinkOffer = onLinkOffer;
   }
 
   private static ThreadPoolExecutor executor(ThreadFactory threads) {
@@ -64,18 +71,16 @@ final class ConnectionPool implements AutoCloseable {
     return executor;
   }
 
-  Address node() {
+  public Address node() {
     return node;
   }
 
-  /** Sends an exchange over a link if one is open that takes it, and else by HTTP. */
-  void send(Exchange exchange, Urgency urgency, boolean mayReuse) {
-    if (!mayReuse || !links.send(exchange)) {
-      sendByHttp(exchange, urgency, mayReuse);
-    }
+  /** Returns the threads that open connections. They end with the pool. */
+  public Executor dials() {
+    return dials;
   }
 
-  void sendByHttp(Exchange exchange, Urgency urgency, boolean mayReuse) {
+  public void send(Exchange exchange, Urgency urgency, boolean mayReuse) {
     if (mayReuse && sendOnIdle(exchange)) {
       return;
     }
@@ -156,20 +161,19 @@ final class ConnectionPool implements AutoCloseable {
   }
 
   /** Makes new connections prefer other addresses than this one. */
-  void avoid(InetAddress peer) {
+  public void avoid(InetAddress peer) {
     dialer.avoid(peer);
   }
 
   /** See {@link Exchange#distrust}. */
-  void distrust(InetAddress silent, long since) {
+  public void distrust(InetAddress silent, long since) {
     avoid(silent);
     closeIdleBefore(since);
   }
 
   /** Closes the connections that have been idle for too long. */
-  void sweep(long now) {
-    closeIdleBefore(now - MAX_IDLE_NANOS);
-    links.sweep(now);
+  public void sweep(long now) {
+    closeIdleBefore(now - Carrier.MAX_IDLE_NANOS);
   }
 
   private void closeIdleBefore(long time) {
@@ -191,7 +195,6 @@ final class ConnectionPool implements AutoCloseable {
     closed = true;
     dials.shutdownNow();
     urgentDials.shutdownNow();
-    links.close();
     unconnected.forEach(exchange -> notSent(exchange, "the client is closed", null));
     all.forEach(connection -> connection.fail(new IOException("the client is closed")));
     idle.clear();

@@ -7,7 +7,7 @@ import java.util.function.Function;
 
 /** A request with its response. Safe for use by many threads. */
 public final class Exchange {
-  final Request request;
+  private final Request request;
 
   /** Receives the body of an event stream as it arrives; null for other requests. */
   final Function<byte[], CompletionStage<?>> events;
@@ -18,7 +18,7 @@ public final class Exchange {
   private volatile long begun;
   private final AtomicBoolean hasReceived = new AtomicBoolean();
 
-  Exchange(Request request, Function<byte[], CompletionStage<?>> events) {
+  public Exchange(Request request, Function<byte[], CompletionStage<?>> events) {
     this.request = request;
     this.events = events;
   }
@@ -33,13 +33,17 @@ public final class Exchange {
   /**
    * Returns the response. It fails with a {@link java.net.ConnectException} only if nothing was
    * sent. Its callbacks must not block, since they run on the thread that reads all responses.
-   * Cancelling it closes the connection.
+   * Cancelling it cancels the call at the node.
    */
   public CompletableFuture<Response> response() {
     return response;
   }
 
-  void begin(Carrier its, boolean wasIdle) {
+  public Request request() {
+    return request;
+  }
+
+  public void begin(Carrier its, boolean wasIdle) {
     begun = System.nanoTime();
     isReused = wasIdle;
     connection = its;
@@ -50,7 +54,7 @@ public final class Exchange {
     return isReused;
   }
 
-  void received() {
+  public void received() {
     hasReceived.set(true);
   }
 
@@ -61,8 +65,9 @@ public final class Exchange {
 
   /** Asks the node to respond to a consume call now. Only a link can do that. */
   public void endWait() {
-    if (connection instanceof NodeLink link) {
-      link.endWait(this);
+    Carrier its = connection;
+    if (its != null) {
+      its.endWait(this);
     }
   }
 

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.util.Map;
+import selaras.client.http.socket.Address;
+import selaras.client.http.socket.Dialer;
 import selaras.link.Frame;
 
 /**
@@ -15,9 +17,6 @@ import selaras.link.Frame;
  */
 public record Request(
     String method, String path, Map<String, String> fields, Payload body, int credit) {
-  /** Firewalls for web applications refuse a request without this field. */
-  static final String USER_AGENT = "User-Agent: selaras-java";
-
   /**
    * @param body the JSON body, or an empty string
    */
@@ -26,7 +25,7 @@ public record Request(
   }
 
   /** Returns the request as a call of the link. */
-  Frame.Ask asFrame(int id) {
+  public Frame.Ask asFrame(int id) {
     return new Frame.Ask(
         id,
         method,
@@ -42,13 +41,13 @@ public record Request(
    *
    * @param isForProxy whether a proxy reads it, which needs the whole address in the first line
    */
-  ByteBuffer encode(Address node, boolean isForProxy) {
+  public ByteBuffer encode(Address node, boolean isForProxy) {
     byte[] content = body.text().getBytes(UTF_8);
     StringBuilder head = new StringBuilder(method).append(' ');
     head.append(isForProxy ? node.origin() : "").append(node.basePath()).append(path);
     head.append(" HTTP/1.1\r\nHost: ").append(node.hostField());
     // without the second field, a gateway is free to compress the response
-    head.append("\r\n" + USER_AGENT + "\r\nAccept-Encoding: identity");
+    head.append("\r\n" + Dialer.USER_AGENT + "\r\nAccept-Encoding: identity");
     fields.forEach((name, value) -> head.append("\r\n").append(name).append(": ").append(value));
     if (content.length > 0) {
       head.append("\r\nContent-Type: application/json");

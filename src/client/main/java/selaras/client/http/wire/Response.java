@@ -11,6 +11,9 @@ import selaras.link.PushedMessage;
  */
 public record Response(
     int status, Optional<String> retryAfter, String body, List<PushedMessage> pushed) {
+  /** The lowest status of a failure of the server. */
+  public static final int SERVER_ERROR = 500;
+
   public Response(int status, Optional<String> retryAfter, String body) {
     this(status, retryAfter, body, List.of());
   }

@@ -44,14 +44,6 @@ final class ResponseReader {
   private int lacking;
 
   private boolean hasSurplus;
-  private boolean endsWithHead;
-
-  /** Returns a reader for the response to {@code CONNECT}, of which only the head counts. */
-  static ResponseReader ofTunnel() {
-    ResponseReader reader = new ResponseReader();
-    reader.endsWithHead = true;
-    return reader;
-  }
 
   /** Consumes the bytes of a buffer on the heap, and returns the response if it is complete. */
   Optional<Response> received(ByteBuffer bytes) throws ProtocolException {
@@ -76,18 +68,9 @@ final class ResponseReader {
     return new Response(head.status(), head.retryAfter(), body.toString(UTF_8));
   }
 
-  /** Returns the status as soon as the head is complete. */
-  Optional<Integer> status() {
-    return hasHead() ? Optional.of(head.status()) : Optional.empty();
-  }
-
   /** Returns whether the complete response says that its node has the link. */
   boolean offersLink() {
     return head.offersLink();
-  }
-
-  private boolean hasHead() {
-    return next != Part.STATUS_LINE && next != Part.FIELD;
   }
 
   /** Returns whether the connection can be used for another request after the response. */
@@ -170,9 +153,6 @@ final class ResponseReader {
     }
     if (head.isInterim()) {
       return Part.STATUS_LINE;
-    }
-    if (endsWithHead) {
-      return Part.NOTHING;
     }
     head.end();
     if (head.isChunked()) {

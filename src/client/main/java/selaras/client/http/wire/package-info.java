@@ -1,11 +1,23 @@
 /**
- * Internal: HTTP/1.1 for frequent short calls and for event streams, with or without TLS and proxy.
- * The HTTP client of the Java platform changes threads several times for each call, needs five
- * times the processor time, cannot be told to leave a pooled connection, and cannot be closed on
- * Java 17.
+ * Internal: requests and responses, and HTTP/1.1 for those that no link carries. These are the
+ * first calls to a node, rare and large ones, event streams, and all calls where there is no link.
  *
- * <p>{@code WireClient -> ConnectionPool -> Connection -> Conduit}. The caller's thread writes a
- * request, and the one thread of {@code SocketWatch} reads all responses. All that blocks is in
- * {@code Dialer}, which opens connections on threads of the pool.
+ * <p>{@code ConnectionPool -> Connection -> ResponseReader}. An {@code Exchange} is a request with
+ * its response, and its {@code Carrier} is a connection or a link.
+ *
+ * <p>The JDK's {@code HttpClient} would save about 570 lines here, since the link needs the sockets
+ * anyway. But in this place it fails tests of what the client promises, on Java 17 and 25:
+ *
+ * <ul>
+ *   <li>It uses only the first address of a name, even if that refuses the connection.
+ *   <li>It refuses a host name with an underscore.
+ *   <li>It repeats a GET by itself after a broken connection. If the node has died, a consume call
+ *       that has reached it looks like one that was never sent.
+ *   <li>Large requests can hang if the server refuses them before their end.
+ *   <li>It leaves its pooled connections only if it is replaced as a whole. On Java 17 it has no
+ *       {@code close}, so its thread and its sockets outlive the client.
+ * </ul>
+ *
+ * <p>It also doubles the time for the first call of a program: 1.2 s instead of 0.6, on Java 17.
  */
 package selaras.client.http.wire;

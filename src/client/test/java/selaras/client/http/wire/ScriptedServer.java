@@ -70,7 +70,7 @@ public final class ScriptedServer implements AutoCloseable {
     this(new ServerSocket(0, BACKLOG, InetAddress.getByName("127.0.0.1")), script);
   }
 
-  ScriptedServer(ServerSocket door, Script script) {
+  public ScriptedServer(ServerSocket door, Script script) {
     this.door = door;
     this.script = script;
     Thread.ofVirtual().start(this::accept);

@@ -1,4 +1,4 @@
-package selaras.client.http.wire;
+package selaras.client.http.link;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -18,7 +18,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import selaras.client.http.wire.WireClient.Urgency;
+import selaras.client.http.socket.Dialer;
+import selaras.client.http.socket.SocketWatch;
+import selaras.client.http.wire.Carrier;
+import selaras.client.http.wire.ConnectionPool;
+import selaras.client.http.wire.Exchange;
+import selaras.client.http.wire.Request;
+import selaras.client.http.wire.Response;
+import selaras.client.http.wire.Urgency;
 import selaras.link.Frame;
 import selaras.link.FrameCodec;
 import selaras.link.FrameParts;
@@ -102,11 +109,11 @@ final class NodeLink implements Carrier {
         || isInDoubt
         || isBackedUp
         || calls.size() >= MAX_CALLS
-        || !takes(exchange.request)) {
+        || !takes(exchange.request())) {
       return false;
     }
     int id = ids.incrementAndGet();
-    ByteBuffer frame = FrameCodec.encode(exchange.request.asFrame(id));
+    ByteBuffer frame = FrameCodec.encode(exchange.request().asFrame(id));
     exchange.begin(this, true);
     lastUsed = System.nanoTime();
     calls.put(id, new Pending(exchange, new ArrayList<>()));
@@ -125,7 +132,8 @@ final class NodeLink implements Carrier {
     return true;
   }
 
-  void endWait(Exchange exchange) {
+  @Override
+  public void endWait(Exchange exchange) {
     calls.forEach(
         (id, call) -> {
           if (call.exchange() == exchange) {
@@ -263,11 +271,11 @@ final class NodeLink implements Carrier {
     if (reply.isLeaving()) {
       isRetired = true;
     }
-    if (reply.status() >= Connection.SERVER_ERROR) {
+    if (reply.status() >= Response.SERVER_ERROR) {
       avoidPeer();
     }
     if (reply.status() == Frame.Reply.DECLINED) {
-      pool.sendByHttp(call.exchange(), Urgency.NORMAL, true);
+      pool.send(call.exchange(), Urgency.NORMAL, true);
     } else {
       Optional<String> retryAfter = Optional.of(reply.retryAfter()).filter(it -> !it.isEmpty());
       call.exchange()
@@ -293,7 +301,7 @@ final class NodeLink implements Carrier {
   @Override
   public void avoidPeer() {
     pool.avoid(route.peer());
-    if (System.nanoTime() - opened >= Connection.MIN_AGE_NANOS) {
+    if (System.nanoTime() - opened >= MIN_AGE_NANOS) {
       isRetired = true;
     }
   }
@@ -303,9 +311,9 @@ final class NodeLink implements Carrier {
     if (key == null) {
       return;
     }
-    boolean isIdle = calls.isEmpty() && now - lastUsed >= ConnectionPool.MAX_IDLE_NANOS;
+    boolean isIdle = calls.isEmpty() && now - lastUsed >= MAX_IDLE_NANOS;
     boolean isSilent = isInDoubt && now - doubtedSince >= MAX_SILENCE_NANOS;
-    if (isIdle || isSilent || now - opened >= Connection.MAX_AGE_NANOS) {
+    if (isIdle || isSilent || now - opened >= MAX_AGE_NANOS) {
       isRetired = true;
     }
     if (isRetired && calls.isEmpty()) {

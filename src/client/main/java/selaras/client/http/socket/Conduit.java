@@ -1,4 +1,4 @@
-package selaras.client.http.wire;
+package selaras.client.http.socket;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,7 +8,7 @@ import java.nio.channels.SocketChannel;
  * The bytes of a connection, plain or by TLS. No method blocks, and an interrupt has no effect. One
  * thread may read while another one writes.
  */
-interface Conduit {
+public interface Conduit {
   /** The room that {@link #read} needs, which is enough for the largest TLS record. */
   int READ_BYTES = 64 << 10;
 

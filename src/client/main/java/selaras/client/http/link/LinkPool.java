@@ -1,4 +1,4 @@
-package selaras.client.http.wire;
+package selaras.client.http.link;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -7,17 +7,25 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import selaras.client.http.socket.Address;
+import selaras.client.http.socket.Dialer;
+import selaras.client.http.socket.Network;
+import selaras.client.http.socket.SocketWatch;
+import selaras.client.http.wire.ConnectionPool;
+import selaras.client.http.wire.Exchange;
+import selaras.client.http.wire.Request;
+import selaras.client.http.wire.Urgency;
 
 /**
- * The links to one node. A link is opened in the background after the node has offered it in
- * responses, so no call waits for one, and nodes of release 0.4 are never asked. A node serves the
- * calls of a link one after the other, so kinds of calls that are made side by side each have their
- * own. Safe for use by many threads.
+ * The links to one node, in front of its connections of HTTP. A link is opened in the background
+ * after the node has offered it in responses, so no call waits for one, and nodes of release 0.4
+ * are never asked. A node serves the calls of a link one after the other, so kinds of calls that
+ * are made side by side each have their own. Safe for use by many threads.
  */
-final class LinkPool implements AutoCloseable {
+public final class LinkPool implements AutoCloseable {
   private static final Logger LOG = System.getLogger("selaras.client");
 
   /** A program that makes fewer calls than this needs no link. */
@@ -31,7 +39,6 @@ final class LinkPool implements AutoCloseable {
   private final ConnectionPool pool;
   private final Dialer dialer;
   private final SocketWatch watch;
-  private final Executor dials;
   private final Set<NodeLink> all = ConcurrentHashMap.newKeySet();
   private final List<Lane> lanes =
       List.of(
@@ -82,11 +89,10 @@ final class LinkPool implements AutoCloseable {
     }
   }
 
-  LinkPool(ConnectionPool pool, Dialer dialer, SocketWatch watch, Executor dials) {
-    this.pool = pool;
-    this.dialer = dialer;
+  public LinkPool(Address node, Network network, SocketWatch watch, ThreadFactory threads) {
+    this.dialer = new Dialer(node, network);
     this.watch = watch;
-    this.dials = dials;
+    this.pool = new ConnectionPool(node, dialer, watch, threads, this::offered);
   }
 
   /** Returns null for a request that no link serves. */
@@ -104,19 +110,21 @@ final class LinkPool implements AutoCloseable {
     return null;
   }
 
-  /** Returns false if the exchange has to be sent by HTTP. */
-  boolean send(Exchange exchange) {
-    Lane lane = laneOf(exchange.request);
+  /** Sends an exchange over a link if one is open that takes it, and else by HTTP. */
+  public void send(Exchange exchange, Urgency urgency, boolean mayReuse) {
+    Lane lane = mayReuse ? laneOf(exchange.request()) : null;
     NodeLink link = lane == null ? null : lane.link;
-    return link != null && link.send(exchange);
+    if (link == null || !link.send(exchange)) {
+      pool.send(exchange, urgency, mayReuse);
+    }
   }
 
   /** Notes that the response to a request has offered the link. */
-  void offered(Request request) {
+  private void offered(Request request) {
     Lane lane = laneOf(request);
     if (lane != null && lane.beginOpening()) {
       try {
-        dials.execute(() -> lane.endOpening(open(request)));
+        pool.dials().execute(() -> lane.endOpening(open(request)));
       } catch (RejectedExecutionException e) {
         LOG.log(Level.TRACE, "the client is closed", e);
       }
@@ -145,13 +153,15 @@ final class LinkPool implements AutoCloseable {
     }
   }
 
-  void sweep(long now) {
+  public void sweep(long now) {
+    pool.sweep(now);
     all.forEach(link -> link.sweep(now));
   }
 
   @Override
   public void close() {
     isClosed = true;
+    pool.close();
     all.forEach(NodeLink::writeClose);
     all.forEach(link -> link.fail(new IOException("the client is closed")));
   }

@@ -1,4 +1,4 @@
-package selaras.client.http.wire;
+package selaras.client.http;
 
 import java.util.Collection;
 import java.util.Map;
@@ -8,21 +8,22 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
+import selaras.client.http.link.LinkPool;
+import selaras.client.http.socket.Address;
+import selaras.client.http.socket.Network;
+import selaras.client.http.socket.SocketWatch;
+import selaras.client.http.wire.Exchange;
+import selaras.client.http.wire.Request;
+import selaras.client.http.wire.Urgency;
 
 /**
- * Sends requests over connections that are kept open for later ones. It repeats no request, follows
- * no redirect and has no timeout for a response: its caller decides on all of these. No method
- * blocks. Safe for use by many threads.
+ * Sends requests over links and connections of HTTP that are kept open for later ones. It repeats
+ * no request, follows no redirect and has no timeout for a response: its caller decides on all of
+ * these. No method blocks. Safe for use by many threads.
  */
 public final class WireClient implements AutoCloseable {
   private final SocketWatch watch = new SocketWatch();
-  private final Map<Address, ConnectionPool> pools;
-
-  /** Whether a request may have to wait while connections for many others are opened. */
-  public enum Urgency {
-    NORMAL,
-    URGENT
-  }
+  private final Map<Address, LinkPool> pools;
 
   /**
    * Creates a client, which opens no connection yet.
@@ -40,7 +41,7 @@ public final class WireClient implements AutoCloseable {
             .distinct()
             .collect(
                 Collectors.toUnmodifiableMap(
-                    node -> node, node -> new ConnectionPool(node, network, watch, threads)));
+                    node -> node, node -> new LinkPool(node, network, watch, threads)));
     watch.start(threads, this::sweep);
   }
 
@@ -75,7 +76,7 @@ public final class WireClient implements AutoCloseable {
 
   @Override
   public void close() {
-    pools.values().forEach(ConnectionPool::close);
+    pools.values().forEach(LinkPool::close);
     watch.close();
   }
 }

@@ -1,8 +1,7 @@
-package selaras.client.http.wire;
+package selaras.client.http.socket;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -13,9 +12,7 @@ import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.URI;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +25,11 @@ import java.util.concurrent.atomic.AtomicLong;
  * its address asks for that. The name is resolved for each connection, and addresses that have
  * failed are tried last. Safe for use by many threads.
  */
-final class Dialer {
+public final class Dialer {
   private static final Logger LOG = System.getLogger("selaras.client");
 
-  /** Much longer than a handshake takes, since the first one of a JVM loads many classes. */
-  private static final Duration MAX_HANDSHAKE = Duration.ofSeconds(10);
+  /** Firewalls for web applications refuse a request without this field. */
+  public static final String USER_AGENT = "User-Agent: selaras-java";
 
   /** The number of failed addresses that are remembered. */
   private static final int MAX_AVOIDED = 64;
@@ -51,15 +48,15 @@ final class Dialer {
    *
    * @param endsAtProxy whether a proxy reads the requests, as opposed to a tunnel
    */
-  record Route(Conduit conduit, InetAddress peer, boolean endsAtProxy) {}
+  public record Route(Conduit conduit, InetAddress peer, boolean endsAtProxy) {}
 
-  Dialer(Address node, Network network) {
+  public Dialer(Address node, Network network) {
     this.node = node;
     this.network = network;
   }
 
   /** Lets the other addresses of the same name come first from now on. */
-  void avoid(InetAddress address) {
+  public void avoid(InetAddress address) {
     long number = failures.incrementAndGet();
     avoided.put(address, number);
     if (avoided.size() > MAX_AVOIDED) {
@@ -72,7 +69,7 @@ final class Dialer {
    *
    * @param isForLink whether a proxy has to give it a tunnel, also without TLS
    */
-  Route open(boolean isForLink) throws IOException {
+  public Route open(boolean isForLink) throws IOException {
     ProxySelector selector = network.proxies();
     URI origin = URI.create(node.origin());
     List<Proxy> proxies = selector == null ? null : selector.select(origin);
@@ -99,9 +96,8 @@ final class Dialer {
     if (!isForLink || !route.endsAtProxy()) {
       return route;
     }
-    try (SocketWait wait = new SocketWait()) {
-      wait.limit("tunnel", MAX_HANDSHAKE);
-      tunnel(route.conduit(), wait);
+    try {
+      tunnel(route.conduit());
       return new Route(route.conduit(), route.peer(), false);
     } catch (IOException | RuntimeException e) {
       route.conduit().close();
@@ -140,37 +136,18 @@ final class Dialer {
   private Conduit secure(SocketChannel channel, boolean isProxy, SocketWait wait)
       throws IOException {
     if (isProxy) {
-      wait.limit("tunnel", MAX_HANDSHAKE);
-      tunnel(new PlainConduit(channel), wait);
+      tunnel(new PlainConduit(channel));
     }
-    wait.limit("TLS handshake", MAX_HANDSHAKE);
+    wait.limit("TLS handshake", Handshake.MAX_TIME);
     return TlsConduit.open(channel, node, network.tls(), wait);
   }
 
-  private void tunnel(Conduit proxy, SocketWait wait) throws IOException {
+  private void tunnel(Conduit proxy) throws IOException {
     String target = node.hostAndPort();
     String text =
-        "CONNECT "
-            + target
-            + " HTTP/1.1\r\nHost: "
-            + target
-            + "\r\n"
-            + Request.USER_AGENT
-            + "\r\n\r\n";
+        "CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n" + USER_AGENT + "\r\n\r\n";
     ByteBuffer request = ByteBuffer.wrap(text.getBytes(US_ASCII));
-    while (!proxy.write(request)) {
-      wait.until(proxy.channel(), SelectionKey.OP_WRITE);
-    }
-    ResponseReader reader = ResponseReader.ofTunnel();
-    ByteBuffer bytes = ByteBuffer.allocate(Conduit.READ_BYTES);
-    while (reader.status().isEmpty()) {
-      wait.until(proxy.channel(), SelectionKey.OP_READ);
-      if (!proxy.read(bytes.clear())) {
-        throw new EOFException("the connection ended before the response");
-      }
-      reader.received(bytes.flip());
-    }
-    int status = reader.status().get();
+    int status = Handshake.run(proxy, request, "tunnel").status();
     if (status / 100 != 2) {
       throw new ConnectException("the tunnel was refused with status " + status);
     }

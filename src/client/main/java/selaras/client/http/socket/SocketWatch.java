@@ -1,4 +1,4 @@
-package selaras.client.http.wire;
+package selaras.client.http.socket;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,13 +17,19 @@ import java.util.function.LongConsumer;
  * A thread that waits for all sockets of a client at once, and reads their responses through one
  * buffer.
  */
-final class SocketWatch implements AutoCloseable {
+public final class SocketWatch implements AutoCloseable {
   private static final Logger LOG = System.getLogger("selaras.client");
   private static final long SWEEP_MILLIS = 1_000;
 
   private final Selector selector;
 
-  SocketWatch() {
+  /** The owner of a socket. */
+  public interface Listener {
+    /** Continues on the thread of the watch when the socket is ready. */
+    void ready(SelectionKey key, ByteBuffer buffer);
+  }
+
+  public SocketWatch() {
     try {
       selector = Selector.open();
     } catch (IOException e) {
@@ -36,17 +42,17 @@ final class SocketWatch implements AutoCloseable {
    *
    * @param sweep called about once a second, with the value of {@link System#nanoTime}
    */
-  void start(ThreadFactory threads, LongConsumer sweep) {
+  public void start(ThreadFactory threads, LongConsumer sweep) {
     threads.newThread(() -> run(sweep)).start();
   }
 
-  SelectionKey add(SocketChannel channel, Carrier connection) throws IOException {
-    SelectionKey key = channel.register(selector, SelectionKey.OP_READ, connection);
+  public SelectionKey add(SocketChannel channel, Listener listener) throws IOException {
+    SelectionKey key = channel.register(selector, SelectionKey.OP_READ, listener);
     selector.wakeup();
     return key;
   }
 
-  void wakeUp() {
+  public void wakeUp() {
     selector.wakeup();
   }
 
@@ -56,7 +62,7 @@ final class SocketWatch implements AutoCloseable {
     try {
       while (selector.isOpen()) {
         Thread.interrupted(); // each select would return at once
-        selector.select(key -> ((Carrier) key.attachment()).ready(key, buffer), SWEEP_MILLIS);
+        selector.select(key -> ((Listener) key.attachment()).ready(key, buffer), SWEEP_MILLIS);
         long now = System.nanoTime();
         if (now - swept >= TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS)) {
           swept = now;

@@ -1,4 +1,4 @@
-package selaras.client.http.wire;
+package selaras.client.http.socket;
 
 import java.net.URI;
 import java.util.regex.Matcher;
@@ -55,7 +55,7 @@ public record Address(boolean isSecure, String host, int port, String basePath) 
   }
 
   /** Returns the value of the header field {@code Host}. */
-  String hostField() {
+  public String hostField() {
     return port == defaultPort(isSecure) ? bracketedHost() : hostAndPort();
   }
 
@@ -65,7 +65,7 @@ public record Address(boolean isSecure, String host, int port, String basePath) 
   }
 
   /** Returns the address without its path. */
-  String origin() {
+  public String origin() {
     return (isSecure ? "https://" : "http://") + hostField();
   }
 }

@@ -1,4 +1,4 @@
-package selaras.client.http.wire;
+package selaras.client.http.socket;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

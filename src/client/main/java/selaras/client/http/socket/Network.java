@@ -1,4 +1,4 @@
-package selaras.client.http.wire;
+package selaras.client.http.socket;
 
 import java.net.InetAddress;
 import java.net.ProxySelector;
@@ -13,22 +13,22 @@ import javax.net.ssl.SSLException;
  * What the JVM knows about the network: names, proxies and trusted authorities. It is asked for
  * each connection, since all of these can change.
  */
-class Network {
+public class Network {
   private final Optional<SSLContext> tls;
 
   /**
    * @param tls empty: the default of the JVM
    */
-  Network(Optional<SSLContext> tls) {
+  public Network(Optional<SSLContext> tls) {
     this.tls = tls;
   }
 
-  List<InetAddress> resolve(String host) throws UnknownHostException {
+  protected List<InetAddress> resolve(String host) throws UnknownHostException {
     return List.of(InetAddress.getAllByName(host));
   }
 
   /** Returns null if the JVM has none. */
-  ProxySelector proxies() {
+  protected ProxySelector proxies() {
     return ProxySelector.getDefault();
   }
 

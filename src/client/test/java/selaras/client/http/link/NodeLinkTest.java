@@ -1,4 +1,4 @@
-package selaras.client.http.wire;
+package selaras.client.http.link;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +14,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import selaras.client.http.socket.Dialer;
+import selaras.client.http.socket.PlainConduit;
+import selaras.client.http.socket.SocketWatch;
+import selaras.client.http.wire.Exchange;
+import selaras.client.http.wire.Request;
 import selaras.link.Frame;
 import selaras.link.FrameCodec;
 import selaras.link.WebSocketReader;

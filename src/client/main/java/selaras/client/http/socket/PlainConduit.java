@@ -1,11 +1,11 @@
-package selaras.client.http.wire;
+package selaras.client.http.socket;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
 /** A conduit without TLS. */
-record PlainConduit(SocketChannel channel) implements Conduit {
+public record PlainConduit(SocketChannel channel) implements Conduit {
   @Override
   public boolean write(ByteBuffer bytes) throws IOException {
     return SocketWrites.write(channel, bytes);

@@ -1,4 +1,4 @@
-package selaras.client.http.wire;
+package selaras.client.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -49,9 +49,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import selaras.client.http.socket.Address;
+import selaras.client.http.socket.Network;
+import selaras.client.http.wire.Exchange;
+import selaras.client.http.wire.Request;
+import selaras.client.http.wire.ScriptedServer;
 import selaras.client.http.wire.ScriptedServer.Call;
 import selaras.client.http.wire.ScriptedServer.Script;
-import selaras.client.http.wire.WireClient.Urgency;
+import selaras.client.http.wire.Urgency;
 import selaras.testing.Certificate;
 import selaras.testing.Eventually;
 
@@ -95,7 +100,7 @@ final class WireClientTest {
     Network network =
         new Network(trust) {
           @Override
-          List<InetAddress> resolve(String host) throws UnknownHostException {
+          protected List<InetAddress> resolve(String host) throws UnknownHostException {
             if (addresses.isEmpty()) {
               throw new UnknownHostException(host);
             }
@@ -107,7 +112,7 @@ final class WireClientTest {
           }
 
           @Override
-          ProxySelector proxies() {
+          protected ProxySelector proxies() {
             return proxies;
           }
         };
@@ -432,19 +437,24 @@ final class WireClientTest {
     assertThat(server.calls().getFirst().head()).doesNotContain("Content-");
   }
 
-  @Test
-  void proxy_tunnelsTls() throws Exception {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "HTTP/1.1 200 Connection established\r\nContent-Length: 9999999999\r\n\r\n",
+        "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\n\r\n",
+        "HTTP/1.0 200\n\n"
+      })
+  void proxy_tunnelsTls(String consent) throws Exception {
     ScriptedServer server = start("TLSv1.3", ECHO);
-    ScriptedServer proxy = proxy(call -> tunnel(call, server.port()));
+    ScriptedServer proxy = proxy(call -> tunnel(call, server.port(), consent));
     assertThat(post("a")).isEqualTo("a");
     assertThat(proxy.calls().getFirst().head()).startsWith("CONNECT 127.0.0.1:" + server.port());
     assertThat(server.calls().getFirst().path()).isEqualTo("/a");
   }
 
-  private static void tunnel(Call call, int port) throws IOException {
+  private static void tunnel(Call call, int port, String consent) throws IOException {
     try (Socket far = new Socket("127.0.0.1", port)) {
-      // the length of a tunnel means nothing
-      call.write("HTTP/1.1 200 Connection established\r\nContent-Length: 9999999999\r\n\r\n");
+      call.write(consent);
       Thread.ofVirtual()
           .start(
               () -> {
@@ -464,6 +474,15 @@ final class WireClientTest {
     proxy(call -> call.respond(407, "who?"));
     assertNotSent("through the proxy");
     assertNotSent("status 407");
+  }
+
+  @Test
+  void proxyWithAnInvalidResponse_getsNoRequest() throws Exception {
+    start("TLSv1.3", ECHO);
+    proxy(call -> call.write("hello\r\n\r\n"));
+    assertNotSent("not an HTTP/1.1 response");
+    proxy(call -> call.write("HTTP/1.1 200 " + "x".repeat(70_000)));
+    assertNotSent("too large");
   }
 
   @Test

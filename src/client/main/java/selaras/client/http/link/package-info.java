@@ -1,0 +1,14 @@
+/**
+ * Internal: the client's side of the link, a WebSocket that carries many calls at a time. {@code
+ * docs/link.md} describes it.
+ *
+ * <p>{@code LinkPool -> NodeLink}. The pool opens links in the background ({@code LinkHandshake}),
+ * and sends by HTTP what none of them takes.
+ *
+ * <p>The JDK's {@code WebSocket} can only be opened by its {@code HttpClient}, whose trouble with
+ * names, addresses and closing {@link selaras.client.http.wire} describes. Speed is the lesser
+ * reason not to use it. With messages of 1 KB on two cores, it makes 8% fewer calls from one
+ * thread, and as many from 16. With a direct executor, a call takes 122 and 61 µs of the client's
+ * processor time, against 99 and 55 here ({@code jmeter/LinkSockets.java}).
+ */
+package selaras.client.http.link;
