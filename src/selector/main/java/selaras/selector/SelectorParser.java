@@ -40,6 +40,18 @@ final class SelectorParser {
   }
 
   static Term parse(String text) {
+    return EqualityList.of(text).map(SelectorParser::anyOf).orElseGet(() -> parseTokens(text));
+  }
+
+  /** Returns null if the list begins with no property. */
+  private static Term anyOf(EqualityList list) {
+    Term first = new SelectorParser(list.first()).negation();
+    return first.isEquality()
+        ? testOfText(Term.property(first.name()), list.texts()::contains, false)
+        : null;
+  }
+
+  private static Term parseTokens(String text) {
     SelectorParser parser = new SelectorParser(text);
     Term whole = parser.disjunction();
     require(parser.tokens.peek().isEmpty(), parser.tokens.peek() + " follows its end");

@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 
 /** The words, literals and signs of a selector. Numbers are written as in Java. */
 final class SelectorTokens {
-  private static final int MAX_CHARS = 128 << 10;
+  static final int MAX_CHARS = 128 << 10;
 
-  private static final int MAX_TOKENS = 20_000;
+  static final int MAX_TOKENS = 20_000;
 
   /** Bounds chains such as {@code NOT NOT}, since parsing and evaluating are recursive. */
   private static final int MAX_OPERATORS = 1000;

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 import selaras.async.Futures;
 import selaras.queue.search.Search.Candidate;
 import selaras.selector.Selector;
@@ -31,6 +32,12 @@ final class PartitionSearch {
   private final Executor threads;
   private final Map<Selector, Search> searches = new HashMap<>();
   private final LinkedHashSet<Search> wantingPage = new LinkedHashSet<>();
+
+  /** Is filled only while there is a long selector. */
+  private final KnownMessages known = new KnownMessages();
+
+  private final Map<Selector, Search> longSearches = new HashMap<>();
+  private long rounds;
   private Round.Position position = Round.Position.NONE;
   private boolean isBehind;
   private long depth;
@@ -50,9 +57,38 @@ final class PartitionSearch {
   }
 
   synchronized Search open(Selector selector) {
-    Search search = searches.computeIfAbsent(selector, Search::new);
+    Search search = searches.get(selector);
+    if (search == null) {
+      search = add(selector);
+    } else {
+      search.isReused = true;
+    }
     search.users++;
     return search;
+  }
+
+  /** A long selector that one call has used is probably replaced by the next long one. */
+  private Search add(Selector selector) {
+    Search search = known.newSearch(selector, rounds);
+    if (search.isLong()) {
+      removeUnused(longSearches, other -> !other.isReused);
+      longSearches.put(selector, search);
+    }
+    searches.put(selector, search);
+    return search;
+  }
+
+  private void removeUnused(Map<Selector, Search> among, Predicate<Search> which) {
+    among.entrySet().stream()
+        .filter(it -> it.getValue().users == 0 && which.test(it.getValue()))
+        .map(Map.Entry::getKey)
+        .toList()
+        .forEach(this::remove);
+  }
+
+  private void remove(Selector selector) {
+    searches.remove(selector);
+    longSearches.remove(selector);
   }
 
   /**
@@ -67,18 +103,25 @@ final class PartitionSearch {
     if (search.users == 0) {
       wantingPage.remove(search);
       if (isSpent || !hasRoom) {
-        searches.remove(selector);
+        remove(selector);
       }
     }
   }
 
   synchronized void removeIdle(long nanos, boolean hasRoom) {
     long kept = hasRoom && depth >= SMALL_DEPTH ? LONG : BRIEFLY;
-    searches.values().removeIf(search -> search.users == 0 && nanos - search.usedNanos > kept);
+    removeUnused(searches, search -> nanos - search.usedNanos > kept);
+    if (longSearches.isEmpty()) {
+      known.clear();
+    }
   }
 
   synchronized int size() {
     return searches.size();
+  }
+
+  synchronized int longOnes() {
+    return longSearches.size();
   }
 
   /** Returns whether a further round may find one of the first so many matches. */
@@ -96,6 +139,7 @@ final class PartitionSearch {
 
   synchronized void forget(Search search, List<Candidate> gone) {
     gone.forEach(search::forget);
+    gone.forEach(known::forget);
   }
 
   /** Returns the end of a round that begins after this call. */
@@ -140,14 +184,23 @@ final class PartitionSearch {
     position = round.position();
     isBehind = round.isBehind();
     depth = round.depth();
+    rounds++;
+    Optional<Double> after =
+        round.isAnew() ? Optional.of(Double.NEGATIVE_INFINITY) : page.map(Round.PageRequest::after);
+    boolean areMostGone = known.size() > 2 * depth + TINY_DEPTH;
+    if (round.isAnew() || areMostGone || longSearches.isEmpty()) {
+      known.clear();
+    }
+    if (!longSearches.isEmpty()) {
+      known.see(round.arrived(), rounds);
+      after.ifPresent(rank -> known.pass(rank, round.page(), round.pageEnd(), rounds));
+    }
     for (Search search : searches.values()) {
       if (round.isAnew()) {
         search.startAnew();
-        search.pass(Double.NEGATIVE_INFINITY, round.page(), round.pageEnd());
-      } else {
-        search.see(round.arrived());
-        page.ifPresent(asked -> search.pass(asked.after(), round.page(), round.pageEnd()));
       }
+      search.see(round.arrived(), rounds);
+      after.ifPresent(rank -> search.pass(rank, round.page(), round.pageEnd(), rounds));
     }
     wantingPage.removeIf(search -> !search.lacks(Search.CANDIDATES_MAX));
   }

@@ -23,7 +23,7 @@ final class Search {
 
   private final Selector selector;
 
-  /** The candidates, each with the object that stands for its latest sighting. */
+  /** The candidates, each with its latest sighting. */
   private final TreeMap<Candidate, Candidate> candidates =
       new TreeMap<>(Comparator.comparingDouble(Candidate::rank).thenComparing(Candidate::name));
 
@@ -35,8 +35,11 @@ final class Search {
 
   long usedNanos;
 
-  /** A message that matched, and was ready when it was seen. */
-  record Candidate(double rank, String name) {}
+  /** Whether a second call has used it. */
+  boolean isReused;
+
+  /** A message that matched, and was ready in the round with this number. */
+  record Candidate(double rank, long sequence, String name, long round) {}
 
   Search(Selector selector) {
     this.selector = selector;
@@ -67,10 +70,11 @@ final class Search {
   }
 
   /** Takes note of messages that have become ready. */
-  void see(List<ReadyMessage> messages) {
+  void see(List<ReadyMessage> messages, long round) {
     for (ReadyMessage message : messages) {
       if (message.rank() <= cursor && message.matches(selector)) {
-        Candidate candidate = new Candidate(message.rank(), message.name().get());
+        Candidate candidate =
+            new Candidate(message.rank(), message.sequence(), message.name().get(), round);
         candidates.put(candidate, candidate);
         dropSurplus();
       }
@@ -78,12 +82,12 @@ final class Search {
   }
 
   /** Moves the cursor over a page, if it is within the page. */
-  void pass(double after, List<ReadyMessage> page, double end) {
+  void pass(double after, List<ReadyMessage> page, double end, long round) {
     if (after <= cursor && cursor < end && candidates.size() < CANDIDATES_MAX) {
       double before = cursor;
       cursor = end;
       pageSize = Math.min(2 * pageSize, PAGE_MAX);
-      see(page.stream().filter(message -> message.rank() > before).toList());
+      see(page.stream().filter(message -> message.rank() > before).toList(), round);
     }
   }
 
@@ -98,10 +102,7 @@ final class Search {
   }
 
   /** Forgets a candidate that is gone, unless it has been seen ready again meanwhile. */
-  @SuppressWarnings("ReferenceEquality") // each sighting is another object
   void forget(Candidate gone) {
-    if (candidates.get(gone) == gone) {
-      candidates.remove(gone);
-    }
+    candidates.remove(gone, gone);
   }
 }

@@ -22,8 +22,8 @@ public final class Searches {
   /** The maximum number of searches that are kept between calls. */
   private static final int KEPT_MAX = 5_000;
 
-  /** The same for a search with a long selector, which can take a megabyte. */
-  private static final int LONG_KEPT_MAX = 20;
+  /** The same for a search with a long selector, which can take some megabytes. */
+  private static final int LONG_KEPT_MAX = 10;
 
   /** How many more candidates than wanted are offered, since other consumers take some first. */
   private static final int SPARE = 16;
@@ -34,6 +34,7 @@ public final class Searches {
   private final LongSupplier nanos;
   private final Map<Partition, PartitionSearch> partitions = new ConcurrentHashMap<>();
   private final AtomicInteger kept = new AtomicInteger();
+  private final AtomicInteger longKept = new AtomicInteger();
   private final AtomicLong sweptNanos;
 
   /**
@@ -95,7 +96,9 @@ public final class Searches {
   /** Adds or removes searches of a partition. Returns null if none is left. */
   private PartitionSearch change(PartitionSearch partition, Runnable change) {
     int before = partition.size();
+    int longBefore = partition.longOnes();
     change.run();
+    longKept.addAndGet(partition.longOnes() - longBefore);
     kept.addAndGet(partition.size() - before);
     return partition.size() == 0 ? null : partition;
   }
@@ -117,7 +120,7 @@ public final class Searches {
     }
 
     PartitionSearch close() {
-      boolean hasRoom = kept.get() <= (search.isLong() ? LONG_KEPT_MAX : KEPT_MAX);
+      boolean hasRoom = search.isLong() ? longKept.get() <= LONG_KEPT_MAX : kept.get() <= KEPT_MAX;
       return change(
           partition, () -> partition.close(call.selector(), hasTaken, hasRoom, nanos.getAsLong()));
     }

@@ -5,7 +5,8 @@
  *
  * <p>A {@code Search} belongs to one selector in one partition, and outlives the consume call. It
  * has a cursor that passes the ready messages in the order of delivery, and keeps the matches
- * before the cursor as candidates. So a backlog is read once, not by each call.
+ * before the cursor as candidates. So a backlog is read once, not by each call. While there are
+ * long selectors, a new search begins with the {@code KnownMessages} of its partition.
  *
  * <p>A message can also become ready before the cursor: it is new, urgent, or has come back. All
  * searches of a partition learn of those together, in a round of their {@code PartitionSearch}. So

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -181,6 +184,36 @@ final class SelectorTest {
     assertThat(read).containsExactly("id");
     assertThat(Selector.of("NOT (" + text + ")").matches(name -> null, 4)).isFalse();
     assertThat(Selector.of("NOT (" + text + ")").matches(name -> 7, 4)).isTrue();
+  }
+
+  /** A space at its start keeps a selector from being read as a list. */
+  @Test
+  void listOfEqualities_meansWhatItsTokensMean() {
+    List<String> names = List.of("country", "amount", "TRUE", "not", "12", "1a", "JMSPriority");
+    List<String> texts = List.of("ID", "DE", "", "I''D", "'", "' OR rush OR country='", " OR ");
+    List<String> joints = List.of(" OR ", " OR ", " OR ", " AND ", " or ", "");
+    Random random = new Random(1);
+    Set<String> outcomes = new HashSet<>();
+    for (int i = 0; i < 5_000; i++) {
+      String name = names.get(random.nextBoolean() ? 0 : random.nextInt(names.size()));
+      String text =
+          random
+              .ints(1 + random.nextInt(3), 0, texts.size())
+              .mapToObj(it -> name + "='" + texts.get(it) + "'")
+              .collect(Collectors.joining(joints.get(random.nextInt(joints.size()))));
+
+      assertThat(outcomeOf(text)).as(text).isEqualTo(outcomeOf(" " + text));
+      outcomes.add(outcomeOf(text));
+    }
+    assertThat(outcomes).containsOnly("true", "false", "invalid");
+  }
+
+  private static String outcomeOf(String text) {
+    try {
+      return "" + matches(text, PROPERTIES);
+    } catch (IllegalArgumentException e) {
+      return "invalid";
+    }
   }
 
   private static String nested(int depth) {

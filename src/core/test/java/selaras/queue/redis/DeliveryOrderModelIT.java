@@ -22,6 +22,7 @@ import selaras.queue.MessageTerms;
 import selaras.queue.NewMessage;
 import selaras.queue.Ordering;
 import selaras.queue.Partition;
+import selaras.selector.Selector;
 
 /**
  * Makes random calls with priorities, times to live, delays, keys and selectors at two nodes, and
@@ -134,7 +135,10 @@ class DeliveryOrderModelIT extends QueueOnOneNode {
     String selector = anySelector();
     int max = 1 + random.nextInt(4);
     List<Held> expected = ready(selector).stream().limit(max).toList();
-    List<Delivery> got = node.queue.consume(orders, Sent.selecting(max, selector));
+    // a new long selector begins with what the node knows from earlier ones
+    boolean isNew = !selector.isEmpty() && random.nextBoolean();
+    String padding = isNew ? " ".repeat(Selector.MAX_FILTER_CHARS + random.nextInt(1_000)) : "";
+    List<Delivery> got = node.queue.consume(orders, Sent.selecting(max, selector + padding));
     // a selector may get less than it could, but never nothing
     int count = selector.isEmpty() ? max : Math.max(1, got.size());
     assertThat(RedisQueues.bodies(got))

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,27 @@ class SelectorsIT extends QueueOnOneNode {
     assertThat(counts.get("hget")).isLessThan(100);
     assertThat(queues.take(orders).receipt().messageId().sequence()).isEqualTo("1");
     assertThat(queues.take(orders).deliveries()).isEqualTo(1);
+  }
+
+  @Test
+  void newLongSelectors_behindRepliesThatNobodyWaitsFor_readThemOnce() {
+    queues.define(orders, Sent.roomy(1, Ordering.FIFO));
+    produce(IntStream.range(0, 1_100).mapToObj(i -> Sent.colored("" + i, "", "" + i)).toList());
+    takeReply(1_000);
+
+    Map<String, Integer> counts =
+        CommandCounts.during(redis, () -> IntStream.range(1_001, 1_100).forEach(this::takeReply));
+
+    assertThat(counts.get("hget")).isLessThan(1_000);
+  }
+
+  private void takeReply(int first) {
+    String callers =
+        IntStream.range(first, first + 1_000)
+            .mapToObj(i -> "color='" + i + "'")
+            .collect(Collectors.joining(" OR "));
+    assertThat(bodies(queues.queue.consume(orders, selecting(1, callers))))
+        .containsExactly("" + first);
   }
 
   @Test
