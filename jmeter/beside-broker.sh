@@ -54,9 +54,13 @@ turn() { # LOAD PROGRAM: messages/s, and the µs of processor time for a message
 }
 
 compare() { # PROGRAM TITLE: of the broker
-  local pass load
+  local pass load seconds
   for ((pass = 0; pass < WARM_UP; pass++)); do
-    for load in $LOADS; do in_turns 1 "warm-$load" "selaras $1" turn "$load"; done
+    for load in $LOADS; do
+      # a JVM compiles a method after thousands of calls, of which these loads make few
+      case $load in send-1 | topic-3 | request-1) seconds=4 ;; *) seconds=1 ;; esac
+      SECONDS_EACH=$seconds in_turns 1 "warm-$load" "selaras $1" turn "$load"
+    done
   done
   echo "$(machine); $TURNS turns of $SECONDS_EACH s. $SPREAD"
   echo

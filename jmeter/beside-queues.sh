@@ -17,7 +17,7 @@ needs wrk, webdis, redis-server (Debian: apt install wrk webdis redis-server), c
 payara/cluster.sh needs; the Redis that comes with the build is slower
 environment (default)
   QUICK=1     three minutes instead of fifteen, to see that it works; the figures mean little
-  TURNS (5)  SECONDS_EACH (3)  of each load
+  TURNS (5)  SECONDS_EACH (3)  of each load      FIRST_LOAD (90)  seconds in which a JVM warms up
   BATCHES ('1 10')  messages in a call      CONNECTIONS ('50 1')      WAKES (300)  0 leaves the last row out
   COMPARED ('empty webdis elasticmq sqs')   what is measured beside Selaras; with RELEASE, the absolute path
               of another checkout, also release and release_sqs
@@ -29,7 +29,7 @@ EOF
 . "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
 OTHER_PORT=${OTHER_PORT:-8191}
 if [ -z "${QUICK:-}" ]; then
-  TURNS=${TURNS:-5} MEASURE=${SECONDS_EACH:-3} WARM_UPS=8 FIRST_LOAD=90 WAKES=${WAKES:-300}
+  TURNS=${TURNS:-5} MEASURE=${SECONDS_EACH:-3} WARM_UPS=8 FIRST_LOAD=${FIRST_LOAD:-90} WAKES=${WAKES:-300}
 else
   TURNS=2 MEASURE=1 WARM_UPS=1 FIRST_LOAD=0 WAKES=20
 fi
