@@ -97,6 +97,29 @@ final class QueueTest {
   }
 
   @Test
+  void listen_closedBeforeItsFirstResponse_givesUpItsTurn() {
+    queue.losesPolls = true;
+    var listener = selaras.listen("mails", 1, Mail.class, handled::add);
+    Eventually.holds("it polls", WAIT, () -> !queue.requests("consume").isEmpty());
+
+    listener.close();
+
+    Eventually.holds("it tells the cluster", WAIT, () -> !queue.requests("heartbeat").isEmpty());
+    assertThat(queue.requests("heartbeat")).singleElement().asString().contains("\"closed\":true");
+  }
+
+  @Test
+  void listen_closedOnAQueueWithoutTurns_sendsNoHeartbeat() {
+    var listener = selaras.listen("mails", 1, Mail.class, handled::add);
+    selaras.send("mails", new Mail("ann"));
+    Eventually.holds("done", WAIT, () -> !handled.isEmpty());
+
+    listener.close();
+
+    assertThat(queue.requests("heartbeat")).isEmpty();
+  }
+
+  @Test
   void listen_handlerThrowsOrCannotRead_messageIsGivenBack() {
     selaras.listen(
         "mails",

@@ -36,6 +36,9 @@ final class WatchedQueue implements Transport {
 
   volatile boolean refusesToExtend;
 
+  /** Whether requests for messages get no response. */
+  volatile boolean losesPolls;
+
   /** Whether acknowledgements fail, and their messages are redelivered at once. */
   volatile boolean losesAcknowledgements;
 
@@ -57,6 +60,9 @@ final class WatchedQueue implements Transport {
   public CompletableFuture<Answer> send(ApiCall call, CallTimeouts timeouts) {
     requests.add(call.path() + " " + call.body());
     boolean consumes = call.path().startsWith("/queue/consume/");
+    if (consumes && losesPolls) {
+      return new CompletableFuture<>();
+    }
     Integer refusal = consumes ? refusals.poll() : null;
     if (refusal != null) {
       return CompletableFuture.completedFuture(refused(refusal));

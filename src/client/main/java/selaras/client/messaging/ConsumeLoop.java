@@ -255,7 +255,9 @@ public final class ConsumeLoop {
     stopped = true;
     cancelPoll();
     CompletableFuture<Void> ended = pollEnded;
-    ended.thenCompose(done -> source.close()).thenRun(() -> left.complete(null));
+    ended
+        .thenCompose(done -> poll == null ? ended : source.close())
+        .thenRun(() -> left.complete(null));
     source.delayedTasks.after(
         LAST_POLL_TIMEOUT,
         () -> {

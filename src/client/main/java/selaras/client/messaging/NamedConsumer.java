@@ -21,6 +21,12 @@ final class NamedConsumer {
   /** Is incomplete while this is the single active consumer. */
   private CompletableFuture<Void> turn = CompletableFuture.completedFuture(null);
 
+  /**
+   * Whether a poll whose response has not arrived may have made this the active consumer. That is
+   * so until a response shows that the queue has no turns.
+   */
+  private volatile boolean mayBeActive = true;
+
   private boolean isClosed;
 
   /**
@@ -50,6 +56,7 @@ final class NamedConsumer {
 
   /** Takes the response to a poll. A node that asks for no heartbeats has ignored the name. */
   void received(Answer answer, List<MessageLease> messages) {
+    mayBeActive = answer.body().has("active") || answer.body().has("standby");
     if (!answer.body().has("heartbeat_ms")) {
       return;
     }
@@ -71,11 +78,13 @@ final class NamedConsumer {
     }
   }
 
-  /** Gives up its turn, if it is the single active consumer. The future never fails. */
+  /** Gives up its turn, if it may be the single active consumer. The future never fails. */
   CompletableFuture<Void> close() {
     synchronized (this) {
+      boolean hasToTell = mayBeActive && !isClosed;
       isClosed = true;
-      if (!turn.complete(null)) {
+      turn.complete(null);
+      if (!hasToTell) {
         return turn;
       }
     }
