@@ -3797,5 +3797,5 @@ components:
         incident: {type: string, description: names the failure in the log of the node}
         principal: {type: string, description: "429: whose limit it is, if it is that of one principal"}
         limit: {type: integer, format: int64, description: "429: how many there may be"}
-        never_fits: {type: boolean, description: "429: the transaction has more messages than even the empty queue takes"}
+        never_fits: {type: boolean, description: "429: the transaction has more messages than even the empty queue or topic takes"}
       additionalProperties: {}

@@ -125,4 +125,18 @@ final class QueuePolicyIT {
 
     assertThat(refusal.problem(429).json()).containsKey("never_fits");
   }
+
+  @Test
+  void transactionThatIsLargerThanItsTopic_isToldNotToWait() {
+    put("/topic/" + queue, "{'depth_max':1}").ok();
+    put("/topic/" + queue + "/subscriptions/" + queue, "{}").ok();
+    String message = "{\"topic\":\"" + queue + "\",\"message\":1}";
+    String work = "{\"messages\":[" + message + "," + message + "]}";
+
+    Answer commit = api.post(1, "/transactions/" + queue, work);
+    Answer preparation = put("/transactions/xa-" + queue, work);
+
+    assertThat(commit.problem(429).json()).containsKey("never_fits");
+    assertThat(preparation.problem(429).json()).containsKey("never_fits");
+  }
 }

@@ -89,7 +89,9 @@ class TopicResourceIT {
     publish("{\"message\":3}").ok();
 
     assertThat(publish("{\"message\":4}").problem(429).string("title")).isEqualTo("topic full");
-    assertThat(prepare("4").problem(429).string("topic")).isEqualTo("or/ders{" + id);
+    Answer refusal = prepare("4").problem(429);
+    assertThat(refusal.string("topic")).isEqualTo("or/ders{" + id);
+    assertThat(refusal.json()).doesNotContainKey("never_fits");
     assertThat(firstSubscription().getInt("backlog")).isEqualTo(2);
     String series = "selaras_topic_blocked_seconds{queue=\"" + billing;
     Eventually.holds(

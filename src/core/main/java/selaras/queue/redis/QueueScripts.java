@@ -12,6 +12,8 @@ final class QueueScripts {
 
   static final LuaScript PRODUCE = LuaScript.load("queue/produce");
   static final LuaScript PUBLISH = LuaScript.load("topic/publish");
+  static final LuaScript TOPIC_DEPTH =
+      LuaScript.load("transaction/topic-depth").alsoWhenFull().expendable();
   static final LuaScript TOPIC_ROOM =
       LuaScript.load("transaction/topic-room").alsoWhenFull().expendable();
   static final LuaScript CONSUME = LuaScript.load("queue/consume").alsoWhenFull();

@@ -156,7 +156,8 @@ public final class RedisTransactions implements Transactions {
                 refusal.isPresent()
                     ? rollBackIf(!isNoRoom(refusal.get()), id, caller, refusal.get())
                     : CompletableFuture.completedFuture(
-                        new TransactionOutcome.Prepared(receipts.size())));
+                        new TransactionOutcome.Prepared(receipts.size())))
+        .thenCompose(it -> TopicRefusal.withDepth(it, messages, queues.partitionScripts()));
   }
 
   @Override
@@ -167,7 +168,7 @@ public final class RedisTransactions implements Transactions {
         .thenCompose(
             outcome ->
                 outcome
-                    .map(CompletableFuture::completedFuture)
+                    .map(it -> TopicRefusal.withDepth(it, messages, queues.partitionScripts()))
                     .orElseGet(() -> commitInSteps(id, messages, receipts)));
   }
 

@@ -76,6 +76,16 @@ final class QueueAnswers {
     };
   }
 
+  static Problem topicFull(QueueFull refusal) {
+    if (!refusal.neverFits()) {
+      return topicFull();
+    }
+    return Problem.of(429, "topic full", "at most " + refusal.limit() + " messages in the topic")
+        .with("limit", refusal.limit())
+        .with("never_fits", true)
+        .retryAfter(1);
+  }
+
   static Problem topicFull() {
     return Problem.of(
             429, "topic full", "the statistics of the topic show for which queue its messages wait")

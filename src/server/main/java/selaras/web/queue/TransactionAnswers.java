@@ -42,9 +42,11 @@ final class TransactionAnswers {
 
   private static Problem refused(TransactionOutcome.Refused it) {
     Optional<String> topic = HiddenQueue.topicOf(it.queue());
-    boolean isTopicFull = topic.isPresent() && it.refusal() instanceof ProduceOutcome.QueueFull;
-    return (isTopicFull ? QueueAnswers.topicFull() : QueueAnswers.problem(it.refusal()))
-        .with(topic.isPresent() ? "topic" : "queue", topic.orElse(it.queue()));
+    Problem problem =
+        topic.isPresent() && it.refusal() instanceof ProduceOutcome.QueueFull full
+            ? QueueAnswers.topicFull(full)
+            : QueueAnswers.problem(it.refusal());
+    return problem.with(topic.isPresent() ? "topic" : "queue", topic.orElse(it.queue()));
   }
 
   static Problem notLatest(String queue) {
