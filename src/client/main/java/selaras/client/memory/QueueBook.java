@@ -105,8 +105,7 @@ final class QueueBook {
 
   void requireRoom(long count) {
     if (room() < count) {
-      String detail = "at most " + terms.limits().depth() + " messages in the queue";
-      throw new Refusal(429, "queue full", detail);
+      throw Refusal.queueFull(count, terms.limits().depth());
     }
   }
 

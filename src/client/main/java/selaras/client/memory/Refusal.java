@@ -8,6 +8,7 @@ final class Refusal extends RuntimeException {
 
   private final int status;
   private final String title;
+  private boolean neverFits;
 
   Refusal(int status, String title, String detail) {
     super(detail, null, false, false);
@@ -19,6 +20,13 @@ final class Refusal extends RuntimeException {
     return new Refusal(400, "bad request", member + ": " + why);
   }
 
+  /** Returns the refusal of {@code count} messages by a queue that takes {@code depth} in all. */
+  static Refusal queueFull(long count, long depth) {
+    var refusal = new Refusal(429, "queue full", "at most " + depth + " messages in the queue");
+    refusal.neverFits = count > depth;
+    return refusal;
+  }
+
   Reply reply() {
     JsonObject body = new JsonObject();
     body.addProperty("success", false);
@@ -28,6 +36,9 @@ final class Refusal extends RuntimeException {
     body.addProperty("detail", getMessage());
     if (status == 400) {
       body.addProperty("member", getMessage().substring(0, getMessage().indexOf(':')));
+    }
+    if (neverFits) {
+      body.addProperty("never_fits", true);
     }
     return new Reply(status, body);
   }

@@ -66,9 +66,10 @@ final class TransactionCalls {
       } else {
         QueueBook queue = queues.named(message.name("queue"));
         queue.check(message, now);
-        queue.requireRoom(counts.merge(queue, 1, Integer::sum));
+        counts.merge(queue, 1, Integer::sum);
       }
     }
+    counts.forEach(QueueBook::requireRoom);
     List<Received> received = new ArrayList<>();
     List<Runnable> holds = new ArrayList<>();
     for (CallArguments entry : entries(call, "receipts")) {

@@ -99,6 +99,19 @@ interface SettingsCases extends ContractCluster {
   }
 
   @Test
+  default void transactionThatIsLargerThanItsQueue_costsADelivery() {
+    String in = name("orders");
+    String out = name("small");
+    ManagedQueue orders = defined(in, QueueSettings.defaults().withMaxDeliveries(1));
+    defined(out, QueueSettings.defaults().withMaxDepth(1));
+    one().send(in, "order");
+
+    one().listenInTransaction(in, 1, String.class, (order, work) -> work.send(out, 1).send(out, 2));
+
+    Eventually.holds("it is a dead letter", WAIT, () -> orders.statistics().dead() == 1);
+  }
+
+  @Test
   default void fullQueue_letsABatchWaitForRoom_andKeepsItsOrder() {
     String name = name("waiting");
     defined(name, QueueSettings.defaults().withMaxDepth(2));
