@@ -17,7 +17,7 @@ import selaras.selector.Selector;
  * Not thread-safe.
  */
 final class KnownMessages {
-  private static final int MAX_BYTES = 4 << 20;
+  private static final int MAX_BYTES = 3 << 20;
   private static final int BYTES_OF_ENTRY = 150;
 
   /** The matches that a new search gets. They are few, since all may be gone. */
@@ -34,6 +34,11 @@ final class KnownMessages {
 
   int size() {
     return messages.size();
+  }
+
+  /** Returns whether a new search would come as far as this one without reading anything. */
+  boolean covers(Search search) {
+    return search.cursor() <= cursor;
   }
 
   void clear() {

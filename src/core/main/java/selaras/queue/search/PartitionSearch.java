@@ -38,6 +38,7 @@ final class PartitionSearch {
 
   private final Map<Selector, Search> longSearches = new HashMap<>();
   private long rounds;
+  private long clearedNanos;
   private Round.Position position = Round.Position.NONE;
   private boolean isBehind;
   private long depth;
@@ -52,7 +53,8 @@ final class PartitionSearch {
    * @param threads runs the rounds that follow another one, so that no caller serves others for
    *     long
    */
-  PartitionSearch(Executor threads) {
+  PartitionSearch(Executor threads, long nanos) {
+    this.clearedNanos = nanos;
     this.threads = threads;
   }
 
@@ -60,18 +62,19 @@ final class PartitionSearch {
     Search search = searches.get(selector);
     if (search == null) {
       search = add(selector);
-    } else {
-      search.isReused = true;
     }
     search.users++;
     return search;
   }
 
-  /** A long selector that one call has used is probably replaced by the next long one. */
+  /**
+   * A long selector is probably replaced by the next, so its search is kept only if it has come
+   * far.
+   */
   private Search add(Selector selector) {
     Search search = known.newSearch(selector, rounds);
     if (search.isLong()) {
-      removeUnused(longSearches, other -> !other.isReused);
+      removeUnused(longSearches, known::covers);
       longSearches.put(selector, search);
     }
     searches.put(selector, search);
@@ -111,8 +114,10 @@ final class PartitionSearch {
   synchronized void removeIdle(long nanos, boolean hasRoom) {
     long kept = hasRoom && depth >= SMALL_DEPTH ? LONG : BRIEFLY;
     removeUnused(searches, search -> nanos - search.usedNanos > kept);
-    if (longSearches.isEmpty()) {
+    // a store that has lost its latest writes may have other messages under known sequences
+    if (longSearches.isEmpty() || nanos - clearedNanos > BRIEFLY) {
       known.clear();
+      clearedNanos = nanos;
     }
   }
 

@@ -35,9 +35,6 @@ final class Search {
 
   long usedNanos;
 
-  /** Whether a second call has used it. */
-  boolean isReused;
-
   /** A message that matched, and was ready in the round with this number. */
   record Candidate(double rank, long sequence, String name, long round) {}
 
@@ -54,6 +51,10 @@ final class Search {
   boolean lacks(int wanted) {
     return cursor < Double.POSITIVE_INFINITY
         && candidates.size() < Math.min(wanted, CANDIDATES_MAX);
+  }
+
+  double cursor() {
+    return cursor;
   }
 
   Round.PageRequest nextPage() {

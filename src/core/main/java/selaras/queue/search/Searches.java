@@ -23,7 +23,7 @@ public final class Searches {
   private static final int KEPT_MAX = 5_000;
 
   /** The same for a search with a long selector, which can take some megabytes. */
-  private static final int LONG_KEPT_MAX = 10;
+  private static final int LONG_KEPT_MAX = 20;
 
   /** How many more candidates than wanted are offered, since other consumers take some first. */
   private static final int SPARE = 16;
@@ -75,7 +75,9 @@ public final class Searches {
     sweepIfDue();
     Use use = new Use(call);
     partitions.compute(
-        partition, (any, known) -> use.open(known == null ? new PartitionSearch(threads) : known));
+        partition,
+        (any, known) ->
+            use.open(known == null ? new PartitionSearch(threads, nanos.getAsLong()) : known));
     return Futures.begun(() -> use.round(true))
         .whenComplete(
             (isComplete, failure) -> partitions.compute(partition, (any, known) -> use.close()));

@@ -67,7 +67,7 @@ class SelectorsIT extends QueueOnOneNode {
   }
 
   @Test
-  void newLongSelectors_behindRepliesThatNobodyWaitsFor_readThemOnce() {
+  void newLongSelectors_behindRepliesThatNobodyWaitsFor_doNotEachReadThem() {
     queues.define(orders, Sent.roomy(1, Ordering.FIFO));
     produce(IntStream.range(0, 1_100).mapToObj(i -> Sent.colored("" + i, "", "" + i)).toList());
     takeReply(1_000);
@@ -75,7 +75,27 @@ class SelectorsIT extends QueueOnOneNode {
     Map<String, Integer> counts =
         CommandCounts.during(redis, () -> IntStream.range(1_001, 1_100).forEach(this::takeReply));
 
-    assertThat(counts.get("hget")).isLessThan(1_000);
+    assertThat(counts.get("hget"))
+        .as("every few seconds, and not for each of 99 replies")
+        .isLessThan(10_000);
+  }
+
+  @Test
+  void twoLongSelectors_thatTakeTurnsBehindABacklog_bothKeepTheirPlaces() {
+    queues.define(orders, Sent.roomy(1, Ordering.FIFO));
+    produce(Collections.nCopies(1_500, Sent.colored("0", "", "x".repeat(1_500))));
+    Runnable both =
+        () ->
+            List.of(5_000, 5_001)
+                .forEach(
+                    spaces ->
+                        assertThat(
+                                queues.queue.consume(
+                                    orders, selecting(1, RED + " ".repeat(spaces))))
+                            .isEmpty());
+    both.run();
+
+    assertThat(CommandCounts.during(redis, both).getOrDefault("hget", 0)).isLessThan(100);
   }
 
   private void takeReply(int first) {
