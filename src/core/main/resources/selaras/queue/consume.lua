@@ -61,8 +61,9 @@ if not open[1] then
   return out
 end
 
-local counts = redis.call('HMGET', COUNTS, 'batched', 'batch_end', 'stopped', 'lanes')
+local counts = redis.call('HMGET', COUNTS, 'batched', 'batch_end', 'stopped', 'lanes', 'size')
 local stopped, has_lanes = counts[3], counts[4]
+terms.first_read = math.min(#open, math.ceil(BYTES_AT_ONCE / (counts[5] or 1))) -- in messages
 
 -- Due messages are made ready first, and at least as many as may be delivered, so that no new message is delivered
 -- before one whose lease has ended.
@@ -126,7 +127,7 @@ end
 
 if open[served + 1] then
   -- Uses    queue/deliver
-  local deliver, finish = open_deliveries(terms, #open - served, may_lease, lease_end)
+  local deliver, finish = open_deliveries(terms, may_lease, lease_end)
   for i = served + 1, #open do
     local call = open[i]
     if all_bytes >= BYTES_AT_ONCE then

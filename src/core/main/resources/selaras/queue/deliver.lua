@@ -6,13 +6,12 @@
 -- returns the outcome (consume.lua), the number of selected messages that are gone, and the messages (recall.lua). The
 -- second writes the changes of all calls.
 -- terms      see consume.lua
--- calls      how many calls there are
 -- may_lease  how many more messages may be leased
 -- lease_end  the time in ms as text
-local function open_deliveries(terms, calls, may_lease, lease_end)
+local function open_deliveries(terms, may_lease, lease_end)
   local is_auto = terms.lease_ms == 0
   local releases_keys = is_auto and exists(TAILS)
-  local ready = open_ready(terms, calls)
+  local ready = open_ready(terms)
   local groups = terms.groups ~= '' and open_groups(terms, ready)
   local removed, metas, leases = {}, {}, {}
 

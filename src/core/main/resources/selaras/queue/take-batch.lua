@@ -17,7 +17,8 @@ local function open_batches(terms, tokens, most, lease_end)
   -- Reads more each time, but only about as many as still fit.
   local function read_more(bytes_left, mean_bytes)
     local FIRST, AT_ONCE = 4, 128
-    local count = math.min(math.max(FIRST, #tokens, 4 * (read - before)), AT_ONCE, math.ceil(bytes_left / mean_bytes))
+    local wanted = math.max(FIRST, terms.first_read, 4 * (read - before))
+    local count = math.min(wanted, AT_ONCE, math.ceil(bytes_left / mean_bytes))
     before, read = read, math.min(read + count, most, #seqs)
     bodies = redis.call('HMGET', BODY, unpack(seqs, before + 1, read))
     all_extras = redis.call('HMGET', EXTRAS, unpack(seqs, before + 1, read))

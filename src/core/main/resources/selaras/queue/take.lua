@@ -45,8 +45,7 @@ end
 --   has_selected     whether a selector has chosen messages
 --   passed           how many of the selected messages were taken or are not ready
 -- terms  see consume.lua
--- calls  how many messages are read from FRESH at first; then it is twice as many each time
-local function open_ready(terms, calls)
+local function open_ready(terms)
   local selected = terms.selection ~= '' and {}
   for one in string.gmatch(terms.selection, ',([^,]+)') do
     selected[#selected + 1] = one
@@ -61,7 +60,7 @@ local function open_ready(terms, calls)
   -- position of the next one.
   local fresh, stored, stored_extras, at = {}, nil, nil, 1
   local lanes = terms.lanes
-  local at_once = (selected or lanes) and 0 or calls
+  local at_once = (selected or lanes) and 0 or terms.first_read -- it doubles with each read
   local back, back_score -- the oldest message in AGAIN; false if there is none, and nil if that is not known
 
   local function read_more()
