@@ -104,7 +104,7 @@ class DeliveryTransactionTest {
     transaction.commit(XID, false);
     assertThat(service.calls)
         .containsExactly(
-            "PUT /transactions/" + ID + "?coordinator=xa",
+            "PUT /transactions/" + ID + "?coordinator=xa&when_full=keep",
             "POST /transactions/" + ID + "/commit?coordinator=xa");
     assertThat(transaction.isHeld()).isTrue();
   }
@@ -151,7 +151,7 @@ class DeliveryTransactionTest {
     assertThat(transaction.isHeld()).isFalse();
     assertThat(service.calls)
         .containsExactly(
-            "PUT /transactions/" + ID + "?coordinator=xa",
+            "PUT /transactions/" + ID + "?coordinator=xa&when_full=keep",
             "DELETE /transactions/" + ID + "?coordinator=xa");
   }
 
