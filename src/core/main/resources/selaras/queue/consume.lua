@@ -75,7 +75,9 @@ then
 end
 
 if turns ~= '' and max > 0 then
+  -- luacheck: push ignore 431
   -- Uses    queue/signs
+  -- luacheck: pop
   local is_let_in = turns == 'shared' and has_fresh_sign(program_of(mark))
   local not_its_turn = not is_let_in and turn(KEYS, {mark, turns == 'single' and '1' or '0', max_on_return})
   if not_its_turn then
@@ -126,7 +128,9 @@ if may_batch and most >= 1 and not terms.lanes and (is_plain or redis.call('EXIS
 end
 
 if open[served + 1] then
+  -- luacheck: push ignore 431
   -- Uses    queue/deliver
+  -- luacheck: pop
   local deliver, finish = open_deliveries(terms, may_lease, lease_end)
   for i = served + 1, #open do
     local call = open[i]
