@@ -15,7 +15,8 @@
   <description>Checks the files of all modules, which are built meanwhile</description>
 
   <properties>
-    <!-- 1.28 is the last that runs on JDK 17, where it cannot read "case ... when"; see the profile newer-jdk -->
+    <!-- 1.28 is the last that runs on JDK 17, where it can read neither "case ... when" nor record patterns; see the
+         profile newer-jdk -->
     <google-java-format.version>1.28.0</google-java-format.version>
   </properties>
 

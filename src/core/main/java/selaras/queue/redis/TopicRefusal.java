@@ -20,10 +20,11 @@ final class TopicRefusal {
   /** Puts the depth of a full topic into its refusal. Returns any other outcome as it is. */
   static CompletableFuture<TransactionOutcome> withDepth(
       TransactionOutcome outcome, List<TransactedMessage> messages, PartitionScripts scripts) {
-    if (!(outcome instanceof Refused(String queue, QueueFull byDefault))
-        || !HiddenQueue.isOne(queue)) {
+    if (!(outcome instanceof Refused refused && refused.refusal() instanceof QueueFull byDefault)
+        || !HiddenQueue.isOne(refused.queue())) {
       return CompletableFuture.completedFuture(outcome);
     }
+    String queue = refused.queue();
     long count = messages.stream().filter(it -> it.queue().equals(queue)).count();
     Partition log = HiddenQueue.partitionOf(HiddenQueue.topicOf(queue).orElseThrow());
     var call =
