@@ -49,7 +49,8 @@ final class ReceiveCommandIT {
     String script =
         """
         selaras queue send $N stuck >/dev/null
-        selaras queue receive $N -- sh -c 'echo $PPID >pid; echo $SELARAS_MESSAGE_ID >id; exec sleep 170' 2>/dev/null &
+        # at its next extension, the worker would notice the loss and take the message again
+        selaras queue receive $N --lease 10m -- sh -c 'echo $PPID >pid; echo $SELARAS_MESSAGE_ID >id; exec sleep 170' 2>/dev/null &
         await test -s id
         selaras queue messages $N | grep -c "^$(cat id) *in_flight .*:$(cat pid) .*stuck"
         selaras queue consumers $N --json | grep -c '"in_flight":1'
