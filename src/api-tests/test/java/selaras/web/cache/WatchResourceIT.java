@@ -35,18 +35,31 @@ class WatchResourceIT {
     return found.ok().json().getJsonArray("entries").getJsonObject(0);
   }
 
-  @Test
-  void strictWrite_ofAKeyThatASilentProgramHolds_returnsAfterItsLease() {
+  private record Holder(String watch, long leaseEnd) {}
+
+  /**
+   * Returns empty if the lease comes with a late notice of the first write, which drops the copy.
+   */
+  private Optional<Holder> hold() {
     String watch = open();
-    post("/cache", "{'key':'%s','value':1,'ttl_ms':60000}".formatted(key)).ok();
     assertThat(read(watch).getInt("keep_ms")).isBetween(1, 60_000);
     long sent = System.nanoTime();
-    long lease = post("/cache-watch/" + watch, "{}").ok().number("lease_ms");
+    Answer news = post("/cache-watch/" + watch, "{}").ok();
+    long leaseEnd = sent + Duration.ofMillis(news.number("lease_ms")).toNanos();
+    return news.number("position") == 0
+        ? Optional.of(new Holder(watch, leaseEnd))
+        : Optional.empty();
+  }
+
+  @Test
+  void strictWrite_ofAKeyThatASilentProgramHolds_returnsAfterItsLease() {
+    post("/cache", "{'key':'%s','value':1,'ttl_ms':60000}".formatted(key)).ok();
+    Holder holder = Eventually.found("a copy", Duration.ofSeconds(30), this::hold);
 
     post("/cache", "{'key':'%s','value':2,'consistency':'strict'}".formatted(key)).ok();
 
-    assertThat(Duration.ofNanos(System.nanoTime() - sent).toMillis()).isGreaterThanOrEqualTo(lease);
-    Answer news = post("/cache-watch/" + watch, "{'wait_ms':5000}").ok();
+    assertThat(System.nanoTime() - holder.leaseEnd()).isNotNegative();
+    Answer news = post("/cache-watch/" + holder.watch(), "{'wait_ms':5000}").ok();
     assertThat(news.text()).containsAnyOf(key, "\"all\"");
     assertThat(news.number("position")).isPositive();
   }
