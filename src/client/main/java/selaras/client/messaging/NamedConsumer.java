@@ -75,16 +75,20 @@ final class NamedConsumer {
     } else if (turn.isDone() && !isClosed) {
       turn = new CompletableFuture<>();
       heartbeats.sendUntil(turn, queue, interval);
+      serial.ifPresent(it -> it.hasTurnUntil(turn, queue));
     }
   }
 
-  /** Gives up its turn, if it may be the single active consumer. The future never fails. */
+  /**
+   * Gives up its turn, if it may be the single active consumer and no other consumer of its session
+   * shares the turn. The future never fails.
+   */
   CompletableFuture<Void> close() {
     synchronized (this) {
       boolean hasToTell = mayBeActive && !isClosed;
       isClosed = true;
       turn.complete(null);
-      if (!hasToTell) {
+      if (!hasToTell || serial.filter(it -> it.hasTurn(queue)).isPresent()) {
         return turn;
       }
     }

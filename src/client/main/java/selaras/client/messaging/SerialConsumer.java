@@ -5,6 +5,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A consumer that handles its messages one after the other, as a session of Jakarta Messaging does.
@@ -15,6 +17,9 @@ public final class SerialConsumer {
 
   /** The ids of the messages that it holds, in their order. */
   private final Map<Group, Deque<String>> held = new HashMap<>();
+
+  /** How many of its consumers share its turn, in each queue whose single active consumer it is. */
+  private final Map<String, Integer> turns = new ConcurrentHashMap<>();
 
   private record Group(String queue, String key) {}
 
@@ -30,6 +35,16 @@ public final class SerialConsumer {
         .limit(TransactionalQueues.ENTRIES_MAX)
         .forEach(it -> ids.add(it.getValue().getLast()));
     return ids;
+  }
+
+  /** Notes that one of its consumers shares the turn in a queue, until the future is completed. */
+  void hasTurnUntil(CompletableFuture<?> end, String queue) {
+    turns.merge(queue, 1, Integer::sum);
+    end.thenRun(() -> turns.compute(queue, (any, count) -> count == 1 ? null : count - 1));
+  }
+
+  boolean hasTurn(String queue) {
+    return turns.containsKey(queue);
   }
 
   /** Notes a message until it is settled, if it is of a group. */
