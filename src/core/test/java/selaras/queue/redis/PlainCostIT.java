@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import selaras.queue.Partition;
 
-/** A queue without priorities, times to live, selectors and a pace does not pay for them. */
+/**
+ * A queue without priorities, times to live, selectors and a pace does not pay for them. Each bound
+ * counts all commands that Redis runs, with the scripts themselves and the end of each round trip.
+ */
 class PlainCostIT extends QueueOnOneNode {
   @Test
   void usualLifeOfAMessage_writesToNoSortedSet() {
@@ -21,25 +24,14 @@ class PlainCostIT extends QueueOnOneNode {
             });
 
     assertThat(cheapest).doesNotContainKeys("zadd", "zrem");
-    int forLosses = 3 * 3;
-    assertThat(sum(cheapest) - forLosses).as("%s", cheapest).isLessThanOrEqualTo(36);
+    assertThat(sum(cheapest)).as("%s", cheapest).isLessThanOrEqualTo(45);
   }
 
   @Test
   void lifeOfAReturnedMessage_takesNoMoreCommandsThanNeeded() {
     Map<String, Integer> cheapest = cheapestOf(this::life);
 
-    // each of the six round trips ends with a script that raises the position, and all but the
-    // sweep raise the counter by which a loss is noticed
-    int forLosses = 6 + 6 + 5;
-    int forBytesAndRetries = 3 + 1;
-    // both consumes, the acknowledgement and the sweep look for batches; the return splits one
-    int forBatches = 4 + 6;
-    // a command asks one question, and the node remembers its calls like those of clients
-    int forPlainScripts = 6;
-    assertThat(sum(cheapest) - forLosses - forBytesAndRetries - forBatches - forPlainScripts)
-        .as("%s", cheapest)
-        .isLessThanOrEqualTo(63);
+    assertThat(sum(cheapest)).as("%s", cheapest).isLessThanOrEqualTo(100);
   }
 
   /** Tries several times, since a node renews definitions and samples now and then. */
