@@ -1,6 +1,10 @@
 -- Appends messages to a topic. A topic without subscriptions accepts messages, and stores none.
 -- Uses    topic/prelude, queue/message, queue/start-life, queue/room, queue/mean-size
 
+-- Versions of Redis disagree on how a stream stores a value of these lengths, and abort on each other's files.
+-- Such a message gets a second zero as its deliveries. UnportableValues is the counterpart in Java.
+local UNPORTABLE_LENGTHS = {[16378] = true, [2097146] = true, [268435450] = true}
+
 -- Returns two functions like those of open_partition (queue/append.lua).
 -- limits  those of a topic without such settings. A depth_max of 0 or UNLIMITED overrides the settings
 local function open_topic(limits)
@@ -27,6 +31,9 @@ local function open_topic(limits)
       local due_text = due > now and string.format('%.0f', due) or NOW
       local packed = pack_message(random, NOW, content)
       local shown = show_message(seq, '0', '', due_text, extras ~= '' and start_life(extras, now), packed)
+      if UNPORTABLE_LENGTHS[#shown] then
+        shown = seq .. ':0' .. string.sub(shown, #seq + 2)
+      end
       redis.call('XADD', LOG, seq .. '-0', 'n', number, 'm', shown)
       largest, bytes = math.max(largest, #shown), bytes + OVERHEAD + #shown
     end
