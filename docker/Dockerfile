@@ -2,11 +2,19 @@
 # Build it from the root of the project: docker build -f docker/Dockerfile .
 # It runs with any user id and with a read-only root file system. All that it writes is in /data.
 
-FROM maven:3-eclipse-temurin-25 AS poms
+ARG MAVEN_IMAGE=maven:3-eclipse-temurin-25
+ARG JRE_IMAGE=eclipse-temurin:25-jre
+# One line of Redis, with its fixes: another line may write files that this one cannot read. The build for Debian 12
+# needs no newer libraries than the image of Java has.
+ARG REDIS_IMAGE=redis:8.2-bookworm
+
+FROM ${REDIS_IMAGE} AS redis
+
+FROM ${MAVEN_IMAGE} AS poms
 COPY src /src
 RUN find /src -type f ! -name pom.xml -delete && find /src -type d -empty -delete
 
-FROM maven:3-eclipse-temurin-25 AS build
+FROM ${MAVEN_IMAGE} AS build
 WORKDIR /build
 # Building the empty modules downloads all libraries and the server, and is repeated only if the build changes.
 COPY pom.xml .
@@ -19,9 +27,10 @@ COPY src src
 RUN mvn -q -B -Dquick -Drelease.skip=false -pl :selaras -am package \
  && mv target/release/selaras-* /selaras
 
-FROM eclipse-temurin:25-jre
-RUN apt-get update && apt-get install -y --no-install-recommends redis-server && rm -rf /var/lib/apt/lists/*
-RUN useradd --system --uid 10001 --no-create-home --home-dir /nonexistent selaras \
+FROM ${JRE_IMAGE}
+COPY --from=redis /usr/local/bin/redis-* /usr/local/bin/
+RUN redis-server --version \
+ && useradd --system --uid 10001 --no-create-home --home-dir /nonexistent selaras \
  && install -d -m 1777 /data \
  && ln -s /opt/selaras/bin/start.sh /usr/local/bin/selaras
 COPY --from=build /selaras /opt/selaras

@@ -5,6 +5,9 @@
 #   docker kill selaras-node-1
 #   docker start selaras-node-1
 #
+# In an upgrade, a healthy node may still be filling its Redis. So before you go on to the next node, run:
+#   docker exec selaras-node-1 selaras wait-ready
+#
 # Run `down` before you add this file to a cluster, and `down -v` before you leave it out again.
 #
 # A cluster with the sentinels of release 0.4 keeps its messages. Stop it with `down --remove-orphans`, and start it as

@@ -68,6 +68,8 @@ services:
     build:
       context: ..
       dockerfile: docker/Dockerfile
+      # each has a default in the Dockerfile
+      args: [MAVEN_IMAGE, JRE_IMAGE, REDIS_IMAGE]
       # use `host` if build containers cannot reach a Maven repository
       network: ${BUILD_NETWORK:-default}
     container_name: selaras-node-1
@@ -96,7 +98,7 @@ services:
     volumes: ["node-3:/data"]
 
   redis:
-    image: redis:7.0-alpine
+    image: ${REDIS_IMAGE:-redis:8.2-bookworm}
     container_name: selaras-redis
     # With maxmemory, a full Redis refuses new messages and values but still serves all other calls. Without it, the
     # system would kill Redis for lack of memory, and again after each restart.
