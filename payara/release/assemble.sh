@@ -40,12 +40,23 @@ copy_scripts() {
   chmod +x "$release/bin/selaras" "$release/bin/leave-sentinels"
 }
 
+# The build needs neither Python nor Node.js, so clients.sh makes these packages before it.
+copy_clients() {
+  local packages=("target/clients/selaras-$version-py3-none-any.whl" "target/clients/selaras-$version.tgz")
+  if [ -e "${packages[0]}" ] && [ -e "${packages[1]}" ]; then
+    mkdir "$release/clients" && cp "${packages[@]}" "$release/clients/"
+  else
+    say 'note: this release lacks the packages for Python and Node.js; run payara/release/clients.sh before the build'
+  fi
+}
+
 rm -rf target/release
 mkdir -p "$release/payara" "$release/licenses"
 unpack_server
 cp -Rp $server "$release/server"
 unpack_application
 copy_scripts
+copy_clients
 cp target/selaras-cli.jar "$release/bin/"
 cp payara/release/licenses.txt "$release/licenses/README.txt"
 "$JAVA" payara/release/Licenses.java "$release/licenses" $payara "$release/server/libraries"

@@ -1,0 +1,83 @@
+// Drives the package for Node.js. See README.md.
+import { createInterface } from "node:readline";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Reject, Selaras } from "selaras";
+
+const client = new Selaras({ name: "driver", timeoutMs: Number(process.env.DRIVER_TIMEOUT_MS) });
+let finished = false;
+
+// The cases have no long run of digits inside a string.
+const parse = (line) =>
+  JSON.parse(line.replace(/(?<=[:,[])\d{17,}/g, '"bigint $&"'), (_, it) =>
+    typeof it === "string" && it.startsWith("bigint ") ? BigInt(it.slice(7)) : it,
+  );
+
+function say(members) {
+  const text = JSON.stringify(members, (_, it) => (typeof it === "bigint" ? `bigint ${it}` : it));
+  console.log(text.replace(/"bigint (\d+)"/g, "$1"));
+}
+
+function camel(members = {}) {
+  const rename = (name) => name.replace(/_(.)/g, (_, letter) => letter.toUpperCase());
+  return Object.fromEntries(Object.entries(members).map(([name, value]) => [rename(name), value]));
+}
+
+async function doWork(work, signal, facts) {
+  signal.addEventListener("abort", () => say({ event: "lost" }));
+  say({ event: "began", ...facts });
+  if (work.block_ms) {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, work.block_ms);
+    say({ event: "unblocked", held: !signal.aborted });
+  }
+  while (work.wait && !finished) await sleep(20, undefined, { signal });
+  if (work.fail) throw new Error(work.fail);
+  if (work.reject) throw new Reject(work.reject);
+}
+
+function worker({ queue, forwardTo, ...options }) {
+  const handle = async ({ body, properties, deliveries, key, priority, signal }) => {
+    if (forwardTo) await client.send(forwardTo, body, { properties });
+    await doWork(body?.work ?? {}, signal, { message: body, deliveries, key, priority });
+  };
+  client.worker(queue, handle, options);
+}
+
+const commands = {
+  lock: ({ resource, work, ...options }) =>
+    client.withLock(resource, options, ({ signal, token }) => doWork(work, signal, { token })),
+  send: ({ to, message, options, fence }) => client.send(to, message, { ...camel(options), fence }),
+  publish: ({ to, message }) => client.publish(to, message),
+  send_all: ({ to, messages }) =>
+    client.sendAll(
+      to,
+      messages.map((it) => ({ body: it.message, ...camel(it.options) })),
+    ),
+  get: async ({ key, fence }) => {
+    const entry = await client.cache.entry(key, { fence });
+    return { found: entry.value !== undefined, ...entry };
+  },
+  set: ({ key, value, fence }) => client.cache.set(key, value, { fence }),
+  compare_and_set: ({ key, value, version }) => client.cache.compareAndSet(key, value, version),
+  delete: ({ key, fence }) => client.cache.delete(key, { fence }),
+  declare_queue: ({ name, definition }) => client.declareQueue(name, camel(definition)),
+  declare_schedule: ({ name, definition }) => client.declareSchedule(name, camel(definition)),
+  subscribe: ({ topic, queue }) => client.subscribe(topic, queue),
+  worker,
+  run: async (options) => {
+    const run = client.run(options);
+    say({ event: "running" });
+    await run.finally(() => process.stdin.unref()); // nothing of the client may keep the program alive now
+  },
+  finish: () => (finished = true),
+};
+
+createInterface({ input: process.stdin })
+  .on("close", () => process.exit())
+  .on("line", async (line) => {
+    const { id, do: action, ...members } = parse(line);
+    try {
+      say({ id, result: (await commands[action](camel(members))) ?? null });
+    } catch (failure) {
+      say({ id, error: failure.name, text: failure.message, may_have_been_applied: !!failure.mayHaveBeenApplied });
+    }
+  });

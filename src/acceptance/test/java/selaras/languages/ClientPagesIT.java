@@ -1,0 +1,43 @@
+package selaras.languages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import selaras.ManualPage;
+import selaras.testing.Processes;
+import selaras.testing.TestCluster;
+
+/** Runs the first programs of the pages for Python and Node.js with the installed packages. */
+@Tag("release")
+final class ClientPagesIT {
+  /** The shell ends the worker as a service manager would, once it has handled its message. */
+  private static final String RUN =
+      """
+      exec 3< <(exec $0 $1)
+      read -r line <&3 && echo "$line"
+      kill -TERM $!
+      wait $!
+      echo "status $?"
+      """;
+
+  @ParameterizedTest
+  @CsvSource({
+    "docs/python.md, python3 -u, invoices.py",
+    "docs/python.md, python3 -u, invoices_async.py",
+    "docs/node.md, node, invoices.mjs"
+  })
+  void firstProgram_handlesItsMessageAndStops(String page, String command, String file)
+      throws Exception {
+    Files.writeString(
+        Packages.place().resolve(file), ManualPage.of(Path.of(page)).code(" " + file + "\n"));
+    ProcessBuilder shell = new ProcessBuilder("bash", "-c", RUN, command, file);
+    shell.directory(Packages.place().toFile());
+    shell.environment().put("SELARAS_NODES", TestCluster.shared().addresses());
+
+    assertThat(Processes.output(shell, Driver.BOUND)).isEqualTo("invoice 7 is paid\nstatus 0\n");
+  }
+}

@@ -1,0 +1,135 @@
+package selaras.languages;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import javax.net.ServerSocketFactory;
+import selaras.testing.TestCluster;
+
+/** The way from one client to the nodes, on which a test can lose responses and hide nodes. */
+final class FaultyNetwork implements AutoCloseable {
+  private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+  private final List<ServerSocket> entrances = new ArrayList<>();
+  private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+  private final AtomicReference<String> toLose = new AtomicReference<>();
+  private final Set<String> tokens = ConcurrentHashMap.newKeySet();
+  private volatile Set<Integer> refusing = Set.of();
+  private volatile Set<Integer> silent = Set.of();
+
+  FaultyNetwork(TestCluster cluster, ServerSocketFactory factory) throws IOException {
+    for (int node : TestCluster.NODES) {
+      ServerSocket entrance = factory.createServerSocket(0, 200, LOOPBACK);
+      entrances.add(entrance);
+      Thread.ofVirtual().start(() -> accept(entrance, node, cluster.httpPort(node)));
+    }
+  }
+
+  String addresses(String scheme) {
+    return entrances.stream()
+        .map(entrance -> scheme + "://127.0.0.1:" + entrance.getLocalPort())
+        .collect(Collectors.joining(","));
+  }
+
+  /** Breaks the connection of the next response that has this member. */
+  void loseResponseWith(String member) {
+    toLose.set('"' + member + '"');
+  }
+
+  boolean hasLostResponse() {
+    return toLose.get() == null;
+  }
+
+  /** Closes new connections to these nodes, and only to these. */
+  void refuse(List<Integer> nodes) {
+    refusing = Set.copyOf(nodes);
+  }
+
+  /** Drops all that goes to this node or comes from it, and closes no connection. */
+  void silence(int node) {
+    silent = Set.of(node);
+  }
+
+  /** Returns the headers {@code Authorization} that the client has sent. */
+  Set<String> authorizations() {
+    return tokens;
+  }
+
+  private void accept(ServerSocket entrance, int node, int port) {
+    try {
+      while (true) {
+        Socket near = entrance.accept();
+        sockets.add(near);
+        Thread.ofVirtual().start(() -> connect(near, node, port));
+      }
+    } catch (IOException closed) {
+      // the test has ended
+    }
+  }
+
+  private void connect(Socket near, int node, int port) {
+    try (near;
+        Socket far = new Socket(LOOPBACK, port)) {
+      if (!refusing.contains(node)) {
+        near.setTcpNoDelay(true);
+        far.setTcpNoDelay(true);
+        Thread.ofVirtual().start(() -> copy(near, far, node, this::noteRequest));
+        copy(far, near, node, this::passesResponse);
+      }
+    } catch (IOException down) {
+      // the client sees the end of its connection
+    }
+    sockets.remove(near);
+  }
+
+  private boolean noteRequest(String text) {
+    text.lines().filter(line -> line.startsWith("Authorization: ")).forEach(tokens::add);
+    return true;
+  }
+
+  private boolean passesResponse(String text) {
+    String member = toLose.get();
+    return member == null || !text.contains(member) || !toLose.compareAndSet(member, null);
+  }
+
+  private void copy(Socket from, Socket to, int node, Predicate<String> passes) {
+    byte[] buffer = new byte[1 << 16];
+    try (from;
+        to) {
+      for (int n = from.getInputStream().read(buffer);
+          n >= 0 && passes.test(new String(buffer, 0, n, ISO_8859_1));
+          n = from.getInputStream().read(buffer)) {
+        if (!silent.contains(node)) {
+          to.getOutputStream().write(buffer, 0, n);
+        }
+      }
+    } catch (IOException ended) {
+      // one side has closed its connection
+    }
+  }
+
+  @Override
+  public void close() {
+    entrances.forEach(FaultyNetwork::close);
+    sockets.forEach(FaultyNetwork::close);
+  }
+
+  private static void close(Closeable socket) {
+    try {
+      socket.close();
+    } catch (IOException broken) {
+      // it is closed all the same
+    }
+  }
+}

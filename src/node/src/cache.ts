@@ -1,0 +1,97 @@
+import { isRefusal } from "./errors";
+import { payload } from "./json";
+import type { Transport } from "./transport";
+import { checkOptions, type Fence, fenceMember, optionalMillis, query, segment } from "./values";
+
+export interface FenceOption {
+  fence?: Fence;
+}
+
+export interface WriteOptions extends FenceOption {
+  ttlMs?: number;
+}
+
+/** The state of a key. One that is not found has no value, but a version for compareAndSet. */
+export interface Entry<T = unknown> {
+  readonly value: T | undefined;
+  readonly version: bigint;
+}
+
+/** The paths /cache/stats and /cache/entries are other calls. */
+const RESERVED = new Map([
+  ["stats", "%73tats"],
+  ["entries", "%65ntries"],
+]);
+
+/** JSON values by key. When a write or a deletion has returned, no node serves the old value. */
+export class Cache {
+  /** @internal */
+  constructor(private readonly transport: Transport) {}
+
+  /** Returns the value, or undefined if there is none. */
+  async get<T = unknown>(key: string, options: FenceOption = {}): Promise<T | undefined> {
+    return (await this.read<T>(pathOf(key, options, "default"))).value;
+  }
+
+  /** Reads the value and its version from Redis, and not from a node's copy. */
+  async entry<T = unknown>(key: string, options: FenceOption = {}): Promise<Entry<T>> {
+    return this.read(pathOf(key, options, "strict"));
+  }
+
+  /** Stores the value, and returns its version. */
+  async set(key: string, value: unknown, options: WriteOptions = {}): Promise<bigint> {
+    return this.write(key, value, undefined, options);
+  }
+
+  /** Stores the value only if the key still has this version; with 0, only if it does not exist. */
+  async compareAndSet(key: string, value: unknown, version: bigint | 0, options: WriteOptions = {}): Promise<boolean> {
+    try {
+      await this.write(key, value, BigInt(version), options);
+      return true;
+    } catch (failure) {
+      if (isRefusal(failure, 409) && failure.title === "version conflict") return false;
+      throw failure;
+    }
+  }
+
+  /** Returns whether the key existed. */
+  async delete(key: string, options: FenceOption = {}): Promise<boolean> {
+    try {
+      await this.transport.send({ method: "DELETE", path: pathOf(key, options, "strict") });
+      return true;
+    } catch (failure) {
+      if (isRefusal(failure, 404) && failure.detail !== "no such path") return false;
+      throw failure;
+    }
+  }
+
+  private async read<T>(path: string): Promise<Entry<T>> {
+    try {
+      const { value, version } = await this.transport.send<Entry<T>>({ method: "GET", path, isRepeatable: true });
+      return { value, version: BigInt(version) };
+    } catch (failure) {
+      if (!isRefusal(failure, 404) || failure.problem?.version === undefined) throw failure;
+      return { value: undefined, version: BigInt(failure.problem.version as number | bigint) };
+    }
+  }
+
+  private async write(key: string, value: unknown, version: bigint | undefined, options: WriteOptions) {
+    checkOptions(options, "ttlMs", "fence");
+    const body = {
+      key,
+      value: payload(value),
+      consistency: "strict",
+      if_version: version,
+      ttl_ms: optionalMillis("ttlMs", options.ttlMs),
+      fence: fenceMember(options.fence),
+    };
+    return BigInt((await this.transport.send<Entry>({ method: "POST", path: "/cache", body })).version);
+  }
+}
+
+function pathOf(key: string, options: FenceOption, consistency: string): string {
+  checkOptions(options, "fence");
+  const fence = fenceMember(options.fence);
+  const fenced = fence && { "fence.resource_id": fence.resource_id, "fence.fencing_token": fence.fencing_token };
+  return `/cache/${RESERVED.get(key) ?? segment(key)}?${query({ consistency, ...fenced })}`;
+}

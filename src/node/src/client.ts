@@ -1,0 +1,194 @@
+import { readFileSync } from "node:fs";
+import { Cache, type FenceOption } from "./cache";
+import { Consumer } from "./consumer";
+import type { QueueDefinition, ScheduleDefinition } from "./definitions";
+import { LEASE_MIN_MS } from "./lease";
+import { acquire, type Lock, type LockOptions } from "./lock";
+import { encodeProperties, type MessageOptions, type Outgoing, sendMany, sendOne } from "./messages";
+import { Node } from "./node";
+import { Transport } from "./transport";
+import { apiNames, checkOptions, type Logger, millis, processName, segment } from "./values";
+import { graceOf, type Handler, type StopOptions, Worker, type WorkerOptions } from "./worker";
+
+const LOCAL_NODES = "localhost:8001,localhost:8002,localhost:8003";
+const STOP_SIGNALS = ["SIGTERM", "SIGINT"];
+
+export interface ClientOptions {
+  /** The addresses of the nodes; by default SELARAS_NODES. */
+  nodes?: string | readonly string[];
+  /** The token, or a function that is asked for each call; by default SELARAS_TOKEN or SELARAS_TOKEN_FILE. */
+  token?: string | (() => string | Promise<string>);
+  /** The certificate of your own authority, as PEM or the path of such a file; by default SELARAS_AUTHORITY. */
+  authority?: string | Uint8Array;
+  /** How long a call tries, also for room in a full queue; 10 seconds by default. */
+  timeoutMs?: number;
+  /** The name of this program in the console; by default that of its script. */
+  name?: string;
+  logger?: Logger;
+}
+
+export interface SubscribeOptions {
+  filter?: string;
+  whenFull?: "wait" | "drop_oldest";
+}
+
+export interface CallOptions {
+  /** The wait_ms of the call, if it has one. */
+  waitMs?: number;
+  signal?: AbortSignal;
+}
+
+export type LockedWork<T> = (lock: Lock) => T | PromiseLike<T>;
+
+/** A client of one cluster. Share it in the whole program. */
+export class Selaras {
+  readonly cache: Cache;
+  readonly #transport: Transport;
+  readonly #name: string;
+  readonly #workers = new Set<Worker>();
+  #onWorkerEnd = () => {};
+
+  /** Makes no call. */
+  constructor(options: ClientOptions = {}) {
+    checkOptions(options, "nodes", "token", "authority", "timeoutMs", "name", "logger");
+    const given = options.nodes ?? (process.env.SELARAS_NODES || LOCAL_NODES);
+    const addresses = (typeof given === "string" ? given.split(",") : given).map((node) => node.trim());
+    const authority = authorityOf(options.authority ?? process.env.SELARAS_AUTHORITY);
+    const nodes = addresses.filter(Boolean).map((address) => new Node(address, authority));
+    const timeoutMs = millis("timeoutMs", options.timeoutMs ?? 10_000, 1);
+    this.#transport = new Transport(nodes, tokenOf(options.token), timeoutMs, options.logger ?? console);
+    this.#name = processName(options.name);
+    this.cache = new Cache(this.#transport);
+  }
+
+  /** Returns a lock that you must release. Rejects with a LockTimeoutError if others hold it throughout the wait. */
+  async acquire(resource: string, options: LockOptions = {}): Promise<Lock> {
+    return acquire(this.#transport, this.#name, resource, options);
+  }
+
+  /** Holds a lock until the work has ended, and returns its result. Rejects with a LockLostError after a loss. */
+  withLock<T>(resource: string, work: LockedWork<T>): Promise<T>;
+  withLock<T>(resource: string, options: LockOptions, work: LockedWork<T>): Promise<T>;
+  async withLock<T>(resource: string, second: LockOptions | LockedWork<T>, third?: LockedWork<T>): Promise<T> {
+    const [options, work] = typeof second === "function" && !third ? [{}, second] : [second as LockOptions, third];
+    if (typeof work !== "function") throw new TypeError("the last argument of withLock must be a function");
+    const lock = await this.acquire(resource, options);
+    let result: T;
+    try {
+      result = await work(lock);
+    } catch (failure) {
+      await lock.release().catch(() => {});
+      // The functions of Node.js wrap the reason of a signal in an AbortError.
+      const loss: unknown = lock.signal.reason;
+      throw loss && (failure as Error | undefined)?.cause === loss ? loss : failure;
+    }
+    await lock.release();
+    return result;
+  }
+
+  /** Stores a message, and returns its id. It waits for room if the queue is full. */
+  async send(queue: string, body: unknown, options: MessageOptions & FenceOption = {}): Promise<string> {
+    return sendOne(this.#transport, `/queue/produce/${segment(queue)}`, body, options);
+  }
+
+  /** Stores any number of messages, and returns their ids. */
+  async sendAll(queue: string, messages: Iterable<Outgoing>, options: FenceOption = {}): Promise<string[]> {
+    return sendMany(this.#transport, `/queue/produce/${segment(queue)}`, messages, options);
+  }
+
+  /** Sends a message to all queues that are subscribed to the topic. */
+  async publish(topic: string, body: unknown, options: MessageOptions & FenceOption = {}): Promise<string> {
+    return sendOne(this.#transport, `/topic/publish/${segment(topic)}`, body, options);
+  }
+
+  /** Is to publish what sendAll is to send. */
+  async publishAll(topic: string, messages: Iterable<Outgoing>, options: FenceOption = {}): Promise<string[]> {
+    return sendMany(this.#transport, `/topic/publish/${segment(topic)}`, messages, options);
+  }
+
+  /** Lets the queue get a copy of each message that is published from now on. */
+  async subscribe(topic: string, queue: string, options: SubscribeOptions = {}): Promise<void> {
+    checkOptions(options, "filter", "whenFull");
+    await this.call("PUT", `/topic/${segment(topic)}/subscriptions/${segment(queue)}`, apiNames(options));
+  }
+
+  /** Creates the queue or replaces its whole definition. */
+  async declareQueue(queue: string, definition: QueueDefinition = {}): Promise<void> {
+    await this.call("PUT", `/queue/${segment(queue)}`, apiNames(definition));
+  }
+
+  /** Creates or replaces a schedule. The same definition again changes nothing. */
+  async declareSchedule(schedule: string, definition: ScheduleDefinition): Promise<void> {
+    const body = { ...apiNames(definition), properties: encodeProperties(definition.properties) };
+    await this.call("PUT", `/schedule/${segment(schedule)}`, body);
+  }
+
+  /** Makes any call of the HTTP API, with fail-over and a request id. */
+  async call<T = Record<string, unknown>>(
+    method: string,
+    path: string,
+    body?: Record<string, unknown>,
+    options: CallOptions = {},
+  ): Promise<T> {
+    checkOptions(options, "waitMs", "signal");
+    if (!path.startsWith("/")) throw new TypeError(`the path must begin with a slash: ${path}`);
+    const waitMs = millis("waitMs", options.waitMs ?? 0);
+    const call = { method, path, body: body ?? undefined, waitMs, signal: options.signal, isUrgent: waitMs > 0 };
+    return this.#transport.send<T>(call);
+  }
+
+  /** Starts a worker. A message is acknowledged when the promise of the handler is fulfilled. */
+  worker<T = unknown>(queue: string, handler: Handler<T>, options: WorkerOptions = {}): Worker {
+    checkOptions(options, "concurrency", "leaseMs", "selector");
+    const leaseMs = millis("leaseMs", options.leaseMs ?? 30_000, LEASE_MIN_MS);
+    const consumer = new Consumer(this.#transport, queue, this.#name, leaseMs, options.selector);
+    const worker = new Worker(consumer, handler as Handler, options.concurrency ?? 1);
+    this.#workers.add(worker);
+    void worker.ended.then(() => {
+      if (!worker.failure) this.#workers.delete(worker);
+      this.#onWorkerEnd();
+    });
+    return worker;
+  }
+
+  /** Waits until SIGTERM or SIGINT, or until no worker runs. Then it closes the client. */
+  async run(options: StopOptions = {}): Promise<void> {
+    graceOf(options);
+    const failed = () => [...this.#workers].find((worker) => worker.failure);
+    let stop!: () => void;
+    await new Promise<void>((resolve) => {
+      stop = () => resolve();
+      STOP_SIGNALS.forEach((signal) => process.on(signal, stop));
+      const others = this.#onWorkerEnd;
+      this.#onWorkerEnd = () => {
+        others();
+        if (!this.#workers.size || failed()) resolve();
+      };
+      this.#onWorkerEnd();
+    });
+    STOP_SIGNALS.forEach((signal) => process.off(signal, stop)); // so a second signal ends a slow stop
+    await this.close(options);
+    const failure = failed()?.failure;
+    this.#workers.clear();
+    if (failure) throw failure;
+  }
+
+  /** Stops the workers and closes idle connections. Locks stay held until they are released. */
+  async close(options: StopOptions = {}): Promise<void> {
+    await Promise.all([...this.#workers].map((worker) => worker.stop(options)));
+    this.#transport.closeIdle();
+  }
+}
+
+function tokenOf(token: ClientOptions["token"]): () => string | undefined | Promise<string> {
+  if (typeof token === "function") return token;
+  const fixed = token || process.env.SELARAS_TOKEN;
+  const file = process.env.SELARAS_TOKEN_FILE;
+  // The file is read for each call, since it is replaced before its token expires.
+  return fixed || !file ? () => fixed : () => readFileSync(file, "utf8");
+}
+
+function authorityOf(authority: string | Uint8Array | undefined): string | Uint8Array | undefined {
+  if (!authority) return undefined;
+  return typeof authority === "string" && !authority.includes("-----BEGIN") ? readFileSync(authority) : authority;
+}

@@ -1,0 +1,22 @@
+export type { Cache, Entry, FenceOption, WriteOptions } from "./cache";
+export { Selaras } from "./client";
+export type { CallOptions, ClientOptions, SubscribeOptions } from "./client";
+export type { QueueDefinition, ScheduleDefinition } from "./definitions";
+export {
+  LockLostError,
+  LockTimeoutError,
+  NotAllowedError,
+  PartlySentError,
+  ProblemError,
+  QueueFullError,
+  Reject,
+  Retry,
+  SelarasError,
+  StaleFenceError,
+  UnavailableError,
+} from "./errors";
+export type { Problem } from "./errors";
+export type { Lock, LockOptions } from "./lock";
+export type { Message, MessageOptions, Outgoing, PropertyValue } from "./messages";
+export type { Fence, Logger } from "./values";
+export type { Handler, StopOptions, Worker, WorkerOptions } from "./worker";

@@ -1,0 +1,231 @@
+import { randomUUID } from "node:crypto";
+import { describe, errorOf, type Problem, type SelarasError, UnavailableError } from "./errors";
+import { stringify } from "./json";
+import { type Node, NoResponse, type Response, TIMED_OUT } from "./node";
+import { backoff, now, sleep } from "./time";
+import type { Logger } from "./values";
+
+const ATTEMPT_MS = 3000;
+const UNWATCHED_WAIT_MS = 5000;
+const CALLS_MAX = 64;
+const IDLE_SERIES_MAX = 1024;
+
+export interface Call {
+  readonly method: string;
+  readonly path: string;
+  readonly body?: object;
+  /** For how long the call may wait at a node. */
+  readonly waitMs?: number;
+  /** The time for the call in addition to its wait; by default that of the client. */
+  readonly timeoutMs?: number;
+  /** Whether a repetition does no harm, so that the call needs no request id. */
+  readonly isRepeatable?: boolean;
+  /** Whether the call ends with its first attempt. */
+  readonly once?: boolean;
+  /** Whether the call passes those that wait for a connection, as all calls about leases do. */
+  readonly isUrgent?: boolean;
+  readonly signal?: AbortSignal;
+  readonly series?: Series;
+}
+
+/** Numbers the ids of calls that follow each other, so that the cluster keeps only the latest response. */
+export class Series {
+  private readonly name = randomUUID();
+  private number = 0;
+
+  nextId(): string {
+    return `series~${this.name}~${++this.number}`;
+  }
+}
+
+/** Sends a call to one node after the other, with a request id that makes the repetitions safe. */
+export class Transport {
+  private current: number;
+  private lastSuccess = -Infinity;
+  private readonly idleSeries: Series[] = [];
+  private readonly slots = new Slots();
+
+  constructor(
+    private readonly nodes: Node[],
+    private readonly token: () => string | undefined | Promise<string>,
+    readonly timeoutMs: number,
+    private readonly logger: Logger,
+  ) {
+    if (!nodes.length) throw new TypeError("nodes must name at least one node");
+    this.current = Math.floor(Math.random() * nodes.length);
+  }
+
+  warn(message: string): void {
+    try {
+      this.logger.warn(`selaras: ${message}`);
+    } catch {
+      // a failing logger must not end a renewal or a worker
+    }
+  }
+
+  closeIdle(): void {
+    this.nodes.forEach((node) => node.closeIdle());
+  }
+
+  /** Lends a series that has no open call. */
+  async withSeries<T>(use: (series: Series) => Promise<T>): Promise<T> {
+    const series = this.idleSeries.pop() ?? new Series();
+    try {
+      return await use(series);
+    } finally {
+      if (this.idleSeries.length < IDLE_SERIES_MAX) this.idleSeries.push(series);
+    }
+  }
+
+  /** Returns the body of a successful response. */
+  async send<T = Record<string, unknown>>(call: Call): Promise<T> {
+    // The body is converted at once, since the caller may change it while the call waits in line.
+    const body = call.body && stringify(call.body);
+    const repeat = (series?: Series) => this.repeat(call, body, series) as Promise<T>;
+    const begin = () => (call.series || call.isRepeatable ? repeat(call.series) : this.withSeries(repeat));
+    if (call.isUrgent) return begin();
+    const began = now();
+    await this.slots.enter();
+    try {
+      if (now() - Math.max(began, this.lastSuccess) > this.timeoutMs && this.slots.hasFailed) {
+        throw new UnavailableError("the call was not sent, since those before it get no answer");
+      }
+      const result = await begin();
+      this.slots.hasFailed = false;
+      return result;
+    } catch (failure) {
+      this.slots.hasFailed = failure instanceof UnavailableError;
+      throw failure;
+    } finally {
+      this.slots.leave();
+    }
+  }
+
+  private async repeat(call: Call, body: string | undefined, series?: Series): Promise<unknown> {
+    const timeoutMs = call.timeoutMs ?? this.timeoutMs;
+    const end = now() + (call.waitMs ?? 0) + timeoutMs;
+    const attempts = new Attempts(call, this.nodes.length, timeoutMs);
+    const waits = (call.waitMs ?? 0) > UNWATCHED_WAIT_MS;
+    let request = encode(call, body, series);
+    let index = this.current;
+    for (;;) {
+      const node = this.nodes[index]!;
+      const token = (await this.token())?.trim();
+      const response = await node
+        .ask({ ...request, token, waits }, attempts.timeForNext(end), call.signal)
+        .catch((failure: unknown) => attempts.unanswered(node, failure));
+      if (response && response.status < 300) {
+        this.lastSuccess = now();
+        return response.body;
+      }
+      if (response) attempts.refused(node, response);
+      if (response?.status === 429) {
+        const pause = sleep(Math.min(attempts.pauseForRoom(response), end - now()), call.signal);
+        await (call.isUrgent ? pause : this.slots.outside(pause));
+        // the old id would get the same refusal
+        if (!attempts.mayHaveBeenApplied) request = encode(call, body, series);
+      } else {
+        index = this.current = (index + 1) % this.nodes.length;
+        if (!call.once) await sleep(Math.min(attempts.pauseAfterFailure(), end - now()), call.signal);
+      }
+      // a timer can fire a millisecond early
+      if (call.once || now() + 2 >= end) throw attempts.error();
+    }
+  }
+}
+
+function encode({ method, path }: Call, body: string | undefined, series: Series | undefined) {
+  if (!series) return { method, path, body };
+  if (body === undefined) {
+    return { method, path: `${path}${path.includes("?") ? "&" : "?"}request_id=${series.nextId()}` };
+  }
+  return { method, path, body: `${body.slice(0, -1)}${body === "{}" ? "" : ","}"request_id":"${series.nextId()}"}` };
+}
+
+/** Limits the connections of a program that makes thousands of calls at once. */
+class Slots {
+  /** Whether the latest call has found no node. */
+  hasFailed = false;
+  private free = CALLS_MAX;
+  private readonly line: (() => void)[] = [];
+
+  async enter(): Promise<void> {
+    if (this.free > 0) this.free--;
+    else await new Promise<void>((resolve) => this.line.push(resolve));
+  }
+
+  leave(): void {
+    const next = this.line.shift();
+    if (next) next();
+    else this.free++;
+  }
+
+  /** Lets other calls pass while one waits for room in its queue. */
+  async outside(pause: Promise<void>): Promise<void> {
+    this.leave();
+    await pause.finally(() => this.enter());
+  }
+}
+
+/** What the attempts of one call have shown so far. */
+class Attempts {
+  mayHaveBeenApplied = false;
+  private readonly firstPatience: number;
+  private failures = 0;
+  private refusals = 0;
+  private internalErrors = 0;
+  private why = "";
+  private problem?: Problem;
+
+  constructor(
+    private readonly call: Call,
+    private readonly nodes: number,
+    timeoutMs: number,
+  ) {
+    this.firstPatience = call.once ? timeoutMs : Math.min(ATTEMPT_MS, timeoutMs / 3);
+  }
+
+  /** Each round over the nodes is more patient, in case they are slow and not silent. */
+  timeForNext(end: number): number {
+    const patience = this.firstPatience * Math.min(1 + Math.floor(this.failures / this.nodes), 10);
+    const left = end - now();
+    // A last attempt for room must not be cut short, or a full queue would look like an unknown outcome.
+    return Math.min((this.call.waitMs ?? 0) + patience, this.refusals ? Math.max(left, patience) : left);
+  }
+
+  unanswered(node: Node, failure: unknown): undefined {
+    if (!(failure instanceof NoResponse)) throw failure;
+    this.mayHaveBeenApplied ||= failure.wasSent;
+    // The words of a node say more than an error of the network, and that says more than a timeout.
+    if (!this.why || !(this.problem || failure.message === TIMED_OUT)) this.why = `${node.address}: ${failure.message}`;
+  }
+
+  /** Throws the problem unless another attempt may succeed. */
+  refused(node: Node, { status, body: problem }: Response): void {
+    this.problem = problem;
+    this.why = `${node.address}: ${describe(problem)}`;
+    if (status >= 500) {
+      this.mayHaveBeenApplied ||= problem.may_have_been_applied !== false;
+      if (status === 500 && ++this.internalErrors > 1) throw errorOf(problem, this.mayHaveBeenApplied);
+    } else if (status !== 408) {
+      // Most refusals come after the node has looked for an earlier attempt. These come before.
+      this.mayHaveBeenApplied &&= [401, 403, 429].includes(status) && problem.title !== "queue full";
+      if (status !== 429 || this.call.once || problem.never_fits) throw errorOf(problem, this.mayHaveBeenApplied);
+    }
+  }
+
+  pauseForRoom({ body, retryAfterMs }: Response): number {
+    const pause = backoff(++this.refusals);
+    return ["queue full", "topic full"].includes(body.title) ? pause : Math.max(retryAfterMs, pause);
+  }
+
+  pauseAfterFailure(): number {
+    return ++this.failures % this.nodes ? 0 : backoff(this.failures / this.nodes);
+  }
+
+  error(): SelarasError {
+    if (this.problem?.status === 429 && !this.mayHaveBeenApplied) return errorOf(this.problem);
+    const what = `${this.call.method} ${this.call.path.split("?")[0]}`;
+    return new UnavailableError(`${what} has failed at ${this.why}`, this.problem, this.mayHaveBeenApplied);
+  }
+}

@@ -1,0 +1,111 @@
+import assert from "node:assert/strict";
+import { createRequire } from "node:module";
+import { test } from "node:test";
+import { inspect } from "node:util";
+import { ProblemError, Selaras, UnavailableError } from "selaras";
+import { parse, stringify } from "../dist/json.js";
+import { HANG_UP, problem, standIn } from "./stand-in.mjs";
+
+const SEND = "/queue/produce/q";
+const STORED = { success: true, message_id: "m" };
+
+test("import and require give the same classes", () => {
+  assert.equal(createRequire(import.meta.url)("selaras").Selaras, Selaras);
+});
+
+test("large integers stay exact, and nothing else changes", () => {
+  const text = '{"a":[9223372036854775807,-9007199254740993,9007199254740991],"\\\\":"\\" 9223372036854775807"}';
+  assert.deepEqual(parse(text).a, [2n ** 63n - 1n, -(2n ** 53n) - 1n, 2 ** 53 - 1]);
+  assert.equal(stringify(parse(text)), text);
+  assert.deepEqual(parse(stringify([1e20, 0.12345678901234568])), [1e20, 0.12345678901234568]);
+});
+
+test("an unknown outcome is repeated with the same id", async (t) => {
+  const answers = [HANG_UP, "<html>a proxy</html>", problem(503, "no quorum"), problem(429, "too many calls"), STORED];
+  const { client, bodies } = await standIn(t, { [SEND]: answers });
+  assert.equal(await client.send("q", 1), "m");
+  assert.deepEqual(bodies(SEND), new Array(5).fill(bodies(SEND)[0]));
+});
+
+test("a refusal for room is repeated with the next id", async (t) => {
+  const { client, bodies } = await standIn(t, { [SEND]: [problem(429, "queue full"), STORED] });
+  await client.send("q", 1);
+  const [first, second] = bodies(SEND).map((body) => body.request_id);
+  assert.equal(second, first.replace(/~1$/, "~2"));
+  assert.notEqual(second, first);
+});
+
+test("an outage has the words of the node", async (t) => {
+  const { client } = await standIn(t, { [SEND]: [problem(503, "redis unavailable")] }, { timeoutMs: 1000 });
+  await assert.rejects(client.send("q", 1), { name: "UnavailableError", message: /words about redis unavailable/ });
+});
+
+test("an internal error is repeated once", async (t) => {
+  const { client, requests } = await standIn(t, { [SEND]: [problem(500, "internal error")] });
+  await assert.rejects(client.send("q", 1), ProblemError);
+  assert.equal(requests.length, 2);
+});
+
+test("an expired token after a lost response leaves the outcome open", async (t) => {
+  const tokens = ["a\n", "b"];
+  const answers = { [SEND]: [HANG_UP, problem(401, "unauthorized")] };
+  const { client, requests } = await standIn(t, answers, { token: async () => tokens.shift() });
+  await assert.rejects(client.send("q", 1), { name: "NotAllowedError", mayHaveBeenApplied: true });
+  assert.equal(requests.map((it) => it.token).join(), "Bearer a,Bearer b");
+});
+
+test("a logged client shows no token", () => {
+  assert.doesNotMatch(inspect(new Selaras({ nodes: "127.0.0.1", token: "secret" }), { depth: 9 }), /secret/);
+});
+
+test("a thousand sends at once share few connections, and each has its own id and body", async (t) => {
+  const { client, requests } = await standIn(t, { [SEND]: [STORED] });
+  const changing = {};
+  await Promise.all(Array.from({ length: 1000 }, (_, n) => client.send("q", Object.assign(changing, { n }))));
+  assert.equal(new Set(requests.map((it) => `${it.body.request_id}`)).size, 1000);
+  assert.equal(new Set(requests.map((it) => it.body.message.n)).size, 1000);
+  assert.ok(new Set(requests.map((it) => it.from)).size <= 128);
+});
+
+test("calls in line fail with those before them", async (t) => {
+  const { client, requests } = await standIn(t, { [SEND]: [() => new Promise(() => {})] }, { timeoutMs: 300 });
+  const results = await Promise.allSettled(Array.from({ length: 1000 }, () => client.send("q", 1)));
+  assert.ok(results.every((it) => it.reason instanceof UnavailableError));
+  assert.ok(requests.length < 1000);
+});
+
+test("a mistake is refused before any call", async (t) => {
+  const { client, requests } = await standIn(t, {});
+  for (const mistake of [
+    () => client.send("q", undefined),
+    () => client.send("q", { n: NaN }),
+    () => client.send("q", new Map()),
+    () => client.send("q", 1, { delay: 5 }),
+    () => client.send("q", 1, { delayMs: "5" }),
+    () => client.send("", 1),
+    () => client.sendAll("q", [{ to: "ann" }]),
+    () => client.withLock("r", { leaseMs: 30 }, () => {}),
+    () => client.withLock("r", () => {}, { waitMs: 0 }),
+    () => client.cache.compareAndSet("k", 1, undefined),
+    async () => client.worker("q", () => {}, { concurrency: 0 }),
+    async () => new Selaras({ nodes: "redis://somewhere" }),
+  ]) {
+    await assert.rejects(mistake, /TypeError|RangeError/, String(mistake));
+  }
+  assert.deepEqual(requests, []);
+});
+
+test("a batch that fails halfway says what is stored", async (t) => {
+  const { client } = await standIn(t, {
+    [SEND]: [{ results: new Array(100).fill(STORED) }, problem(413, "too large")],
+  });
+  const { message, results } = await client.sendAll("q", new Array(250).fill({ body: 1 })).catch((error) => error);
+  assert.match(message, /100 of 250/);
+  assert.deepEqual([results[99], results[100].status, results[249].status], ["m", 413, undefined]);
+});
+
+test("a wrong base path is no missing key", async (t) => {
+  const { client } = await standIn(t, { "/cache/k": [problem(404, "not found", { detail: "no such path" })] });
+  await assert.rejects(client.cache.get("k"), ProblemError);
+  await assert.rejects(client.cache.delete("k"), ProblemError);
+});

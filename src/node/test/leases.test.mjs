@@ -1,0 +1,84 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { LockLostError, LockTimeoutError, NotAllowedError, Reject, Retry, UnavailableError } from "selaras";
+import { eventually, GRANT, HANG_UP, problem, standIn } from "./stand-in.mjs";
+
+const [CONSUME, ACK, NACK] = ["consume", "ack", "nack"].map((verb) => `/queue/${verb}/q`);
+const EMPTY = { success: true, message: null };
+const DELIVERY = { success: true, message: 1, message_id: "m", receipt: "r", deliveries: 1 };
+
+const block = (ms) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+
+test("a lease without renewal aborts the work", async (t) => {
+  const { client } = await standIn(t, { "/lock": [GRANT], "/lock/renew": [HANG_UP] });
+  const work = ({ signal }) => sleep(20_000, undefined, { signal });
+  await assert.rejects(client.withLock("r", { leaseMs: 1000 }, work), LockLostError);
+});
+
+test("code that blocks the event loop sees the loss at once", async (t) => {
+  const { client } = await standIn(t, { "/lock": [GRANT] });
+  const { signal, release } = await client.acquire("r", { leaseMs: 500 });
+  block(500);
+  assert.throws(() => signal.throwIfAborted(), LockLostError);
+  await assert.rejects(release(), LockLostError);
+});
+
+test("a grant that arrives after its lease is not used", async (t) => {
+  const answers = { "/lock": [() => sleep(300, GRANT)], "/lock/renew": [problem(409, "not held")] };
+  const { client } = await standIn(t, answers);
+  await assert.rejects(client.acquire("r", { waitMs: 0, leaseMs: 200 }), LockTimeoutError);
+});
+
+test("a revocation since the last renewal is reported, unless the work has failed", async (t) => {
+  const { client } = await standIn(t, { "/lock": [GRANT], "/unlock": [problem(409, "not held")] });
+  await assert.rejects(client.withLock("r", String), LockLostError);
+  await assert.rejects(client.withLock("r", JSON.parse), SyntaxError);
+});
+
+test("an aborted wait leaves no lock", async (t) => {
+  const wait = new AbortController();
+  const { client, bodies } = await standIn(t, { "/lock": [() => (wait.abort(), sleep(100, GRANT))] });
+  await assert.rejects(client.acquire("r", { signal: wait.signal }), { name: "AbortError" });
+  assert.equal(bodies("/unlock")[0].holder_id, bodies("/lock")[0].holder_id);
+});
+
+for (const [failure, members] of [
+  [new RangeError("x"), { error: "RangeError: x" }],
+  [undefined, { error: "undefined" }],
+  [new Reject("no"), { error: "Reject: no", dead: true }],
+  [new Retry("busy", { delayMs: 1500 }), { error: "Retry: busy", delay_ms: 1500 }],
+  [new UnavailableError("away"), { error: "UnavailableError: away", excused: true }],
+]) {
+  test(`a handler that throws ${members.error} decides the nack`, async (t) => {
+    const { client, bodies } = await standIn(t, { [CONSUME]: [DELIVERY, EMPTY] });
+    client.worker("q", () => Promise.reject(failure));
+    await eventually(() => bodies(NACK).length);
+    const [nack] = bodies(NACK);
+    assert.deepEqual(nack, { receipt: "r", request_id: nack.request_id, ...members });
+  });
+}
+
+test("a message whose lease has ended behind a blocking handler is given back untried", async (t) => {
+  const { client, bodies } = await standIn(t, { [CONSUME]: [{ messages: [DELIVERY, DELIVERY] }, EMPTY] });
+  client.worker("q", () => block(1000), { concurrency: 2, leaseMs: 1000 });
+  await eventually(() => bodies(NACK).some((nack) => nack.untried));
+});
+
+test("only a refusal of the first poll ends the worker", async (t) => {
+  const refusal = problem(401, "unauthorized");
+  const { client, bodies } = await standIn(t, { [CONSUME]: [refusal, EMPTY, refusal, DELIVERY, EMPTY] });
+  client.worker("q", String);
+  await assert.rejects(client.run(), NotAllowedError);
+  client.worker("q", String);
+  await eventually(() => bodies(ACK).length);
+});
+
+test("a stop ends although handler and cluster hang", async (t) => {
+  const { client } = await standIn(t, { [CONSUME]: [DELIVERY, HANG_UP], [NACK]: [HANG_UP] });
+  let message;
+  const worker = client.worker("q", (it) => new Promise(() => (message = it)), { concurrency: 2 });
+  await eventually(() => message);
+  assert.equal(await worker.stop({ graceMs: 0 }), false);
+  assert.deepEqual([worker.running, message.signal.aborted], [false, true]);
+});

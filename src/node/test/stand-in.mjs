@@ -1,0 +1,40 @@
+// A stand-in for a node, whose answers a test chooses. ClientCasesIT has the cases with a real cluster.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { text } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Selaras } from "selaras";
+
+export const HANG_UP = Symbol();
+export const GRANT = { success: true, lock_id: "L", fencing_token: 5 };
+
+export const problem = (status, title, members) => ({ status, title, detail: `words about ${title}`, ...members });
+
+export async function eventually(condition) {
+  for (const end = Date.now() + 20_000; !condition(); await sleep(10)) assert.ok(Date.now() < end);
+}
+
+/** Starts a node and its client. For each path there are answers, of which the last one is repeated. */
+export async function standIn(test, answers, options) {
+  const requests = [];
+  const server = createServer(async (request, response) => {
+    const path = request.url.split("?")[0];
+    const body = await text(request).catch(() => "");
+    requests.push({ path, body: JSON.parse(body || "{}"), token: request.headers.authorization, from: request.socket });
+    const list = answers[path] ?? [{ success: true }];
+    const next = list.length > 1 ? list.shift() : list[0];
+    const answer = await (typeof next === "function" ? next() : next);
+    if (answer === HANG_UP) request.socket.destroy();
+    else if (typeof answer === "string") response.writeHead(502).end(answer);
+    else response.writeHead(answer.status ?? 200).end(JSON.stringify(answer));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const nodes = `127.0.0.1:${server.address().port}`;
+  const client = new Selaras({ nodes, timeoutMs: 20_000, logger: { warn() {} }, ...options });
+  test.after(async () => {
+    await client.close();
+    server.close().closeAllConnections();
+  });
+  return { client, requests, bodies: (path) => requests.filter((it) => it.path === path).map((it) => it.body) };
+}

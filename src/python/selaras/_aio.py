@@ -1,0 +1,271 @@
+"""The client for asyncio. It makes the calls of the client for threads on other threads.
+
+So no lease depends on the event loop, which a handler may block.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import concurrent.futures
+import contextvars
+import inspect
+import sys
+import threading
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
+from contextlib import asynccontextmanager, suppress
+from typing import TYPE_CHECKING, Any, Literal, TypeVar
+
+from ._cache import Cache, Entry
+from ._client import TICK_SECONDS, ClientOptions, Selaras, stop_signals
+from ._definitions import QueueDefinition, ScheduleDefinition
+from ._errors import LockLostError, UnavailableError
+from ._lock import HeldLock, Lock, LockOptions
+from ._messages import Message, MessageOptions
+from ._threads import Flag, now, spawn, task_cancel
+from ._transport import Transport
+from ._values import Duration, Fence, seconds
+from ._worker import Worker, WorkerOptions
+
+if TYPE_CHECKING:
+    from typing_extensions import Unpack
+
+T = TypeVar("T")
+
+_CALLS_MAX = 64
+
+
+async def _in_thread(work: Callable[[], T], undo: Callable[[T], object] | None = None) -> T:
+    """Runs work on a new thread. If the task is cancelled, so is the call, and a result that came anyway is undone."""
+    cancel = Flag()
+    outcome: concurrent.futures.Future[T] = concurrent.futures.Future()
+    outcome.set_running_or_notify_cancel()
+    context = contextvars.copy_context()
+    context.run(task_cancel.set, cancel)
+
+    def run() -> None:
+        try:
+            outcome.set_result(context.run(work))
+        except BaseException as failure:
+            outcome.set_exception(failure)
+
+    spawn("call", run)
+    try:
+        return await asyncio.wrap_future(outcome)
+    except asyncio.CancelledError:
+        cancel.set()
+        if undo:
+            # not a daemon, so that a program that ends now leaves no lock behind
+            threading.Thread(target=_undo, args=(outcome, undo), name="selaras-undo", daemon=False).start()
+        raise
+
+
+def _undo(outcome: concurrent.futures.Future[T], undo: Callable[[T], object]) -> None:
+    with suppress(Exception):
+        undo(outcome.result())
+
+
+class _Calls:
+    """Limits the threads of the calls that do not wait for a lock."""
+
+    def __init__(self, transport: Transport) -> None:
+        self._transport = transport
+        self._local = threading.local()
+
+    async def make(self, work: Callable[[], T]) -> T:
+        loop, began = asyncio.get_running_loop(), now()
+        if getattr(self._local, "loop", None) is not loop:
+            self._local.loop, self._local.slots = loop, asyncio.Semaphore(_CALLS_MAX)
+        async with self._local.slots:
+            if now() - max(began, self._transport.last_decision) > self._transport.timeout:
+                raise UnavailableError("the call was not sent, since those before it get no answer or no room")
+            return await _in_thread(work)
+
+
+class AsyncLock(HeldLock):
+    """A lock that was granted. It is renewed in the background until it is released or lost."""
+
+    def __init__(self, lock: Lock) -> None:
+        super().__init__(lock._lease, lock.fence)
+        self._lock = lock
+
+    async def release(self) -> None:
+        """Like Lock.release. The lock is released even if the task is cancelled meanwhile."""
+        await _in_thread(self._lock.release, undo=lambda _: None)
+
+
+class AsyncWorker:
+    """Runs each handler as a task, which is cancelled if the lease of its message is lost."""
+
+    def __init__(self, worker: Worker) -> None:
+        self._worker = worker
+
+    @property
+    def running(self) -> bool:
+        return self._worker.running
+
+    @property
+    def failure(self) -> BaseException | None:
+        return self._worker.failure
+
+    async def stop(self, grace: Duration = 25) -> bool:
+        """Like Worker.stop."""
+        return await _in_thread(lambda: self._worker.stop(grace))
+
+
+class AsyncCache:
+    """Has the methods of Cache."""
+
+    def __init__(self, cache: Cache, calls: _Calls) -> None:
+        self._cache = cache
+        self._make = calls.make
+
+    async def get(self, key: str, default: Any = None, *, fence: Fence | None = None) -> Any:
+        return await self._make(lambda: self._cache.get(key, default, fence=fence))
+
+    async def entry(self, key: str, *, fence: Fence | None = None) -> Entry:
+        return await self._make(lambda: self._cache.entry(key, fence=fence))
+
+    async def set(self, key: str, value: Any, *, ttl: Duration | None = None, fence: Fence | None = None) -> int:
+        return await self._make(lambda: self._cache.set(key, value, ttl=ttl, fence=fence))
+
+    async def compare_and_set(
+        self, key: str, value: Any, version: int, *, ttl: Duration | None = None, fence: Fence | None = None
+    ) -> bool:
+        return await self._make(lambda: self._cache.compare_and_set(key, value, version, ttl=ttl, fence=fence))
+
+    async def delete(self, key: str, *, fence: Fence | None = None) -> bool:
+        return await self._make(lambda: self._cache.delete(key, fence=fence))
+
+
+class AsyncSelaras:
+    """Has the methods of Selaras, for asyncio. It belongs to no particular event loop."""
+
+    def __init__(self, nodes: str | Sequence[str] | None = None, **options: Unpack[ClientOptions]) -> None:
+        self._client = Selaras(nodes, **options)
+        calls = _Calls(self._client._transport)
+        self._make = calls.make
+        self.cache = AsyncCache(self._client.cache, calls)
+
+    async def __aenter__(self) -> AsyncSelaras:
+        return self
+
+    async def __aexit__(self, *failure: object) -> None:
+        await self.close()
+
+    async def acquire(self, resource: str, **options: Unpack[LockOptions]) -> AsyncLock:
+        return AsyncLock(await _in_thread(lambda: self._client.acquire(resource, **options), undo=Lock.release))
+
+    @asynccontextmanager
+    async def lock(self, resource: str, **options: Unpack[LockOptions]) -> AsyncIterator[AsyncLock]:
+        """Holds a lock for an async with block. A loss cancels the block, which then raises LockLostError."""
+        lock = await self.acquire(resource, **options)
+        try:
+            with _CancelOnLoss(lock):
+                yield lock
+        except BaseException:
+            with suppress(LockLostError):
+                await lock.release()
+            raise
+        await lock.release()
+
+    async def send(
+        self, queue: str, body: Any, *, fence: Fence | None = None, **options: Unpack[MessageOptions]
+    ) -> str:
+        return await self._make(lambda: self._client.send(queue, body, fence=fence, **options))
+
+    async def send_all(self, queue: str, messages: Iterable[Any], *, fence: Fence | None = None) -> list[str]:
+        return await self._make(lambda: self._client.send_all(queue, messages, fence=fence))
+
+    async def publish(
+        self, topic: str, body: Any, *, fence: Fence | None = None, **options: Unpack[MessageOptions]
+    ) -> str:
+        return await self._make(lambda: self._client.publish(topic, body, fence=fence, **options))
+
+    async def publish_all(self, topic: str, messages: Iterable[Any], *, fence: Fence | None = None) -> list[str]:
+        return await self._make(lambda: self._client.publish_all(topic, messages, fence=fence))
+
+    async def subscribe(
+        self,
+        topic: str,
+        queue: str,
+        *,
+        filter: str | None = None,
+        when_full: Literal["wait", "drop_oldest"] | None = None,
+    ) -> None:
+        await self._make(lambda: self._client.subscribe(topic, queue, filter=filter, when_full=when_full))
+
+    async def declare_queue(self, queue: str, /, **definition: Unpack[QueueDefinition]) -> None:
+        await self._make(lambda: self._client.declare_queue(queue, **definition))
+
+    async def declare_schedule(self, schedule: str, /, **definition: Unpack[ScheduleDefinition]) -> None:
+        await self._make(lambda: self._client.declare_schedule(schedule, **definition))
+
+    async def call(
+        self, method: str, path: str, body: dict[str, Any] | None = None, *, wait: Duration = 0
+    ) -> dict[str, Any]:
+        return await self._make(lambda: self._client.call(method, path, body, wait=wait))
+
+    def worker(
+        self, queue: str, handler: Callable[[Message], Awaitable[object]], **options: Unpack[WorkerOptions]
+    ) -> AsyncWorker:
+        """Starts a worker whose handlers run in the current event loop."""
+        if not callable(handler):
+            raise TypeError(f"the handler must be a function, not {handler!r}")
+        loop = asyncio.get_running_loop()
+
+        async def handle(message: Message) -> object:
+            with _CancelOnLoss(message):
+                result = handler(message)
+                return await result if inspect.isawaitable(result) else result
+
+        def hand_over(message: Message) -> object:
+            outcome = None
+            while not loop.is_closed():
+                outcome = outcome or asyncio.run_coroutine_threadsafe(handle(message), loop)
+                if concurrent.futures.wait([outcome], 1).done:
+                    return outcome.result()
+            worker._begin_stop()
+            raise UnavailableError("the event loop of the worker is closed")
+
+        worker = self._client.worker(queue, hand_over, **options)
+        return AsyncWorker(worker)
+
+    async def run(self, grace: Duration = 25) -> None:
+        """Waits until SIGTERM or SIGINT, or until no worker runs. Then it closes the client, also if cancelled."""
+        seconds("grace", grace)
+        try:
+            with stop_signals() as received:
+                while not received and self._client._is_working():
+                    await asyncio.sleep(TICK_SECONDS)
+        finally:
+            await _in_thread(lambda: self._client._end_run(grace))
+
+    async def close(self, grace: Duration = 25) -> None:
+        await _in_thread(lambda: self._client.close(grace))
+
+
+class _CancelOnLoss:
+    """Cancels the block of the current task when a lease is lost, as asyncio.timeout does when its time is over."""
+
+    def __init__(self, leased: AsyncLock | Message) -> None:
+        self._leased = leased
+        self._task = asyncio.current_task()
+        self._is_inside = self._has_cancelled = False
+
+    def __enter__(self) -> None:
+        loop = asyncio.get_running_loop()
+        self._is_inside = True
+        self._leased.on_lost(lambda: loop.is_closed() or loop.call_soon_threadsafe(self._cancel))
+
+    def _cancel(self) -> None:
+        if self._is_inside and self._task:
+            self._has_cancelled = self._task.cancel()
+
+    def __exit__(self, kind: type[BaseException] | None, *failure: object) -> None:
+        self._is_inside = False
+        if not (self._has_cancelled and self._task):
+            return
+        if sys.version_info >= (3, 11) and self._task.uncancel():
+            return  # somebody else has cancelled the task too
+        if kind is asyncio.CancelledError:
+            raise self._leased._lease.loss() from None

@@ -1,0 +1,214 @@
+"""The client for threads."""
+
+from __future__ import annotations
+
+import inspect
+import os
+import signal
+import ssl
+import threading
+import time
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Literal, TypedDict
+
+from ._cache import Cache
+from ._consumer import Consumer
+from ._definitions import QueueDefinition, ScheduleDefinition
+from ._errors import LockLostError
+from ._lease import LEASE_MIN_SECONDS
+from ._lock import Lock, LockOptions, acquire, process_name
+from ._messages import Message, MessageOptions, Outgoing, encode_properties, send_many, send_one
+from ._threads import now
+from ._transport import Call, Transport
+from ._values import Duration, Fence, given, seconds, segment
+from ._worker import Worker
+
+if TYPE_CHECKING:
+    from typing_extensions import Unpack
+
+_LOCAL_NODES = "localhost:8001,localhost:8002,localhost:8003"
+TICK_SECONDS = 0.05
+
+
+class ClientOptions(TypedDict, total=False):
+    token: str | Callable[[], str] | None
+    authority: str | os.PathLike[str] | ssl.SSLContext | None
+    timeout: Duration
+    name: str | None
+
+
+class Selaras:
+    """A client of one cluster. Share it among all threads; it also works after a fork."""
+
+    def __init__(
+        self,
+        nodes: str | Sequence[str] | None = None,
+        *,
+        token: str | Callable[[], str] | None = None,
+        authority: str | os.PathLike[str] | ssl.SSLContext | None = None,
+        timeout: Duration = 10,
+        name: str | None = None,
+    ) -> None:
+        """Makes no call. The defaults come from SELARAS_NODES, SELARAS_TOKEN(_FILE) and SELARAS_AUTHORITY."""
+        if nodes is None:
+            nodes = os.environ.get("SELARAS_NODES") or _LOCAL_NODES
+        addresses = [node.strip() for node in (nodes.split(",") if isinstance(nodes, str) else nodes) if node.strip()]
+        self._transport = Transport(addresses, _token(token), _tls(authority), seconds("timeout", timeout, 0.001))
+        self._name = name
+        self._workers: set[Worker] = set()
+        self.cache = Cache(self._transport)
+
+    def __enter__(self) -> Selaras:
+        return self
+
+    def __exit__(self, *failure: object) -> None:
+        self.close()
+
+    def acquire(self, resource: str, **options: Unpack[LockOptions]) -> Lock:
+        """Returns a lock that you must release. Raises LockTimeoutError if others hold it throughout `wait`."""
+        return acquire(self._transport, self._name, resource, **options)
+
+    @contextmanager
+    def lock(self, resource: str, **options: Unpack[LockOptions]) -> Iterator[Lock]:
+        """Holds a lock for a with block. The end of the block raises LockLostError if the lock was lost."""
+        lock = self.acquire(resource, **options)
+        try:
+            yield lock
+        except BaseException:
+            with suppress(LockLostError):
+                lock.release()
+            raise
+        lock.release()
+
+    def send(self, queue: str, body: Any, *, fence: Fence | None = None, **options: Unpack[MessageOptions]) -> str:
+        """Stores a message, and returns its id. It waits for room if the queue is full."""
+        return send_one(self._transport, f"/queue/produce/{segment(queue)}", Outgoing(body, **options), fence)
+
+    def send_all(self, queue: str, messages: Iterable[Any], *, fence: Fence | None = None) -> list[str]:
+        """Stores any number of messages, each a body or an Outgoing, and returns their ids."""
+        return send_many(self._transport, f"/queue/produce/{segment(queue)}", messages, fence)
+
+    def publish(self, topic: str, body: Any, *, fence: Fence | None = None, **options: Unpack[MessageOptions]) -> str:
+        """Sends a message to all queues that are subscribed to the topic."""
+        return send_one(self._transport, f"/topic/publish/{segment(topic)}", Outgoing(body, **options), fence)
+
+    def publish_all(self, topic: str, messages: Iterable[Any], *, fence: Fence | None = None) -> list[str]:
+        """Is to publish what send_all is to send."""
+        return send_many(self._transport, f"/topic/publish/{segment(topic)}", messages, fence)
+
+    def subscribe(
+        self,
+        topic: str,
+        queue: str,
+        *,
+        filter: str | None = None,
+        when_full: Literal["wait", "drop_oldest"] | None = None,
+    ) -> None:
+        """Lets the queue get a copy of each message that is published from now on."""
+        path = f"/topic/{segment(topic)}/subscriptions/{segment(queue)}"
+        self.call("PUT", path, given(filter=filter, when_full=when_full))
+
+    def declare_queue(self, queue: str, /, **definition: Unpack[QueueDefinition]) -> None:
+        """Creates the queue or replaces its whole definition."""
+        self.call("PUT", f"/queue/{segment(queue)}", dict(definition))
+
+    def declare_schedule(self, schedule: str, /, **definition: Unpack[ScheduleDefinition]) -> None:
+        """Creates or replaces a schedule. The same definition again changes nothing."""
+        properties = given(properties=encode_properties(definition.get("properties")))
+        self.call("PUT", f"/schedule/{segment(schedule)}", {**definition, **properties})
+
+    def call(self, method: str, path: str, body: dict[str, Any] | None = None, *, wait: Duration = 0) -> dict[str, Any]:
+        """Makes any call of the HTTP API, with fail-over and a request id. Give its wait_ms as `wait` too."""
+        if not path.startswith("/"):
+            raise ValueError(f"the path must begin with a slash: {path!r}")
+        return self._transport.send(Call(method.upper(), path, body, seconds("wait", wait)))
+
+    def worker(
+        self,
+        queue: str,
+        handler: Callable[[Message], object],
+        *,
+        concurrency: int = 1,
+        lease: Duration = 30,
+        selector: str | None = None,
+    ) -> Worker:
+        """Starts a worker in the background. A message is acknowledged when the handler returns."""
+        if inspect.iscoroutinefunction(handler):
+            raise TypeError("a handler with async def needs AsyncSelaras")
+        length = seconds("lease", lease, LEASE_MIN_SECONDS)
+        consumer = Consumer(self._transport, queue, process_name(self._name), length, selector)
+        worker = Worker(consumer, handler, concurrency)
+        self._workers -= {old for old in list(self._workers) if not old.running and not old.failure}
+        self._workers.add(worker)
+        return worker
+
+    def run(self, grace: Duration = 25) -> None:
+        """Blocks until SIGTERM or SIGINT, or until no worker runs. Then it closes the client."""
+        seconds("grace", grace)
+        with stop_signals() as received:
+            while not received and self._is_working():
+                time.sleep(TICK_SECONDS)
+        self._end_run(grace)
+
+    def close(self, grace: Duration = 25) -> None:
+        """Stops the workers and closes idle connections. Locks stay held until they are released."""
+        end = now() + seconds("grace", grace)
+        workers = [worker for worker in list(self._workers) if worker.running]
+        for worker in workers:
+            worker._begin_stop()
+        for worker in workers:
+            worker.stop(max(0, end - now()))
+        self._transport.close()
+
+    def _is_working(self) -> bool:
+        workers = list(self._workers)
+        return any(worker.running for worker in workers) and not any(worker.failure for worker in workers)
+
+    def _end_run(self, grace: Duration) -> None:
+        self.close(grace)
+        workers, self._workers = self._workers, set()
+        for worker in workers:
+            if worker.failure:
+                raise worker.failure
+
+
+@contextmanager
+def stop_signals() -> Iterator[list[int]]:
+    """Collects SIGTERM and SIGINT. Afterwards they act as before, so a second signal ends a slow stop."""
+    received: list[int] = []
+    numbers = (signal.SIGTERM, signal.SIGINT) if threading.current_thread() is threading.main_thread() else ()
+    owner = os.getpid()
+
+    def restore() -> None:
+        for number, handler in before.items():
+            signal.signal(number, signal.SIG_DFL if handler is None else handler)
+
+    def note(number: int, frame: object) -> None:
+        received.append(number)
+        if os.getpid() != owner:  # a process that a handler has forked must still end with this signal
+            restore()
+            signal.raise_signal(number)
+
+    before = {number: signal.signal(number, note) for number in numbers}
+    try:
+        yield received
+    finally:
+        restore()
+
+
+def _token(token: str | Callable[[], str] | None) -> Callable[[], str | None]:
+    if callable(token):
+        return token
+    fixed = token or os.environ.get("SELARAS_TOKEN")
+    if fixed or not (file := os.environ.get("SELARAS_TOKEN_FILE")):
+        return lambda: fixed
+    return Path(file).read_text  # for each call, since such a file is replaced before its token expires
+
+
+def _tls(authority: str | os.PathLike[str] | ssl.SSLContext | None) -> ssl.SSLContext | None:
+    authority = authority or os.environ.get("SELARAS_AUTHORITY") or None
+    if authority is None or isinstance(authority, ssl.SSLContext):
+        return authority
+    return ssl.create_default_context(cadata=Path(authority).read_text())

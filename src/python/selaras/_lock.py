@@ -1,0 +1,133 @@
+"""Acquires and releases locks."""
+
+from __future__ import annotations
+
+import os
+import re
+import socket
+import sys
+import uuid
+from contextlib import suppress
+from typing import Any, TypedDict
+
+from ._errors import LockTimeoutError, ProblemError, SelarasError
+from ._lease import LEASE_MIN_SECONDS, Lease, Leased
+from ._threads import Flag, log, now
+from ._transport import Call, Series, Transport
+from ._values import Duration, Fence, given, millis, seconds, segment
+
+_WAIT_MAX_SECONDS = 3600
+_CLEAN_UP_SECONDS = 2
+
+
+class LockOptions(TypedDict, total=False):
+    wait: Duration
+    lease: Duration
+    shared: bool
+    permits: int
+    count: int
+
+
+class HeldLock(Leased):
+    """What locks have in common, for threads and for asyncio."""
+
+    def __init__(self, lease: Lease, fence: Fence) -> None:
+        super().__init__(lease)
+        self.fence = fence
+        self.resource = fence.resource
+        self.token = fence.token
+
+    def check(self) -> None:
+        """Raises LockLostError unless the lock is held."""
+        if not self.held:
+            raise self._lease.loss()
+
+
+class Lock(HeldLock):
+    """A lock that was granted. It is renewed in the background until it is released or lost."""
+
+    def __init__(self, transport: Transport, lease: Lease, fence: Fence, lock_id: str) -> None:
+        super().__init__(lease, fence)
+        self._transport = transport
+        self._unreleased = [lock_id]
+
+    def release(self) -> None:
+        """Releases the lock, from any thread and only once. Raises LockLostError if it was lost before."""
+        try:
+            lock_id = self._unreleased.pop()
+        except IndexError:
+            return
+        loss = None if self._lease.end() else self._lease.loss()
+        if self._lease.is_ours():
+            timeout = max(_CLEAN_UP_SECONDS, min(self._lease.left(), self._transport.timeout))
+            try:
+                self._transport.send(Call("POST", "/unlock", {"lock_id": lock_id}), timeout, Flag())
+            except SelarasError as failure:
+                if failure.title == "not held":
+                    loss = loss or self._lease.loss(str(failure))
+                else:
+                    log.warning("the lock %r will end with its lease: %s", self.resource, failure)
+        if loss:
+            raise loss
+
+
+def process_name(program: str | None) -> str:
+    """Returns program@host:pid, by which operators know holders and consumers."""
+    parts = (program or os.path.basename(sys.argv[0] if sys.argv else "") or "python", socket.gethostname())
+    return "@".join(re.sub(r"[^A-Za-z0-9._-]", "_", part)[:64] for part in parts) + f":{os.getpid()}"
+
+
+def acquire(
+    transport: Transport,
+    program: str | None,
+    resource: str,
+    *,
+    wait: Duration = 10,
+    lease: Duration = 30,
+    shared: bool = False,
+    permits: int | None = None,
+    count: int | None = None,
+) -> Lock:
+    path, kind = _kind(resource, shared, permits, count)
+    end = now() + seconds("wait", wait)
+    length = seconds("lease", lease, LEASE_MIN_SECONDS)
+    ttl = {"ttl_ms": millis("lease", length)}
+    with transport.series() as series:
+        while True:
+            # Each request has a holder of its own, so that no other thread or late attempt shares its lock.
+            holder = {"holder_id": f"{process_name(program)}/{uuid.uuid4().hex}"}
+            sent = now()
+            left = min(max(0, end - sent), _WAIT_MAX_SECONDS)
+            request = Call("POST", path, {**kind, **holder, **ttl, "wait_ms": millis("wait", left)}, wait=left)
+            try:
+                grant = transport.send(request, series=series)
+                renewal = Call("POST", "/lock/renew", {"lock_id": grant["lock_id"], **ttl}, needs_id=False)
+                kept = Lease(transport, f"the lock {resource!r}", renewal, length, sent)
+                if kept.begin():
+                    return Lock(transport, kept, Fence(resource, grant["fencing_token"]), grant["lock_id"])
+            except LockTimeoutError:
+                if now() >= end:
+                    raise
+            except BaseException as failure:
+                if not isinstance(failure, ProblemError) or failure.may_have_been_applied:
+                    _abandon(transport, series, {"resource_id": resource, **holder})
+                raise
+            else:
+                _abandon(transport, series, {"resource_id": resource, **holder})
+                if now() >= end:
+                    raise LockTimeoutError(f"the lock {resource!r} had ended when its grant arrived")
+
+
+def _kind(resource: str, shared: bool, permits: int | None, count: int | None) -> tuple[str, dict[str, Any]]:
+    name = segment(resource)
+    if permits is None and count is None:
+        return "/lock", {"resource_id": resource, "lock_type": "shared" if shared else "exclusive"}
+    if shared or permits is None:
+        raise ValueError("a semaphore needs permits, and cannot be shared")
+    return f"/semaphore/{name}", given(permits=permits, count=count)
+
+
+def _abandon(transport: Transport, series: Series, holder: dict[str, str]) -> None:
+    """Releases a lock that may have been granted unseen. The next id of the series also ends its wait."""
+    with suppress(SelarasError):
+        transport.send(Call("POST", "/unlock", holder), _CLEAN_UP_SECONDS, Flag(), series)

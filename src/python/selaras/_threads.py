@@ -1,0 +1,81 @@
+"""The clock, threads and cancellation."""
+
+from __future__ import annotations
+
+import contextvars
+import logging
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+
+log = logging.getLogger("selaras")
+
+# A lease goes on while the machine sleeps. CLOCK_BOOTTIME of Linux and CLOCK_MONOTONIC of macOS count that time.
+_CLOCK: int | None = getattr(time, "CLOCK_BOOTTIME", getattr(time, "CLOCK_MONOTONIC", None))
+
+
+def now() -> float:
+    return time.monotonic() if _CLOCK is None else time.clock_gettime(_CLOCK)
+
+
+def spawn(name: str, work: Callable[[], object]) -> threading.Thread:
+    """Starts a thread that does not keep the program alive."""
+    thread = threading.Thread(target=work, name=f"selaras-{name}", daemon=True)
+    thread.start()
+    return thread
+
+
+class Cancelled(Exception):
+    """Ends a call whose Flag was set. It never reaches the application."""
+
+
+class Flag:
+    """An event with listeners. It cancels calls, and announces the loss of a lease."""
+
+    def __init__(self) -> None:
+        self._event = threading.Event()
+        self._mutex = threading.Lock()
+        self._listeners: list[Callable[[], object]] = []
+
+    def is_set(self) -> bool:
+        return self._event.is_set()
+
+    def wait(self, seconds: float | None) -> bool:
+        return self._event.wait(None if seconds is None else min(seconds, threading.TIMEOUT_MAX))
+
+    def sleep(self, seconds: float) -> None:
+        if self.wait(seconds):
+            raise Cancelled
+
+    def set(self) -> None:
+        with self._mutex:
+            self._event.set()
+            listeners, self._listeners = self._listeners, []
+        for listener in listeners:
+            try:
+                listener()
+            except Exception:
+                log.exception("a listener has failed")
+
+    def listen(self, listener: Callable[[], object]) -> None:
+        """Calls the listener when the flag is set, or at once if it is set already."""
+        with self._mutex:
+            if not self.is_set():
+                self._listeners.append(listener)
+                return
+        listener()
+
+    @contextmanager
+    def listening(self, listener: Callable[[], object]) -> Iterator[None]:
+        self.listen(listener)
+        try:
+            yield
+        finally:
+            with self._mutex:
+                if listener in self._listeners:
+                    self._listeners.remove(listener)
+
+
+task_cancel: contextvars.ContextVar[Flag | None] = contextvars.ContextVar("task_cancel", default=None)
+"""In a thread that makes a call for a task of asyncio: the flag that is set when that task is cancelled."""

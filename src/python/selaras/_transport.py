@@ -1,0 +1,217 @@
+"""Sends a call to one node after the other, with a request id that makes the repetitions safe."""
+
+from __future__ import annotations
+
+import os
+import random
+import ssl
+import uuid
+from collections import deque
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from typing import Any
+
+from ._errors import SelarasError, UnavailableError, describe, error_of
+from ._node import Node, NoResponse, Response
+from ._threads import Cancelled, Flag, now, task_cancel
+from ._values import to_json
+
+_ATTEMPT_SECONDS = 3
+_UNWATCHED_WAIT_SECONDS = 5
+
+
+class Series:
+    """Numbers the ids of calls that follow each other, so that the cluster keeps only the latest response."""
+
+    def __init__(self) -> None:
+        self.owner = os.getpid()
+        self._name = uuid.uuid4().hex
+        self._number = 0
+
+    def next_id(self) -> str:
+        self._number += 1
+        return f"series~{self._name}~{self._number}"
+
+
+@dataclass(frozen=True)
+class Call:
+    method: str
+    path: str
+    body: dict[str, Any] | None = None
+    wait: float = 0
+    """For how many seconds the call may wait at a node."""
+    needs_id: bool = True
+    """False if a repetition does no harm."""
+    once: bool = False
+    """Whether the call ends with its first attempt."""
+
+    def encode(self, request_id: str | None) -> tuple[str, bytes | None]:
+        if request_id is None:
+            return self.path, None if self.body is None else to_json(self.body)
+        if self.body is None:
+            return f"{self.path}{'&' if '?' in self.path else '?'}request_id={request_id}", None
+        return self.path, to_json({**self.body, "request_id": request_id})
+
+
+class Transport:
+    def __init__(
+        self, addresses: Sequence[str], token: Callable[[], str | None], tls: ssl.SSLContext | None, timeout: float
+    ) -> None:
+        if not addresses:
+            raise ValueError("nodes must name at least one node")
+        self._nodes = [Node(address, tls) for address in addresses]
+        self._current = random.SystemRandom().randrange(len(self._nodes))
+        self._token = token
+        self._idle_series: deque[Series] = deque(maxlen=1024)
+        self.timeout = timeout
+        self.last_decision = now()
+
+    def close(self) -> None:
+        for node in self._nodes:
+            node.close()
+
+    @contextmanager
+    def series(self) -> Iterator[Series]:
+        """Lends a series that has no open call, and that no other process uses."""
+        try:
+            series = self._idle_series.pop()
+        except IndexError:
+            series = Series()
+        if series.owner != os.getpid():
+            series = Series()
+        try:
+            yield series
+        finally:
+            self._idle_series.append(series)
+
+    def send(
+        self, call: Call, timeout: float | None = None, cancel: Flag | None = None, series: Series | None = None
+    ) -> dict[str, Any]:
+        """Returns the body of a successful response. The timeout counts in addition to the wait of the call."""
+        timeout = self.timeout if timeout is None else timeout
+        cancel = cancel or task_cancel.get() or Flag()
+        if series or not call.needs_id:
+            return self._repeat(call, timeout, cancel, series)
+        with self.series() as lent:
+            return self._repeat(call, timeout, cancel, lent)
+
+    def _repeat(self, call: Call, timeout: float, cancel: Flag, series: Series | None) -> dict[str, Any]:
+        end = now() + call.wait + timeout
+        path, data = call.encode(series.next_id() if series else None)
+        attempts = _Attempts(call, len(self._nodes), timeout)
+        index = self._current
+        while True:
+            node = self._nodes[index]
+            try:
+                response = self._ask(node, call, path, data, attempts.time_for_next(end), cancel)
+            except NoResponse as failure:
+                attempts.unanswered(node, failure)
+            else:
+                if response.status < 300:
+                    self.last_decision = now()
+                    return response.body
+                attempts.refused(node, response)
+                if response.status == 429:
+                    cancel.sleep(max(0, min(attempts.pause_for_room(response), end - now())))
+                    if now() >= end:
+                        raise attempts.error()
+                    if series and not attempts.may_have_been_applied:
+                        path, data = call.encode(series.next_id())  # the old id would get the same refusal
+                    continue
+            index = self._current = (index + 1) % len(self._nodes)
+            if not call.once:
+                cancel.sleep(max(0, min(attempts.pause_after_failure(), end - now())))
+            if call.once or now() >= end:
+                raise attempts.error()
+
+    def _ask(self, node: Node, call: Call, path: str, data: bytes | None, timeout: float, cancel: Flag) -> Response:
+        if cancel.is_set():
+            raise Cancelled
+        if call.wait <= _UNWATCHED_WAIT_SECONDS:
+            return node.ask(call.method, path, data, self._headers(), timeout, cancel)
+        ended, abort = Flag(), Flag()
+        try:
+            node.watch(ended, abort)
+            with cancel.listening(abort.set):
+                return node.ask(call.method, path, data, self._headers(), timeout, abort)
+        except Cancelled:
+            if cancel.is_set():
+                raise
+            raise NoResponse("the node has fallen silent", was_sent=True) from None
+        finally:
+            ended.set()
+
+    def _headers(self) -> dict[str, str]:
+        headers = {"Content-Type": "application/json"}
+        if token := (self._token() or "").strip():
+            if not (token.isascii() and token.isprintable()):
+                raise ValueError("the token must be one line of ASCII")
+            headers["Authorization"] = f"Bearer {token}"
+        return headers
+
+
+class _Attempts:
+    """What the attempts of one call have shown so far."""
+
+    def __init__(self, call: Call, nodes: int, timeout: float) -> None:
+        self._call = call
+        self._nodes = nodes
+        self._first_patience = timeout if call.once else min(_ATTEMPT_SECONDS, timeout / 3)
+        self._failures = 0
+        self._refusals = 0
+        self._internal_errors = 0
+        self._why = ""
+        self._problem: dict[str, Any] | None = None
+        self.may_have_been_applied = False
+
+    def time_for_next(self, end: float) -> float:
+        """Each round over the nodes is more patient, in case they are slow and not silent."""
+        patience = self._first_patience * min(1 + self._failures // self._nodes, 10)
+        # A last attempt for room must not be cut short, or a full queue would look like an unknown outcome.
+        left = max(end - now(), patience if self._refusals else 0.001)
+        return min(self._call.wait + patience, left)
+
+    def unanswered(self, node: Node, failure: NoResponse) -> None:
+        self.may_have_been_applied |= failure.was_sent
+        # The words of a node say more than an error of the network, and that says more than a timeout.
+        if not self._why or not (self._problem or failure.is_silence):
+            self._why = f"{node.address}: {failure}"
+
+    def refused(self, node: Node, response: Response) -> None:
+        """Raises the problem unless another attempt may succeed."""
+        status, problem = response.status, response.body
+        self._problem, self._why = problem, f"{node.address}: {describe(problem)}"
+        if status >= 500:
+            self.may_have_been_applied |= problem.get("may_have_been_applied", True)
+            self._internal_errors += status == 500
+            if self._internal_errors > 1:
+                raise error_of(problem, self.may_have_been_applied)
+        elif status != 408:
+            # Most refusals come after the node has looked for an earlier attempt. These come before.
+            is_early = status in (401, 403, 429) and problem["title"] != "queue full"
+            self.may_have_been_applied &= is_early
+            if status != 429 or self._call.once or problem.get("never_fits"):
+                raise error_of(problem, self.may_have_been_applied)
+
+    def pause_for_room(self, response: Response) -> float:
+        self._refusals += 1
+        if response.body["title"] in ("queue full", "topic full"):
+            return backoff(self._refusals)
+        return max(response.retry_after, backoff(self._refusals))
+
+    def pause_after_failure(self) -> float:
+        self._failures += 1
+        rounds, rest = divmod(self._failures, self._nodes)
+        return 0 if rest else backoff(rounds)
+
+    def error(self) -> SelarasError:
+        if self._problem and self._problem.get("status") == 429 and not self.may_have_been_applied:
+            return error_of(self._problem)
+        what = f"{self._call.method} {self._call.path.partition('?')[0]}"
+        return UnavailableError(f"{what} has failed at {self._why}", self._problem, self.may_have_been_applied)
+
+
+def backoff(failures: int) -> float:
+    """Returns a pause that grows from about 50 ms to a second."""
+    return min(0.025 * 2.0 ** min(failures, 6), 1) * random.uniform(0.7, 1)

@@ -1,0 +1,98 @@
+"""A stand-in for a node, whose answers a test chooses. ClientCasesIT has the cases with a real cluster."""
+
+import json
+import threading
+import time
+from dataclasses import dataclass
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+
+from selaras import AsyncSelaras, Selaras
+
+HANG_UP = object()
+GRANT = {"success": True, "lock_id": "L", "fencing_token": 5}
+
+
+def problem(status, title, **members):
+    return {"success": False, "status": status, "title": title, "detail": f"words about {title}", **members}
+
+
+def eventually(condition):
+    end = time.monotonic() + 20
+    while not condition():
+        assert time.monotonic() < end
+        time.sleep(0.01)
+
+
+@dataclass
+class Request:
+    path: str
+    body: dict
+    token: str
+    port: int
+
+
+class Handler(BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
+
+    def answer(self):
+        body = json.loads(self.rfile.read(int(self.headers["Content-Length"] or 0)) or "{}")
+        self.server.requests.append(Request(self.path, body, self.headers["Authorization"], self.client_address[1]))
+        answers = self.server.answers.get(self.path.partition("?")[0], [{"success": True}])
+        answer = answers.pop(0) if len(answers) > 1 else answers[0]
+        answer = answer() if callable(answer) else answer
+        if answer is HANG_UP:
+            self.close_connection = True
+            return
+        is_page = isinstance(answer, str)
+        text = (answer if is_page else json.dumps(answer)).encode()
+        self.send_response(502 if is_page else answer.get("status", 200))
+        self.send_header("Content-Length", str(len(text)))
+        self.end_headers()
+        self.wfile.write(text)
+
+    do_GET = do_POST = do_PUT = do_DELETE = answer
+
+    def log_message(self, *ignored):
+        pass
+
+
+class StandIn(ThreadingHTTPServer):
+    request_queue_size = 200
+
+    def __init__(self):
+        super().__init__(("127.0.0.1", 0), Handler)
+        self.address = f"127.0.0.1:{self.server_port}"
+        self.requests = []
+        self.answers = {}
+
+    def on(self, path, *answers):
+        """The last answer is repeated."""
+        self.answers[path] = list(answers)
+
+    def bodies(self, path):
+        return [request.body for request in self.requests if request.path.partition("?")[0] == path]
+
+    def handle_error(self, *ignored):
+        pass  # clients hang up on purpose
+
+
+@pytest.fixture
+def node():
+    with StandIn() as server:
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+@pytest.fixture
+def client(node):
+    with Selaras(node.address, timeout=20) as made:
+        yield made
+
+
+@pytest.fixture
+def async_client(node):
+    return AsyncSelaras(node.address, timeout=20)

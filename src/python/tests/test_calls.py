@@ -1,0 +1,122 @@
+import os
+import pickle
+from datetime import timedelta
+from decimal import Decimal
+
+import pytest
+from conftest import GRANT, HANG_UP, problem
+
+from selaras import LockLostError, NotAllowedError, PartlySentError, ProblemError, Selaras, UnavailableError
+
+SEND = "/queue/produce/q"
+STORED = {"success": True, "message_id": "m"}
+
+
+def ids(node):
+    return [body["request_id"] for body in node.bodies(SEND)]
+
+
+def test_unknown_outcome_is_repeated_with_the_same_id(node, client):
+    node.on(SEND, HANG_UP, "<html>a proxy</html>", problem(503, "no quorum"), problem(429, "too many calls"), STORED)
+    assert client.send("q", 1) == "m"
+    assert len(ids(node)) == 5
+    assert len(set(ids(node))) == 1
+
+
+def test_refusal_for_room_is_repeated_with_the_next_id(node, client):
+    node.on(SEND, problem(429, "queue full"), STORED)
+    client.send("q", 1)
+    first, second = ids(node)
+    assert (first[-2:], second) == ("~1", first[:-1] + "2")
+
+
+def test_unavailable_has_the_words_of_the_node(node):
+    node.on(SEND, problem(503, "redis unavailable", may_have_been_applied=False))
+    with pytest.raises(UnavailableError, match="words about redis unavailable") as raised:
+        Selaras(node.address, timeout=1).send("q", 1)
+    assert pickle.loads(pickle.dumps(raised.value)).title == "redis unavailable"
+
+
+def test_internal_error_is_repeated_once(node, client):
+    node.on(SEND, problem(500, "internal error"))
+    with pytest.raises(ProblemError):
+        client.send("q", 1)
+    assert len(ids(node)) == 2
+
+
+def test_expired_token_after_a_lost_response_leaves_the_outcome_open(node):
+    node.on(SEND, HANG_UP, problem(401, "unauthorized"))
+    with pytest.raises(NotAllowedError) as raised:
+        Selaras(node.address, token=iter(["a\n", "b"]).__next__).send("q", 1)
+    assert raised.value.may_have_been_applied
+    assert [request.token for request in node.requests] == ["Bearer a", "Bearer b"]
+
+
+def test_options_have_the_units_and_types_of_the_api(node, client):
+    node.on(SEND, STORED)
+    client.send("q", None, delay=timedelta(minutes=1), ttl=0.0001, properties={"b": b"\1\2", "d": Decimal("1.50")})
+    assert node.bodies(SEND)[0] == {
+        "message": None,
+        "delay_ms": 60000,
+        "ttl_ms": 1,
+        "properties": {"b": {"type": "binary", "value": "AQI="}, "d": {"type": "number", "value": "1.50"}},
+        "request_id": ids(node)[0],
+    }
+
+
+@pytest.mark.parametrize(
+    "mistake",
+    [
+        lambda client: client.send("q", float("nan")),
+        lambda client: client.send("q", 1, countdown=5),
+        lambda client: client.send("q", 1, delay=-1),
+        lambda client: client.send("", 1),
+        lambda client: client.send_all("q", "text"),
+        lambda client: client.send_all("q", [1] * 200 + [object()]),
+        lambda client: client.acquire("r", lease=0),
+        lambda client: client.acquire("r", count=2),
+        lambda client: client.cache.compare_and_set("k", 1, None),
+        lambda client: client.worker("q", print, concurrency=0),
+        lambda client: Selaras("redis://somewhere"),
+    ],
+)
+def test_mistake_is_refused_before_any_call(node, client, mistake):
+    with pytest.raises((TypeError, ValueError)):
+        mistake(client)
+    assert not node.requests
+
+
+def test_batch_that_fails_halfway_says_what_is_stored(node, client):
+    node.on(SEND, {"success": True, "results": [STORED] * 100}, problem(413, "too large"))
+    with pytest.raises(PartlySentError, match="100 of 250") as raised:
+        client.send_all("q", range(250))
+    assert [getattr(result, "status", result) for result in raised.value.results[99::51]] == ["m", 413, None]
+
+
+def test_wrong_base_path_is_no_missing_key(node, client):
+    node.on("/cache/k", problem(404, "not found", detail="no such path"))
+    for call in (client.cache.get, client.cache.delete):
+        with pytest.raises(ProblemError):
+            call("k")
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_forked_child_shares_no_connection_series_or_lock(node, client):
+    node.on(SEND, STORED)
+    node.on("/lock", GRANT)
+    with client.lock("r") as lock:
+        if (child := os.fork()) == 0:
+            try:
+                client.send("q", "child")
+                with pytest.raises(LockLostError, match="forked"):
+                    lock.release()
+                os._exit(lock.held)
+            finally:
+                os._exit(2)
+        assert os.waitpid(child, 0)[1] == 0
+        client.send("q", "parent")
+        assert lock.held
+        assert not node.bodies("/unlock")
+    acquired, of_child, of_parent, _ = node.requests
+    assert acquired.port == of_parent.port != of_child.port
+    assert len({request_id.split("~")[1] for request_id in ids(node)}) == 2

@@ -1,0 +1,93 @@
+import asyncio
+import os
+import signal
+import threading
+import time
+
+import pytest
+from conftest import GRANT, HANG_UP, eventually, problem
+
+from selaras import LockLostError, LockTimeoutError
+
+
+def late(answer, seconds):
+    return lambda: time.sleep(seconds) or answer
+
+
+def test_lease_without_renewal_ends_and_stays_lost(node, client):
+    node.on("/lock", GRANT)
+    node.on("/lock/renew", HANG_UP)
+    lost = threading.Event()
+    with pytest.raises(LockLostError), client.lock("r", lease=1) as lock:
+        lock.on_lost(lost.set)
+        assert lost.wait(20)
+        node.on("/lock/renew", {"success": True})
+        assert not lock.held
+
+
+def test_grant_that_arrives_after_its_lease_is_not_used(node, client):
+    node.on("/lock", late(GRANT, 0.3))
+    node.on("/lock/renew", problem(409, "not held"))
+    with pytest.raises(LockTimeoutError):
+        client.acquire("r", wait=0, lease=0.2)
+
+
+def test_revocation_since_the_last_renewal_is_reported(node, client):
+    node.on("/lock", GRANT)
+    node.on("/unlock", problem(409, "not held"))
+    with pytest.raises(LockLostError), client.lock("r"):
+        pass
+    with pytest.raises(KeyError), client.lock("r"):
+        raise KeyError("the error of the block wins")
+
+
+def test_another_thread_releases_once(node, client):
+    node.on("/lock", GRANT)
+    lock = client.acquire("r")
+    thread = threading.Thread(target=lock.release)
+    thread.start()
+    thread.join()
+    lock.release()
+    assert len(node.bodies("/unlock")) == 1
+    assert not lock.held
+
+
+def test_interrupted_wait_leaves_no_lock(node, client):
+    node.on("/lock", lambda: os.kill(os.getpid(), signal.SIGUSR1) or late(GRANT, 1)())
+    signal.signal(signal.SIGUSR1, signal.default_int_handler)
+    with pytest.raises(KeyboardInterrupt):
+        client.acquire("r")
+    assert node.bodies("/unlock")[0]["holder_id"] == node.bodies("/lock")[0]["holder_id"]
+
+
+@pytest.mark.parametrize("slow", ["/lock", "/unlock"])
+def test_task_cancelled_in_a_call_leaves_no_lock(node, async_client, slow):
+    node.on("/lock", GRANT)
+    node.on(slow, late(GRANT if slow == "/lock" else HANG_UP, 0.5), {"success": True})
+
+    async def work():
+        async with async_client.lock("r"):
+            pass
+
+    async def main():
+        task = asyncio.create_task(work())
+        await asyncio.to_thread(eventually, lambda: node.bodies(slow))
+        task.cancel()
+        await asyncio.wait([task])
+        assert task.cancelled()
+
+    asyncio.run(main())
+    eventually(lambda: len(node.bodies("/unlock")) == (1 if slow == "/lock" else 2))
+
+
+def test_loss_cancels_the_block_but_not_its_task(node, async_client):
+    node.on("/lock", GRANT)
+    node.on("/lock/renew", problem(409, "not held"))
+
+    async def main():
+        with pytest.raises(LockLostError, match="words about not held"):
+            async with async_client.lock("r", lease=1.5):
+                await asyncio.sleep(20)
+        await asyncio.sleep(0.05)
+
+    asyncio.run(main())

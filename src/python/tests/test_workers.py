@@ -1,0 +1,77 @@
+import asyncio
+import threading
+
+import pytest
+from conftest import HANG_UP, eventually, problem
+
+from selaras import NotAllowedError, Reject, Retry, UnavailableError
+
+CONSUME, ACK, NACK = (f"/queue/{verb}/q" for verb in ("consume", "ack", "nack"))
+EMPTY = {"success": True, "message": None}
+DELIVERY = {"success": True, "message": 1, "message_id": "m", "receipt": "r", "deliveries": 1}
+
+
+@pytest.mark.parametrize(
+    ("failure", "members"),
+    [
+        (KeyError("x"), {"error": "KeyError: 'x'"}),
+        (SystemExit(3), {"error": "SystemExit: 3"}),
+        (ValueError("\ud800" * 2000), {"error": "ValueError: " + "?" * 988}),
+        (Reject("no"), {"error": "Reject: no", "dead": True}),
+        (Retry("busy", delay=1.5), {"error": "Retry: busy", "delay_ms": 1500}),
+        (UnavailableError("away"), {"error": "UnavailableError: away", "excused": True}),
+    ],
+    ids=lambda it: type(it).__name__,
+)
+def test_failure_of_a_handler_decides_the_nack(node, client, failure, members):
+    def handle(message):
+        raise failure
+
+    node.on(CONSUME, DELIVERY, EMPTY)
+    client.worker("q", handle)
+    eventually(lambda: node.bodies(NACK))
+    nack = node.bodies(NACK)[0]
+    assert nack == {"receipt": "r", "request_id": nack["request_id"], **members}
+
+
+def test_coroutine_that_nobody_runs_is_not_acknowledged(node, client):
+    async def handle(message):
+        pass
+
+    with pytest.raises(TypeError):
+        client.worker("q", handle)
+    node.on(CONSUME, DELIVERY, EMPTY)
+    client.worker("q", lambda message: handle(message))
+    eventually(lambda: node.bodies(NACK))
+    assert not node.bodies(ACK)
+
+
+def test_only_a_refusal_of_the_first_poll_ends_the_worker(node, client):
+    node.on(CONSUME, problem(401, "unauthorized"), EMPTY, problem(401, "unauthorized"), DELIVERY, EMPTY)
+    client.worker("q", print)
+    with pytest.raises(NotAllowedError):
+        client.run()
+    client.worker("q", print)
+    eventually(lambda: node.bodies(ACK))
+
+
+def test_stop_ends_although_handler_and_cluster_hang(node, client):
+    began, end = threading.Event(), threading.Event()
+    node.on(CONSUME, DELIVERY, HANG_UP)
+    node.on(NACK, HANG_UP)
+    worker = client.worker("q", lambda message: began.set() or end.wait(60), concurrency=2)
+    assert began.wait(20)
+    assert worker.stop(grace=0) is False
+    assert not worker.running
+    end.set()
+
+
+def test_worker_ends_with_its_event_loop(node, async_client):
+    async def main():
+        return async_client.worker("q", asyncio.sleep)
+
+    node.on(CONSUME, EMPTY)
+    worker = asyncio.run(main())
+    node.on(CONSUME, DELIVERY, EMPTY)
+    eventually(lambda: not worker.running)
+    assert not node.bodies(ACK)
