@@ -14,8 +14,8 @@ final class LongPoll {
 
   /**
    * @param command the consume command, which is repeated until there is a message
-   * @param isConnected whether the consumer is still connected; called once, just before it
-   *     receives messages
+   * @param isConnected whether the consumer is still connected; called just before it receives
+   *     messages
    */
   LongPoll(Consume command, BooleanSupplier isConnected) {
     this.command = command;
@@ -51,10 +51,9 @@ final class LongPoll {
     outcome.completeExceptionally(failure);
   }
 
-  void cancelIfDisconnected() {
-    if (!isConnected.getAsBoolean()) {
-      outcome.cancel(false);
-    }
+  /** Ends the wait if the consumer has gone, and returns whether it has. */
+  boolean cancelIfDisconnected() {
+    return !isConnected.getAsBoolean() && outcome.cancel(false);
   }
 
   /**

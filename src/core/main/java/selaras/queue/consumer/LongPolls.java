@@ -4,9 +4,11 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -39,6 +41,10 @@ import selaras.store.RequestSupersededException;
  * the other consumers. It begins when a notification says that there may be messages, and also at
  * an interval.
  *
+ * <p>A consumer that asks again must not overtake the messages that were taken for it. So a wait
+ * ends only after the poll that is in flight for it, and no poll begins while messages of the queue
+ * are on their way back.
+ *
  * <p>Thread-safe. If the store does not respond, all waits for that queue fail.
  */
 public final class LongPolls implements AutoCloseable {
@@ -49,7 +55,8 @@ public final class LongPolls implements AutoCloseable {
    */
   private static final int POLL_THREADS = 4;
 
-  private static final long END_AGAIN_MILLIS = 5;
+  /** How long a node that stops waits for its polls in flight. */
+  private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(1);
 
   private final WorkQueue queue;
   private final ReadyNotifications notifications;
@@ -68,6 +75,11 @@ public final class LongPolls implements AutoCloseable {
   private final Object lock = new Object();
 
   private final Map<String, Map<Wish, WaitingLine>> lines = new HashMap<>();
+
+  /** The number of calls in flight that return messages, of each queue that has some. */
+  private final Map<String, Integer> returning = new HashMap<>();
+
+  private final CompletableFuture<Void> quietAfterClose = new CompletableFuture<>();
   private boolean closed;
 
   /**
@@ -172,10 +184,12 @@ public final class LongPolls implements AutoCloseable {
         command.requestId().isEmpty() && wait.compareTo(limits.poll().multipliedBy(2)) >= 0;
     synchronized (lock) {
       WaitingLine line = linesOf(name).get(Wish.of(command));
-      return line == null
-          ? new LineState(null, true, 0)
-          : new LineState(
-              line, line.size() == 0 && !(mayTrustLine && line.isJustEmptied()), line.signals());
+      boolean isFree = !returning.containsKey(name);
+      if (line == null) {
+        return new LineState(null, isFree, 0);
+      }
+      boolean isNeedless = mayTrustLine && line.isJustEmptied();
+      return new LineState(line, isFree && line.isIdle() && !isNeedless, line.signals());
     }
   }
 
@@ -194,7 +208,7 @@ public final class LongPolls implements AutoCloseable {
                 .computeIfAbsent(
                     Wish.of(waiter.command()), any -> new WaitingLine(System::nanoTime));
         line.join(waiter);
-        scheduleTimeout(wait, line, waiter);
+        scheduleTimeout(name, wait, line, waiter);
         pollIfDue(name, line);
       }
     }
@@ -220,8 +234,9 @@ public final class LongPolls implements AutoCloseable {
     return places.take(waiter.placeOwner()).map(ConsumeOutcome.OverLimit::new);
   }
 
-  private void scheduleTimeout(Duration wait, WaitingLine line, LongPoll waiter) {
-    Future<?> end = timer.schedule(() -> timeOut(waiter), wait.toMillis(), TimeUnit.MILLISECONDS);
+  private void scheduleTimeout(String name, Duration wait, WaitingLine line, LongPoll waiter) {
+    Future<?> end =
+        timer.schedule(() -> endWait(name, waiter), wait.toMillis(), TimeUnit.MILLISECONDS);
     waiter.whenOver(
         () -> {
           end.cancel(false);
@@ -230,18 +245,10 @@ public final class LongPolls implements AutoCloseable {
         });
   }
 
-  /**
-   * A poll in flight ends first, so that its messages are not on their way back after the response.
-   */
   private void endWait(String name, LongPoll waiter) {
     synchronized (lock) {
       WaitingLine line = linesOf(name).get(Wish.of(waiter.command()));
-      if (closed || line == null || waiter.outcome().isDone()) {
-        return;
-      }
-      if (line.isPolling()) {
-        timer.schedule(() -> endWait(name, waiter), END_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
-      } else if (line.leave(waiter)) {
+      if (!closed && line != null && !line.endsAfterPoll(waiter) && line.leave(waiter)) {
         timeOut(waiter);
       }
     }
@@ -281,7 +288,7 @@ public final class LongPolls implements AutoCloseable {
     }
     List<Runnable> begun = new ArrayList<>();
     synchronized (lock) {
-      WaitingLine line = closed ? null : linesOf(name).get(Wish.ANY);
+      WaitingLine line = mayPoll(name) ? linesOf(name).get(Wish.ANY) : null;
       if (line != null) {
         line.signal();
         line.begin(batchMax).ifPresent(poll -> begun.add(() -> startPoll(name, line, poll)));
@@ -312,9 +319,13 @@ public final class LongPolls implements AutoCloseable {
     awaited.forEach(name -> messagesReady(name, ""));
   }
 
+  private boolean mayPoll(String name) {
+    return !closed && !returning.containsKey(name);
+  }
+
   private void pollIfDue(String name, WaitingLine line) {
     synchronized (lock) {
-      if (!closed) {
+      if (mayPoll(name)) {
         line.begin(batchMax)
             .ifPresent(poll -> Together.later(() -> startPoll(name, line, poll), polls));
       }
@@ -338,6 +349,7 @@ public final class LongPolls implements AutoCloseable {
     List<LongPoll> refused;
     synchronized (lock) {
       refused = line.refuse(poll);
+      noteIfQuiet();
     }
     refused.forEach(waiter -> callbacks.execute(() -> fail(waiter, failure)));
     pollIfDue(name, line);
@@ -346,15 +358,35 @@ public final class LongPolls implements AutoCloseable {
 
   private void endPoll(
       String name, WaitingLine line, WaitingLine.SharedPoll poll, List<Delivery> deliveries) {
+    dropDisconnected(line, poll, deliveries.size());
     WaitingLine.Found found;
+    List<LongPoll> overdue;
     synchronized (lock) {
       found = line.end(poll, deliveries);
+      overdue = line.removeOverdue();
+      beginReturn(name, found.left());
+      noteIfQuiet();
     }
-    found
-        .handed()
-        .forEach(handed -> Together.later(() -> deliverIfConnected(name, handed), callbacks));
-    returnToQueue(name, found.left());
+    for (WaitingLine.Handed it : found.handed()) {
+      Together.later(() -> deliver(name, it.waiter(), it.deliveries()), callbacks);
+    }
+    finishReturn(name, found.left()).thenRun(() -> overdue.forEach(this::timeOut));
     pollIfDue(name, line);
+  }
+
+  /** Lets the consumers behind one that has gone move up, before the messages are assigned. */
+  private void dropDisconnected(WaitingLine line, WaitingLine.SharedPoll poll, int messages) {
+    Set<LongPoll> asked = new HashSet<>();
+    for (boolean hasDropped = messages > 0; hasDropped; ) {
+      List<LongPoll> receivers;
+      synchronized (lock) {
+        receivers = line.receivers(poll, messages);
+      }
+      hasDropped = false;
+      for (LongPoll waiter : receivers) {
+        hasDropped |= asked.add(waiter) && waiter.cancelIfDisconnected();
+      }
+    }
   }
 
   /**
@@ -369,11 +401,6 @@ public final class LongPolls implements AutoCloseable {
                 Futures.causeOf(failure) instanceof QueueBusyException
                     ? CompletableFuture.completedFuture(List.of())
                     : CompletableFuture.failedFuture(failure));
-  }
-
-  private void deliverIfConnected(String name, WaitingLine.Handed handed) {
-    handed.waiter().cancelIfDisconnected();
-    deliver(name, handed.waiter(), handed.deliveries());
   }
 
   private void deliver(String name, LongPoll waiter, List<Delivery> deliveries) {
@@ -392,7 +419,31 @@ public final class LongPolls implements AutoCloseable {
    *     not be returned
    */
   public CompletableFuture<?> returnToQueue(String name, List<Delivery> deliveries) {
-    return Futures.all(deliveries.stream().map(it -> returnToQueue(name, it)).toList());
+    synchronized (lock) {
+      beginReturn(name, deliveries);
+    }
+    return finishReturn(name, deliveries);
+  }
+
+  private void beginReturn(String name, List<Delivery> deliveries) {
+    if (!deliveries.isEmpty()) {
+      returning.merge(name, 1, Integer::sum);
+    }
+  }
+
+  private CompletableFuture<?> finishReturn(String name, List<Delivery> deliveries) {
+    if (deliveries.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return Futures.all(deliveries.stream().map(it -> returnToQueue(name, it)).toList())
+        .thenRun(
+            () -> {
+              synchronized (lock) {
+                returning.computeIfPresent(name, (any, calls) -> calls == 1 ? null : calls - 1);
+                noteIfQuiet();
+              }
+              messagesReady(name, "");
+            });
   }
 
   private CompletableFuture<Boolean> returnToQueue(String name, Delivery delivery) {
@@ -422,17 +473,34 @@ public final class LongPolls implements AutoCloseable {
     List<LongPoll> all;
     synchronized (lock) {
       all = line.fail();
+      noteIfQuiet();
     }
     all.forEach(waiter -> callbacks.execute(() -> fail(waiter, failure)));
     return null;
   }
 
-  /** Ends all waits, and refuses new ones. */
+  private void noteIfQuiet() {
+    if (closed
+        && returning.isEmpty()
+        && lines.values().stream()
+            .flatMap(its -> its.values().stream())
+            .noneMatch(WaitingLine::isPolling)) {
+      quietAfterClose.complete(null);
+    }
+  }
+
+  /** Refuses new waits, and ends the present ones once the polls in flight have delivered. */
   @Override
   public void close() {
-    List<LongPoll> all = new ArrayList<>();
     synchronized (lock) {
       closed = true;
+      noteIfQuiet();
+    }
+    quietAfterClose
+        .completeOnTimeout(null, CLOSE_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
+    List<LongPoll> all = new ArrayList<>();
+    synchronized (lock) {
       lines.values().stream()
           .flatMap(its -> its.values().stream())
           .forEach(line -> all.addAll(line.clear()));

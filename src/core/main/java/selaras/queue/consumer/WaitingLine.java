@@ -1,10 +1,10 @@
 package selaras.queue.consumer;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
@@ -33,7 +33,13 @@ final class WaitingLine {
   private final KnownEmptiness emptiness = new KnownEmptiness();
   private final LongSupplier nanos;
   private long justEmptiedUntil;
-  private boolean polling;
+
+  /** The poll in flight, or null. */
+  private SharedPoll inFlight;
+
+  /** The consumers whose wait ends with the poll in flight. */
+  private final Set<LongPoll> overdue = new LinkedHashSet<>();
+
   private long filledInARow;
 
   /**
@@ -74,7 +80,7 @@ final class WaitingLine {
 
   /** Returns whether no consumer waits and no poll is in flight. */
   boolean isIdle() {
-    return line.isEmpty() && !polling;
+    return line.isEmpty() && !isPolling();
   }
 
   void join(LongPoll waiter) {
@@ -87,6 +93,38 @@ final class WaitingLine {
    */
   boolean leave(LongPoll waiter) {
     return line.remove(waiter);
+  }
+
+  /**
+   * Lets the wait of a consumer last until the poll in flight ends, if that may bring messages for
+   * it. Returns whether it does.
+   */
+  boolean endsAfterPoll(LongPoll waiter) {
+    boolean isServed = isPolling() && line.contains(waiter) && serves(inFlight.terms(), waiter);
+    if (isServed) {
+      overdue.add(waiter);
+    }
+    return isServed;
+  }
+
+  /** Removes the consumers whose wait has lasted only for a poll that has brought them nothing. */
+  List<LongPoll> removeOverdue() {
+    List<LongPoll> ended = new ArrayList<>(overdue);
+    ended.removeIf(waiter -> !line.remove(waiter));
+    overdue.clear();
+    return ended;
+  }
+
+  /** Returns the consumers that would get so many messages of a poll now. */
+  List<LongPoll> receivers(SharedPoll poll, int messages) {
+    List<LongPoll> heads = new ArrayList<>();
+    for (LongPoll waiter : line) {
+      if (heads.size() * poll.terms().max() >= messages || !serves(poll.terms(), waiter)) {
+        break;
+      }
+      heads.add(waiter);
+    }
+    return heads;
   }
 
   void signal() {
@@ -116,22 +154,26 @@ final class WaitingLine {
   }
 
   boolean isPolling() {
-    return polling;
+    return inFlight != null;
   }
 
   /** Begins a shared poll if one is due. It ends with {@link #end} or {@link #fail}. */
   Optional<SharedPoll> begin(int batchMax) {
-    if (polling || line.isEmpty() || emptiness.isEmpty()) {
+    if (isPolling() || line.isEmpty() || emptiness.isEmpty()) {
       return Optional.empty();
     }
-    polling = true;
+    inFlight = nextPoll(batchMax);
+    return Optional.of(inFlight);
+  }
+
+  private SharedPoll nextPoll(int batchMax) {
     LongPoll head = line.iterator().next();
     SharedPoll poll = pollFor(head.command(), head.sharesPolls(), batchMax);
     if (head.sharesPolls() && filledInARow >= BACKLOG_POLLS) {
       SharedPoll unmarked = pollFor(head.command().withCallerMark(""), true, batchMax);
-      return Optional.of(unmarked.max() > poll.max() ? unmarked : poll);
+      return unmarked.max() > poll.max() ? unmarked : poll;
     }
-    return Optional.of(poll);
+    return poll;
   }
 
   private SharedPoll pollFor(Consume terms, boolean isShared, int batchMax) {
@@ -153,47 +195,43 @@ final class WaitingLine {
 
   /** Ends a shared poll, and removes from the line the consumers that get messages. */
   Found end(SharedPoll poll, List<Delivery> found) {
-    polling = false;
+    inFlight = null;
     filledInARow = found.size() < poll.max() ? 0 : filledInARow + 1;
     consumed(poll.signals(), found);
-    return assign(poll.terms(), found);
+    return assign(poll, found);
   }
 
   /**
    * Assigns the messages to the consumers at the front of the line, which may have changed during
    * the poll.
    */
-  private Found assign(Consume terms, List<Delivery> found) {
+  private Found assign(SharedPoll poll, List<Delivery> found) {
     List<Handed> handed = new ArrayList<>();
-    Iterator<LongPoll> heads = line.iterator();
     int next = 0;
-    while (next < found.size() && heads.hasNext()) {
-      LongPoll head = heads.next();
-      if (!serves(terms, head)) {
-        break;
-      }
-      heads.remove();
-      int end = Math.min(next + terms.max(), found.size());
+    for (LongPoll head : receivers(poll, found.size())) {
+      line.remove(head);
+      int end = Math.min(next + poll.terms().max(), found.size());
       handed.add(new Handed(head, List.copyOf(found.subList(next, end))));
       next = end;
     }
     // messages that were consumed under a request id stay leased for the client, which may repeat
     // the request
-    boolean keep = terms.requestId().isPresent();
+    boolean keep = poll.terms().requestId().isPresent();
     return new Found(handed, keep ? List.of() : found.subList(next, found.size()));
   }
 
   /** Ends a shared poll that failed, and removes all consumers, whose waits fail as well. */
   List<LongPoll> fail() {
-    polling = false;
+    inFlight = null;
     return clear();
   }
 
   /** Ends a shared poll whose request was refused, and removes the consumers that sent it. */
   List<LongPoll> refuse(SharedPoll poll) {
-    polling = false;
+    inFlight = null;
     List<LongPoll> senders = line.stream().filter(waiter -> serves(poll.terms(), waiter)).toList();
     senders.forEach(line::remove);
+    overdue.clear();
     return senders;
   }
 
@@ -201,6 +239,7 @@ final class WaitingLine {
   List<LongPoll> clear() {
     List<LongPoll> all = List.copyOf(line);
     line.clear();
+    overdue.clear();
     return all;
   }
 }
