@@ -2,6 +2,7 @@ package selaras.client.memory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -87,6 +88,13 @@ record CallArguments(String method, List<String> path, JsonObject members) {
       throw Refusal.badMember(member, "must be between " + min + " and " + max);
     }
     return number;
+  }
+
+  /** Returns the entries of a list of texts, which may be missing. */
+  List<String> texts(String member) {
+    return members.get(member) instanceof JsonArray all
+        ? all.asList().stream().map(JsonElement::getAsString).toList()
+        : List.of();
   }
 
   boolean flag(String member) {

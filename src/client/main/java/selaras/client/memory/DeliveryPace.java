@@ -1,12 +1,12 @@
 package selaras.client.memory;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The pause, the holds, the rates and the limits of keys of one queue. Not thread-safe. */
 final class DeliveryPace {
@@ -17,7 +17,7 @@ final class DeliveryPace {
   private Limits limits = Limits.NONE;
   private long stoppedUntil;
   private long lastTicket;
-  private long lookedAt;
+  private Turns turns = this::byTickets;
 
   /** The members of a definition that set the pace. */
   record Limits(
@@ -39,6 +39,12 @@ final class DeliveryPace {
     }
   }
 
+  /** Decides whose turn it is. A cluster promises only that no key has two turns in a round. */
+  interface Turns {
+    /** Returns the first message of one key, among those of the highest priority. */
+    StoredMessage next(List<StoredMessage> allowed);
+  }
+
   /** What is known of one key, or of the messages without a key. */
   private static final class Lane {
     final PermitBucket permits = new PermitBucket();
@@ -50,6 +56,14 @@ final class DeliveryPace {
 
   void limit(Limits changed) {
     limits = changed;
+  }
+
+  boolean takesTurns() {
+    return limits.takesTurns();
+  }
+
+  void decideTurnsBy(Turns other) {
+    turns = other;
   }
 
   void pause() {
@@ -81,55 +95,49 @@ final class DeliveryPace {
     return stoppedUntil == PAUSED;
   }
 
-  /** Returns whether the first ready messages can be delivered without a look at the others. */
-  boolean isFree() {
-    return stoppedUntil == 0 && lanes.isEmpty() && limits.equals(Limits.NONE);
+  /** Returns whether the queue may deliver a message now. */
+  boolean isOpen(long now) {
+    return queueFreeAt() <= now;
   }
 
-  /**
-   * Chooses the messages of a consumer, and counts them as delivered.
-   *
-   * @param ready all that it could have, in the usual order
-   * @param unavailable the messages that are leased or delayed
-   */
-  List<StoredMessage> choose(
-      List<StoredMessage> ready, Collection<StoredMessage> unavailable, int most, long now) {
-    lookedAt = now;
-    Map<Optional<String>, Long> leases = new HashMap<>();
-    unavailable.stream()
-        .filter(it -> it.isLeased)
-        .forEach(it -> leases.merge(it.key, 1L, Long::sum));
-    List<StoredMessage> left = new ArrayList<>(ready);
-    List<StoredMessage> chosen = new ArrayList<>();
-    while (chosen.size() < most && queueFreeAt() <= now) {
-      left.removeIf(
-          it ->
-              it.key.isPresent()
-                  && (freeAt(lane(it.key)) > now
-                      || leases.getOrDefault(it.key, 0L) >= limits.keyInFlight()));
-      if (left.isEmpty()) {
-        break;
-      }
-      StoredMessage next = limits.takesTurns() ? inTurn(left) : left.get(0);
-      left.remove(next);
-      chosen.add(next);
-      leases.merge(next.key, 1L, Long::sum);
-      limits.rate().ifPresent(rate -> ofQueue.take(rate, now));
-      limits.keyRate().ifPresent(rate -> lane(next.key).permits.take(rate, now));
-    }
-    return chosen;
+  /** Returns whether the key of a message may have a delivery now. */
+  boolean admits(StoredMessage message, Collection<StoredMessage> leased, long now) {
+    Lane lane = message.key.isPresent() ? lanes.get(message.key) : null;
+    return (lane == null || freeAt(lane) <= now) && hasSlot(message, leased);
   }
 
-  /** Returns the first message of the key whose turn it is, and lets that key go to the back. */
-  private StoredMessage inTurn(List<StoredMessage> messages) {
-    StoredMessage next = messages.get(0);
-    for (StoredMessage it : messages) {
+  boolean hasSlot(StoredMessage message, Collection<StoredMessage> leased) {
+    return message.key.isEmpty()
+        || leased.size() < limits.keyInFlight()
+        || leased.stream().filter(it -> it.key.equals(message.key)).count() < limits.keyInFlight();
+  }
+
+  /** Returns the next one of the messages that may be delivered, which come in the usual order. */
+  Optional<StoredMessage> firstInTurn(Stream<StoredMessage> allowed) {
+    return limits.takesTurns()
+        ? Optional.of(allowed.toList()).filter(all -> !all.isEmpty()).map(turns::next)
+        : allowed.findFirst();
+  }
+
+  private StoredMessage byTickets(List<StoredMessage> allowed) {
+    StoredMessage next = allowed.get(0);
+    for (StoredMessage it : allowed) {
       Lane lane = lane(it.key);
       lane.ticket = lane.ticket == 0 ? ++lastTicket : lane.ticket;
-      next = it.priority == next.priority && lane.ticket < lane(next.key).ticket ? it : next;
+      if (it.content.priority() == next.content.priority() && lane.ticket < lane(next.key).ticket) {
+        next = it;
+      }
     }
-    lane(next.key).ticket = ++lastTicket;
     return next;
+  }
+
+  /** Counts a delivery. Its key goes to the back of the turns. */
+  void charge(StoredMessage message, long now) {
+    limits.rate().ifPresent(rate -> ofQueue.take(rate, now));
+    limits.keyRate().ifPresent(rate -> lane(message.key).permits.take(rate, now));
+    if (limits.takesTurns()) {
+      lane(message.key).ticket = ++lastTicket;
+    }
   }
 
   private long queueFreeAt() {
@@ -141,10 +149,10 @@ final class DeliveryPace {
   }
 
   /** Returns the earliest time at which a consumer that has got nothing may get a message. */
-  long nextDue() {
+  long nextDue(long askedAt) {
     return LongStream.concat(
             LongStream.of(queueFreeAt()), lanes.values().stream().mapToLong(this::freeAt))
-        .filter(time -> time > lookedAt)
+        .filter(time -> time > askedAt)
         .min()
         .orElse(Long.MAX_VALUE);
   }

@@ -119,6 +119,11 @@ public final class InMemoryService {
     temporaries.advance(now);
     watches.advance(now);
     queues.advance(now);
+    topics.forward(now);
+    queues.serveConsumers(now);
+    if (topics.forward(now)) { // a consumer that removes its messages at once has made room
+      queues.serveConsumers(now);
+    }
   }
 
   private void wake() {

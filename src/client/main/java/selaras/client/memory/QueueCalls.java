@@ -3,8 +3,6 @@ package selaras.client.memory;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,44 +11,54 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import selaras.client.memory.StoredMessage.State;
 import selaras.client.temporary.TemporaryKind;
+import selaras.selector.Selector;
 
 /** The queue calls of the HTTP API. Not thread-safe. */
 final class QueueCalls {
   private static final long HALF_A_DAY = 43_200_000;
-  private static final int LARGEST_BATCH = 100;
+  private static final int LARGEST_BATCH = ConsumeRequest.LARGEST_BATCH;
 
-  private final Map<String, QueueBook> queues = new HashMap<>();
+  private final Map<String, InMemoryQueue> queues = new HashMap<>();
 
-  /** The queues that no longer exist, for as long as a wait or a lease lasts in them. */
-  private final List<QueueBook> removed = new ArrayList<>();
+  private final WaitingConsumers consumers = new WaitingConsumers();
 
+  /** Ends what is due, and moves dead letters. */
   void advance(long now) {
-    removed.forEach(queue -> queue.advance(now));
-    removed.removeIf(queue -> queue.nextDue() == Long.MAX_VALUE);
-    queues.values().forEach(queue -> queue.advance(now));
-    for (Map.Entry<String, QueueBook> named : Map.copyOf(queues).entrySet()) {
-      QueueBook queue = named.getValue();
-      queue
-          .terms()
-          .deadLetterQueue()
-          .filter(any -> !queue.deadLetters().isEmpty())
-          .map(this::named)
-          .filter(other -> queue.moveDeadLettersTo(other, named.getKey(), now))
-          .ifPresent(other -> other.advance(now));
+    for (Map.Entry<String, InMemoryQueue> named : Map.copyOf(queues).entrySet()) {
+      named.getValue().endWhatIsDue(now);
+      named.getValue().applyRetention(now);
+      moveDeadLetters(named.getKey(), now);
     }
   }
 
+  /** Moves the dead letters of a queue to its dead-letter queue, and returns their number. */
+  int moveDeadLetters(String name, long now) {
+    InMemoryQueue queue = queues.get(name);
+    return queue
+        .terms()
+        .deadLetterQueue()
+        .filter(any -> !queue.states().in(State.DEAD).isEmpty())
+        .map(target -> DeadLetterMoves.toDeadLetterQueue(name, queue, named(target), now))
+        .orElse(0);
+  }
+
+  void serveConsumers(long now) {
+    consumers.serve(now);
+  }
+
   long nextDue() {
-    return Stream.concat(queues.values().stream(), removed.stream())
-        .mapToLong(QueueBook::nextDue)
-        .min()
-        .orElse(Long.MAX_VALUE);
+    return queues.values().stream()
+        .mapToLong(InMemoryQueue::nextDue)
+        .reduce(consumers.nextDue(), Math::min);
   }
 
   List<JsonObject> messages(String queue) {
-    return queues.containsKey(queue) ? queues.get(queue).messages() : List.of();
+    return find(queue).stream()
+        .flatMap(it -> it.states().open().stream())
+        .map(StoredMessage::json)
+        .toList();
   }
 
   /** Carries out a call. The response to a call that waits follows later. */
@@ -71,21 +79,23 @@ final class QueueCalls {
       answer.complete(afterEnd(call));
       return;
     }
-    QueueBook queue = named(name);
-    if (call.members().has("to")) {
-      throw Refusal.notInMemory("to");
-    }
+    InMemoryQueue queue = named(name);
     if (ControlCalls.VERBS.contains(call.path().get(1))) {
       answer.complete(ControlCalls.call(queue, call, now));
       return;
     }
     switch (call.path().get(1)) {
-      case "produce" -> answer.complete(produce(call, message -> queue.store(message, now)));
-      case "consume" -> queue.consume(consumer(queue, call, answer, now));
+      case "produce" -> answer.complete(produce(queue, call, now));
+      case "consume" ->
+          consumers.add(
+              queue,
+              ConsumeRequest.of(call, queue.terms()),
+              now + call.number("wait_ms", 0, 0, HALF_A_DAY),
+              answer);
       case "peek" -> answer.complete(peek(queue, call));
       case "dead" -> answer.complete(deadLetters(queue));
       case "stats" -> answer.complete(Reply.success(queue.statistics(now)));
-      case "redrive" -> answer.complete(redrive(queue, call.optionalName("message_id"), now));
+      case "redrive" -> answer.complete(redrive(queue, call, now));
       default -> answer.complete(settle(queue, call, now));
     }
   }
@@ -94,20 +104,20 @@ final class QueueCalls {
    * Returns a queue, which is created if it does not exist. For a temporary one that has ended,
    * nobody else sees the result.
    */
-  QueueBook named(String name) {
-    if (hasEnded(name)) {
-      removed.add(new QueueBook(QueueTerms.DEFAULTS));
-      return removed.get(removed.size() - 1);
-    }
-    return create(name);
+  InMemoryQueue named(String name) {
+    return hasEnded(name) ? new InMemoryQueue(QueueTerms.DEFAULTS) : create(name);
   }
 
-  QueueBook create(String name) {
-    return queues.computeIfAbsent(name, its -> new QueueBook(QueueTerms.DEFAULTS));
+  Optional<InMemoryQueue> find(String name) {
+    return Optional.ofNullable(queues.get(name));
+  }
+
+  InMemoryQueue create(String name) {
+    return queues.computeIfAbsent(name, its -> new InMemoryQueue(QueueTerms.DEFAULTS));
   }
 
   void remove(String name) {
-    removed.add(queues.remove(name));
+    queues.remove(name);
   }
 
   /** Returns whether this is the name of a temporary queue that does not exist. */
@@ -117,7 +127,7 @@ final class QueueCalls {
 
   /** A temporary queue that has ended refuses messages, and accepts all receipts. */
   private static Reply afterEnd(CallArguments call) {
-    if (!Set.of("ack", "nack", "extend").contains(call.path().get(1))) {
+    if (!Set.of("ack", "nack", "extend", "heartbeat").contains(call.path().get(1))) {
       throw new Refusal(404, "not found", "no such queue");
     }
     JsonObject body = new JsonObject();
@@ -133,23 +143,13 @@ final class QueueCalls {
     if (TemporaryKind.QUEUE.names(name)) {
       throw new Refusal(409, "not for temporaries", "a temporary queue cannot be defined");
     }
-    queues.computeIfAbsent(name, its -> new QueueBook(terms)).define(terms);
+    queues.computeIfAbsent(name, its -> new InMemoryQueue(terms)).define(terms);
   }
 
-  private static long lease(QueueBook queue, CallArguments call) {
-    return call.number("visibility_ms", queue.terms().leaseMillis(), 1, HALF_A_DAY);
-  }
-
-  private static QueueBook.Consumer consumer(
-      QueueBook queue, CallArguments call, CompletableFuture<Reply> answer, long now) {
-    return new QueueBook.Consumer(
-        answer,
-        (int) call.number("max", 1, 1, LARGEST_BATCH),
-        lease(queue, call),
-        now + call.number("wait_ms", 0, 0, HALF_A_DAY),
-        call.optionalName("poll_id"),
-        call.selector(),
-        call.optionalName("follow_groups").flatMap(any -> call.optionalName("consumer")));
+  private static Reply produce(InMemoryQueue queue, CallArguments call, long now) {
+    Runnable admission = queue.admission();
+    return produce(
+        call, it -> queue.store(MessageContent.of(it, queue.terms(), now), admission, now));
   }
 
   /** Has the message of a call stored, or each of several. */
@@ -181,49 +181,56 @@ final class QueueCalls {
     return Reply.success(body);
   }
 
-  private static Reply settle(QueueBook queue, CallArguments call, long now) {
+  private static Reply settle(InMemoryQueue queue, CallArguments call, long now) {
     if (call.members().has("receipts")) {
       return settleEach(queue, call, now);
     }
     if (call.members().has("poll_id")) {
       return withdraw(queue, call);
     }
-    return settle(queue, queue.held(call.name("receipt")), call, now);
+    return settle(queue, queue.requireReceipt(call.name("receipt")), call, now);
   }
 
   private static Reply settle(
-      QueueBook queue, StoredMessage message, CallArguments call, long now) {
+      InMemoryQueue queue, StoredMessage message, CallArguments call, long now) {
     switch (call.path().get(1)) {
-      case "ack" -> queue.acknowledge(message);
-      case "extend" -> queue.extend(message, now + lease(queue, call));
-      case "nack" -> {
-        message.excused += call.flag("excused") ? 1 : 0;
-        long byPolicy = call.flag("excused") ? 0 : queue.terms().retry().after(message.failures());
-        long delay =
-            call.members().has("delay_ms")
-                ? call.number("delay_ms", 0, 0, StoredMessage.LONGEST_DELAY)
-                : byPolicy;
-        if (call.members().has("error")) {
-          message.error = call.members().get("error").getAsString();
-        }
-        if (call.flag("untried")) {
-          queue.giveBackUntried(message);
-        } else if (call.flag("dead")) {
-          queue.moveToDeadLetters(message, "rejected");
-        } else {
-          queue.giveBack(message, delay == 0 ? 0 : now + delay);
+      case "ack" -> queue.acknowledge(message, now);
+      case "extend" -> {
+        if (!queue.extend(message, now + ConsumeRequest.lease(call, queue.terms()), now)) {
+          throw Refusal.notLatest();
         }
       }
+      case "nack" -> nack(queue, message, call, now);
       default -> throw new Refusal(404, "not found", call.path() + " is not a call");
     }
     return Reply.success();
   }
 
-  private static Reply settleEach(QueueBook queue, CallArguments call, long now) {
+  private static void nack(
+      InMemoryQueue queue, StoredMessage message, CallArguments call, long now) {
+    long delay =
+        call.members().has("delay_ms")
+            ? call.number("delay_ms", 0, 0, MessageContent.LONGEST_DELAY)
+            : queue.terms().retry().after(message.failures());
+    if (call.members().has("error") || call.flag("excused")) {
+      message.error = call.members().has("error") ? call.members().get("error").getAsString() : "";
+    }
+    if (call.flag("untried")) {
+      queue.handBack(message);
+    } else if (call.flag("dead")) {
+      queue.states().bury(message, "rejected", now);
+    } else if (call.flag("excused")) {
+      queue.excuse(message);
+    } else {
+      queue.retry(message, delay, now);
+    }
+  }
+
+  private static Reply settleEach(InMemoryQueue queue, CallArguments call, long now) {
     JsonArray results = new JsonArray();
     for (JsonElement receipt : call.members().getAsJsonArray("receipts")) {
       try {
-        results.add(settle(queue, queue.held(receipt.getAsString()), call, now).body());
+        results.add(settle(queue, queue.requireReceipt(receipt.getAsString()), call, now).body());
       } catch (Refusal refusal) {
         results.add(refusal.reply().body());
       }
@@ -233,31 +240,37 @@ final class QueueCalls {
     return Reply.success(body);
   }
 
-  private static Reply withdraw(QueueBook queue, CallArguments call) {
-    JsonArray except = call.members().getAsJsonArray("except");
-    int returned =
-        queue.withdraw(
-            call.name("poll_id"),
-            receipt -> except != null && except.contains(new JsonPrimitive(receipt)));
+  private static Reply withdraw(InMemoryQueue queue, CallArguments call) {
+    int returned = queue.withdraw(call.name("poll_id"), call.texts("except")::contains);
     JsonObject body = new JsonObject();
     body.addProperty("returned", returned);
     return Reply.success(body);
   }
 
-  private static Reply redrive(QueueBook queue, Optional<String> id, long now) {
-    int redriven = queue.redrive(letter -> id.isEmpty() || id.get().equals(letter.id), now);
+  private Reply redrive(InMemoryQueue queue, CallArguments call, long now) {
+    Optional<String> id = call.optionalName("message_id");
+    JsonObject body = new JsonObject();
+    if (call.optionalName("to").equals(Optional.of("origin"))) {
+      body.addProperty("redriven", DeadLetterMoves.toOrigins(queue, this::find, now));
+      return Reply.success(body);
+    }
+    int redriven = queue.redrive(letter -> id.map(letter.id::equals).orElse(true), now).size();
     if (redriven == 0 && id.isPresent()) {
       throw new Refusal(404, "not found", "there is no such dead letter");
     }
-    JsonObject body = new JsonObject();
     body.addProperty("redriven", redriven);
     return Reply.success(body);
   }
 
-  private static Reply peek(QueueBook queue, CallArguments call) {
+  private static Reply peek(InMemoryQueue queue, CallArguments call) {
     int most = (int) call.number("max", 1, 1, LARGEST_BATCH);
+    long after = call.number("cursor", -1, -1, Long.MAX_VALUE);
+    Optional<Selector> selector = call.selector();
     List<StoredMessage> page =
-        queue.ready(call.selector(), call.number("cursor", -1, -1, Long.MAX_VALUE), most);
+        queue.states().in(State.READY).stream()
+            .filter(it -> it.rank() > after && it.matches(selector))
+            .limit(most)
+            .toList();
     JsonArray messages = new JsonArray();
     page.forEach(message -> messages.add(message.json()));
     JsonObject body = new JsonObject();
@@ -268,9 +281,9 @@ final class QueueCalls {
     return Reply.success(body);
   }
 
-  private static Reply deadLetters(QueueBook queue) {
+  private static Reply deadLetters(InMemoryQueue queue) {
     JsonArray letters = new JsonArray();
-    queue.deadLetters().forEach(letter -> letters.add(letter.json()));
+    queue.states().in(State.DEAD).forEach(letter -> letters.add(letter.json()));
     JsonObject body = new JsonObject();
     body.add("messages", letters);
     return Reply.success(body);

@@ -18,9 +18,11 @@ record QueueTerms(
     Limits limits,
     Optional<String> deadLetterQueue,
     RetryDelays retry,
-    boolean keepsGroups) {
+    boolean keepsGroups,
+    boolean hasSingleConsumer) {
   private static final long HALF_A_DAY = 43_200_000;
   private static final long MOST_BYTES = 1_048_576;
+  private static final long MOST_QUEUE_BYTES = 1L << 50;
   private static final int LARGE_BYTES = 16 << 20;
   static final QueueTerms DEFAULTS =
       new QueueTerms(
@@ -30,13 +32,14 @@ record QueueTerms(
           MOST_BYTES,
           30_000,
           0,
-          new Limits(2_000_000, 100_000),
+          new Limits(2_000_000, 100_000, Long.MAX_VALUE),
           Optional.empty(),
           RetryDelays.DEFAULTS,
-          true);
+          true,
+          false);
 
-  /** The maximum numbers of all messages with the dead letters, and of the leased ones. */
-  record Limits(long depth, long inFlight) {}
+  /** The limits of all messages with the dead letters, of the leased ones, and of all bytes. */
+  record Limits(long depth, long inFlight, long bytes) {}
 
   static QueueTerms of(String queue, CallArguments call) {
     String ordering = call.optionalName("ordering").orElse("fifo");
@@ -47,28 +50,32 @@ record QueueTerms(
     if (deadLetterQueue.equals(Optional.of(queue))) {
       throw Refusal.badMember("dead_letter_queue", "must be another queue");
     }
-    if (call.flag("single_active_consumer")) {
-      throw Refusal.notInMemory("single_active_consumer");
-    }
-    if (call.number("depth_max_bytes", 0, 0, Long.MAX_VALUE) > 0) {
-      throw Refusal.notInMemory("depth_max_bytes");
-    }
     long partitions = count(call, "partitions", 1);
+    if (call.flag("single_active_consumer") && partitions > 1) {
+      throw Refusal.badMember("single_active_consumer", "needs a queue with one partition");
+    }
+    long bytes = call.number("depth_max_bytes", 0, 0, MOST_QUEUE_BYTES);
     return new QueueTerms(
         ordering.equals("key"),
         (int) count(call, "max_deliveries", DEFAULTS.deliveries),
         call.number("dedup_window_ms", DEFAULTS.dedupMillis, 1, HALF_A_DAY),
         call.number("message_max_bytes", MOST_BYTES, 1, LARGE_BYTES),
         call.number("visibility_ms", DEFAULTS.leaseMillis, 1, HALF_A_DAY),
-        call.number("retention_ms", 0, 0, StoredMessage.LONGEST_LIFE),
+        call.number("retention_ms", 0, 0, MessageContent.LONGEST_LIFE),
         new Limits(
             partitions * count(call, "depth_max", DEFAULTS.limits.depth),
-            partitions * count(call, "in_flight_max", DEFAULTS.limits.inFlight)),
+            partitions * count(call, "in_flight_max", DEFAULTS.limits.inFlight),
+            bytes == 0 ? Long.MAX_VALUE : (long) ((double) partitions * bytes)),
         deadLetterQueue,
         RetryDelays.of(call),
         call.members().has("group_order")
             ? call.flag("group_order")
-            : !call.members().has("ordering"));
+            : !call.members().has("ordering"),
+        call.flag("single_active_consumer"));
+  }
+
+  boolean ordersOnlyGroups() {
+    return keepsGroups && !byKey;
   }
 
   private static long count(CallArguments call, String member, long byDefault) {

@@ -27,6 +27,11 @@ final class Refusal extends RuntimeException {
     return refusal;
   }
 
+  static Refusal notLatest() {
+    String why = "the message was delivered again, settled, or is not in this queue";
+    return new Refusal(409, "receipt not the latest", why);
+  }
+
   Reply reply() {
     JsonObject body = new JsonObject();
     body.addProperty("success", false);

@@ -7,7 +7,7 @@ record RetryDelays(long immediate, long first, long factor, long longest, long j
   static final RetryDelays DEFAULTS = new RetryDelays(1, 2_000, 5, 300_000, 20);
 
   static RetryDelays of(CallArguments call) {
-    long first = call.number("retry_delay_ms", DEFAULTS.first, 0, StoredMessage.LONGEST_DELAY);
+    long first = call.number("retry_delay_ms", DEFAULTS.first, 0, MessageContent.LONGEST_DELAY);
     long immediate = call.members().has("retry_delay_ms") ? 0 : DEFAULTS.immediate;
     return new RetryDelays(
         call.number("retry_immediate", immediate, 0, Integer.MAX_VALUE),
@@ -17,7 +17,7 @@ record RetryDelays(long immediate, long first, long factor, long longest, long j
             "retry_delay_max_ms",
             Math.max(first, DEFAULTS.longest),
             first,
-            StoredMessage.LONGEST_DELAY),
+            MessageContent.LONGEST_DELAY),
         call.number("retry_jitter_percent", DEFAULTS.jitterPercent, 0, 100));
   }
 

@@ -2,25 +2,31 @@ package selaras.client.memory;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import selaras.client.messaging.MessageOptions;
-import selaras.client.messaging.TypedProperties;
 import selaras.client.temporary.TemporaryKind;
 import selaras.selector.Selector;
 
-/** The topic calls of the HTTP API. Copies are in their queues at once. Not thread-safe. */
+/**
+ * The topic calls of the HTTP API. Copies are in their queues as soon as these have room. Not
+ * thread-safe.
+ */
 final class TopicCalls {
   private static final int MOST_SUBSCRIPTIONS = 1_000;
 
-  private record Filter(String text, Selector condition) {}
+  /** The subscriptions by topic and queue. */
+  private final Map<String, Map<String, Subscription>> topics = new HashMap<>();
 
-  /** The filters by topic and queue. */
-  private final Map<String, Map<String, Filter>> topics = new HashMap<>();
+  /** The subscriptions, also ended ones, whose queues have not taken all copies. */
+  private final Set<Subscription> behind = new LinkedHashSet<>();
 
   /** For each topic a queue that checks and deduplicates its messages, and keeps none. */
-  private final Map<String, QueueBook> entrances = new HashMap<>();
+  private final Map<String, InMemoryQueue> entrances = new HashMap<>();
 
   private final QueueCalls queues;
 
@@ -32,12 +38,15 @@ final class TopicCalls {
     if (call.method().equals("POST")) {
       String topic = call.lastSegment("topic");
       checkNotEnded(topic);
-      return QueueCalls.produce(call, message -> publish(topic, message, now));
+      return QueueCalls.produce(
+          call,
+          message -> publish(topic, MessageContent.of(message, QueueTerms.DEFAULTS, now), now));
     }
     String topic = call.segment(1, "topic");
     if (call.path().size() > 4) {
       JsonObject body = new JsonObject();
-      body.addProperty("copied", true);
+      Subscription its = topics.getOrDefault(topic, Map.of()).get(call.segment(3, "queue"));
+      body.addProperty("copied", its == null || its.backlog() == 0);
       return Reply.success(body);
     }
     if (call.path().size() > 2) {
@@ -50,7 +59,7 @@ final class TopicCalls {
       remove(topic);
       return Reply.success();
     }
-    return describe(topics.get(topic));
+    return describe(topics.get(topic).values());
   }
 
   void create(String topic) {
@@ -58,12 +67,13 @@ final class TopicCalls {
   }
 
   void remove(String topic) {
-    topics.remove(topic);
+    Optional.ofNullable(topics.remove(topic))
+        .ifPresent(its -> its.values().forEach(Subscription::end));
     entrances.remove(topic);
   }
 
   void unsubscribeFromAll(String queue) {
-    topics.values().forEach(filters -> filters.remove(queue));
+    topics.keySet().forEach(topic -> unsubscribe(topic, queue));
   }
 
   private void checkNotEnded(String topic) {
@@ -72,41 +82,57 @@ final class TopicCalls {
     }
   }
 
-  JsonObject publish(String topic, CallArguments message, long now) {
-    QueueBook entrance =
-        entrances.computeIfAbsent(topic, any -> new QueueBook(QueueTerms.DEFAULTS));
-    JsonObject answer = entrance.store(message, now);
-    entrance.dropMessages();
+  JsonObject publish(String topic, MessageContent message, long now) {
+    InMemoryQueue entrance =
+        entrances.computeIfAbsent(topic, any -> new InMemoryQueue(QueueTerms.DEFAULTS));
+    JsonObject answer = entrance.store(message, () -> {}, now);
+    entrance.purge(true, false, now);
     if (!answer.has("duplicate")) {
-      Map<String, Object> properties = TypedProperties.of(message.members());
-      topics
-          .getOrDefault(topic, Map.of())
-          .forEach(
-              (queue, filter) -> {
-                if (filter
-                    .condition()
-                    .matches(properties::get, MessageOptions.priorityOf(message.members()))) {
-                  queues.named(queue).storeCopy(message, now);
-                }
-              });
+      for (Subscription subscription : topics.getOrDefault(topic, Map.of()).values()) {
+        if (subscription.offer(message, now)) {
+          behind.add(subscription);
+        }
+      }
     }
     return answer;
+  }
+
+  boolean hasBacklog() {
+    return !behind.isEmpty();
+  }
+
+  /** Stores the copies for which the queues have room. Returns whether there were any. */
+  boolean forward(long now) {
+    boolean hasForwarded = false;
+    for (Subscription subscription : behind) {
+      hasForwarded |= subscription.forward(queues.named(subscription.queue()), now);
+    }
+    behind.removeIf(subscription -> subscription.backlog() == 0);
+    return hasForwarded;
+  }
+
+  private void unsubscribe(String topic, String queue) {
+    Optional.ofNullable(topics.get(topic))
+        .map(its -> its.remove(queue))
+        .ifPresent(Subscription::end);
   }
 
   private Reply subscription(String topic, CallArguments call) {
     String queue = call.lastSegment("queue");
     if (call.method().equals("DELETE")) {
-      topics.getOrDefault(topic, new HashMap<>()).remove(queue);
+      unsubscribe(topic, queue);
       return Reply.success();
     }
-    if (call.optionalName("when_full").filter(it -> !it.equals("wait")).isPresent()) {
-      throw Refusal.notInMemory("when_full");
+    Optional<String> whenFull = call.optionalName("when_full");
+    if (whenFull.filter(it -> !it.equals("wait") && !it.equals("drop_oldest")).isPresent()) {
+      throw Refusal.badMember("when_full", "must be one of [wait, drop_oldest]");
     }
-    subscribe(topic, queue, call.members().get("filter").getAsString());
+    Subscription subscription = subscribe(topic, queue, call.members().get("filter").getAsString());
+    whenFull.ifPresent(it -> subscription.setDropsOldest(it.equals("drop_oldest")));
     return Reply.success();
   }
 
-  void subscribe(String topic, String queue, String text) {
+  Subscription subscribe(String topic, String queue, String text) {
     if (queues.hasEnded(queue)) {
       throw new Refusal(404, "not found", queue + " has ended");
     }
@@ -119,33 +145,23 @@ final class TopicCalls {
       throw Refusal.badMember(
           "filter", "is longer than " + Selector.MAX_FILTER_CHARS + " characters");
     }
-    Filter filter =
-        text.isBlank()
-            ? new Filter(null, Selector.of("TRUE"))
-            : new Filter(text, CallArguments.selector("filter", text));
-    Map<String, Filter> filters = topics.computeIfAbsent(topic, any -> new TreeMap<>());
-    if (filters.size() >= MOST_SUBSCRIPTIONS && !filters.containsKey(queue)) {
+    Selector filter = CallArguments.selector("filter", text.isBlank() ? "TRUE" : text);
+    Map<String, Subscription> subscriptions = topics.computeIfAbsent(topic, any -> new TreeMap<>());
+    if (subscriptions.size() >= MOST_SUBSCRIPTIONS && !subscriptions.containsKey(queue)) {
       throw new Refusal(
           429,
           "too many subscriptions",
           "at most " + MOST_SUBSCRIPTIONS + " subscriptions of one topic");
     }
     queues.named(queue);
-    filters.put(queue, filter);
+    Subscription subscription = subscriptions.computeIfAbsent(queue, Subscription::new);
+    subscription.setFilter(text, filter);
+    return subscription;
   }
 
-  private static Reply describe(Map<String, Filter> filters) {
+  private static Reply describe(Collection<Subscription> all) {
     JsonArray subscriptions = new JsonArray();
-    filters.forEach(
-        (queue, filter) -> {
-          JsonObject subscription = new JsonObject();
-          subscription.addProperty("queue", queue);
-          subscription.addProperty("backlog", 0);
-          if (filter.text() != null) {
-            subscription.addProperty("filter", filter.text());
-          }
-          subscriptions.add(subscription);
-        });
+    all.forEach(it -> subscriptions.add(it.json()));
     JsonObject body = new JsonObject();
     body.add("subscriptions", subscriptions);
     return Reply.success(body);

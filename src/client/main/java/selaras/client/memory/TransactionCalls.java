@@ -4,10 +4,11 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import selaras.client.memory.StoredMessage.State;
 
 /**
  * The transaction calls of the HTTP API. It remembers no outcomes, since no response is lost in
@@ -15,15 +16,13 @@ import java.util.Map;
  */
 final class TransactionCalls {
   private static final int ENTRIES_MAX = 10_000;
-  private static final long LEASE = 30_000;
   private static final long CENTURY = 36_500 * 86_400_000L;
 
-  /** Follows the receipt of a message that a transaction holds, so that others are refused. */
-  private static final String HELD = ".held";
+  private record Sent(CallArguments entry, MessageContent content) {}
 
-  private record Received(QueueBook queue, String receipt) {}
+  private record Received(InMemoryQueue queue, StoredMessage message) {}
 
-  private record Work(List<CallArguments> messages, List<Received> received) {}
+  private record Work(List<Sent> messages, List<Received> received) {}
 
   private final Map<String, Work> prepared = new LinkedHashMap<>();
   private final QueueCalls queues;
@@ -42,11 +41,15 @@ final class TransactionCalls {
     JsonObject body = new JsonObject();
     body.addProperty("transaction_id", id);
     if (call.method().equals("PUT")) {
-      prepared.computeIfAbsent(id, any -> hold(call, now));
+      prepared.computeIfAbsent(id, any -> prepare(id, call, now));
     } else if (call.method().equals("DELETE")) {
-      rollBack(prepared.remove(id), body, now);
+      if (prepared.containsKey(id)) {
+        release(prepared.remove(id).received(), now);
+      } else {
+        body.addProperty("unknown", true);
+      }
     } else if (call.path().size() == 2) {
-      commit(hold(call, now), now);
+      commitAtOnce(call, now);
     } else if (!call.path().get(2).equals("commit") || !prepared.containsKey(id)) {
       throw new Refusal(404, "not found", "no transaction of this id is prepared");
     } else if (!call.optionalName("visible").orElse("").equals("later")) {
@@ -55,39 +58,60 @@ final class TransactionCalls {
     return Reply.success(body);
   }
 
-  /** Checks all entries before it holds the received messages. */
-  private Work hold(CallArguments call, long now) {
-    List<CallArguments> messages = entries(call, "messages");
-    Map<QueueBook, Integer> counts = new HashMap<>();
-    for (CallArguments message : messages) {
-      StoredMessage.startLife(message, now);
-      if (isForTopic(message)) {
-        new QueueBook(QueueTerms.DEFAULTS).check(message, now);
-      } else {
-        QueueBook queue = queues.named(message.name("queue"));
-        queue.check(message, now);
-        counts.merge(queue, 1, Integer::sum);
+  /** Holds the received messages before it looks for room. A refusal gives them back. */
+  private Work prepare(String id, CallArguments call, long now) {
+    Work work = new Work(messages(call, now), new ArrayList<>());
+    try {
+      for (CallArguments entry : receipts(call)) {
+        Received it = received(entry);
+        it.message().transaction = Optional.of(id);
+        it.queue().states().lease(it.message(), now + CENTURY);
+        work.received().add(it);
       }
+      requireRoom(work.messages());
+      return work;
+    } catch (Refusal refusal) {
+      release(work.received(), now);
+      throw refusal;
     }
-    counts.forEach(QueueBook::requireRoom);
-    List<Received> received = new ArrayList<>();
-    List<Runnable> holds = new ArrayList<>();
-    for (CallArguments entry : entries(call, "receipts")) {
-      if (queues.hasEnded(entry.name("queue"))) {
-        continue;
-      }
-      QueueBook queue = queues.named(entry.name("queue"));
-      String receipt = entry.name("receipt");
-      StoredMessage message = queue.held(receipt);
-      received.add(new Received(queue, receipt));
-      holds.add(
-          () -> {
-            message.receipt = receipt + HELD;
-            queue.extend(message, now + CENTURY);
-          });
+  }
+
+  private void commitAtOnce(CallArguments call, long now) {
+    List<Sent> messages = messages(call, now);
+    requireRoom(messages);
+    commit(new Work(messages, receipts(call).stream().map(this::received).toList()), now);
+  }
+
+  private List<Sent> messages(CallArguments call, long now) {
+    List<Sent> messages = new ArrayList<>();
+    for (CallArguments entry : entries(call, "messages")) {
+      QueueTerms terms = isForTopic(entry) ? QueueTerms.DEFAULTS : queueOf(entry).terms();
+      messages.add(new Sent(entry, MessageContent.of(entry, terms, now)));
     }
-    holds.forEach(Runnable::run);
-    return new Work(messages, received);
+    return messages;
+  }
+
+  private void requireRoom(List<Sent> messages) {
+    Map<InMemoryQueue, Integer> counts = new LinkedHashMap<>();
+    messages.stream()
+        .filter(it -> !isForTopic(it.entry()))
+        .forEach(it -> counts.merge(queueOf(it.entry()), 1, Integer::sum));
+    counts.forEach(InMemoryQueue::requireRoom);
+  }
+
+  /** Leaves out those of temporary queues that have ended. */
+  private List<CallArguments> receipts(CallArguments call) {
+    return entries(call, "receipts").stream()
+        .filter(entry -> !queues.hasEnded(entry.name("queue")))
+        .toList();
+  }
+
+  private Received received(CallArguments entry) {
+    return new Received(queueOf(entry), queueOf(entry).requireReceipt(entry.name("receipt")));
+  }
+
+  private InMemoryQueue queueOf(CallArguments entry) {
+    return queues.named(entry.name("queue"));
   }
 
   private static boolean isForTopic(CallArguments message) {
@@ -104,25 +128,27 @@ final class TransactionCalls {
   }
 
   private void commit(Work work, long now) {
-    for (CallArguments message : work.messages()) {
-      if (isForTopic(message)) {
-        topics.publish(message.name("topic"), message, now);
+    for (Sent it : work.messages()) {
+      if (isForTopic(it.entry())) {
+        topics.publish(it.entry().name("topic"), it.content(), now);
       } else {
-        queues.named(message.name("queue")).storePrepared(message, now);
+        queueOf(it.entry()).store(it.content(), () -> {}, now);
       }
     }
-    work.received().forEach(it -> it.queue().acknowledge(it.queue().held(it.receipt() + HELD)));
+    for (Received it : work.received()) {
+      if (it.message().state != State.GONE) {
+        it.queue().acknowledge(it.message(), now);
+      }
+    }
   }
 
-  private static void rollBack(Work work, JsonObject body, long now) {
-    if (work == null) {
-      body.addProperty("unknown", true);
-      return;
-    }
-    for (Received each : work.received()) {
-      StoredMessage message = each.queue().held(each.receipt() + HELD);
-      message.receipt = each.receipt();
-      each.queue().extend(message, now + LEASE);
+  /** Gives messages back to the holders of their receipts, with a new lease. */
+  private static void release(List<Received> received, long now) {
+    for (Received it : received) {
+      it.message().transaction = Optional.empty();
+      if (it.message().state != State.GONE) {
+        it.queue().states().lease(it.message(), now + it.queue().terms().leaseMillis());
+      }
     }
   }
 

@@ -16,6 +16,7 @@ import selaras.client.exceptions.ProblemException;
 import selaras.client.exceptions.RefusedException;
 import selaras.client.queue.QueueSettings;
 import selaras.client.queue.ReceivedMessage;
+import selaras.client.queue.WhenFull;
 import selaras.testing.Eventually;
 
 /** Tests that a queue follows its settings. */
@@ -55,6 +56,71 @@ interface SettingsCases extends ContractCluster {
         .containsEntry("selaras_reason", "max_deliveries")
         .containsEntry("selaras_deliveries", 1L)
         .containsKey("selaras_produced_at");
+  }
+
+  @Test
+  default void redriveToOrigins_returnsADeadLetterWithoutItsHistory() {
+    String name = name("origin");
+    ManagedQueue letters = one().queue(name("returning"));
+    QueueSettings once = QueueSettings.defaults().withMaxDeliveries(1);
+    defined(name, once.withDeadLetterQueue(name("returning")));
+    one().send(name, "order");
+    var failing = one().listen(name, 1, String.class, Integer::valueOf);
+    Eventually.holds("it has moved", WAIT, () -> letters.statistics().depth() == 1);
+    failing.close();
+
+    assertThat(letters.redriveToOrigins()).isEqualTo(1);
+
+    assertThat(one().queue(name).browse("selaras_origin IS NULL", String.class)).hasSize(1);
+    assertThat(letters.statistics().depth()).isZero();
+  }
+
+  @Test
+  default void maxBytes_refusesTheMessageAfterTheOneThatPassesIt() {
+    String name = name("heavy");
+    defined(name, QueueSettings.defaults().withMaxBytes(15_000));
+    one().send(name, "x ".repeat(5_000));
+    one().send(name, "y ".repeat(5_000));
+
+    assertThatThrownBy(() -> one().send(name, "z")).hasMessageContaining("queue full");
+  }
+
+  @Test
+  default void singleActiveConsumer_getsAllUntilItCloses() {
+    String name = name("single");
+    defined(name, QueueSettings.defaults().withSingleActiveConsumer());
+    List<String> got = new CopyOnWriteArrayList<>();
+    var first = one().listen(name, 1, Integer.class, it -> got.add("first " + it));
+    one().send(name, 1);
+    Eventually.holds("it is active", WAIT, () -> got.size() == 1);
+    two().listen(name, 1, Integer.class, it -> got.add("second " + it));
+    one().sendAll(name, List.of(2, 3));
+    Eventually.holds("it has all", WAIT, () -> got.size() == 3);
+    first.close();
+    one().send(name, 4);
+
+    Eventually.holds("the other goes on", WAIT, () -> got.size() == 4);
+    assertThat(got).containsExactly("first 1", "first 2", "first 3", "second 4");
+  }
+
+  @Test
+  default void fullQueue_letsCopiesWaitOrDropsTheOldest() {
+    String topic = name("prices");
+    QueueSettings small = QueueSettings.defaults().withMaxDepth(2);
+    ManagedQueue latest = defined(name("latest"), small);
+    defined(name("every"), small);
+    one().topic(topic).subscribe(name("latest"), "", WhenFull.DROP_OLDEST);
+    one().topic(topic).subscribe(name("every"));
+    List.of(1, 2, 3, 4).forEach(price -> one().publish(topic, price));
+
+    assertThat(one().topic(topic).awaitCopies(name("latest"))).isTrue();
+    assertThat(latest.browse("", Integer.class).map(ReceivedMessage::content))
+        .containsExactly(3, 4);
+    assertThat(one().queue(name("every")).statistics().depth()).isLessThanOrEqualTo(2);
+    List<Integer> got = new CopyOnWriteArrayList<>();
+    two().listen(name("every"), 1, Integer.class, got::add);
+    Eventually.holds("all have come", WAIT, () -> got.size() >= 4);
+    assertThat(got).containsExactly(1, 2, 3, 4);
   }
 
   @Test

@@ -1,0 +1,402 @@
+package selaras.client.memory;
+
+import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import selaras.client.memory.ConsumeRequest.Consumer;
+import selaras.client.memory.StoredMessage.State;
+
+/**
+ * The operations of an in-memory queue. It is also the model with which {@code QueueModelIT}
+ * compares the queue on Redis. Not thread-safe.
+ */
+final class InMemoryQueue {
+  private final MessageStates states = new MessageStates();
+  private final DeliveryPace pace = new DeliveryPace();
+  private final ActiveConsumer active = new ActiveConsumer();
+  private final Map<String, Twin> twins = new HashMap<>();
+  private QueueTerms terms;
+  private boolean hasExpiries;
+  private long lastSequence;
+  private long delivered;
+  private long acknowledged;
+  private long expired;
+  private long cancelled;
+  private long dropped;
+
+  /** The message that was stored with a deduplication id. */
+  private record Twin(String id, long until) {}
+
+  InMemoryQueue(QueueTerms terms) {
+    this.terms = terms;
+  }
+
+  /** Changes the definition, which must have the same order. */
+  void define(QueueTerms changed) {
+    if (changed.byKey() != terms.byKey()) {
+      throw new Refusal(409, "queue exists otherwise", "it has another ordering");
+    }
+    terms = changed;
+  }
+
+  QueueTerms terms() {
+    return terms;
+  }
+
+  DeliveryPace pace() {
+    return pace;
+  }
+
+  MessageStates states() {
+    return states;
+  }
+
+  ActiveConsumer activeConsumer() {
+    return active;
+  }
+
+  /** Returns how many messages one call may store. Below the limit of bytes, only depth counts. */
+  long room() {
+    QueueTerms.Limits limits = terms.limits();
+    return states.bytes() >= limits.bytes() ? 0 : Math.max(0, limits.depth() - states.count());
+  }
+
+  void requireRoom(long count) {
+    if (room() < count) {
+      throw Refusal.queueFull(count, terms.limits().depth());
+    }
+  }
+
+  /** Returns what one call runs for each new message. It throws when the room is used up. */
+  Runnable admission() {
+    long limit = lastSequence + room();
+    return () -> {
+      if (lastSequence >= limit) {
+        throw Refusal.queueFull(1, terms.limits().depth());
+      }
+    };
+  }
+
+  /** Stores a message unless it is a duplicate, and returns the response for it. */
+  JsonObject store(MessageContent content, Runnable admission, long now) {
+    twins.values().removeIf(twin -> twin.until() < now);
+    Optional<String> name = content.dedupId().map(id -> content.key().orElse("") + '\n' + id);
+    Optional<Twin> twin = name.map(twins::get);
+    JsonObject answer = new JsonObject();
+    answer.addProperty("success", true);
+    if (twin.isPresent()) {
+      answer.addProperty("message_id", twin.get().id());
+      answer.addProperty("duplicate", true);
+      return answer;
+    }
+    admission.run();
+    String id = add(content, now).id;
+    name.ifPresent(it -> twins.put(it, new Twin(id, now + terms.dedupMillis())));
+    answer.addProperty("message_id", id);
+    return answer;
+  }
+
+  /** Stores a message whatever the limits. It replaces a waiting one with its name. */
+  StoredMessage add(MessageContent content, long now) {
+    StoredMessage message = new StoredMessage(content, ++lastSequence, now);
+    Optional<StoredMessage> replaced = content.name().flatMap(states::named);
+    states.store(message, terms.byKey());
+    replaced.filter(it -> it.state != State.LEASED).ifPresent(it -> cancel(it, now));
+    hasExpiries |= message.expires < Long.MAX_VALUE;
+    return message;
+  }
+
+  /**
+   * Makes room for the copies of a topic by dropping the oldest messages that no consumer holds.
+   * Returns how many of the first copies are dropped too.
+   */
+  int dropOldestFor(List<MessageContent> copies, long now) {
+    long depth = terms.limits().depth();
+    long bytesLeft = terms.limits().bytes();
+    int kept = 0;
+    for (; kept < copies.size() && kept < depth; kept++) {
+      long bytes = copies.get(copies.size() - 1 - kept).bytes();
+      if (kept > 0 && bytes > bytesLeft) {
+        break;
+      }
+      bytesLeft -= bytes;
+    }
+    while (states.count() > depth - kept || states.bytes() > bytesLeft) {
+      Optional<StoredMessage> oldest = nextToDrop();
+      if (oldest.isEmpty()) {
+        break;
+      }
+      states.remove(oldest.get(), now);
+      dropped++;
+    }
+    int skipped = copies.size() - (int) Math.min(kept, room());
+    dropped += skipped;
+    return skipped;
+  }
+
+  private Optional<StoredMessage> nextToDrop() {
+    Stream<StoredMessage> behindLeases =
+        states.in(State.LEASED).stream()
+            .sorted(StoredMessage.BY_DUE)
+            .flatMap(it -> states.behind(it).stream())
+            .filter(it -> it.state == State.WAITING);
+    return states.open().stream()
+        .filter(it -> it.state == State.READY)
+        .findFirst()
+        .or(behindLeases::findFirst);
+  }
+
+  /** Returns whether a consumer may have messages, and gives it the turn if that is free. */
+  boolean claimTurn(Optional<Consumer> asking, long now) {
+    if (!terms.hasSingleConsumer()) {
+      return true;
+    }
+    Collection<StoredMessage> leased = states.in(State.LEASED);
+    Optional<Consumer> present = active.get(now);
+    if (asking.isEmpty()) {
+      return present.isEmpty() && leased.isEmpty();
+    }
+    if (!active.is(asking.get(), now) && (present.isPresent() || !leased.isEmpty())) {
+      long since = active.ask(asking.get(), now);
+      if (present.filter(it -> !active.isSilent(it, since, now)).isPresent()) {
+        return false;
+      }
+      takeOverFromSilentProgram(since, now);
+      if (!leased.isEmpty()) {
+        return false;
+      }
+    }
+    active.activate(asking.get(), now);
+    return true;
+  }
+
+  private void takeOverFromSilentProgram(long since, long now) {
+    List<StoredMessage> held =
+        states.in(State.LEASED).stream()
+            .filter(it -> it.holder.isPresent() && it.transaction.isEmpty())
+            .toList();
+    List<Consumer> holders = held.stream().map(it -> it.holder.orElseThrow()).toList();
+    if (holders.stream().map(Consumer::program).distinct().count() == 1
+        && holders.get(0).allowsTakeover()
+        && active.isSilent(holders.get(0), since, now)) {
+      held.forEach(it -> endLease(it, now));
+    }
+  }
+
+  /** Delivers the next messages to a consumer whose turn it is. */
+  List<StoredMessage> consume(ConsumeRequest request, long now) {
+    long mayLease = terms.limits().inFlight() - states.in(State.LEASED).size();
+    long most = request.removesAtOnce() ? request.most() : Math.min(request.most(), mayLease);
+    return deliver(request, most, pace, now);
+  }
+
+  /** Leases messages for a command of an operator, which no limit of consumers holds back. */
+  List<StoredMessage> leaseForOperator(ConsumeRequest request, long now) {
+    return deliver(request, request.most(), new DeliveryPace(), now);
+  }
+
+  private List<StoredMessage> deliver(
+      ConsumeRequest request, long most, DeliveryPace limits, long now) {
+    DeliveryOrder order = new DeliveryOrder(states, terms, limits, request, now);
+    List<StoredMessage> taken = new ArrayList<>();
+    while (taken.size() < most && limits.isOpen(now)) {
+      StoredMessage message = order.next().orElse(null);
+      if (message == null) {
+        break;
+      }
+      message.noteDelivery(request);
+      limits.charge(message, now);
+      states.lease(message, now + request.leaseMillis());
+      if (request.removesAtOnce()) {
+        acknowledge(message, now);
+      }
+      taken.add(message);
+    }
+    delivered += taken.size();
+    return taken;
+  }
+
+  /**
+   * Returns the message that a receipt belongs to. The receipt of the latest delivery is valid even
+   * after its lease has ended, until the message is delivered again.
+   */
+  Optional<StoredMessage> withReceipt(String receipt) {
+    return states
+        .withId(receipt.substring(0, Math.max(0, receipt.indexOf('.'))))
+        .filter(it -> it.receipt.equals(receipt) && it.transaction.isEmpty());
+  }
+
+  StoredMessage requireReceipt(String receipt) {
+    return withReceipt(receipt).orElseThrow(Refusal::notLatest);
+  }
+
+  void acknowledge(StoredMessage message, long now) {
+    states.remove(message, now);
+    acknowledged++;
+  }
+
+  void cancel(StoredMessage message, long now) {
+    states.remove(message, now);
+    cancelled++;
+  }
+
+  /** Sets the end of a lease. Returns false if it was over, and its key has no free slot now. */
+  boolean extend(StoredMessage message, long leaseEnd, long now) {
+    if (message.state != State.LEASED && !pace.hasSlot(message, states.in(State.LEASED))) {
+      return false;
+    }
+    long keptUntil = message.sent + terms.retentionMillis();
+    if (terms.retentionMillis() > 0 && now <= keptUntil && keptUntil < leaseEnd) {
+      message.heldUntil = leaseEnd;
+    }
+    states.lease(message, leaseEnd);
+    return true;
+  }
+
+  /** Returns a message that has failed, for a retry after a delay or as a dead letter. */
+  void retry(StoredMessage message, long delayMillis, long now) {
+    message.receipt = "";
+    if (delayMillis > 0 && message.failures() < terms.deliveries()) {
+      states.release(message, now + delayMillis);
+    } else {
+      endLease(message, now);
+    }
+  }
+
+  /** Returns a message whose delivery has failed, but does not count towards a dead letter. */
+  void excuse(StoredMessage message) {
+    message.excused++;
+    message.receipt = "";
+    states.release(message, 0);
+  }
+
+  /** Returns a message that no consumer has seen. */
+  void handBack(StoredMessage message) {
+    message.deliveries--;
+    message.receipt = "";
+    states.release(message, 0);
+  }
+
+  /** Hands back the messages of a poll, except for some, and tells how many there were. */
+  int withdraw(String poll, Predicate<String> isExcepted) {
+    List<StoredMessage> lost =
+        states.open().stream()
+            .filter(it -> it.poll.equals(Optional.of(poll)))
+            .filter(it -> withReceipt(it.receipt).isPresent() && !isExcepted.test(it.receipt))
+            .toList();
+    lost.forEach(this::handBack);
+    return lost.size();
+  }
+
+  /**
+   * Makes a message ready, or a dead letter if it has failed too often. Its receipt stays valid.
+   */
+  void endLease(StoredMessage message, long now) {
+    if (message.failures() >= terms.deliveries()) {
+      states.bury(message, "max_deliveries", now);
+    } else {
+      states.release(message, 0);
+    }
+  }
+
+  /** Moves dead letters back to the end of the queue, as new messages. Returns these. */
+  List<StoredMessage> redrive(Predicate<StoredMessage> which, long now) {
+    List<StoredMessage> revived = new ArrayList<>();
+    for (StoredMessage letter : states.in(State.DEAD).stream().filter(which).toList()) {
+      states.remove(letter, now);
+      revived.add(add(letter.content.revived(), now));
+    }
+    return revived;
+  }
+
+  /** Removes messages or dead letters, and with both the deduplication ids. Returns how many. */
+  int purge(boolean ofMessages, boolean ofDeadLetters, long now) {
+    List<StoredMessage> purged = new ArrayList<>(ofMessages ? states.open() : List.of());
+    purged.addAll(ofDeadLetters ? states.in(State.DEAD) : List.of());
+    purged.forEach(it -> states.remove(it, now));
+    if (ofMessages && ofDeadLetters) {
+      twins.clear();
+    }
+    return purged.size();
+  }
+
+  /** Ends the leases, delays and times to live that are over. */
+  void endWhatIsDue(long now) {
+    for (State state : List.of(State.LEASED, State.DELAYED)) {
+      for (StoredMessage message :
+          states.in(state).stream()
+              .filter(it -> it.due < now)
+              .sorted(StoredMessage.BY_DUE)
+              .toList()) {
+        message.heldUntil = state == State.DELAYED ? now : message.heldUntil;
+        endLease(message, now);
+      }
+    }
+    for (StoredMessage message : mortal().filter(it -> it.expires <= now).toList()) {
+      states.remove(message, now);
+      expired++;
+    }
+  }
+
+  /** Removes the ready messages that have waited for longer than the queue keeps them. */
+  void applyRetention(long now) {
+    List<StoredMessage> old;
+    do {
+      old = retained().filter(it -> endOfRetention(it) <= now).toList();
+      old.forEach(it -> states.remove(it, now));
+    } while (!old.isEmpty());
+  }
+
+  /** Returns the messages that can expire now. A leased one stays with its consumer. */
+  private Stream<StoredMessage> mortal() {
+    return hasExpiries
+        ? states.open().stream().filter(it -> it.state != State.LEASED)
+        : Stream.empty();
+  }
+
+  private Stream<StoredMessage> retained() {
+    return terms.retentionMillis() > 0 ? states.in(State.READY).stream() : Stream.empty();
+  }
+
+  private long endOfRetention(StoredMessage message) {
+    return Math.max(message.sent, message.heldUntil) + terms.retentionMillis() + 1;
+  }
+
+  /** Returns the first time at which a lease, a delay, a time to live or a retention is over. */
+  long nextDue() {
+    LongStream timed =
+        Stream.of(State.LEASED, State.DELAYED)
+            .flatMap(state -> states.in(state).stream())
+            .mapToLong(it -> it.due + 1);
+    LongStream ending =
+        LongStream.concat(
+            mortal().mapToLong(it -> it.expires), retained().mapToLong(this::endOfRetention));
+    return LongStream.concat(timed, ending).min().orElse(Long.MAX_VALUE);
+  }
+
+  JsonObject statistics(long now) {
+    long oldest = states.in(State.READY).stream().mapToLong(it -> it.sent).min().orElse(now);
+    JsonObject all = new JsonObject();
+    all.addProperty("depth", states.in(State.READY).size());
+    all.addProperty("in_flight", states.in(State.LEASED).size());
+    all.addProperty("delayed", states.in(State.DELAYED).size());
+    all.addProperty("waiting", states.in(State.WAITING).size());
+    all.addProperty("dead", states.in(State.DEAD).size());
+    all.addProperty("oldest_age_ms", now - oldest);
+    all.addProperty("produced", lastSequence);
+    all.addProperty("delivered", delivered);
+    all.addProperty("acknowledged", acknowledged);
+    all.addProperty("expired", expired);
+    all.addProperty("dropped", dropped);
+    all.addProperty("paused", pace.isPaused());
+    all.addProperty("cancelled", cancelled);
+    return all;
+  }
+}

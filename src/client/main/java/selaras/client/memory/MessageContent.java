@@ -1,0 +1,209 @@
+package selaras.client.memory;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import selaras.client.messaging.CurrentTrace;
+import selaras.client.messaging.MessageOptions;
+import selaras.client.messaging.TypedProperties;
+import selaras.selector.Selector;
+
+/** A message as its producer has sent it, wherever it is. Immutable. */
+final class MessageContent {
+  static final long LONGEST_DELAY = 366 * 86_400_000L;
+  static final long LONGEST_LIFE = 36_500 * 86_400_000L;
+  private static final int MOST_PROPERTIES = 128;
+  private static final int MEBIBYTE = 1 << 20;
+  private static final int FREE_PROPERTY_BYTES = 64 << 10;
+
+  /** About what Redis needs for a message besides its text and its properties. */
+  private static final int OVERHEAD_BYTES = 133;
+
+  private static final String ORIGIN = "selaras_origin";
+  private static final List<String> HISTORY =
+      List.of(
+          ORIGIN, "selaras_error", "selaras_reason", "selaras_deliveries", "selaras_produced_at");
+
+  private final CallArguments sent;
+  private final Map<String, Object> properties;
+  private final int size;
+  private final int priority;
+  private final long delayMillis;
+  private final long expires;
+  private final Optional<String> origin;
+
+  private MessageContent(CallArguments sent, long expires, Optional<String> origin) {
+    if (!sent.members().has("message")) {
+      throw Refusal.badMember("message", "is required");
+    }
+    this.sent = sent;
+    this.size = body().toString().getBytes(UTF_8).length + checkedPropertyBytes();
+    this.properties = TypedProperties.of(sent.members());
+    this.priority =
+        (int)
+            sent.number(
+                "priority", MessageOptions.DEFAULT_PRIORITY, 0, MessageOptions.MAX_PRIORITY);
+    this.delayMillis = sent.number("delay_ms", 0, 0, LONGEST_DELAY);
+    this.expires = expires;
+    this.origin = origin;
+  }
+
+  /** Reads and checks the message of a call. Its time to live counts from now. */
+  static MessageContent of(CallArguments call, QueueTerms terms, long now) {
+    long life = call.number("ttl_ms", 0, 0, LONGEST_LIFE);
+    var content =
+        new MessageContent(call, life == 0 ? Long.MAX_VALUE : now + life, Optional.empty());
+    if (content.size > terms.messageBytes() && !content.fitsDecoded(terms.messageBytes())) {
+      String detail = "message: " + content.size + " bytes; at most " + terms.messageBytes();
+      throw new Refusal(413, "too large", detail);
+    }
+    var unused = content.key();
+    if (content.dedupId().isPresent() && content.name().isPresent()) {
+      throw Refusal.badMember("name", "does not go with dedup_id, which keeps the earlier message");
+    }
+    return content;
+  }
+
+  JsonElement body() {
+    return sent.members().get("message");
+  }
+
+  Optional<String> key() {
+    return sent.optionalName("key");
+  }
+
+  Optional<String> dedupId() {
+    return sent.optionalName("dedup_id");
+  }
+
+  Optional<String> name() {
+    return sent.optionalName("name");
+  }
+
+  int priority() {
+    return priority;
+  }
+
+  long delayMillis() {
+    return delayMillis;
+  }
+
+  /** Returns the end of the time to live, or the greatest long if there is none. */
+  long expires() {
+    return expires;
+  }
+
+  /** Returns the queue in which it has become a dead letter, if it has moved from there. */
+  Optional<String> origin() {
+    return origin;
+  }
+
+  /** Returns what it counts towards the limit of a queue in bytes. */
+  long bytes() {
+    return OVERHEAD_BYTES + size;
+  }
+
+  Map<String, Object> properties() {
+    return properties;
+  }
+
+  boolean matches(Selector selector) {
+    return selector.matches(properties::get, priority);
+  }
+
+  /** Returns this message after so much of its delay has passed elsewhere. */
+  MessageContent after(long millis) {
+    JsonObject members = sent.members().deepCopy();
+    members.addProperty("delay_ms", Math.max(0, delayMillis - millis));
+    return new MessageContent(sent.with(members), expires, origin);
+  }
+
+  /** Returns what a dead letter is as a new message: it has no name, delay or time to live. */
+  MessageContent revived() {
+    return revived(sentProperties(), origin);
+  }
+
+  /** Returns the same for another queue, with as much of its history as it has room for. */
+  MessageContent revivedAwayFrom(String queue, JsonObject history) {
+    JsonObject all = withoutHistory();
+    if (all.size() < MOST_PROPERTIES) {
+      all.addProperty(ORIGIN, queue);
+    }
+    history.entrySet().stream()
+        .limit(MOST_PROPERTIES - all.size())
+        .forEach(it -> all.add(it.getKey(), it.getValue()));
+    return revived(all, Optional.of(queue).filter(any -> all.has(ORIGIN)));
+  }
+
+  MessageContent revivedAtOrigin() {
+    return revived(withoutHistory(), Optional.empty());
+  }
+
+  private MessageContent revived(JsonObject others, Optional<String> from) {
+    JsonObject members = sent.members().deepCopy();
+    List.of("name", "dedup_id", "delay_ms").forEach(members::remove);
+    members.add("properties", others);
+    return new MessageContent(sent.with(members), Long.MAX_VALUE, from);
+  }
+
+  private JsonObject withoutHistory() {
+    JsonObject own = sentProperties().deepCopy();
+    HISTORY.forEach(own::remove);
+    return own;
+  }
+
+  private JsonObject sentProperties() {
+    return sent.members().get("properties") instanceof JsonObject all ? all : new JsonObject();
+  }
+
+  /** A limit of 1 MiB also takes a string with so much text or so many bytes in Base64. */
+  private boolean fitsDecoded(long limit) {
+    if (limit < MEBIBYTE
+        || checkedPropertyBytes() > FREE_PROPERTY_BYTES
+        || !body().isJsonPrimitive()) {
+      return false;
+    }
+    String text = body().getAsString();
+    try {
+      return text.getBytes(UTF_8).length <= limit
+          || (text.length() % 4 == 0 && Base64.getDecoder().decode(text).length <= limit);
+    } catch (IllegalArgumentException noBase64) {
+      return false;
+    }
+  }
+
+  /** Checks the number and the names of properties, and returns the size of names and values. */
+  private int checkedPropertyBytes() {
+    if (sentProperties().size() > MOST_PROPERTIES) {
+      throw Refusal.badMember("properties", "must have at most " + MOST_PROPERTIES + " members");
+    }
+    int bytes = 0;
+    for (Map.Entry<String, JsonElement> each : sentProperties().entrySet()) {
+      JsonElement value =
+          each.getValue() instanceof JsonObject typed ? typed.get("value") : each.getValue();
+      String text = CallArguments.checked("properties", each.getKey()) + value.getAsString();
+      bytes += text.getBytes(UTF_8).length;
+    }
+    return bytes;
+  }
+
+  /** Returns the members of a delivery that the producer has chosen. */
+  JsonObject json() {
+    JsonObject json = new JsonObject();
+    json.add("message", body());
+    key().ifPresent(its -> json.addProperty("key", its));
+    CurrentTrace.of(sent.members()).forEach(json::addProperty);
+    if (!properties.isEmpty()) {
+      json.add("properties", sentProperties());
+    }
+    if (priority != MessageOptions.DEFAULT_PRIORITY) {
+      json.addProperty("priority", priority);
+    }
+    return json;
+  }
+}

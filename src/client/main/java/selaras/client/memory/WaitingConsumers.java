@@ -1,0 +1,74 @@
+package selaras.client.memory;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The consume calls of all queues that have no response yet, oldest first. Not thread-safe. */
+final class WaitingConsumers {
+  private record Waiter(
+      InMemoryQueue queue, ConsumeRequest request, long until, CompletableFuture<Reply> answer) {}
+
+  private final List<Waiter> waiters = new ArrayList<>();
+  private long servedAt;
+
+  void add(
+      InMemoryQueue queue, ConsumeRequest request, long until, CompletableFuture<Reply> answer) {
+    waiters.add(new Waiter(queue, request, until, answer));
+  }
+
+  /** Responds to those that get messages, have to stand by, or have waited for long enough. */
+  void serve(long now) {
+    servedAt = now;
+    waiters.removeIf(waiter -> waiter.answer().isDone() || respond(waiter, now));
+  }
+
+  private static boolean respond(Waiter waiter, long now) {
+    ConsumeRequest request = waiter.request();
+    boolean hasTurn = waiter.queue().claimTurn(request.consumer(), now);
+    boolean takesTurns =
+        waiter.queue().terms().hasSingleConsumer() && request.consumer().isPresent();
+    List<StoredMessage> got = hasTurn ? waiter.queue().consume(request, now) : List.of();
+    if (got.isEmpty() && now < waiter.until() && (hasTurn || !takesTurns)) {
+      return false;
+    }
+    JsonObject body = delivered(got, request.most());
+    request
+        .consumer()
+        .ifPresent(any -> body.addProperty("heartbeat_ms", ActiveConsumer.HEARTBEAT_MILLIS));
+    if (takesTurns && hasTurn) {
+      body.addProperty("active", true);
+    } else if (takesTurns) {
+      body.addProperty("standby", "inactive");
+    }
+    waiter.answer().complete(Reply.success(body));
+    return true;
+  }
+
+  private static JsonObject delivered(List<StoredMessage> messages, int most) {
+    JsonObject body = messages.isEmpty() ? new JsonObject() : messages.get(0).json();
+    if (most > 1) {
+      JsonArray all = new JsonArray();
+      messages.forEach(message -> all.add(message.json()));
+      body.add("messages", all);
+    }
+    return body;
+  }
+
+  /** Returns the first time at which a wait ends, or a consumer may be allowed a message. */
+  long nextDue() {
+    return waiters.stream()
+        .mapToLong(it -> Math.min(it.until(), nextChance(it.queue())))
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  private long nextChance(InMemoryQueue queue) {
+    long byPace = queue.pace().nextDue(servedAt);
+    return queue.terms().hasSingleConsumer()
+        ? Math.min(byPace, servedAt + ActiveConsumer.HEARTBEAT_MILLIS)
+        : byPace;
+  }
+}
