@@ -24,7 +24,7 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.QueueStats;
 import selaras.testing.Eventually;
 
-/** Priorities and times to live, beyond the order that {@link DeliveryOrderModelIT} tests. */
+/** Priorities and times to live, beyond the order that {@code QueueModelIT} tests. */
 class MessageTermsIT extends QueueOnOneNode {
   private static final Duration MOMENT = Duration.ofMillis(1);
 

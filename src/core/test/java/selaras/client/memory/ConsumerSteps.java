@@ -1,0 +1,168 @@
+package selaras.client.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import selaras.access.Owner;
+import selaras.async.Futures;
+import selaras.client.memory.StoredMessage.State;
+import selaras.client.memory.Trial.Lease;
+import selaras.queue.Consume;
+import selaras.queue.LeaseCommand;
+import selaras.queue.LeaseOutcome;
+
+/** What consumers do besides receiving, and the passing of time. */
+final class ConsumerSteps {
+  private ConsumerSteps() {}
+
+  enum Verb {
+    ACK,
+    NACK,
+    NACK_BY_POLICY,
+    EXCUSE,
+    REJECT,
+    EXTEND,
+    HAND_BACK,
+    END_LEASE
+  }
+
+  /**
+   * @param ticks the delay of a nack, or the lease of an extension less one
+   */
+  record Settle(int pick, Verb verb, int ticks, String error) implements Step {
+    @Override
+    public void run(Trial trial) {
+      trial.lease(pick).ifPresent(lease -> settle(trial, lease));
+    }
+
+    void settle(Trial trial, Lease lease) {
+      LeaseCommand command = command(lease.receipt().toString(), trial.requestId());
+      Supplier<LeaseOutcome> call =
+          () -> Futures.await(trial.node().work.settle(trial.name(lease.queue()), command));
+      LeaseOutcome outcome = call.get();
+      if (lease.message().state != State.LEASED) {
+        trial.turns(lease.queue()).forget();
+      }
+      assertThat(outcome).isEqualTo(outcome(inModel(trial, lease)));
+      if (command.requestId().isPresent()) {
+        trial.repeatable.add(() -> assertThat(call.get()).isEqualTo(outcome));
+      }
+    }
+
+    private LeaseCommand command(String receipt, Optional<String> id) {
+      Duration time = Duration.ofMillis(ticks * Trial.TICK);
+      return switch (verb) {
+        case ACK -> new LeaseCommand.Ack(receipt, id);
+        case NACK -> new LeaseCommand.Nack(receipt, Optional.of(time), error, id);
+        case NACK_BY_POLICY -> new LeaseCommand.Nack(receipt, Optional.empty(), error, id);
+        case EXCUSE -> new LeaseCommand.Excuse(receipt, error, id);
+        case REJECT -> new LeaseCommand.Reject(receipt, error, id);
+        case EXTEND ->
+            new LeaseCommand.Extend(receipt, Optional.of(time.plusMillis(Trial.TICK)), id);
+        case HAND_BACK -> new LeaseCommand.HandBack(receipt, id);
+        case END_LEASE -> new LeaseCommand.EndLease(receipt, id);
+      };
+    }
+
+    private boolean inModel(Trial trial, Lease lease) {
+      if (verb == Verb.END_LEASE) {
+        InMemoryQueue model = trial.model(lease.queue());
+        Optional<StoredMessage> held = model.withReceipt(lease.modelReceipt());
+        held.ifPresent(it -> model.endLease(it, trial.now()));
+        return held.isPresent();
+      }
+      JsonObject body =
+          switch (verb) {
+            case NACK -> Trial.json("delay_ms", ticks * Trial.TICK, "error", error);
+            case EXCUSE -> Trial.json("excused", true, "error", error);
+            case REJECT -> Trial.json("dead", true, "error", error);
+            case EXTEND -> Trial.json("visibility_ms", (ticks + 1) * Trial.TICK);
+            case HAND_BACK -> Trial.json("untried", true);
+            default -> Trial.json("error", error);
+          };
+      body.addProperty("receipt", lease.modelReceipt());
+      String path = verb == Verb.ACK ? "ack" : verb == Verb.EXTEND ? "extend" : "nack";
+      return trial.ask(path, lease.queue(), body).status() == 200;
+    }
+  }
+
+  private static LeaseOutcome outcome(boolean isDone) {
+    return isDone ? LeaseOutcome.DONE : LeaseOutcome.NOT_LATEST;
+  }
+
+  /** Acknowledges several deliveries in one call: the picked one, and the next of its queue. */
+  record AckAll(int pick, int count, boolean isReversed) implements Step {
+    @Override
+    public void run(Trial trial) {
+      trial.lease(pick).ifPresent(first -> acknowledge(trial, first));
+    }
+
+    private void acknowledge(Trial trial, Lease first) {
+      List<Lease> following =
+          trial.leases.stream()
+              .skip(trial.leases.indexOf(first))
+              .filter(it -> it.queue() == first.queue())
+              .limit(count)
+              .toList();
+      List<Lease> leases = isReversed ? following.reversed() : following;
+      List<String> receipts = leases.stream().map(it -> it.receipt().toString()).toList();
+      List<LeaseOutcome> outcomes =
+          Futures.await(
+              trial.node().work.ackAll(trial.name(first.queue()), receipts, Optional.empty()));
+      List<LeaseOutcome> expected = new ArrayList<>();
+      for (Lease it : leases) {
+        JsonObject body = Trial.json("receipt", it.modelReceipt());
+        expected.add(outcome(trial.ask("ack", it.queue(), body).status() == 200));
+      }
+      assertThat(outcomes).isEqualTo(expected);
+      trial.turns(first.queue()).forget();
+    }
+  }
+
+  /** Returns the messages of the poll that has made the picked delivery. */
+  record Withdraw(int pick, boolean keepsPicked) implements Step {
+    @Override
+    public void run(Trial trial) {
+      trial.lease(pick).ifPresent(lease -> withdraw(trial, lease));
+    }
+
+    private void withdraw(Trial trial, Lease lease) {
+      String poll = lease.command().pollId().orElseThrow();
+      var command =
+          new Consume.Withdrawal(
+              poll,
+              keepsPicked ? List.of(lease.receipt().messageId()) : List.of(),
+              Owner.NOBODY,
+              lease.command().consumer().map(Consume.Named::name));
+      assertThat(Futures.await(trial.node().work.withdraw(trial.name(lease.queue()), command)))
+          .isEqualTo(
+              trial
+                  .model(lease.queue())
+                  .withdraw(poll, it -> keepsPicked && it.equals(lease.modelReceipt())));
+    }
+  }
+
+  record Heartbeat(int queue, String consumer, boolean hasClosed) implements Step {
+    @Override
+    public void run(Trial trial) {
+      Futures.await(
+          trial.node().signs.heartbeat(trial.name(queue), Receive.nameOf(consumer), hasClosed));
+      trial.ask("heartbeat", queue, Trial.json("consumer", consumer, "closed", hasClosed));
+    }
+  }
+
+  /**
+   * @param isUnnoticed whether the next step comes before the housekeeping
+   */
+  record Pass(int ticks, int millis, boolean isUnnoticed) implements Step {
+    @Override
+    public void run(Trial trial) {
+      trial.pass(ticks * Trial.TICK + millis, isUnnoticed);
+    }
+  }
+}

@@ -1,0 +1,155 @@
+package selaras.client.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import selaras.access.Owner;
+import selaras.queue.DefineOutcome;
+import selaras.queue.Ordering;
+import selaras.queue.QueueDefinition;
+import selaras.queue.policy.PacePolicy;
+import selaras.queue.policy.QueuePolicy;
+import selaras.queue.policy.Rate;
+import selaras.queue.policy.RetryPolicy;
+
+/**
+ * Defines a queue, or changes its definition.
+ *
+ * @param retention in ticks; zero for none
+ * @param deadLetterQueue -1 for none
+ * @param rules the further settings, each with fixed numbers
+ */
+record Define(
+    int queue,
+    Ordering ordering,
+    int deliveries,
+    int depth,
+    int inFlight,
+    int retention,
+    int deadLetterQueue,
+    int keySlots,
+    Set<Rule> rules)
+    implements Step {
+  private static final Duration TICK = Duration.ofMillis(Trial.TICK);
+
+  /** It ends between two ticks, since Redis measures it by its own clock. */
+  private static final Duration DEDUP_WINDOW = Duration.ofMinutes(25);
+
+  private static final Rate RATE = new Rate(4, TICK, 8);
+  private static final Rate KEY_RATE = new Rate(1, TICK, 2);
+
+  enum Rule {
+    GROUPS,
+    SINGLE_CONSUMER,
+    BYTE_LIMIT,
+    RATE,
+    KEY_RATE,
+    KEY_TURNS
+  }
+
+  @Override
+  public void run(Trial trial) {
+    String name = trial.name(queue);
+    assertThat(trial.node().catalog.define(Owner.NOBODY, name, forRedis(trial), Optional.empty()))
+        .isInstanceOf(DefineOutcome.Defined.class);
+    trial.nodes().forEach(node -> node.catalog.latest(name));
+    trial.queues.call(
+        Trial.call("PUT", forModel(trial), "queue", name), new CompletableFuture<>(), trial.now());
+    trial.model(queue).pace().decideTurnsBy(trial.turns(queue));
+    trial.sweep(queue);
+  }
+
+  private QueueDefinition forRedis(Trial trial) {
+    var pace =
+        new PacePolicy(
+            Optional.of(RATE).filter(any -> rules.contains(Rule.RATE)),
+            Optional.of(KEY_RATE).filter(any -> rules.contains(Rule.KEY_RATE)),
+            keySlots,
+            rules.contains(Rule.KEY_TURNS));
+    var policy =
+        new QueuePolicy(
+            new RetryPolicy(1, TICK, 2, TICK.multipliedBy(3), 0),
+            rules.contains(Rule.GROUPS),
+            rules.contains(Rule.SINGLE_CONSUMER),
+            bytesMax(),
+            pace);
+    return new QueueDefinition(
+        1,
+        ordering,
+        deliveries,
+        TICK,
+        depth,
+        inFlight,
+        1 << 20,
+        DEDUP_WINDOW,
+        TICK.multipliedBy(retention),
+        Draft.optional(deadLetterQueue(trial)),
+        Map.of(),
+        policy);
+  }
+
+  private JsonObject forModel(Trial trial) {
+    JsonObject all =
+        Trial.json(
+            "ordering",
+            ordering == Ordering.KEY ? "key" : "fifo",
+            "max_deliveries",
+            deliveries,
+            "visibility_ms",
+            Trial.TICK,
+            "depth_max",
+            depth,
+            "in_flight_max",
+            inFlight,
+            "dedup_window_ms",
+            DEDUP_WINDOW.toMillis(),
+            "retention_ms",
+            retention * Trial.TICK,
+            "dead_letter_queue",
+            deadLetterQueue(trial),
+            "retry_immediate",
+            1,
+            "retry_delay_ms",
+            Trial.TICK,
+            "retry_factor",
+            2,
+            "retry_delay_max_ms",
+            3 * Trial.TICK,
+            "retry_jitter_percent",
+            0,
+            "group_order",
+            rules.contains(Rule.GROUPS),
+            "single_active_consumer",
+            rules.contains(Rule.SINGLE_CONSUMER),
+            "depth_max_bytes",
+            bytesMax(),
+            "key_in_flight_max",
+            keySlots == 0 ? "" : keySlots,
+            "key_turns",
+            rules.contains(Rule.KEY_TURNS));
+    addRate(all, Rule.RATE, "rate", RATE);
+    addRate(all, Rule.KEY_RATE, "key_rate", KEY_RATE);
+    return all;
+  }
+
+  private void addRate(JsonObject definition, Rule rule, String member, Rate rate) {
+    if (rules.contains(rule)) {
+      definition.addProperty(member, rate.messages());
+      definition.addProperty(member + "_window_ms", rate.window().toMillis());
+      definition.addProperty(member + "_burst", rate.burst());
+    }
+  }
+
+  private long bytesMax() {
+    return rules.contains(Rule.BYTE_LIMIT) ? Draft.BYTES_MAX : 0;
+  }
+
+  private String deadLetterQueue(Trial trial) {
+    return deadLetterQueue < 0 ? "" : trial.name(deadLetterQueue);
+  }
+}

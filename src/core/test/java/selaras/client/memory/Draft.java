@@ -1,0 +1,146 @@
+package selaras.client.memory;
+
+import com.google.gson.JsonObject;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import selaras.queue.Message;
+import selaras.queue.MessageTerms;
+import selaras.queue.NewMessage;
+import selaras.queue.property.MessageProperty;
+
+/**
+ * A message that a step sends. An empty text and zero mean that it has no such member.
+ *
+ * @param delay in ticks, as is {@code life}
+ */
+record Draft(
+    int number,
+    boolean isLarge,
+    String key,
+    boolean isOfGroup,
+    String color,
+    int priority,
+    int delay,
+    int life,
+    String name,
+    String dedupId) {
+  /**
+   * Two large messages and any number of small ones are below the limit, and three are not. So it
+   * does not matter what exactly a message counts.
+   */
+  static final int BYTES_MAX = 110_000;
+
+  private static final int LARGE_CHARS = 40_000;
+
+  String body() {
+    return "m" + number + (isLarge ? " ".repeat(LARGE_CHARS) : "");
+  }
+
+  private Map<String, String> properties() {
+    Map<String, String> all =
+        new TreeMap<>(Map.of("color", color, "JMSXGroupID", isOfGroup ? key : ""));
+    all.values().removeIf(String::isEmpty);
+    return all;
+  }
+
+  NewMessage forRedis() {
+    Map<String, MessageProperty> typed = new TreeMap<>();
+    properties().forEach((its, value) -> typed.put(its, MessageProperty.string(value)));
+    return new NewMessage(
+            '"' + body() + '"',
+            optional(key),
+            Duration.ofMillis(delay * Trial.TICK),
+            optional(dedupId))
+        .withProperties(typed)
+        .withTerms(
+            MessageTerms.of(priority, Duration.ofMillis(life * Trial.TICK)).named(optional(name)));
+  }
+
+  JsonObject forModel() {
+    return Trial.json(
+        "message",
+        body(),
+        "key",
+        key,
+        "properties",
+        properties(),
+        "priority",
+        priority,
+        "delay_ms",
+        delay * Trial.TICK,
+        "ttl_ms",
+        life * Trial.TICK,
+        "name",
+        name,
+        "dedup_id",
+        dedupId);
+  }
+
+  static Optional<String> optional(String text) {
+    return Optional.of(text).filter(it -> !it.isEmpty());
+  }
+
+  /** Returns a message of Redis in a form in which it can be compared with one of the model. */
+  static String shown(Message it, int deliveries) {
+    Map<String, Object> properties = new TreeMap<>();
+    it.properties().forEach((name, property) -> properties.put(name, property.value()));
+    return shown(
+        Trial.sequenceOf(it.id()),
+        it.body(),
+        it.key(),
+        it.terms().priority(),
+        properties,
+        deliveries);
+  }
+
+  static String shown(StoredMessage it) {
+    MessageContent content = it.content;
+    return shown(
+        it.sequence,
+        content.body().toString(),
+        it.key,
+        content.priority(),
+        new TreeMap<>(content.properties()),
+        it.deliveries);
+  }
+
+  private static String shown(
+      long sequence,
+      String body,
+      Optional<String> key,
+      int priority,
+      Map<String, Object> properties,
+      int deliveries) {
+    properties.remove("selaras_produced_at"); // the model takes it from the real clock
+    return "#%d %s of %d key=%s priority=%d %s deliveries=%d"
+        .formatted(
+            sequence,
+            MessageFacts.nameOf(body),
+            body.length(),
+            key.orElse(""),
+            priority,
+            properties,
+            deliveries);
+  }
+
+  @Override
+  public String toString() {
+    return Stream.of(
+            "m" + number,
+            isLarge ? "large" : "",
+            key.isEmpty() ? "" : "key=" + key,
+            isOfGroup ? "group" : "",
+            color,
+            priority == 4 ? "" : "priority=" + priority,
+            delay == 0 ? "" : "delay=" + delay,
+            life == 0 ? "" : "life=" + life,
+            name.isEmpty() ? "" : "name=" + name,
+            dedupId.isEmpty() ? "" : "dedup=" + dedupId)
+        .filter(it -> !it.isEmpty())
+        .collect(Collectors.joining(" "));
+  }
+}

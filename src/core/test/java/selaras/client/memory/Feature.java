@@ -1,0 +1,73 @@
+package selaras.client.memory;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * What a seed may use. Most seeds use only some features, since one that is always there hides the
+ * faults of the code for queues without it.
+ */
+enum Feature {
+  PRIORITIES,
+  TIMES_TO_LIVE,
+  DELAYS,
+  NAMES,
+  DEDUPLICATION,
+  GROUPS,
+  SELECTORS,
+  SEVERAL_OF_A_KEY,
+  BACK_AFTER,
+  RATES,
+  KEY_SLOTS,
+  KEY_TURNS,
+  HOLDS,
+  RETENTION,
+  BYTE_LIMITS,
+  SINGLE_CONSUMER,
+  DEAD_LETTER_QUEUE,
+  REDRIVES,
+  INTERVENTIONS,
+  TOPICS,
+  DROP_OLDEST,
+  TRANSACTIONS,
+  LONG_POLLS;
+
+  /**
+   * The pairs whose common order is not promised, and which the model therefore cannot predict.
+   * Turns leave open which messages a consumer passes, and a message that has moved to the back is
+   * dropped or removed later than its age says.
+   */
+  private static final List<List<Feature>> EXCLUSIVE =
+      List.of(
+          List.of(KEY_TURNS, GROUPS),
+          List.of(KEY_TURNS, BACK_AFTER),
+          List.of(BACK_AFTER, RETENTION),
+          List.of(BACK_AFTER, DROP_OLDEST));
+
+  /** The pairs that meet known faults of the scripts. */
+  private static final List<List<Feature>> FAULTY =
+      Boolean.getBoolean("selaras.model.faulty")
+          ? List.of()
+          : List.of(
+              List.of(BYTE_LIMITS, BYTE_LIMITS),
+              List.of(TIMES_TO_LIVE, REDRIVES),
+              List.of(TIMES_TO_LIVE, DEAD_LETTER_QUEUE));
+
+  static Set<Feature> draw(SplittableRandom random) {
+    double share = List.of(0.25, 0.5, 0.75, 1.0).get(random.nextInt(4));
+    Set<Feature> drawn = EnumSet.allOf(Feature.class);
+    drawn.removeIf(any -> random.nextDouble() >= share);
+    for (List<Feature> pair : Stream.concat(EXCLUSIVE.stream(), FAULTY.stream()).toList()) {
+      if (drawn.containsAll(pair)) {
+        drawn.remove(pair.get(random.nextInt(2)));
+      }
+    }
+    for (String name : System.getProperty("selaras.model.without", "").split(",", -1)) {
+      drawn.removeIf(it -> it.name().equals(name));
+    }
+    return drawn;
+  }
+}

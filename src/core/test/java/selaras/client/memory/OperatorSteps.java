@@ -1,0 +1,261 @@
+package selaras.client.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import selaras.access.Owner;
+import selaras.client.memory.StoredMessage.State;
+import selaras.queue.MessageId;
+import selaras.queue.PeekedPage;
+import selaras.queue.inspection.MessageInspector;
+import selaras.queue.inspection.MessageState;
+import selaras.queue.pace.CancelOutcome;
+import selaras.queue.pace.QueueControls;
+import selaras.selector.Selector;
+
+/** The commands of an operator. */
+final class OperatorSteps {
+  private OperatorSteps() {}
+
+  record Pause(int queue) implements Step {
+    @Override
+    public void run(Trial trial) {
+      trial.node().controls.pause(Owner.NOBODY, trial.name(queue));
+      trial.ask("pause", queue, new JsonObject());
+    }
+  }
+
+  /**
+   * @param key empty for the whole queue
+   * @param ticks zero to resume
+   */
+  record Hold(int queue, String key, int ticks) implements Step {
+    @Override
+    public void run(Trial trial) {
+      if (!key.isEmpty() && trial.model(queue).terms().limits().depth() < RandomSteps.KEYS.size()) {
+        return; // the depth also limits the number of held keys
+      }
+      long millis = ticks * Trial.TICK;
+      if (ticks == 0) {
+        trial.node().controls.resume(trial.name(queue), Draft.optional(key));
+      } else {
+        trial
+            .node()
+            .controls
+            .hold(trial.name(queue), Draft.optional(key), Duration.ofMillis(millis));
+      }
+      trial.ask(ticks == 0 ? "resume" : "hold", queue, Trial.json("key", key, "hold_ms", millis));
+      trial.turns(queue).forget();
+    }
+  }
+
+  /**
+   * @param name empty for the picked message
+   */
+  record Cancel(int queue, int pick, String name) implements Step {
+    @Override
+    public void run(Trial trial) {
+      QueueControls controls = trial.node().controls;
+      Optional<String> id = Optional.of(trial.newId());
+      if (!name.isEmpty()) {
+        cancel(trial, () -> controls.cancelNamed(trial.name(queue), name, id), "name", name);
+        return;
+      }
+      for (StoredMessage it : pickAny(trial, queue, pick).stream().toList()) {
+        MessageId inRedis = trial.idOf(queue, it);
+        cancel(trial, () -> controls.cancel(trial.name(queue), inRedis, id), "message_id", it.id);
+      }
+    }
+
+    private void cancel(Trial trial, Supplier<CancelOutcome> call, String member, String value) {
+      CancelOutcome outcome = call.get();
+      JsonObject reply = trial.ask("cancel", queue, Trial.json(member, value)).body();
+      assertThat(outcome.name())
+          .isEqualToIgnoringCase(
+              reply.has("reason") ? reply.get("reason").getAsString() : "cancelled");
+      trial.repeatable.add(() -> assertThat(call.get()).isEqualTo(outcome));
+      trial.turns(queue).forget();
+    }
+  }
+
+  private static Optional<StoredMessage> pickAny(Trial trial, int queue, int pick) {
+    MessageStates states = trial.model(queue).states();
+    return Trial.pick(
+        Stream.concat(states.open().stream(), states.in(State.DEAD).stream()).toList(), pick);
+  }
+
+  /** Deletes a message in any state, or ends its lease or delay. */
+  record Intervene(int queue, int pick, boolean deletes) implements Step {
+    @Override
+    public void run(Trial trial) {
+      pickAny(trial, queue, pick).ifPresent(it -> intervene(trial, it));
+      trial.turns(queue).forget();
+    }
+
+    private void intervene(Trial trial, StoredMessage message) {
+      MessageInspector inspector = trial.node().inspector;
+      MessageId id = trial.idOf(queue, message);
+      assertThat(
+              deletes
+                  ? inspector.delete(trial.name(queue), id, Optional.empty())
+                  : inspector.giveBack(trial.name(queue), id, Optional.empty()))
+          .isEqualTo(inModel(trial.model(queue), message, trial.now()));
+    }
+
+    private MessageInspector.Outcome inModel(InMemoryQueue model, StoredMessage it, long now) {
+      if (it.transaction.isPresent()) {
+        return MessageInspector.Outcome.IN_TRANSACTION;
+      } else if (deletes && it.state == State.DEAD) {
+        model.states().remove(it, now);
+      } else if (deletes) {
+        model.cancel(it, now);
+      } else if (it.state == State.LEASED) {
+        model.handBack(it);
+      } else if (it.state == State.DELAYED) {
+        it.heldUntil = now;
+        model.states().release(it, 0);
+      } else {
+        return MessageInspector.Outcome.WRONG_STATE;
+      }
+      return MessageInspector.Outcome.DONE;
+    }
+  }
+
+  record Purge(int queue, boolean messages, boolean deadLetters) implements Step {
+    @Override
+    public void run(Trial trial) {
+      Optional<String> id = Optional.of(trial.newId());
+      long expected = trial.model(queue).purge(messages, deadLetters, trial.now());
+      Runnable call =
+          () ->
+              assertThat(trial.node().admin.purge(trial.name(queue), messages, deadLetters, id))
+                  .isEqualTo(expected);
+      trial.notePurge(queue);
+      call.run();
+      trial.repeatable.add(call);
+    }
+  }
+
+  /**
+   * @param pick negative for all dead letters
+   */
+  record Redrive(int queue, int pick) implements Step {
+    @Override
+    public void run(Trial trial) {
+      InMemoryQueue model = trial.model(queue);
+      Optional<StoredMessage> only =
+          pick < 0 ? Optional.empty() : Trial.pick(model.states().in(State.DEAD), pick);
+      Optional<String> message = only.map(it -> trial.idOf(queue, it).toString());
+      Optional<String> id = Optional.of(trial.newId());
+      List<Long> expected =
+          model.redrive(it -> only.map(it::equals).orElse(true), trial.now()).stream()
+              .map(it -> it.sequence)
+              .toList();
+      Runnable call =
+          () ->
+              assertThat(trial.node().admin.redrive(trial.name(queue), message, id))
+                  .map(Trial::sequenceOf)
+                  .isEqualTo(expected);
+      call.run();
+      trial.repeatable.add(call);
+    }
+  }
+
+  record RedriveToOrigins(int queue) implements Step {
+    @Override
+    public void run(Trial trial) {
+      trial.catchUp();
+      InMemoryQueue model = trial.model(queue);
+      if (!Boolean.getBoolean("selaras.model.faulty")) {
+        return;
+      }
+      assertThat(trial.node().moves.redriveToOrigins(trial.name(queue)))
+          .as("the messages that have moved")
+          .isEqualTo(DeadLetterMoves.toOrigins(model, trial.queues::find, trial.now()));
+      trial.turns(queue).forget();
+    }
+  }
+
+  /** Lists the messages in each state, page by page. */
+  record Browse(int queue, int pageSize, String selector) implements Step {
+    @Override
+    public void run(Trial trial) {
+      trial.catchUp();
+      MessageStates states = trial.model(queue).states();
+      Optional<Selector> wanted = Draft.optional(selector).map(Selector::of);
+      assertThat(peek(trial, wanted))
+          .as("the ready messages")
+          .isEqualTo(
+              states.in(State.READY).stream()
+                  .filter(it -> it.matches(wanted))
+                  .map(Draft::shown)
+                  .toList());
+      Map.of(
+              State.LEASED,
+              MessageState.IN_FLIGHT,
+              State.DELAYED,
+              MessageState.DELAYED,
+              State.WAITING,
+              MessageState.WAITING,
+              State.DEAD,
+              MessageState.DEAD)
+          .forEach(
+              (state, listed) ->
+                  assertThat(list(trial, listed))
+                      .as("the messages that are %s", listed)
+                      .containsExactlyInAnyOrderElementsOf(
+                          states.in(state).stream().map(Draft::shown).toList()));
+      assertThat(trial.node().admin.deadLetters(trial.name(queue), "", 100))
+          .map(it -> it.reason().name().toLowerCase(Locale.ROOT) + " " + it.error())
+          .isEqualTo(states.in(State.DEAD).stream().map(it -> it.reason + " " + it.error).toList());
+    }
+
+    private List<String> peek(Trial trial, Optional<Selector> wanted) {
+      List<String> all = new ArrayList<>();
+      Optional<PeekedPage.Cursor> next = Optional.of(PeekedPage.Cursor.START);
+      while (next.isPresent()) {
+        PeekedPage page = trial.node().admin.peek(trial.name(queue), pageSize, wanted, next.get());
+        page.messages().forEach(it -> all.add(Draft.shown(it.message(), it.deliveries())));
+        next = page.next();
+      }
+      return all;
+    }
+
+    private List<String> list(Trial trial, MessageState state) {
+      List<String> all = new ArrayList<>();
+      Optional<String> next = Optional.empty();
+      do {
+        MessageInspector.Page page =
+            trial.node().inspector.list(trial.name(queue), state, next, pageSize);
+        page.messages()
+            .forEach(it -> all.add(Draft.shown(it.content().message(), it.content().deliveries())));
+        next = page.next();
+      } while (next.isPresent());
+      return all;
+    }
+  }
+
+  /** Ends all that is open, and deletes the messages one by one. No key of theirs may be left. */
+  record EmptyAll() implements Step {
+    @Override
+    public void run(Trial trial) {
+      while (!trial.prepared.isEmpty()) {
+        trial.run(new ProducerSteps.EndTransaction(0, true));
+      }
+      trial.existing().forEach(queue -> trial.run(new ProducerSteps.Unsubscribe(queue)));
+      while (trial.existing().anyMatch(queue -> trial.model(queue).states().count() > 0)) {
+        trial.existing().forEach(queue -> trial.run(new Intervene(queue, 0, true)));
+      }
+      trial.run(new ConsumerSteps.Pass(10, 0, false));
+      trial.checkThatNothingIsLeft();
+    }
+  }
+}

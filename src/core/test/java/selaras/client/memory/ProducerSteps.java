@@ -1,0 +1,211 @@
+package selaras.client.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import selaras.access.Owner;
+import selaras.async.Futures;
+import selaras.client.memory.Trial.Lease;
+import selaras.queue.Produce;
+import selaras.queue.ProduceOutcome;
+import selaras.queue.transaction.TransactedMessage;
+import selaras.queue.transaction.TransactedReceipt;
+import selaras.queue.transaction.TransactionId;
+import selaras.queue.transaction.TransactionOutcome;
+import selaras.topic.SubscriptionDefinition;
+import selaras.topic.TopicChange;
+
+/** The steps that store messages: in queues, through a topic, and in transactions. */
+final class ProducerSteps {
+  private ProducerSteps() {}
+
+  record Send(int queue, List<Draft> drafts) implements Step {
+    @Override
+    public void run(Trial trial) {
+      Produce command = command(trial, drafts);
+      Supplier<List<ProduceOutcome>> call =
+          () -> Futures.await(trial.node().work.produce(trial.name(queue), command));
+      List<ProduceOutcome> outcomes = call.get();
+      Reply reply = trial.ask("produce", queue, body(drafts));
+      List<String> expected =
+          reply.status() == 200
+              ? reply.body().getAsJsonArray("results").asList().stream()
+                  .map(it -> shown(it.getAsJsonObject()))
+                  .toList()
+              : Collections.nCopies(drafts.size(), shown(reply.body()));
+      assertThat(outcomes.stream().map(ProducerSteps::shown).toList()).isEqualTo(expected);
+      if (command.requestId().isPresent()
+          && outcomes.stream().allMatch(ProduceOutcome.Produced.class::isInstance)) {
+        trial.repeatable.add(() -> assertThat(call.get()).isEqualTo(outcomes));
+      }
+      if (drafts.stream().anyMatch(it -> !it.name().isEmpty())) {
+        trial.turns(queue).forget();
+      }
+    }
+  }
+
+  private static Produce command(Trial trial, List<Draft> drafts) {
+    return new Produce(
+        drafts.stream().map(Draft::forRedis).toList(), trial.requestId(), Optional.empty());
+  }
+
+  private static JsonObject body(List<Draft> drafts) {
+    return Trial.json("messages", drafts.stream().map(Draft::forModel).toList());
+  }
+
+  private static String shown(ProduceOutcome outcome) {
+    return switch (outcome) {
+      case ProduceOutcome.Produced it -> "stored #" + Trial.sequenceOf(it.messageId());
+      case ProduceOutcome.Duplicate it -> "duplicate #" + Trial.sequenceOf(it.messageId());
+      case ProduceOutcome.QueueFull it -> "queue full";
+      default -> outcome.toString();
+    };
+  }
+
+  private static String shown(JsonObject result) {
+    return result.has("title")
+        ? result.get("title").getAsString()
+        : (result.has("duplicate") ? "duplicate #" : "stored #")
+            + Trial.sequenceOf(result.get("message_id").getAsString());
+  }
+
+  record Publish(List<Draft> drafts) implements Step {
+    @Override
+    public void run(Trial trial) {
+      Produce command = command(trial, drafts);
+      assertThat(Futures.await(trial.node().topics.publish(trial.topic(), command)))
+          .hasOnlyElementsOfType(ProduceOutcome.Produced.class);
+      trial.topics.call(
+          Trial.call("POST", body(drafts), "topic", "publish", trial.topic()), trial.now());
+    }
+  }
+
+  record Subscribe(int queue, String filter, boolean dropsOldest) implements Step {
+    @Override
+    public void run(Trial trial) {
+      String name = trial.name(queue);
+      var wanted = new SubscriptionDefinition(name, filter).droppingOldest(dropsOldest);
+      assertThat(
+              trial.node().topics.subscribe(Owner.NOBODY, trial.topic(), name, true, any -> wanted))
+          .isInstanceOf(TopicChange.Done.class);
+      trial.topics.subscribe(trial.topic(), name, filter).setDropsOldest(dropsOldest);
+    }
+  }
+
+  record Unsubscribe(int queue) implements Step {
+    @Override
+    public void run(Trial trial) {
+      String name = trial.name(queue);
+      trial.node().topics.unsubscribe(trial.topic(), name);
+      trial.topics.call(
+          Trial.call("DELETE", new JsonObject(), "topic", trial.topic(), "subscriptions", name),
+          trial.now());
+    }
+  }
+
+  /** Sends messages and acknowledges deliveries, at once or as a prepared transaction. */
+  record Transact(boolean prepares, int queue, List<Draft> drafts, List<Integer> picks)
+      implements Step {
+    @Override
+    public void run(Trial trial) {
+      List<Lease> leases =
+          picks.stream()
+              .flatMap(pick -> trial.lease(pick).stream())
+              .distinct()
+              .sorted(Comparator.comparingInt(Lease::queue))
+              .toList();
+      if (drafts.isEmpty() && leases.isEmpty()) {
+        return;
+      }
+      String id = trial.newId();
+      CallArguments call =
+          Trial.call(prepares ? "PUT" : "POST", work(trial, leases), "transactions", id);
+      Supplier<TransactionOutcome> inRedis = inRedis(trial, id, leases);
+      TransactionOutcome outcome = inRedis.get();
+      int status = Trial.replyOf(() -> trial.transactions.call(call, trial.now())).status();
+      assertThat(outcome).isInstanceOf(expected(status));
+      if (status == 200 && prepares) {
+        trial.prepared.add(id);
+      } else if (status == 200) {
+        trial.repeatable.add(() -> assertThat(inRedis.get()).isEqualTo(outcome));
+      }
+      trial.existing().forEach(it -> trial.turns(it).forget());
+    }
+
+    private Class<?> expected(int status) {
+      return switch (status) {
+        case 200 ->
+            prepares ? TransactionOutcome.Prepared.class : TransactionOutcome.Committed.class;
+        case 409 -> TransactionOutcome.NotLatest.class;
+        default -> TransactionOutcome.Refused.class;
+      };
+    }
+
+    private Supplier<TransactionOutcome> inRedis(Trial trial, String word, List<Lease> leases) {
+      var id = new TransactionId(Owner.NOBODY, word);
+      List<TransactedMessage> messages =
+          drafts.stream()
+              .map(it -> new TransactedMessage(trial.name(queue), it.forRedis()))
+              .toList();
+      List<TransactedReceipt> receipts =
+          leases.stream()
+              .map(it -> new TransactedReceipt(trial.name(it.queue()), it.receipt()))
+              .toList();
+      return () ->
+          Futures.await(
+              prepares
+                  ? trial.node().transactions.prepare(id, messages, receipts)
+                  : trial.node().transactions.commitAtOnce(id, messages, receipts));
+    }
+
+    private JsonObject work(Trial trial, List<Lease> leases) {
+      List<JsonObject> messages = drafts.stream().map(Draft::forModel).toList();
+      messages.forEach(it -> it.addProperty("queue", trial.name(queue)));
+      List<JsonObject> receipts =
+          leases.stream()
+              .map(it -> Trial.json("queue", trial.name(it.queue()), "receipt", it.modelReceipt()))
+              .toList();
+      return Trial.json("messages", messages, "receipts", receipts);
+    }
+  }
+
+  record EndTransaction(int pick, boolean commits) implements Step {
+    @Override
+    public void run(Trial trial) {
+      Trial.pick(trial.prepared, pick).ifPresent(word -> end(trial, word));
+    }
+
+    private void end(Trial trial, String word) {
+      trial.prepared.remove(word);
+      var id = new TransactionId(Owner.NOBODY, word);
+      Runnable inRedis =
+          commits
+              ? () ->
+                  assertThat(Futures.await(trial.node().transactions.commit(id)))
+                      .isInstanceOf(TransactionOutcome.Committed.class)
+              : () -> assertThat(Futures.await(trial.node().transactions.rollBack(id))).isTrue();
+      inRedis.run();
+      trial.repeatable.add(inRedis);
+      trial.transactions.call(
+          commits
+              ? Trial.call("POST", new JsonObject(), "transactions", word, "commit")
+              : Trial.call("DELETE", new JsonObject(), "transactions", word),
+          trial.now());
+      trial.existing().forEach(it -> trial.turns(it).forget());
+    }
+  }
+
+  /** Repeats an earlier call under its request id, as a client does that has got no response. */
+  record Repeat(int pick) implements Step {
+    @Override
+    public void run(Trial trial) {
+      trial.catchUp();
+      Trial.pick(trial.repeatable.reversed(), pick).ifPresent(Runnable::run);
+    }
+  }
+}

@@ -1,0 +1,218 @@
+package selaras.client.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import selaras.access.Owner;
+import selaras.async.Futures;
+import selaras.client.memory.StoredMessage.State;
+import selaras.client.memory.Trial.Lease;
+import selaras.queue.Consume;
+import selaras.queue.Delivery;
+import selaras.queue.MessageId;
+import selaras.queue.QueueBusyException;
+import selaras.queue.inspection.MessageState;
+import selaras.queue.policy.ConsumerName;
+import selaras.queue.policy.StandbyException;
+import selaras.selector.Selector;
+
+/**
+ * A consume call.
+ *
+ * @param lease in ticks; zero removes the messages at once
+ * @param consumer a program, a slash and a number; or empty. The program {@code jms} follows groups
+ *     and allows a take-over
+ * @param isRepeatable whether it has a request id, with which no batch is leased
+ */
+record Receive(
+    int queue,
+    int max,
+    int lease,
+    String selector,
+    String consumer,
+    int perKey,
+    int backAfter,
+    boolean isRepeatable)
+    implements Step {
+  static Receive one(int queue) {
+    return new Receive(queue, 1, 1, "", "", 1, 0, false);
+  }
+
+  static ConsumerName nameOf(String consumer) {
+    return ConsumerName.of(Owner.NOBODY, consumer, consumer.startsWith("jms"));
+  }
+
+  static ConsumeRequest.Consumer modelOf(String consumer, List<String> behind) {
+    boolean isSerial = consumer.startsWith("jms");
+    return new ConsumeRequest.Consumer(consumer, isSerial, isSerial, behind);
+  }
+
+  @Override
+  public void run(Trial trial) {
+    var unused = deliveries(trial);
+  }
+
+  List<Delivery> deliveries(Trial trial) {
+    InMemoryQueue model = trial.model(queue);
+    boolean isSingle = model.terms().hasSingleConsumer();
+    if (isSingle && !selector.isEmpty()) {
+      // a selector without a match does not ask for the turn
+      return new Receive(queue, max, lease, "", consumer, 1, 0, isRepeatable).deliveries(trial);
+    }
+    if (model.states().open().stream().anyMatch(it -> it.isChained && it.expires <= trial.now())) {
+      trial.sweep(queue); // until the housekeeping comes, such a message may hold up its key
+    }
+    if (!isSingle && !consumer.isEmpty()) {
+      new ConsumerSteps.Heartbeat(queue, consumer, false).run(trial); // so it need not stand by
+    }
+    model.endWhatIsDue(trial.now());
+    List<StoredMessage> behind = lastHeldOfGroups(model);
+    Consume command = command(trial, behind);
+    Optional<List<Delivery>> answer = inRedis(trial, command);
+    List<Delivery> got = answer.orElse(List.of());
+    ConsumeRequest request = request(command, behind, got);
+    boolean hasTurn = model.claimTurn(request.consumer(), trial.now());
+    assertThat(answer.isPresent()).as("it has the turn").isEqualTo(hasTurn || consumer.isEmpty());
+    compare(trial, command, got, hasTurn ? inModel(trial, request, got) : List.of());
+    return got;
+  }
+
+  private List<StoredMessage> lastHeldOfGroups(InMemoryQueue model) {
+    Map<Optional<String>, StoredMessage> last = new LinkedHashMap<>();
+    for (StoredMessage leased : model.states().in(State.LEASED)) {
+      model.states().chainOf(leased).stream()
+          .filter(it -> it.state == State.LEASED && it.isOfGroup())
+          .filter(it -> it.holder.filter(its -> its.name().equals(consumer)).isPresent())
+          .forEach(it -> last.put(it.key, it));
+    }
+    return consumer.startsWith("jms") ? List.copyOf(last.values()) : List.of();
+  }
+
+  private Consume command(Trial trial, List<StoredMessage> behind) {
+    List<MessageId> ids = behind.stream().map(it -> trial.idOf(queue, it)).toList();
+    return new Consume(
+            max,
+            Optional.of(Duration.ofMillis(Math.max(1, lease) * Trial.TICK)),
+            lease == 0,
+            Optional.of(trial.newId()).filter(any -> isRepeatable))
+        .withPollId(Optional.of(trial.newId()))
+        .inOrder(perKey, backAfter)
+        .selecting(Draft.optional(selector).map(it -> Selector.of(it + padding(trial))))
+        .named(
+            Draft.optional(consumer)
+                .map(it -> new Consume.Named(nameOf(it), it.startsWith("jms"), ids)));
+  }
+
+  /** A new long selector begins with what the node knows from earlier ones. */
+  private String padding(Trial trial) {
+    return max == 2 ? " ".repeat(Selector.MAX_FILTER_CHARS + trial.leases.size()) : "";
+  }
+
+  /** A selector may get fewer messages than it could, but never none. */
+  private ConsumeRequest request(Consume command, List<StoredMessage> behind, List<Delivery> got) {
+    return new ConsumeRequest(
+        selector.isEmpty() ? max : Math.clamp(got.size(), 1, max),
+        lease * Trial.TICK,
+        command.pollId(),
+        command.selector(),
+        Draft.optional(consumer)
+            .map(it -> modelOf(it, behind.stream().map(its -> its.id).toList())),
+        command.order().perKey(),
+        backAfter);
+  }
+
+  /** Returns empty if the consumer has to stand by. */
+  private Optional<List<Delivery>> inRedis(Trial trial, Consume command) {
+    try {
+      return Optional.of(Futures.await(trial.node().work.consume(trial.name(queue), command)));
+    } catch (StandbyException e) {
+      return Optional.empty();
+    } catch (QueueBusyException e) {
+      InMemoryQueue model = trial.model(queue);
+      assertThat((long) model.states().in(State.LEASED).size())
+          .as("the leases of a queue that is busy")
+          .isGreaterThanOrEqualTo(model.terms().limits().inFlight());
+      return Optional.of(List.of());
+    }
+  }
+
+  private List<StoredMessage> inModel(Trial trial, ConsumeRequest request, List<Delivery> got) {
+    FairTurns turns = trial.turns(queue);
+    turns.follow(got.stream().map(it -> Trial.sequenceOf(it.message().id())).toList());
+    List<StoredMessage> taken = trial.model(queue).consume(request, trial.now());
+    if (!selector.isEmpty() || perKey > 1) {
+      turns.forget(); // these take messages out of turn
+    }
+    if (!selector.isEmpty() && !got.isEmpty()) {
+      letGroupsWait(trial, request);
+    }
+    return taken;
+  }
+
+  /** A selector may pass further matches of busy groups after its last delivery. */
+  private void letGroupsWait(Trial trial, ConsumeRequest request) {
+    MessageStates states = trial.model(queue).states();
+    for (StoredMessage it : List.copyOf(states.in(State.READY))) {
+      if (it.isOfGroup()
+          && !it.isChained
+          && !states.chainOf(it).isEmpty()
+          && it.matches(request.selector())
+          && trial
+                  .node()
+                  .inspector
+                  .find(trial.name(queue), trial.idOf(queue, it))
+                  .orElseThrow()
+                  .state()
+              == MessageState.WAITING) {
+        states.appendToChain(it);
+      }
+    }
+  }
+
+  private void compare(
+      Trial trial, Consume command, List<Delivery> got, List<StoredMessage> expected) {
+    assertThat(got.stream().map(it -> Draft.shown(it.message(), it.deliveries())).toList())
+        .as("the deliveries")
+        .isEqualTo(expected.stream().map(Draft::shown).toList());
+    List<Lease> leases = new ArrayList<>();
+    for (int i = 0; i < got.size(); i++) {
+      StoredMessage message = expected.get(i);
+      leases.add(
+          new Lease(
+              queue,
+              message,
+              lease == 0 ? "none" : message.receipt,
+              got.get(i).receipt(),
+              command));
+    }
+    trial.leases.addAll(leases);
+    InMemoryQueue model = trial.model(queue);
+    boolean isEmptinessRemembered =
+        selector.isEmpty()
+            && !model.terms().hasSingleConsumer()
+            && model.states().in(State.LEASED).size() < model.terms().limits().inFlight();
+    if (isRepeatable && (!got.isEmpty() || isEmptinessRemembered)) {
+      trial.repeatable.add(() -> repeat(trial, command, got, leases));
+    }
+  }
+
+  /** A repetition gets the messages that it still holds, and none that another one could have. */
+  private void repeat(Trial trial, Consume command, List<Delivery> got, List<Lease> leases) {
+    List<Delivery> again = inRedis(trial, command).orElseThrow();
+    assertThat(again).allMatch(got::contains);
+    for (int i = 0; i < got.size(); i++) {
+      Lease it = leases.get(i);
+      boolean isOpen = it.message().state != State.GONE && it.message().state != State.DEAD;
+      if (isOpen || lease == 0) {
+        assertThat(again.contains(got.get(i)))
+            .as("the repetition has %s", got.get(i).receipt())
+            .isEqualTo(lease == 0 || trial.isValid(it));
+      }
+    }
+  }
+}

@@ -1,0 +1,282 @@
+package selaras.client.memory;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import redis.clients.jedis.Jedis;
+import selaras.client.memory.StoredMessage.State;
+import selaras.queue.MessageId;
+
+/** The keys of one partition as Redis stores them, and the invariants that hold between them. */
+final class StoredPartition {
+  /** Returns the name and the entries of each hash, list and sorted set. Long texts are cut. */
+  private static final String READ =
+      """
+      local all = {}
+      for _, key in ipairs(redis.call('KEYS', ARGV[1] .. '*')) do
+        local kind, entries = redis.call('TYPE', key).ok, {}
+        if kind == 'hash' then
+          entries = redis.call('HGETALL', key)
+          for i = 2, #entries, 2 do
+            entries[i] = #entries[i] > 500 and string.sub(entries[i], 1, 500) .. ' ' .. #entries[i] or entries[i]
+          end
+        elseif kind == 'zset' then
+          entries = redis.call('ZRANGE', key, 0, -1, 'WITHSCORES')
+        elseif kind == 'list' then
+          for i, value in ipairs(redis.call('LRANGE', key, 0, -1)) do
+            entries[2 * i - 1], entries[2 * i] = tostring(i), value
+          end
+        end
+        if kind ~= 'string' then
+          all[#all + 1] = {string.sub(key, #ARGV[1] + 1), entries}
+        end
+      end
+      return all""";
+
+  private static final Pattern TERMS = Pattern.compile("!(\\d),(\\d*)!.*", Pattern.DOTALL);
+  private static final long PRIORITY_STEP = 1L << 42;
+
+  private final Map<String, Map<String, String>> keys;
+
+  /** By sequence: the end of the lease of each message that is leased, singly or in a batch. */
+  private final Map<String, Long> leases = new HashMap<>();
+
+  private final List<String> batched = new ArrayList<>();
+
+  /** By sequence: the message before it in its chain. */
+  private final Map<String, String> leaders = new HashMap<>();
+
+  private StoredPartition(Map<String, Map<String, String>> keys) {
+    this.keys = keys;
+    key("leased").forEach((sequence, end) -> leases.put(sequence, number(end)));
+    for (String batch : key("batches").values()) {
+      for (String sequence : field(batch, 1).trim().split(" ", -1)) {
+        batched.add(sequence);
+        leases.put(sequence, number(batch.substring(0, batch.indexOf(' '))));
+      }
+    }
+    key("next").forEach((leader, next) -> leaders.put(field(next, 0), leader));
+  }
+
+  /** Returns {@code before} if nothing has changed since that was read. */
+  static StoredPartition read(Jedis redis, String queue, StoredPartition before) {
+    Map<String, Map<String, String>> keys = new TreeMap<>();
+    for (Object key : (List<?>) redis.eval(READ, 0, "selaras:q:{" + queue + "/0}:")) {
+      Map<String, String> entries = new LinkedHashMap<>();
+      for (var it = ((List<?>) ((List<?>) key).get(1)).iterator(); it.hasNext(); ) {
+        entries.put((String) it.next(), (String) it.next());
+      }
+      keys.put((String) ((List<?>) key).getFirst(), entries);
+    }
+    return before != null && before.keys.equals(keys) ? before : new StoredPartition(keys);
+  }
+
+  private Map<String, String> key(String name) {
+    return keys.getOrDefault(name, Map.of());
+  }
+
+  private static String field(String text, int index) {
+    return text.split(":", index + 2)[index];
+  }
+
+  private static long number(String text) {
+    return text == null || text.isEmpty() ? 0 : (long) Double.parseDouble(text);
+  }
+
+  /** Returns the sequences of the messages and the dead letters, in their order. */
+  List<String> sequences() {
+    return Stream.concat(key("body").keySet().stream(), key("grave").keySet().stream())
+        .sorted(Comparator.comparingLong(Long::parseLong))
+        .toList();
+  }
+
+  /** Returns the random part of the id, the time, the length of the key, and the key and text. */
+  private String[] packed(String sequence) {
+    String letter = key("grave").get(sequence);
+    return (letter == null ? key("body").get(sequence) : letter.split(":", 6)[5]).split(":", 4);
+  }
+
+  private String keyOf(String sequence) {
+    String[] packed = packed(sequence);
+    return packed[3].substring(0, Integer.parseInt(packed[2]));
+  }
+
+  MessageId idOf(long sequence) {
+    return new MessageId(0, "" + sequence, packed("" + sequence)[0]);
+  }
+
+  List<MessageFacts> facts() {
+    return sequences().stream().map(this::factsOf).toList();
+  }
+
+  private MessageFacts factsOf(String sequence) {
+    Matcher terms = TERMS.matcher(key("traces").getOrDefault(sequence, ""));
+    String meta = key("meta").getOrDefault(sequence, batched.contains(sequence) ? "1:t:" : "0::");
+    String letter = key("grave").get(sequence);
+    return new MessageFacts(
+        Long.parseLong(sequence),
+        stateOf(sequence),
+        packed(sequence)[3].substring(keyOf(sequence).length()),
+        keyOf(sequence),
+        terms.matches() ? Integer.parseInt(terms.group(1)) : 4,
+        terms.matches() ? number(terms.group(2)) : 0,
+        Integer.parseInt(letter == null ? field(meta, 0) : field(letter, 2)),
+        (int) number(key("excused").get(sequence)),
+        dueOf(sequence),
+        !field(meta, 1).isEmpty(),
+        key("errors").getOrDefault(sequence, ""));
+  }
+
+  private State stateOf(String sequence) {
+    if (key("grave").containsKey(sequence)) {
+      return State.DEAD;
+    } else if (leases.containsKey(sequence)) {
+      return State.LEASED;
+    } else if (leaders.containsKey(sequence)) {
+      return State.WAITING;
+    }
+    return key("delayed").containsKey(sequence) ? State.DELAYED : State.READY;
+  }
+
+  private long dueOf(String sequence) {
+    return switch (stateOf(sequence)) {
+      case LEASED -> leases.get(sequence);
+      case WAITING -> number(field(key("next").get(leaders.get(sequence)), 1));
+      default -> number(key("delayed").get(sequence));
+    };
+  }
+
+  /**
+   * @param wasPurged tells the sequences whose properties and errors the housekeeping removes later
+   */
+  void checkInvariants(Predicate<String> wasPurged) {
+    checkStates();
+    checkChains();
+    checkTerms();
+    checkNames();
+    checkLanes();
+    for (String index : List.of("meta", "due", "excused", "follows", "lanes:places")) {
+      require(key("body").keySet().containsAll(key(index).keySet()), index + " has no leftovers");
+    }
+    List<String> all = sequences();
+    for (String index : List.of("traces", "errors")) {
+      require(
+          key(index).keySet().stream().allMatch(wasPurged.or(all::contains)),
+          index + " has no leftovers");
+    }
+  }
+
+  private void checkStates() {
+    List<String> placed = new ArrayList<>(key("fresh").values());
+    Stream.of("again", "leased", "delayed", "dead").forEach(it -> placed.addAll(key(it).keySet()));
+    placed.addAll(batched);
+    key("next").values().stream()
+        .map(it -> field(it, 0))
+        .filter(it -> !key("leased").containsKey(it))
+        .forEach(placed::add);
+    placed.sort(Comparator.comparingLong(Long::parseLong));
+    require(placed.equals(sequences()), "each message is in exactly one state");
+    require(key("dead").keySet().equals(key("grave").keySet()), "dead letters have their texts");
+    List<Long> fresh = key("fresh").values().stream().map(Long::valueOf).toList();
+    require(fresh.equals(fresh.stream().sorted().toList()), "new messages are in order");
+    require(key("meta").keySet().containsAll(key("leased").keySet()), "a lease has a delivery");
+    require(
+        Stream.concat(batched.stream(), key("fresh").values().stream())
+            .noneMatch(key("meta")::containsKey),
+        "new messages and those of batches have no single delivery");
+    require(number(key("counts").get("batched")) == batched.size(), "batches are counted");
+    long batchEnd = number(key("counts").get("batch_end"));
+    require(batched.stream().allMatch(it -> leases.get(it) >= batchEnd), "no batch ends unseen");
+  }
+
+  private void checkChains() {
+    Set<String> chained = new HashSet<>();
+    key("tails")
+        .forEach(
+            (key, tail) -> {
+              require(!key("next").containsKey(tail), "a chain ends with its tail");
+              for (String it = tail; it != null; it = leaders.get(it)) {
+                require(key("body").containsKey(it) && chained.add(it), "a chain has messages");
+                require(keyOf(it).equals(key), "a chain has one key");
+              }
+            });
+    require(chained.containsAll(leaders.keySet()), "each waiting message is in a chain");
+    key("follows")
+        .forEach((it, leader) -> require(leader.equals(leaders.get(it)), "follows mirrors next"));
+    require(
+        leaders.keySet().stream().filter(leases::containsKey).allMatch(key("follows")::containsKey),
+        "a leased follower knows its leader");
+  }
+
+  private void checkTerms() {
+    for (MessageFacts it : facts()) {
+      String sequence = "" + it.sequence();
+      if (it.expires() > 0 && it.state() != State.LEASED && it.state() != State.DEAD) {
+        require(number(key("expiries").get(sequence)) == it.expires(), "expiries are indexed");
+        require(
+            it.state() != State.WAITING || key("follows").containsKey(sequence),
+            "a message that can expire in its chain knows its leader");
+      }
+      String score = key("again").get(sequence);
+      require(
+          score == null || Math.floorDiv(number(score), PRIORITY_STEP) == 4 - it.priority(),
+          "ready messages are sorted by priority");
+    }
+  }
+
+  private void checkNames() {
+    key("names")
+        .forEach(
+            (field, value) -> {
+              require(field.equals(key("names").get(value)), "names are stored both ways");
+              require(field.startsWith("=") || key("body").containsKey(field), "a name is in use");
+            });
+  }
+
+  private void checkLanes() {
+    Map<String, String> counted = new HashMap<>();
+    Set<String> ready = new HashSet<>();
+    key("lanes:places")
+        .forEach(
+            (sequence, place) -> {
+              if (place.endsWith("\u0001")) {
+                require(leases.containsKey(sequence), "only leased messages take slots");
+                counted.merge(keyOf(sequence), "1", (sum, one) -> "" + (number(sum) + 1));
+              } else {
+                ready.add(place);
+              }
+            });
+    require(counted.equals(key("lanes:leased")), "the slots of keys are counted");
+    require(ready.equals(key("lanes:ready").keySet()), "lanes have the messages with places");
+  }
+
+  void checkThatNothingIsLeft() {
+    require(
+        Set.of("counts", "lanes", "returns").containsAll(keys.keySet()),
+        "an empty queue has no keys of messages");
+  }
+
+  private void require(boolean isTrue, String invariant) {
+    if (!isTrue) {
+      throw new AssertionError("broken invariant: " + invariant + "\n" + this);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return keys.entrySet().stream()
+        .map(it -> "  " + it.toString().replaceAll("\\s+", " "))
+        .collect(Collectors.joining("\n"));
+  }
+}

@@ -1,0 +1,295 @@
+package selaras.client.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import redis.clients.jedis.Jedis;
+import selaras.client.memory.StoredMessage.State;
+import selaras.queue.Consume;
+import selaras.queue.MessageId;
+import selaras.queue.QueueStats;
+import selaras.queue.Receipt;
+import selaras.queue.redis.QueueNode;
+
+/**
+ * One run of a list of steps, on Redis and on the model. After each step the background work is
+ * done on both sides, and all that they store is compared.
+ */
+final class Trial {
+  static final int QUEUES = 3;
+
+  /** The unit of nearly all times. It is long, so that real time cannot matter. */
+  static final long TICK = Duration.ofMinutes(10).toMillis();
+
+  /** A delivery, with the receipts of both sides. */
+  record Lease(
+      int queue, StoredMessage message, String modelReceipt, Receipt receipt, Consume command) {}
+
+  final List<Lease> leases = new ArrayList<>();
+
+  /** The ids of the prepared transactions. */
+  final List<String> prepared = new ArrayList<>();
+
+  /** Calls that can be made again under their request ids, and then change nothing. */
+  final List<Runnable> repeatable = new ArrayList<>();
+
+  final QueueCalls queues = new QueueCalls();
+  final TopicCalls topics = new TopicCalls(queues);
+  final TransactionCalls transactions = new TransactionCalls(queues, topics);
+
+  private final List<QueueNode> nodes;
+  private final Jedis redis;
+  private final RedisClock clock;
+  private final String prefix;
+  private final List<FairTurns> turns = Stream.generate(FairTurns::new).limit(QUEUES).toList();
+  private final StoredPartition[] stored = new StoredPartition[QUEUES];
+  private final Set<String> purged = new HashSet<>();
+  private Step current;
+  private int ids;
+  private boolean isSweepDue;
+  private boolean isSweepPutOff;
+
+  /**
+   * @param prefix makes the names new, since the nodes remember queues of earlier trials
+   */
+  Trial(List<QueueNode> nodes, Jedis redis, String prefix) {
+    this.nodes = nodes;
+    this.redis = redis;
+    this.prefix = prefix;
+    redis.flushAll();
+    this.clock = new RedisClock(redis);
+  }
+
+  void run(Step step) {
+    current = step;
+    isSweepPutOff = false;
+    clock.standStill();
+    step.run(this);
+    if (!isSweepPutOff) {
+      catchUp();
+      existing().forEach(this::compare);
+    }
+  }
+
+  /** Returns the node for the present step, which does not depend on the steps before it. */
+  QueueNode node() {
+    return nodes.get(Math.floorMod(current.toString().hashCode(), nodes.size()));
+  }
+
+  List<QueueNode> nodes() {
+    return nodes;
+  }
+
+  long now() {
+    return clock.now();
+  }
+
+  String name(int queue) {
+    return prefix + "q" + queue;
+  }
+
+  String topic() {
+    return prefix + "topic";
+  }
+
+  IntStream existing() {
+    return IntStream.range(0, QUEUES).filter(it -> queues.find(name(it)).isPresent());
+  }
+
+  InMemoryQueue model(int queue) {
+    return queues.find(name(queue)).orElseThrow();
+  }
+
+  FairTurns turns(int queue) {
+    return turns.get(queue);
+  }
+
+  String newId() {
+    return "id" + ++ids + "x";
+  }
+
+  /** Returns an id for most steps. The others rely on the id that the node gives to a call. */
+  Optional<String> requestId() {
+    return Optional.of(newId()).filter(any -> current.toString().hashCode() % 3 != 0);
+  }
+
+  /** Returns the id that a message of the model has in Redis. */
+  MessageId idOf(int queue, StoredMessage message) {
+    return stored[queue].idOf(message.sequence);
+  }
+
+  static long sequenceOf(String id) {
+    return Long.parseLong(id.split("-", 3)[1]);
+  }
+
+  static <T> Optional<T> pick(Collection<T> all, int index) {
+    return all.isEmpty() ? Optional.empty() : all.stream().skip(index % all.size()).findFirst();
+  }
+
+  /** Picks a delivery whose receipt is valid, or with a negative index any of them. */
+  Optional<Lease> lease(int index) {
+    return index < 0
+        ? pick(leases.reversed(), -index)
+        : pick(leases.stream().filter(this::isValid).toList(), index);
+  }
+
+  boolean isValid(Lease lease) {
+    return model(lease.queue()).withReceipt(lease.modelReceipt()).isPresent();
+  }
+
+  static CallArguments call(String method, JsonObject body, String... path) {
+    return new CallArguments(method, List.of(path), body);
+  }
+
+  /** Makes a call of the model's API about a queue. A refusal is a reply too. */
+  Reply ask(String verb, int queue, JsonObject body) {
+    CompletableFuture<Reply> answer = new CompletableFuture<>();
+    return replyOf(
+        () -> {
+          queues.call(call("POST", body, "queue", verb, name(queue)), answer, now());
+          return answer.join();
+        });
+  }
+
+  static Reply replyOf(Supplier<Reply> call) {
+    try {
+      return call.get();
+    } catch (Refusal refusal) {
+      return refusal.reply();
+    }
+  }
+
+  /** Returns an object of names and values, without the empty texts. */
+  static JsonObject json(Object... members) {
+    JsonObject all = new JsonObject();
+    for (int i = 0; i < members.length; i += 2) {
+      if (!members[i + 1].equals("")) {
+        all.add((String) members[i], GSON.toJsonTree(members[i + 1]));
+      }
+    }
+    return all;
+  }
+
+  private static final Gson GSON = new Gson();
+
+  /**
+   * @param putsOffSweep whether the next step comes before the housekeeping has noticed
+   */
+  void pass(long millis, boolean putsOffSweep) {
+    clock.pass(millis);
+    isSweepDue = true;
+    isSweepPutOff = putsOffSweep;
+    turns.forEach(FairTurns::forget);
+  }
+
+  /** Notes the messages whose properties and errors a purge may leave to the housekeeping. */
+  void notePurge(int queue) {
+    stored[queue].sequences().forEach(it -> purged.add(queue + ":" + it));
+  }
+
+  void sweep(int queue) {
+    node().sweep(name(queue));
+    model(queue).endWhatIsDue(now());
+    model(queue).applyRetention(now());
+    turns(queue).forget();
+  }
+
+  /** Does what the background tasks of a node would do, until they have nothing left to do. */
+  void catchUp() {
+    for (boolean hasWorked = true; hasWorked; ) {
+      existing().filter(it -> isSweepDue || model(it).nextDue() <= now()).forEach(this::sweep);
+      isSweepDue = false;
+      hasWorked = existing().map(this::moveDeadLetters).sum() > 0;
+      if (topics.hasBacklog()) {
+        node().forward(topic());
+        hasWorked |= topics.forward(now());
+      }
+      if (hasWorked) {
+        turns.forEach(FairTurns::forget);
+      }
+    }
+  }
+
+  private int moveDeadLetters(int queue) {
+    if (model(queue).terms().deadLetterQueue().isEmpty()
+        || model(queue).states().in(State.DEAD).isEmpty()) {
+      return 0;
+    }
+    int moved = node().moveDeadLetters(name(queue));
+    assertThat(moved)
+        .as("dead letters that have left queue %d", queue)
+        .isEqualTo(queues.moveDeadLetters(name(queue), now()));
+    return moved;
+  }
+
+  private void compare(int queue) {
+    InMemoryQueue model = model(queue);
+    StoredPartition before = stored[queue];
+    stored[queue] = StoredPartition.read(redis, name(queue), before);
+    if (stored[queue] != before) {
+      stored[queue].checkInvariants(sequence -> purged.contains(queue + ":" + sequence));
+    }
+    List<String> expected =
+        Stream.concat(model.states().open().stream(), model.states().in(State.DEAD).stream())
+            .sorted(Comparator.comparingLong(it -> it.sequence))
+            .map(it -> MessageFacts.of(it).text(now()))
+            .toList();
+    assertThat(stored[queue].facts().stream().map(it -> it.text(now())).toList())
+        .as("the messages that Redis stores in queue %d", queue)
+        .isEqualTo(expected);
+    if (stored[queue] != before) {
+      compareStatistics(queue);
+    }
+    turns(queue).noteWaitingKeys(model, now());
+  }
+
+  private void compareStatistics(int queue) {
+    QueueStats it = node().admin.stats(name(queue));
+    JsonObject expected = model(queue).statistics(now());
+    expected.remove("oldest_age_ms");
+    JsonObject shown =
+        json(
+            "depth",
+            it.depth(),
+            "in_flight",
+            it.inFlight(),
+            "delayed",
+            it.delayed(),
+            "waiting",
+            it.waiting(),
+            "dead",
+            it.dead(),
+            "produced",
+            it.produced(),
+            "delivered",
+            it.delivered(),
+            "acknowledged",
+            it.acknowledged(),
+            "expired",
+            it.expired(),
+            "dropped",
+            it.dropped(),
+            "paused",
+            it.pacing().isPaused(),
+            "cancelled",
+            it.pacing().cancelled());
+    assertThat(shown).as("the statistics of queue %d", queue).isEqualTo(expected);
+  }
+
+  void checkThatNothingIsLeft() {
+    existing().forEach(queue -> stored[queue].checkThatNothingIsLeft());
+  }
+}
