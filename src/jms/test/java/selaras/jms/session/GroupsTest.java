@@ -30,10 +30,22 @@ final class GroupsTest extends InMemoryFixture {
     MessageConsumer other = connection.createSession().createConsumer(queue);
 
     for (String text : numbers(0, 3)) {
-      try (MessageConsumer consumer = session.createConsumer(queue, "JMSXGroupID = 'a'")) {
+      try (MessageConsumer consumer = session.createConsumer(queue)) {
         assertThat(text(consumer.receive(WAIT_MS))).isEqualTo(text);
       }
       assertThat(other.receiveNoWait()).isNull();
+    }
+  }
+
+  /** A selector sees only those messages of a group that no other consumer has made wait. */
+  @Test
+  void consumersWithASelector_readAGroupInOneTransaction() throws JMSException {
+    Session session = connection.createSession(Session.SESSION_TRANSACTED);
+
+    for (String text : numbers(0, 3)) {
+      try (MessageConsumer consumer = session.createConsumer(queue, "JMSXGroupID = 'a'")) {
+        assertThat(text(consumer.receive(WAIT_MS))).isEqualTo(text);
+      }
     }
   }
 
