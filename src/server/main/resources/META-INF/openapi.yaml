@@ -2448,7 +2448,7 @@ paths:
           description: The file
           content: {application/octet-stream: {schema: {type: string, format: binary}}}
         "409":
-          description: "snapshot refused: Redis does not allow SYNC to this node, or a member runs release 0.4"
+          description: "snapshot refused: Redis does not allow SYNC to this node"
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}

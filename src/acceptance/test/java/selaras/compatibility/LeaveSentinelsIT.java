@@ -30,9 +30,10 @@ import selaras.testing.Processes;
 import selaras.testing.ServerProcess;
 
 /**
- * Installs three machines with release 0.4 and its sentinels. Then it upgrades them and moves them
- * as the manual says, while programs send messages and hold a lock. The release runs on the server
- * and the libraries of this build; {@link RollingUpgradeIT} runs it on its own.
+ * Installs three machines with the sentinels that release 0.4 has set up, and with nodes of the last
+ * release. Then it upgrades them and moves them as the manual says, while programs send messages and
+ * hold a lock. The release runs on the server and the libraries of this build; {@link
+ * RollingUpgradeIT} runs it on its own.
  */
 @Tag("long")
 @EnabledOnOs(OS.LINUX) // other systems have only one loopback address
@@ -55,14 +56,13 @@ final class LeaveSentinelsIT {
   @BeforeEach
   void installTheRelease() throws Exception {
     InstalledMachine.assumeRedisIsInstalled();
-    assumeTrue(ReleaseBuild.isInHistory(), "this clone has no history to build the release from");
-    Path release = unpackedRelease();
+    Path release = unpacked(ReleaseBuild.LAST);
     cluster = directory.resolve("cluster").toAbsolutePath();
     String init =
         "bin/selaras init --nodes %s --out %s --http-port %d --https-port %d --raft-port %d"
                 .formatted(String.join(",", HOSTS), cluster, port, port + 1, port + 2)
             + " --redis-port %d --sentinel-port %d".formatted(port + 3, port + 4);
-    assertThat(run(release, init)).contains("node-3 is for");
+    assertThat(run(unpacked(ReleaseBuild.WITH_SENTINELS), init)).contains("node-3 is for");
     for (int n = 1; n <= HOSTS.size(); n++) {
       var machine = new SystemdMachine(directory.resolve("" + n), cluster.resolve("node-" + n));
       machines.add(machine);
@@ -76,11 +76,11 @@ final class LeaveSentinelsIT {
     awaitAllMachines();
   }
 
-  private static Path unpackedRelease() throws Exception {
-    Path build = ReleaseBuild.build();
-    Path release = build.resolve("target/release/selaras-0.4.0");
+  private static Path unpacked(ReleaseBuild of) throws Exception {
+    Path build = of.build();
+    Path release = build.resolve("target/release/selaras-" + of.version);
     if (!Files.exists(release)) {
-      assertThat(run(build, "payara/release/assemble.sh 0.4.0")).doesNotContain("error");
+      assertThat(run(build, "payara/release/assemble.sh " + of.version)).doesNotContain("error");
     }
     return release;
   }

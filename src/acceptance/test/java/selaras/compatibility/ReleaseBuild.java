@@ -2,6 +2,7 @@ package selaras.compatibility;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,37 +13,45 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A build of release 0.4, made from the Git history of this project and kept in {@code target/}.
+ * A build of a release, made from the Git history of this project and kept in {@code target/}.
+ * Tests that need one are skipped in a shallow clone.
  */
-final class ReleaseBuild {
-  private static final String COMMIT = "53fbb38b";
-  private static final Path HOME = Path.of("target", "build-of-" + COMMIT).toAbsolutePath();
+enum ReleaseBuild {
+  /** The release whose nodes run beside those of this build during an upgrade. */
+  LAST("0.5.0", "d1d8c72c"),
+
+  /** The last release whose {@code init} has set up sentinels. */
+  WITH_SENTINELS("0.4.0", "53fbb38b");
+
   private static final int BUILD_MINUTES = 10;
 
-  private ReleaseBuild() {}
+  final String version;
+  private final String commit;
 
-  /**
-   * Returns whether the Git history contains the release. The history of a shallow clone does not.
-   */
-  static boolean isInHistory() {
-    return run(Path.of(""), List.of("git", "cat-file", "-e", COMMIT + "^{commit}")) == 0;
+  ReleaseBuild(String version, String commit) {
+    this.version = version;
+    this.commit = commit;
   }
 
   /** Builds the release unless that is done already. Returns the root directory of its project. */
-  static Path build() {
-    Path built = HOME.resolve("built");
-    try (FileChannel lock = FileChannel.open(Path.of(HOME + ".lock"), CREATE, WRITE)) {
+  Path build() {
+    boolean isInHistory =
+        run(Path.of(""), List.of("git", "cat-file", "-e", commit + "^{commit}")) == 0;
+    assumeTrue(isInHistory, "this clone has no history to build the release from");
+    Path home = Path.of("target", "build-of-" + commit).toAbsolutePath();
+    Path built = home.resolve("built");
+    try (FileChannel lock = FileChannel.open(Path.of(home + ".lock"), CREATE, WRITE)) {
       lock.lock(); // against the tests of another JVM, until it is closed
       if (!Files.exists(built)) {
-        Files.createDirectories(HOME);
-        must(Path.of(""), "sh", "-c", "git archive " + COMMIT + " | tar -x -C '" + HOME + "'");
-        must(HOME, "mvn", "-B", "-q", "-Dquick", "package");
+        Files.createDirectories(home);
+        must(Path.of(""), "sh", "-c", "git archive " + commit + " | tar -x -C '" + home + "'");
+        must(home, "mvn", "-B", "-q", "-Dquick", "package");
         Files.createFile(built);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return HOME;
+    return home;
   }
 
   private static void must(Path directory, String... command) {

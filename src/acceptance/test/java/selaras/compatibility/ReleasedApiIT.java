@@ -40,10 +40,9 @@ final class ReleasedApiIT {
   @ParameterizedTest
   @ValueSource(strings = {"client", "jms", "connector", "spring-boot-starter", "testing"})
   void library_keepsTheTypesOfTheRelease(String library) {
-    assumeTrue(ReleaseBuild.isInHistory(), "this clone has no history to build the release from");
     Path jar = Path.of("target", "selaras-" + library + ".jar");
 
-    List<JApiClass> types = compare(ReleaseBuild.build().resolve(jar), jar);
+    List<JApiClass> types = compare(ReleaseBuild.LAST.build().resolve(jar), jar);
 
     assertThat(types).isNotEmpty();
     List<JApiClass> broken =

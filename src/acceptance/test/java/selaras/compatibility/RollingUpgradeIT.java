@@ -56,8 +56,7 @@ class RollingUpgradeIT {
 
   @Test
   void cluster_worksWhileItsNodesAreOfTwoBuilds() {
-    assumeTrue(ReleaseBuild.isInHistory(), "this clone has no history to build the release from");
-    Path release = ReleaseBuild.build();
+    Path release = ReleaseBuild.LAST.build();
     Directories.delete(HOME);
     NODES.forEach(node -> nodes.add(start(node, release)));
     nodes.forEach(NodeProcess::awaitReady);
@@ -69,7 +68,7 @@ class RollingUpgradeIT {
         0, "/queue/produce/kept", "{\"message\":1,\"priority\":7,\"properties\":{\"by\":\"old\"}}");
 
     for (int node : NODES) {
-      assertThat(hasOpenedGate("0.5")).as("beside a node of the release").isFalse();
+      assertThat(hasOpenedGate("0.6")).as("beside a node of the release").isFalse();
       nodes.get(node).close();
       nodes.set(node, start(node, Path.of("")));
       nodes.get(node).awaitReady();
@@ -77,37 +76,34 @@ class RollingUpgradeIT {
       NODES.forEach(this::worksWithTheOthers);
       Answer renewed = post(node, "/lock/renew", "{\"lock_id\":\"" + kept + "\"}");
       assertThat(renewed.number("fencing_token")).isEqualTo(1);
-      assertThat(hasOpenedGate("0.4")).isTrue();
       numberedIdsAreSeries();
       if (node == 0) {
-        operatorFreesAMessage_andNothingNewIsStored();
+        operatorFreesAMessage();
         strictWritesOfTheReleaseReachPrograms();
-        newCommandsWaitForTheUpgrade();
-        callsOfPace()
-            .forEach(
-                it -> assertThat(it.problem(503).string("title")).isEqualTo("upgrade pending"));
+        featuresOfTheReleaseWorkAtBothBuilds();
       }
     }
-    Eventually.holds("the gate of this build opens", TIMEOUT, () -> hasOpenedGate("0.5"));
+    Eventually.holds("the gate of this build opens", TIMEOUT, () -> hasOpenedGate("0.6"));
     assertThat(api(0).get(1, "/queue/consume/kept").ok().text()).contains("\"by\":\"old\"");
     assertThat(api(0).get(1, "/status").ok().text()).doesNotContain("data-loss");
-    Eventually.holds(
-        "a queue can be paced",
-        TIMEOUT,
-        () -> callsOfPace().stream().allMatch(it -> it.status() < 300));
   }
 
-  /** Makes the calls at the first node whose effects the release would ignore. */
-  private List<Answer> callsOfPace() {
+  /** Only the first node is new. The release refuses these calls beside one that it takes for 0.4. */
+  private void featuresOfTheReleaseWorkAtBothBuilds() {
     String schedule = "{\"cron\":\"@yearly\",\"queue\":\"paced\",\"message\":1}";
-    return List.of(
-        api(0).send("PUT", 1, "/queue/paced", "application/json", "{\"key_turns\":true}"),
-        api(0).post(1, "/queue/pace/paced", "{\"rate\":1}"),
-        api(0).post(1, "/queue/pause/paced", ""),
-        api(0).post(1, "/queue/hold/paced", "{\"hold_ms\":1}"),
-        api(0).post(1, "/queue/produce/paced", "{\"message\":1,\"name\":\"n\"}"),
-        api(0).post(1, "/queue/cancel/paced", "{\"name\":\"n\"}"),
-        api(0).send("PUT", 1, "/schedule/paced", "application/json", schedule));
+    for (int node : List.of(0, 1)) {
+      Api api = api(node);
+      api.post(1, "/queue/produce/paced", "{\"message\":1,\"name\":\"n\"}").ok();
+      api.post(1, "/queue/pace/paced", "{\"rate\":1}").ok();
+      api(1 - node).post(1, "/queue/cancel/paced", "{\"name\":\"n\"}").ok();
+      api.send("PUT", 1, "/schedule/paced", "application/json", schedule).ok();
+      assertThat(api.get(1, "/cluster/members").ok().string("release")).isEqualTo("0.5");
+
+      Cli cli = Cli.at(port + 2 * node);
+      assertThat(cli.run("backup", "save", HOME.resolve("backup-" + node).toString()).ok())
+          .contains("messages")
+          .doesNotContain("the locks alone");
+    }
   }
 
   private boolean hasOpenedGate(String release) {
@@ -117,21 +113,13 @@ class RollingUpgradeIT {
   }
 
   /** Only the first node is new. */
-  private void operatorFreesAMessage_andNothingNewIsStored() {
+  private void operatorFreesAMessage() {
     String id = post(1, "/queue/produce/stuck", "{\"message\":1}").string("message_id");
-    String receipt = api(0).get(1, "/queue/consume/stuck?consumer=mail").ok().string("receipt");
-    assertThat(receipt).matches(".*\\.[0-9a-f]{16}");
-    assertThat(api(1).get(1, "/queues/stuck/consumers").ok().text()).doesNotContain("mail");
+    api(1).get(1, "/queue/consume/stuck?consumer=mail").ok().string("receipt");
     String messages = "/queues/stuck/messages";
     assertThat(api(0).get(1, messages).ok().text()).contains(id);
-    assertThat(
-            api(0).send("DELETE", 1, messages + "?message_id=" + id, "application/json", "").text())
-        .contains("upgrade");
     post(0, messages + "/give-back", "{\"message_id\":\"" + id + "\"}");
     assertThat(api(1).get(1, "/queue/consume/stuck").ok().string("message_id")).isEqualTo(id);
-    try (Jedis client = new Jedis(redis.uri())) {
-      assertThat(client.keys("selaras:history:*")).isEmpty();
-    }
   }
 
   /** Only the first node is new. The programs at both nodes keep copies. */
@@ -153,17 +141,6 @@ class RollingUpgradeIT {
         assertThat(atOld.values().get("copied", Integer.class).value()).isEqualTo(expected);
       }
     }
-  }
-
-  private void newCommandsWaitForTheUpgrade() {
-    for (int node : List.of(0, 1)) {
-      Cli cli = Cli.at(port + 2 * node);
-      Cli.Outcome saved = cli.run("backup", "save", HOME.resolve("backup").toString());
-      assertThat(saved.ok()).contains("the locks alone");
-      assertThat(saved.err()).contains("all messages are missing", "0.5");
-      assertThat(cli.run("queue", "move", "kept", "letters").failure(69)).contains("release 0.5");
-    }
-    api(0).post(1, "/definitions", "{\"yaml\":\"queues: {}\"}").problem(503);
   }
 
   private void numberedIdsAreSeries() {
@@ -210,7 +187,6 @@ class RollingUpgradeIT {
     assertThat(letter.number("message")).isEqualTo(token);
     post(node, "/queue/ack/letters", "{\"receipt\":\"" + letter.string("receipt") + "\"}");
 
-    // each build refuses topics if it takes the heartbeats of the other for those of an earlier one
     api(node).post(1, "/topic/publish/news", "{\"message\":" + token + "}").ok();
     Answer copy = api(next).get(1, "/queue/consume/readers?wait_ms=30000").ok();
     assertThat(copy.number("message")).isEqualTo(token);

@@ -11,8 +11,6 @@ import selaras.queue.HiddenQueue;
 import selaras.queue.Partition;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueBusyException;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 import selaras.temporary.TemporaryName;
 
 /** Takes the samples of queues, and makes points of a chart of them. Thread-safe. */
@@ -45,16 +43,9 @@ public final class QueueHistory {
 
   /** Starts to sample each queue whose first partition this node owns. */
   public void start(
-      Supplier<List<Partition>> owned,
-      QueueAdmin admin,
-      UpgradeGate upgrade,
-      ScheduledExecutorService timer) {
+      Supplier<List<Partition>> owned, QueueAdmin admin, ScheduledExecutorService timer) {
     Runnable round =
-        () -> {
-          if (upgrade.wasOpen(UpgradeLevel.RELEASE_0_5)) {
-            owned.get().stream().filter(QueueHistory::isSampled).forEach(it -> sample(it, admin));
-          }
-        };
+        () -> owned.get().stream().filter(QueueHistory::isSampled).forEach(it -> sample(it, admin));
     RepeatedTask.every(interval, "the history of queues", round, timer);
   }
 

@@ -25,8 +25,8 @@ import selaras.selector.Selector;
  *     call
  * @param order how the call departs from the usual order of deliveries
  * @param selector chooses the messages; the others stay in their places. It goes only with the
- *     usual order, and needs the {@link selaras.store.UpgradeGate}
- * @param consumer who consumes, if it has a name. That needs the gate too
+ *     usual order
+ * @param consumer who consumes, if it has a name
  * @param callerMark goes into the receipts of a consumer without a name, so that operators see who
  *     holds a message; may be empty
  */
@@ -56,7 +56,7 @@ public record Consume(
    * How a consumer departs from the usual order of deliveries.
    *
    * @param perKey the maximum number of messages with one key that a call leases from a queue
-   *     ordered by key. More than one needs the {@link selaras.store.UpgradeGate}
+   *     ordered by key
    * @param backAfter the number of deliveries after which a returned message goes behind the other
    *     ready messages; zero if it keeps its place
    */

@@ -1,7 +1,5 @@
 package selaras.schedule;
 
-import static selaras.store.UpgradeLevel.RELEASE_0_5;
-
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
@@ -14,14 +12,12 @@ import selaras.access.Owner;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueBusyException;
 import selaras.store.StoreUnavailableException;
-import selaras.store.UpgradeGate;
 
 /**
  * Declares, changes and reads schedules.
  *
  * <p>Thread-safe. All calls block, and throw {@link selaras.store.StoreUnavailableException} if the
- * store fails. A declaration throws {@link selaras.store.UpgradePendingException} during a rolling
- * upgrade.
+ * store fails.
  */
 public final class Schedules {
   private static final System.Logger LOG = System.getLogger(Schedules.class.getName());
@@ -35,7 +31,6 @@ public final class Schedules {
   private final ScheduleStore store;
   private final ScheduleOutlet outlet;
   private final Timetables timetables;
-  private final UpgradeGate upgrade;
 
   /** The result of a declaration. */
   public sealed interface Declaration {
@@ -44,12 +39,10 @@ public final class Schedules {
     record OverLimit(LimitReached limit) implements Declaration {}
   }
 
-  public Schedules(
-      ScheduleStore store, ScheduleOutlet outlet, Timetables timetables, UpgradeGate upgrade) {
+  public Schedules(ScheduleStore store, ScheduleOutlet outlet, Timetables timetables) {
     this.store = store;
     this.outlet = outlet;
     this.timetables = timetables;
-    this.upgrade = upgrade;
   }
 
   /**
@@ -59,7 +52,6 @@ public final class Schedules {
    */
   public Declaration declare(
       Owner owner, String name, ScheduleDefinition definition, Optional<Boolean> isPaused) {
-    upgrade.require(RELEASE_0_5, "schedules");
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       ScheduleStore.Reading reading = store.read(name);
       Optional<Schedule> before = reading.schedules().stream().findFirst();

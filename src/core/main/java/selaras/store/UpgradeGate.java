@@ -18,6 +18,14 @@ public interface UpgradeGate {
   }
 
   /**
+   * Returns whether a live node is older than {@link UpgradeLevel#EARLIEST_NEIGHBOUR}, because an
+   * upgrade has skipped a release. Never blocks.
+   */
+  default boolean hasUnsupportedNeighbour() {
+    return false;
+  }
+
+  /**
    * Throws an {@link UpgradePendingException} unless all members have reached this level.
    *
    * @param feature what the caller wants to use, in the plural, such as "topics"

@@ -5,8 +5,10 @@ package selaras.store;
  * needs the level of its own release, because the gates of all earlier levels are open already.
  */
 public enum UpgradeLevel {
-  RELEASE_0_4("0.4"),
-  RELEASE_0_5("0.5");
+  RELEASE_0_6("0.6");
+
+  /** The earliest release whose nodes may run beside this one. */
+  public static final String EARLIEST_NEIGHBOUR = "0.5";
 
   private final String release;
 
@@ -14,7 +16,7 @@ public enum UpgradeLevel {
     this.release = release;
   }
 
-  /** Returns the number of the release, such as {@code 0.4}. */
+  /** Returns the number of the release, such as {@code 0.6}. */
   public String release() {
     return release;
   }

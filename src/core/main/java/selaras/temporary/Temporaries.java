@@ -18,7 +18,6 @@ public interface Temporaries {
    *
    * @param name a {@linkplain TemporaryName#draw new name}
    * @return the limit if there is no room
-   * @throws selaras.store.UpgradePendingException during a rolling upgrade
    */
   Optional<LimitReached> create(Owner creator, String name, Duration lease);
 

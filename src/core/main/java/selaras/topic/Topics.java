@@ -15,10 +15,8 @@ import selaras.queue.ProduceOutcome;
  * topic deleted, before the message has arrived.
  *
  * <p>Thread-safe. All calls but {@link #publish} block. They throw {@link
- * selaras.store.StoreUnavailableException} if the store fails. Calls that publish or create throw
- * {@link selaras.store.UpgradePendingException} during a rolling upgrade. A call that is not
- * possible for a temporary queue or topic throws {@link
- * selaras.temporary.TemporaryRefusedException}.
+ * selaras.store.StoreUnavailableException} if the store fails. A call that is not possible for a
+ * temporary queue or topic throws {@link selaras.temporary.TemporaryRefusedException}.
  */
 public interface Topics {
   /**

@@ -28,7 +28,7 @@ end
 
 local function memory_of_messages(terms, reference, messages)
   local kept, kept_extras = {}, nil
-  local needs_text = terms.lease_ms == 0 or terms.is_clients and not select(4, keys_of_answer(reference))
+  local needs_text = terms.lease_ms == 0 or terms.is_clients and not select(2, keys_of_answer(reference))
   for i, it in ipairs(messages) do
     local random, _, key, text_at = unpack_message(it.packed)
     local last = 5 * i

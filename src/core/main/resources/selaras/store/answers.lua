@@ -6,14 +6,13 @@
 --
 -- For a numbered id, KEYS has a reference in the place of the key: <stem>\30<number><mode><own key>
 --   stem     followed by \30, it is the key of the series
---   mode     s to write that key. Nodes of release 0.3 know only the own key, so during an upgrade the mode is p, and
---            that is written. Both are always read, since two attempts of a call may see different modes.
---            n for a number that a node has given to a call, which has no own key.
---   own key  the key that the id would have if it were plain; left out if that is <stem><number>
+--   mode     s for the number of a client; n for a number that a node has given to a call, which has no own key.
+--   own key  the key that the id would have if it were plain; left out if that is <stem><number>. It is only read:
+--            a node of 0.5 writes it until its first heartbeat.
 -- The value of a series is <number><own key>\30<answer>. No two calls in one script are of the same series (RoundTrip).
 
--- Returns the own key of a request, if it has one. For a numbered id, also returns the key of its series, the beginning
--- of the value there, and whether that key is to be written.
+-- Returns the own key of a request, if it has one. For a numbered id, also returns the key of its series, and the
+-- beginning of the value there.
 local function keys_of_answer(reference)
   local at = string.find(reference, '\30', 1, true)
   if not at then
@@ -21,7 +20,7 @@ local function keys_of_answer(reference)
   end
   local digits, mode, own = string.match(reference, '^(%d+)(.)(.*)', at + 1)
   local own_key = mode ~= 'n' and (own == '' and string.sub(reference, 1, at - 1) .. digits or own)
-  return own_key, string.sub(reference, 1, at), digits .. own, mode ~= 'p'
+  return own_key, string.sub(reference, 1, at), digits .. own
 end
 
 local function answer_in_series(latest, head)
@@ -38,16 +37,13 @@ local function recall_answers(references, from, to)
   local count = to - from + 1
   -- Lists that have their size from the start cost less than ones that grow.
   local keys, heads = {unpack(references, from, to)}, {unpack(references, from, to)}
-  local own_places, in_mode_p = {}, {} -- by place: that of its own key among the keys; and that key if it is written
+  local own_places = {} -- by place: that of its own key among the keys
   for i = 1, count do
-    local own_key, of_series, head, is_in_series = keys_of_answer(keys[i])
+    local own_key, of_series, head = keys_of_answer(keys[i])
     keys[i], heads[i] = of_series or own_key, head or false
     if of_series and own_key then
       keys[#keys + 1] = own_key
       own_places[i] = #keys
-      if not is_in_series then
-        in_mode_p[i] = own_key
-      end
     end
   end
   local known = redis.call('MGET', unpack(keys))
@@ -62,8 +58,8 @@ local function recall_answers(references, from, to)
 
   return known, function(place, answer, for_ms)
     if for_ms ~= '0' then
-      local head = not in_mode_p[place] and heads[place]
-      redis.call('SET', in_mode_p[place] or keys[place], head and head .. '\30' .. answer or answer, 'PX', for_ms)
+      local head = heads[place]
+      redis.call('SET', keys[place], head and head .. '\30' .. answer or answer, 'PX', for_ms)
     end
   end
 end

@@ -5,7 +5,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import selaras.async.RepeatedTask;
 import selaras.history.ClusterChanges;
 import selaras.history.ClusterEvent;
-import selaras.store.UpgradeLevel;
 import selaras.web.cluster.Version;
 
 /** Connects and starts the tasks that write the history. */
@@ -15,7 +14,7 @@ final class HistoryTasks {
   private HistoryTasks() {}
 
   static void start(Parts parts, ScheduledExecutorService timer) {
-    parts.queueHistory.start(parts.housekeeper::owned, parts.queueAdmin, parts.upgradeGate, timer);
+    parts.queueHistory.start(parts.housekeeper::owned, parts.queueAdmin, timer);
     note(parts, parts.topology.self() + " has started, version " + Version.TEXT);
     var changes = new ClusterChanges(parts.topology.self(), text -> note(parts, text));
     RepeatedTask.every(LOOK_EVERY, "the journal of events", () -> look(parts, changes), timer);
@@ -24,7 +23,7 @@ final class HistoryTasks {
   private static void look(Parts parts, ClusterChanges changes) {
     boolean hasRedis = parts.store.isReachable();
     changes.look(parts.consensus.view(), parts.failover.status(), hasRedis);
-    if (hasRedis && parts.upgradeGate.wasOpen(UpgradeLevel.RELEASE_0_5)) {
+    if (hasRedis) {
       parts.eventJournal.flush();
     }
   }

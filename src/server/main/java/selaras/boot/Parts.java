@@ -1,7 +1,5 @@
 package selaras.boot;
 
-import static selaras.store.UpgradeLevel.RELEASE_0_4;
-
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -87,7 +85,6 @@ import selaras.store.TripsFile;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisMode;
 import selaras.store.redis.RedisStore;
-import selaras.store.redis.RememberedAnswers;
 import selaras.temporary.redis.RedisNamedSubscriptions;
 import selaras.temporary.redis.RedisTemporaries;
 import selaras.topic.Forwarders;
@@ -188,15 +185,11 @@ final class Parts {
 
   private final Fences fences = new Fences(settings.fenceMemory, store);
 
-  private final RememberedAnswers answers =
-      new RememberedAnswers(() -> this.upgradeGate.wasOpen(RELEASE_0_4));
-
   // locks
 
   final LeaseExpirer leaseExpirer =
       new LeaseExpirer(self, consensus, lockTable, pendingGrants, lockSettings.limits());
-  final SeriesStarter seriesStarter =
-      new SeriesStarter(consensus, lockTable, () -> consensus.doAllRead(SeriesStarter.LOG_VERSION));
+  final SeriesStarter seriesStarter = new SeriesStarter(consensus, lockTable);
   final LockMirror lockMirror =
       new LockMirror(
           consensus, lockTable, lockEvents, new RedisMirror(self, store, settings.mirrorKey));
@@ -209,8 +202,7 @@ final class Parts {
 
   // the cache
 
-  final RedisOrigin cacheOrigin =
-      new RedisOrigin(self, store, settings.cacheChannels, fences, answers);
+  final RedisOrigin cacheOrigin = new RedisOrigin(self, store, settings.cacheChannels, fences);
 
   @Produces @Singleton
   final CoherentCache cache =
@@ -227,8 +219,7 @@ final class Parts {
   final RedisUpgradeGate upgradeGate = new RedisUpgradeGate(liveNodes, store, this::members);
 
   @Produces @Singleton final PartitionOwners partitionOwners = new PartitionOwners(self, liveNodes);
-  final PartitionScripts partitions =
-      new PartitionScripts(store.scripts(), settings.queueCallsMax, upgradeGate);
+  final PartitionScripts partitions = new PartitionScripts(store.scripts(), settings.queueCallsMax);
 
   @Produces @Singleton
   final RedisQueueCatalog queueCatalog =
@@ -275,8 +266,7 @@ final class Parts {
 
   @Produces @Singleton
   final RedisMessageMoves messageMoves =
-      new RedisMessageMoves(
-          store, queueCatalog, workQueue, queueAdmin, partitions, queueLimits, upgradeGate);
+      new RedisMessageMoves(store, queueCatalog, workQueue, queueAdmin, partitions, queueLimits);
 
   @Produces @Singleton
   final RedisRecentConsumers recentConsumers = new RedisRecentConsumers(store, System::nanoTime);
@@ -295,7 +285,7 @@ final class Parts {
 
   @Produces @Singleton
   final QueueControls queueControls =
-      new RedisQueueControls(store.scripts(), queueCatalog, partitionCalls, upgradeGate);
+      new RedisQueueControls(store.scripts(), queueCatalog, partitionCalls);
 
   @Produces @Singleton
   final MessageInspector inspector =
@@ -324,7 +314,7 @@ final class Parts {
       new RedisScheduleOutlet(workQueue, partitionCalls, queueControls);
 
   @Produces @Singleton
-  final Schedules schedules = new Schedules(scheduleStore, scheduleOutlet, timetables, upgradeGate);
+  final Schedules schedules = new Schedules(scheduleStore, scheduleOutlet, timetables);
 
   @Produces @Singleton
   final Scheduler scheduler = new Scheduler(scheduleStore, scheduleOutlet, timetables, schedules);
@@ -334,8 +324,7 @@ final class Parts {
   final TopicQueues topicQueues = new TopicQueues(store.scripts(), queueCatalog, messageCountLimit);
 
   @Produces @Singleton
-  final RedisTopics topics =
-      new RedisTopics(store, workQueue, topicQueues, upgradeGate, settings.topics, share);
+  final RedisTopics topics = new RedisTopics(store, workQueue, topicQueues, settings.topics, share);
 
   @Produces @Singleton
   final Forwarders forwarders =
@@ -352,7 +341,6 @@ final class Parts {
           store,
           topics,
           topicQueues,
-          upgradeGate,
           Capacity.ofCluster("temporaries", settings.temporariesMax, share),
           queueLimits.definitionAge().plus(LONGEST_CALL));
 

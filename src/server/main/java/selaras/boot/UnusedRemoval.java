@@ -33,8 +33,7 @@ final class UnusedRemoval {
   }
 
   private static UnusedNames started(ImplicitNames names, Parts parts, BooleanSupplier isOwnTask) {
-    var unused =
-        new UnusedNames(names, parts.settings.keepUnused, parts.upgradeGate, System::nanoTime);
+    var unused = new UnusedNames(names, parts.settings.keepUnused, System::nanoTime);
     unused.start(isOwnTask, parts.queueTimer);
     return unused;
   }

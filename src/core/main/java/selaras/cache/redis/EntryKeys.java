@@ -32,12 +32,12 @@ record EntryKeys(int partition, String key) {
    * Returns the Redis keys for a write or deletion: the entry, its partition, and the remembered
    * response if the request has an id.
    */
-  List<String> forWriting(String verb, Optional<String> requestId, RememberedAnswers answers) {
+  List<String> forWriting(String verb, Optional<String> requestId) {
     List<String> all = new ArrayList<>(3);
     all.add(entry());
     all.add(partition(partition));
     String prefix = partition(partition) + ":request:";
-    requestId.ifPresent(id -> all.add(answers.reference(prefix, verb, key, id)));
+    requestId.ifPresent(id -> all.add(RememberedAnswers.reference(prefix, verb, key, id)));
     return all;
   }
 }

@@ -40,21 +40,14 @@ public final class RedisOrigin implements Origin, AutoCloseable {
   private final RedisScripts scripts;
   private final ChannelSettings settings;
   private final Fences fences;
-  private final RememberedAnswers answers;
   private final DirectoryCleaner directory;
 
-  public RedisOrigin(
-      NodeId self,
-      RedisStore store,
-      ChannelSettings settings,
-      Fences fences,
-      RememberedAnswers answers) {
+  public RedisOrigin(NodeId self, RedisStore store, ChannelSettings settings, Fences fences) {
     this.self = self.value();
     this.store = store;
     this.scripts = store.scripts();
     this.settings = settings;
     this.fences = fences;
-    this.answers = answers;
     this.directory = new DirectoryCleaner(self, store);
   }
 
@@ -95,7 +88,7 @@ public final class RedisOrigin implements Origin, AutoCloseable {
             text(put.ttlMillis()),
             text(put.ifVersion()),
             answerMemory(put.requestId()));
-    var keys = keys(put.key()).forWriting("put", put.requestId(), answers);
+    var keys = keys(put.key()).forWriting("put", put.requestId());
     return begin(WRITE, keys, args, put.fence())
         .thenApply(reply -> answer((List<?>) reply, put.fence()));
   }
@@ -109,7 +102,7 @@ public final class RedisOrigin implements Origin, AutoCloseable {
             settings.changes(),
             settings.invalidations(),
             answerMemory(delete.requestId()));
-    var keys = keys(delete.key()).forWriting("delete", delete.requestId(), answers);
+    var keys = keys(delete.key()).forWriting("delete", delete.requestId());
     return begin(DELETE, keys, args, delete.fence())
         .thenApply(reply -> answer((List<?>) reply, delete.fence()));
   }

@@ -21,7 +21,6 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
@@ -33,7 +32,7 @@ import selaras.consensus.DiskRecord;
 /**
  * The service on the Raft port by which nodes tell each other the records of their disks, and which
  * entries of the log they can read. Nodes that take part in Raft have it beside the services of
- * Ratis. Nodes of earlier releases do not have it.
+ * Ratis.
  *
  * <p>An instance is the server of a node with an empty disk. Votes and log entries are refused
  * there, because it has no other services.
@@ -44,10 +43,7 @@ final class DiskService implements AutoCloseable {
   /** The question is empty, and the answer is the text of a record. */
   private static final MethodDescriptor<String, String> RECORD = method("record");
 
-  /**
-   * The question is empty, and the answer is the newest version of the log that the node reads.
-   * Nodes of release 0.3, which read version 1, do not have this method.
-   */
+  /** The question is empty, and the answer is the newest version of the log that the node reads. */
   private static final MethodDescriptor<String, String> READS = method("reads");
 
   /** Release 0.4 reads version 2, which has numbered ids. Version 3 has the master of Redis. */
@@ -150,16 +146,11 @@ final class DiskService implements AutoCloseable {
     return builder.build();
   }
 
-  /** A node of an earlier release does not know the question, but it runs a Raft server. */
   private static Optional<DiskRecord> record(ListenableFuture<String> answer)
       throws InterruptedException {
     try {
       return Optional.of(DiskRecord.parse(answer.get()));
-    } catch (ExecutionException e) {
-      return Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED
-          ? Optional.of(DiskRecord.ofOlderRelease())
-          : Optional.empty();
-    } catch (IllegalArgumentException ofAnotherFormat) {
+    } catch (ExecutionException | IllegalArgumentException silentOrOfAnotherFormat) {
       return Optional.empty();
     }
   }
@@ -168,7 +159,7 @@ final class DiskService implements AutoCloseable {
       throws InterruptedException {
     try {
       return Optional.of(Integer.parseInt(answer.get()));
-    } catch (ExecutionException | NumberFormatException olderOrSilent) {
+    } catch (ExecutionException | NumberFormatException silent) {
       return Optional.empty();
     }
   }

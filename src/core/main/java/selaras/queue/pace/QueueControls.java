@@ -11,8 +11,7 @@ import selaras.queue.MessageId;
  * when its call returns. Producers are not affected, and neither are messages that are leased.
  *
  * <p>Thread-safe. All calls block, and may be repeated. They throw {@link
- * selaras.store.StoreUnavailableException} if the store fails, and {@link
- * selaras.store.UpgradePendingException} during a rolling upgrade.
+ * selaras.store.StoreUnavailableException} if the store fails.
  */
 public interface QueueControls {
   /**

@@ -196,7 +196,7 @@ final class ConsumeCall {
     common.add(request.rememberMillis());
     common.add(request.sent());
     common.add(command.waits());
-    common.add(mayBatch(partition, max));
+    common.add(mayBatch(max));
     common.add(definition.policy().pace().text());
     String drawn = command.pollId().map(WithdrawCall::tokenOf).orElseGet(RequestId::random);
     String mark = command.consumer().map(it -> it.name().mark()).orElse(command.watcher());
@@ -216,15 +216,13 @@ final class ConsumeCall {
    * Returns whether the messages may be leased as a batch. The answer to a plain request id has to
    * keep the messages.
    */
-  private boolean mayBatch(Partition partition, int max) {
+  private boolean mayBatch(int max) {
     return max > 0
-        && partitions.mayWriteCompactly()
         && !command.autoAck()
         && command.selector().isEmpty()
         && command.watcher().isEmpty()
         && !definition.policy().hasSingleConsumer()
-        && (!request.sent()
-            || RememberedAnswers.isKeptInSeries(partitions.answerKey(partition, VERB, request, 0)));
+        && (!request.sent() || request.numbered().isPresent());
   }
 
   /**

@@ -192,12 +192,9 @@ final class PackedMessage {
     return Extras.of(message).text();
   }
 
-  /**
-   * @param isCompact whether bytes are stored as such, and not in Base64
-   */
-  static Object content(NewMessage message, boolean isCompact) {
+  static Object content(NewMessage message) {
     String start = message.key().map(key -> key.getBytes(UTF_8).length + ":" + key).orElse("0:");
-    return isCompact ? StoredText.compact(start, message.body()) : start + message.body();
+    return StoredText.compact(start, message.body());
   }
 
   /** Parses a message as the scripts show it. */

@@ -14,8 +14,6 @@ import selaras.input.NumberedId;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
 import selaras.store.StoreUnavailableException;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
 import selaras.store.redis.RememberedAnswers;
@@ -34,8 +32,6 @@ public final class PartitionScripts {
 
   private final RedisScripts scripts;
   private final int callsMax;
-  private final RememberedAnswers answers;
-  private final UpgradeGate upgrade;
   private final Map<String, Integer> calls = new ConcurrentHashMap<>();
   private final OwnSeries series = new OwnSeries();
   private final Map<Partition, List<String>> known = new ConcurrentHashMap<>();
@@ -43,23 +39,9 @@ public final class PartitionScripts {
   /**
    * @param callsMax the maximum number of calls in flight for one queue
    */
-  public PartitionScripts(RedisScripts scripts, int callsMax, UpgradeGate upgrade) {
+  public PartitionScripts(RedisScripts scripts, int callsMax) {
     this.scripts = scripts;
     this.callsMax = callsMax;
-    this.upgrade = upgrade;
-    this.answers = new RememberedAnswers(() -> upgrade.wasOpen(UpgradeLevel.RELEASE_0_4));
-  }
-
-  /** Creates the scripts of a cluster whose nodes are all upgraded. */
-  public PartitionScripts(RedisScripts scripts, int callsMax) {
-    this(scripts, callsMax, level -> true);
-  }
-
-  /**
-   * Returns whether all nodes can read batches of leases, and messages that are stored as bytes.
-   */
-  boolean mayWriteCompactly() {
-    return upgrade.wasOpen(UpgradeLevel.RELEASE_0_5);
   }
 
   /**
@@ -101,7 +83,7 @@ public final class PartitionScripts {
   /** Returns the key of the answer to a part of a call, as {@code store/answers.lua} takes it. */
   String answerKey(Partition partition, String verb, RequestId request, int part) {
     String key = PartitionKeys.answer(partition, verb, request.part(part));
-    return request.numbered().map(id -> answers.reference(key, id)).orElse(key);
+    return request.numbered().map(id -> RememberedAnswers.reference(key, id)).orElse(key);
   }
 
   /** Runs a task that may block on a thread for responses. */

@@ -180,7 +180,7 @@ final class ProduceCall {
   }
 
   private CompletableFuture<Void> send(Partition partition, List<Integer> indexes, Limits limits) {
-    boolean isWhole = hasOneAnswer(partition, indexes);
+    boolean isWhole = hasOneAnswer(indexes);
     return run(partition, indexes, limits, isWhole)
         .thenCompose(
             answers ->
@@ -213,13 +213,13 @@ final class ProduceCall {
    * other messages in the place of refused ones, unless the call is in a series. The key is that of
    * the first message, which therefore must be accepted in every attempt that stores any.
    */
-  private boolean hasOneAnswer(Partition partition, List<Integer> indexes) {
+  private boolean hasOneAnswer(List<Integer> indexes) {
     return !request.sent()
         || (indexes.getFirst() == 0
             && !mayBeRefusedAlone(message(0))
             && command.fence().isEmpty()
             && !anyHas(indexes, it -> !it.delay().isZero() || it.dedupId().isPresent())
-            && RememberedAnswers.isKeptInSeries(partitions.answerKey(partition, VERB, request, 0)));
+            && request.numbered().isPresent());
   }
 
   /** Returns whether a lower limit of the size could refuse this message, and accept another. */
@@ -273,11 +273,10 @@ final class ProduceCall {
   }
 
   private List<Object> args(List<Integer> indexes, boolean hasDelays) {
-    boolean isCompact = partitions.mayWriteCompactly();
     List<Object> args = new ArrayList<>();
     indexes.forEach(i -> args.add(PackedMessage.random(message(i))));
     indexes.forEach(i -> args.add(PackedMessage.extras(message(i))));
-    indexes.forEach(i -> args.add(PackedMessage.content(message(i), isCompact)));
+    indexes.forEach(i -> args.add(PackedMessage.content(message(i))));
     if (hasDelays) {
       indexes.forEach(i -> args.add(message(i).delay().toMillis()));
     }

@@ -25,6 +25,9 @@ public final class RedisLiveNodes implements LiveNodes {
       LuaScript.load("queue/announce").alsoWhenFull().expendable();
   private static final List<String> KEY = List.of("selaras:q:members");
 
+  /** The fraction in the heartbeats of {@link UpgradeLevel#EARLIEST_NEIGHBOUR}. */
+  private static final double EARLIEST_FRACTION = 0.75;
+
   private final NodeId self;
   private final RedisStore store;
   private final String silenceMillis;
@@ -92,10 +95,14 @@ public final class RedisLiveNodes implements LiveNodes {
   record Heartbeats(Set<NodeId> alive, double lowestFraction) {
     boolean hasReleaseBefore(UpgradeLevel level) {
       return switch (level) {
-        case RELEASE_0_4 -> lowestFraction < 0.5;
-        case RELEASE_0_5 -> lowestFraction < 0.75;
+        case RELEASE_0_6 -> lowestFraction < 0.875;
       };
     }
+  }
+
+  /** Returns whether a live node runs a release that cannot read what this one writes. */
+  boolean hasUnsupportedNeighbour() {
+    return latest.lowestFraction() < EARLIEST_FRACTION;
   }
 
   Heartbeats latest() {

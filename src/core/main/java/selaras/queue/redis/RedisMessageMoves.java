@@ -1,7 +1,5 @@
 package selaras.queue.redis;
 
-import static selaras.store.UpgradeLevel.RELEASE_0_4;
-
 import com.google.gson.Gson;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +17,6 @@ import java.util.function.Supplier;
 import selaras.async.Futures;
 import selaras.async.RepeatedTask;
 import selaras.queue.Consume;
-import selaras.queue.DeadLetter;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
 import selaras.queue.MessageId;
@@ -35,7 +32,6 @@ import selaras.queue.move.DeadLetterHistory;
 import selaras.queue.move.MoveTask;
 import selaras.queue.move.MoveTask.Status;
 import selaras.queue.move.MoveTasks;
-import selaras.store.UpgradeGate;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ScriptCall;
 
@@ -72,7 +68,6 @@ public final class RedisMessageMoves implements MoveTasks {
   private final RedisQueueAdmin admin;
   private final PartitionScripts partitions;
   private final QueueLimits limits;
-  private final UpgradeGate upgrade;
 
   public RedisMessageMoves(
       RedisStore store,
@@ -80,9 +75,7 @@ public final class RedisMessageMoves implements MoveTasks {
       RedisWorkQueue queues,
       RedisQueueAdmin admin,
       PartitionScripts partitions,
-      QueueLimits limits,
-      UpgradeGate upgrade) {
-    this.upgrade = upgrade;
+      QueueLimits limits) {
     this.store = store;
     this.catalog = catalog;
     this.queues = queues;
@@ -129,17 +122,11 @@ public final class RedisMessageMoves implements MoveTasks {
     long began = System.nanoTime();
     List<NewMessage> letters =
         admin.deadLetters(from, "0", AT_ONCE, limits.batchBytes()).stream()
-            .map(letter -> moved(letter, from))
+            .map(letter -> DeadLetterHistory.moved(letter, from))
             .toList();
     return letters.isEmpty() || isLate(began)
         ? 0
         : move(letters, target.get(), stored -> remove(from, stored));
-  }
-
-  private NewMessage moved(DeadLetter letter, Partition from) {
-    return upgrade.isOpen(RELEASE_0_4)
-        ? DeadLetterHistory.moved(letter, from)
-        : NewMessage.moved(letter.message(), from);
   }
 
   /**

@@ -125,10 +125,6 @@ public final class RedisQueueCatalog implements QueueCatalog {
     return limits.defaults();
   }
 
-  boolean mayWriteCompactly() {
-    return partitions.mayWriteCompactly();
-  }
-
   MemoryBudget memory() {
     return memory;
   }

@@ -60,6 +60,11 @@ public final class RedisUpgradeGate implements UpgradeGate, LiveNodes {
   }
 
   @Override
+  public boolean hasUnsupportedNeighbour() {
+    return nodes.hasUnsupportedNeighbour();
+  }
+
+  @Override
   public void announce() {
     nodes.announce();
     RedisLiveNodes.Heartbeats latest = nodes.latest();

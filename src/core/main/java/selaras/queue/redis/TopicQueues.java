@@ -205,7 +205,7 @@ public final class TopicQueues {
       args.add(copy.original().sequence());
       args.add(copy.original().random());
       args.add(PackedMessage.extras(message));
-      args.add(PackedMessage.content(message, catalog.mayWriteCompactly()));
+      args.add(PackedMessage.content(message));
       args.add(message.delay().isZero() ? 0 : copy.publishedMillis() + message.delay().toMillis());
     }
     return args;

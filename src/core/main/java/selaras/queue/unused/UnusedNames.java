@@ -1,7 +1,5 @@
 package selaras.queue.unused;
 
-import static selaras.store.UpgradeLevel.RELEASE_0_5;
-
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -15,7 +13,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import selaras.async.RepeatedTask;
-import selaras.store.UpgradeGate;
 
 /**
  * Removes unused queues or topics: after a set time, or when their places are needed. Thread-safe.
@@ -34,7 +31,6 @@ public final class UnusedNames {
 
   private final ImplicitNames names;
   private final Duration keep;
-  private final UpgradeGate upgrade;
   private final LongSupplier nanos;
   private final Lock searching = new ReentrantLock();
 
@@ -46,10 +42,9 @@ public final class UnusedNames {
   /**
    * @param keep how long an unused one stays; zero if none is ever removed
    */
-  public UnusedNames(ImplicitNames names, Duration keep, UpgradeGate upgrade, LongSupplier nanos) {
+  public UnusedNames(ImplicitNames names, Duration keep, LongSupplier nanos) {
     this.names = names;
     this.keep = keep;
-    this.upgrade = upgrade;
     this.nanos = nanos;
   }
 
@@ -81,7 +76,7 @@ public final class UnusedNames {
   }
 
   private Map<String, Duration> unused(Optional<String> principal) {
-    return !keep.isZero() && upgrade.isOpen(RELEASE_0_5) ? names.unused(principal) : Map.of();
+    return keep.isZero() ? Map.of() : names.unused(principal);
   }
 
   private boolean remove(String name) {

@@ -2,27 +2,22 @@ package selaras.store.redis;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import selaras.input.NumberedId;
 import selaras.store.RequestSupersededException;
 
 /**
  * The key and the lifetime with which a script stores its result for a request id, so that a
  * repeated request gets the same result. All requests of a series ({@link NumberedId}) share one
- * key, as {@code store/answers.lua} describes. Thread-safe.
+ * key, as {@code store/answers.lua} describes.
  */
 public final class RememberedAnswers {
   /** Is in no name and in no request id, which have no control characters. */
   private static final char SEPARATOR = '\u001e';
 
-  private final BooleanSupplier areAllUpgraded;
+  /** Marks the reference of a client's number, as opposed to one that a node has given. */
+  private static final char OF_CLIENT = 's';
 
-  /**
-   * @param areAllUpgraded whether every node looks for the key of a series; must not block
-   */
-  public RememberedAnswers(BooleanSupplier areAllUpgraded) {
-    this.areAllUpgraded = areAllUpgraded;
-  }
+  private RememberedAnswers() {}
 
   /**
    * Returns the key of the result. The key is unique for each combination of verb, name and id,
@@ -41,16 +36,16 @@ public final class RememberedAnswers {
    *
    * @param key the key of the result, which ends with the request id
    */
-  public String reference(String key, NumberedId id) {
+  public static String reference(String key, NumberedId id) {
     String number = Long.toString(id.number());
-    return key.substring(0, key.length() - number.length()) + SEPARATOR + number + mode();
+    return key.substring(0, key.length() - number.length()) + SEPARATOR + number + OF_CLIENT;
   }
 
   /** Does the same for a series whose requests share one key although they have different names. */
-  public String reference(String prefix, String verb, String name, String requestId) {
+  public static String reference(String prefix, String verb, String name, String requestId) {
     String key = key(prefix, verb, name, requestId);
     return NumberedId.parse(requestId)
-        .map(id -> prefix + id.series() + SEPARATOR + id.number() + mode() + key)
+        .map(id -> prefix + id.series() + SEPARATOR + id.number() + OF_CLIENT + key)
         .orElse(key);
   }
 
@@ -61,15 +56,6 @@ public final class RememberedAnswers {
    */
   public static String referenceOfNode(String stem, NumberedId id) {
     return stem + SEPARATOR + id.number() + 'n';
-  }
-
-  private char mode() {
-    return areAllUpgraded.getAsBoolean() ? 's' : 'p';
-  }
-
-  /** Returns whether a result is stored in its series, given what {@link #reference} returned. */
-  public static boolean isKeptInSeries(String key) {
-    return key.indexOf(SEPARATOR) >= 0 && key.endsWith("s");
   }
 
   /**

@@ -51,7 +51,6 @@ public final class RedisNamedSubscriptions implements NamedSubscriptions {
   @Override
   public JoinOutcome join(
       Owner caller, String name, Terms terms, Duration lease, Optional<String> requestId) {
-    temporaries.requireUpgrade();
     checkTopic(caller, terms);
     String field = (terms.durable() ? DURABLE : "n") + name;
     String consumer = TemporaryName.CONSUMER.derive(caller, request(field, requestId));

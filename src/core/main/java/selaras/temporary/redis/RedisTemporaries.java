@@ -1,7 +1,5 @@
 package selaras.temporary.redis;
 
-import static selaras.store.UpgradeLevel.RELEASE_0_4;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +11,6 @@ import selaras.access.Owner;
 import selaras.async.RepeatedTask;
 import selaras.queue.redis.TemporaryCatalog;
 import selaras.queue.redis.TopicQueues;
-import selaras.store.UpgradeGate;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 import selaras.temporary.Temporaries;
@@ -46,7 +43,6 @@ public final class RedisTemporaries implements Temporaries {
   final long lingerMillis;
   private final RedisStore store;
   private final TopicQueues queues;
-  private final UpgradeGate upgrade;
 
   /**
    * @param linger the time after the end of a temporary in which a late call may still write to it
@@ -55,25 +51,18 @@ public final class RedisTemporaries implements Temporaries {
       RedisStore store,
       RedisTopics topics,
       TopicQueues queues,
-      UpgradeGate upgrade,
       Capacity capacity,
       Duration linger) {
     this.store = store;
     this.catalog = new TemporaryCatalog(store);
     this.topics = topics;
     this.queues = queues;
-    this.upgrade = upgrade;
     this.capacity = capacity;
     this.lingerMillis = linger.toMillis();
   }
 
-  void requireUpgrade() {
-    upgrade.require(RELEASE_0_4, "temporaries and named subscriptions");
-  }
-
   @Override
   public Optional<LimitReached> create(Owner creator, String name, Duration lease) {
-    requireUpgrade();
     boolean isTopic = TemporaryName.TOPIC.matches(name);
     List<?> args =
         List.of(

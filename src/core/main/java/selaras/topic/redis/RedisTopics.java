@@ -1,8 +1,5 @@
 package selaras.topic.redis;
 
-import static selaras.store.UpgradeLevel.RELEASE_0_4;
-import static selaras.store.UpgradeLevel.RELEASE_0_5;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +24,6 @@ import selaras.queue.QueueBusyException;
 import selaras.queue.WorkQueue;
 import selaras.queue.redis.TemporaryCatalog;
 import selaras.queue.redis.TopicQueues;
-import selaras.store.UpgradeGate;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 import selaras.temporary.TemporaryName;
@@ -55,7 +51,6 @@ public final class RedisTopics implements Topics {
       LuaScript.load("topic/passed").alsoWhenFull().expendable();
   private static final long FIRST_PAUSE_NANOS = 500_000;
   private static final long LONGEST_PAUSE_NANOS = 20_000_000;
-  private static final String FEATURE = "topics";
 
   /** How often a change is tried while others come between. */
   private static final int ATTEMPTS = 50;
@@ -64,7 +59,6 @@ public final class RedisTopics implements Topics {
   private final TemporaryCatalog temporaries;
   private final WorkQueue work;
   private final TopicQueues queues;
-  private final UpgradeGate upgrade;
   private final Capacity topics;
   private final Capacity subscriptions;
   private volatile Predicate<Optional<String>> makeRoom = principal -> false;
@@ -73,14 +67,12 @@ public final class RedisTopics implements Topics {
       RedisStore store,
       WorkQueue work,
       TopicQueues queues,
-      UpgradeGate upgrade,
       TopicLimits limits,
       PrincipalShare share) {
     this.catalog = new TopicCatalog(store);
     this.temporaries = new TemporaryCatalog(store);
     this.work = work;
     this.queues = queues;
-    this.upgrade = upgrade;
     this.topics = Capacity.ofCluster("topics", limits.topicsMax(), share);
     this.subscriptions =
         new Capacity(
@@ -90,12 +82,10 @@ public final class RedisTopics implements Topics {
   @Override
   public CompletableFuture<List<ProduceOutcome>> publish(String topic, Produce command) {
     return Futures.begun(
-        () -> {
-          upgrade.require(RELEASE_0_4, FEATURE);
-          return TemporaryName.TOPIC.matches(topic)
-              ? publishIfExists(topic, command)
-              : work.produce(HiddenQueue.of(topic), command);
-        });
+        () ->
+            TemporaryName.TOPIC.matches(topic)
+                ? publishIfExists(topic, command)
+                : work.produce(HiddenQueue.of(topic), command));
   }
 
   private CompletableFuture<List<ProduceOutcome>> publishIfExists(String topic, Produce command) {
@@ -128,7 +118,6 @@ public final class RedisTopics implements Topics {
       String topic,
       Function<Optional<TopicDefinition>, TopicDefinition> change,
       boolean isImplicit) {
-    upgrade.require(RELEASE_0_4, FEATURE);
     if (TemporaryName.TOPIC.matches(topic)) {
       throw TemporaryRefusedException.unsupported("a temporary topic cannot be defined");
     }
@@ -145,7 +134,7 @@ public final class RedisTopics implements Topics {
               TopicDefinitions.text(after),
               unlessZero(after.depthMax()),
               unlessZero(after.bytesMax()),
-              isImplicit && upgrade.isOpen(RELEASE_0_5) ? "1" : "");
+              isImplicit ? "1" : "");
       if ((isImplicit && before.topic().isPresent())
           || queues.run(DEFINE, topic, args).equals(1L)) {
         catalog.confirm(creator, topic);
@@ -204,7 +193,6 @@ public final class RedisTopics implements Topics {
       String queue,
       boolean createsQueue,
       Function<Optional<SubscriptionDefinition>, SubscriptionDefinition> change) {
-    upgrade.require(RELEASE_0_4, FEATURE);
     temporaries.admit(creator, topic, queue);
     boolean mayCreateQueue = createsQueue && !TemporaryName.QUEUE.matches(queue);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {

@@ -27,7 +27,9 @@ record TopicDefinitions(String topicText, String subscriptionText, long subscrib
     return new TopicDefinitions((String) texts.get(0), (String) texts.get(1), (Long) texts.get(2));
   }
 
-  /** Leaves out a limit in bytes that is not set, so that the text is that of release 0.4. */
+  /**
+   * Leaves out a limit in bytes that is not set, so that the text equals a stored one without it.
+   */
   static String text(Record definition) {
     JsonObject json = GSON.toJsonTree(definition).getAsJsonObject();
     json.asMap().remove("bytesMax", new JsonPrimitive(0));

@@ -22,7 +22,6 @@ import selaras.store.Fence;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.RedisStore;
-import selaras.store.redis.RememberedAnswers;
 import selaras.testing.Eventually;
 import selaras.testing.RealRedis;
 
@@ -64,13 +63,7 @@ final class CacheNode implements AutoCloseable {
             Duration.ofMinutes(5));
     this.store =
         new RedisStore(new RedisSettings(redis.uri(), Duration.ofSeconds(10), 16), answers);
-    this.origin =
-        new RedisOrigin(
-            self,
-            store,
-            channels,
-            new Fences(FENCE_MEMORY, store),
-            new RememberedAnswers(() -> true));
+    this.origin = new RedisOrigin(self, store, channels, new Fences(FENCE_MEMORY, store));
     this.cache = new CoherentCache(self, settings, origin, System::nanoTime, answers);
     this.messages = new InvalidationListener(self, store, channels, cache.invalidations());
     messages.start();

@@ -73,22 +73,12 @@ class BatchLeasesIT extends QueueOnOneNode {
   }
 
   @Test
-  void nodesOfTheLastRelease_meetNeitherBatchesNorBytes() {
+  void textInBase64_isStoredAsItsBytes() {
     String bytes = '"' + Base64.getEncoder().encodeToString(new byte[300]) + '"';
-    queues.areAllUpgraded = false;
-    try {
-      queues.produce(orders, bytes);
-      assertThat(queues.takeBodies(orders)).containsExactly(bytes);
-      assertThat(has("batches")).isFalse();
-      assertThat(storedBytes()).isGreaterThan(400);
-    } finally {
-      queues.areAllUpgraded = true;
-    }
-    long before = storedBytes();
 
     queues.produce(orders, bytes);
 
-    assertThat(storedBytes() - before).isEqualTo(before - bytes.length() + 1 + 300);
+    assertThat(storedBytes()).isBetween(300L, 350L);
     assertThat(queues.takeBodies(orders)).containsExactly(bytes);
     assertThat(has("batches")).isTrue();
   }

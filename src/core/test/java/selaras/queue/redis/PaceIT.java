@@ -95,21 +95,6 @@ class PaceIT extends QueueOnOneNode {
   }
 
   @Test
-  void controls_duringAnUpgrade_areRefused() {
-    queues.areAllUpgraded = false;
-    try {
-      assertThatThrownBy(() -> queues.controls.pause(Owner.NOBODY, orders))
-          .isInstanceOf(UpgradePendingException.class);
-      assertThatThrownBy(() -> queues.controls.hold(orders, Optional.of("a"), HOUR))
-          .isInstanceOf(UpgradePendingException.class);
-      assertThatThrownBy(() -> queues.controls.cancelNamed(orders, "a", Optional.empty()))
-          .isInstanceOf(UpgradePendingException.class);
-    } finally {
-      queues.areAllUpgraded = true;
-    }
-  }
-
-  @Test
   void rate_isSharedByAllPartitions_howeverTheMessagesAreSpread() {
     queues.define(orders, Paces.paced(4, Ordering.FIFO, ofQueue(budget(5))));
     produce("a1", "a2", "a3", "a4");

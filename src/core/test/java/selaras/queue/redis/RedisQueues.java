@@ -59,7 +59,6 @@ final class RedisQueues implements AutoCloseable {
   final RedisMessageMoves moves;
   final PartitionCalls calls;
   final QueueControls controls;
-  volatile boolean areAllUpgraded = true;
   private final ElasticExecutor answers = new ElasticExecutor("redis-answers");
 
   RedisQueues(URI redis) {
@@ -80,7 +79,7 @@ final class RedisQueues implements AutoCloseable {
 
   RedisQueues(RedisSettings settings, QueueLimits limits, MemoryBudget memory) {
     store = new RedisStore(settings, answers);
-    scripts = new PartitionScripts(store.scripts(), 108, level -> areAllUpgraded);
+    scripts = new PartitionScripts(store.scripts(), 108);
     catalog = new RedisQueueCatalog(store, scripts, limits, PrincipalShare.WHOLE, memory);
     work =
         new RedisWorkQueue(
@@ -92,9 +91,9 @@ final class RedisQueues implements AutoCloseable {
             new MessageCountLimit(0, PrincipalShare.WHOLE));
     queue = new BlockingWorkQueue(work);
     admin = new RedisQueueAdmin(catalog, scripts, limits);
-    moves = new RedisMessageMoves(store, catalog, work, admin, scripts, limits, level -> true);
+    moves = new RedisMessageMoves(store, catalog, work, admin, scripts, limits);
     calls = new PartitionCalls(catalog, work, limits);
-    controls = new RedisQueueControls(store.scripts(), catalog, calls, level -> areAllUpgraded);
+    controls = new RedisQueueControls(store.scripts(), catalog, calls);
   }
 
   /** Removes all queues from the catalog. Their messages remain. */

@@ -14,8 +14,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
@@ -69,27 +67,20 @@ class RequestSeriesIT {
 
   @Test
   void delayedDuplicates_haveNoEffect_andTheMemoryIsThatOfTheSeries() {
-    simulate(() -> true);
+    simulate();
 
     int verbsAndPartsOfABatch = 3 + BATCH;
     assertThat(answerKeys()).hasSizeLessThanOrEqualTo(SERIES * PARTITIONS * verbsAndPartsOfABatch);
   }
 
-  @Test
-  void delayedDuplicates_haveNoEffect_whileNodesDisagreeWhetherAllAreUpgraded() {
-    simulate(random::nextBoolean);
-  }
-
-  private void simulate(Supplier<Boolean> areAllUpgraded) {
+  private void simulate() {
     queues.define(QUEUE, RedisQueues.DEFAULTS.placed(PARTITIONS, Ordering.FIFO));
     for (int step = 0; step < STEPS; step++) {
-      queues.areAllUpgraded = areAllUpgraded.get();
       if (sent.size() - received.size() < 10 && random.nextBoolean()) {
         produce();
       } else {
         consume();
       }
-      queues.areAllUpgraded = areAllUpgraded.get();
       QueueStats before = queues.admin.stats(QUEUE);
       int back = random.nextInt(Math.min(duplicates.size(), random.nextBoolean() ? 4 : 400));
       duplicates.get(duplicates.size() - 1 - back).run();
@@ -108,12 +99,10 @@ class RequestSeriesIT {
   private <T> T call(Supplier<T> call) {
     T first = call.get();
     assertThat(call.get()).as("retry, seed %d", seed).isEqualTo(first);
-    boolean mayDiffer = !queues.areAllUpgraded && first instanceof List<?>;
     duplicates.add(
         () -> {
           try {
-            T again = call.get();
-            assertThat(mayDiffer || again.equals(first)).as("seed %d", seed).isTrue();
+            assertThat(call.get()).as("seed %d", seed).isEqualTo(first);
           } catch (RequestSupersededException refused) {
             // as good as the first response, since nobody waits for it
           }
@@ -133,11 +122,9 @@ class RequestSeriesIT {
 
   private void consume() {
     var command = WaitingNode.command(1 + random.nextInt(BATCH), nextId());
-    // a plain consume whose messages were returned may take others when it is repeated
-    boolean mayReturn = queues.areAllUpgraded;
     for (Delivery delivery : call(() -> queues.queue.consume(QUEUE, command))) {
       String receipt = delivery.receipt().toString();
-      boolean returns = mayReturn && delivery.deliveries() == 1 && random.nextInt(4) == 0;
+      boolean returns = delivery.deliveries() == 1 && random.nextInt(4) == 0;
       LeaseCommand settling =
           returns
               ? new LeaseCommand.Nack(receipt, Duration.ZERO, nextId())
@@ -149,28 +136,20 @@ class RequestSeriesIT {
     }
   }
 
+  /** A node of 0.5 takes a numbered id for a plain one until its first heartbeat. */
   @Test
-  void produce_untilAllAreUpgraded_isRememberedWhereTheReleaseLooks() {
-    queues.areAllUpgraded = false;
-
-    queues.produce(QUEUE, BlockingWorkQueue.one("1", id(0, 7), Optional.empty()));
-
-    assertThat(answerKeys())
-        .containsExactly("selaras:q:{letters/0}:answer:produce:c:" + id(0, 7).orElseThrow());
-  }
-
-  @ParameterizedTest
-  @CsvSource({"true, false", "false, true", "true, true"})
-  void batch_repeatedAtANodeThatSeesTheUpgradeOtherwise_isStoredOnce(boolean first, boolean then) {
+  void batch_whoseAnswersAreUnderPlainKeys_isStoredOnce() {
     var message = RedisQueues.message("1", "key");
-    Produce command = new Produce(List.of(message, message, message), id(0, 1), Optional.empty());
-    queues.areAllUpgraded = first;
-    var stored = queues.queue.produce(QUEUE, command);
-    queues.areAllUpgraded = then;
+    List<NewMessage> batch = List.of(message, message, message);
+    var stored =
+        queues.queue.produce(QUEUE, new Produce(batch, Optional.of("plain"), Optional.empty()));
+    for (String key : answerKeys()) {
+      queues.store.call(client -> client.rename(key, key.replace("plain", id(0, 1).orElseThrow())));
+    }
 
-    assertThat(queues.queue.produce(QUEUE, command)).isEqualTo(stored);
+    assertThat(queues.queue.produce(QUEUE, new Produce(batch, id(0, 1), Optional.empty())))
+        .isEqualTo(stored);
     assertThat(queues.admin.stats(QUEUE).depth()).isEqualTo(3);
-    assertThat(answerKeys()).hasSize(first ? 1 : 3);
   }
 
   @Test

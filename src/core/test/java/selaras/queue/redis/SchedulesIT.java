@@ -37,7 +37,6 @@ import selaras.schedule.Timing;
 import selaras.schedule.cron.CronTimetables;
 import selaras.schedule.redis.RedisScheduleOutlet;
 import selaras.schedule.redis.RedisScheduleStore;
-import selaras.store.UpgradePendingException;
 import selaras.testing.Eventually;
 
 /**
@@ -58,7 +57,7 @@ class SchedulesIT extends QueueOnOneNode {
         new RedisScheduleStore(
             queues.store.scripts(), Capacity.ofCluster("schedules", 4, new PrincipalShare(50)));
     outlet = new RedisScheduleOutlet(queues.work, queues.calls, queues.controls);
-    schedules = new Schedules(store, outlet, new CronTimetables(), level -> queues.areAllUpgraded);
+    schedules = new Schedules(store, outlet, new CronTimetables());
     schedules.list("", 10).forEach(it -> schedules.delete(it.name()));
   }
 
@@ -321,12 +320,5 @@ class SchedulesIT extends QueueOnOneNode {
             .toList();
     assertThat(outcomes).containsExactly("", "", "ann", "", "", "", "all");
     assertThat(schedules.list("1", 2)).extracting(Schedule::name).containsExactly("2", "4");
-
-    queues.areAllUpgraded = false;
-    try {
-      assertThatThrownBy(() -> declare(definition)).isInstanceOf(UpgradePendingException.class);
-    } finally {
-      queues.areAllUpgraded = true;
-    }
   }
 }

@@ -59,9 +59,7 @@ public final class TopicNode implements AutoCloseable {
             new ResponseBacklog(Long.MAX_VALUE),
             unlimited);
     queues = new TopicQueues(store.scripts(), catalog, unlimited);
-    topics =
-        new RedisTopics(
-            store, work, queues, level -> true, new TopicLimits(2, 5), new PrincipalShare(50));
+    topics = new RedisTopics(store, work, queues, new TopicLimits(2, 5), new PrincipalShare(50));
     log = new RedisTopicLog(store, queues);
   }
 

@@ -21,7 +21,6 @@ final class UnusedQueuesIT {
   private final Set<String> subscribed = new HashSet<>();
   private final RedisUnusedQueues names =
       new RedisUnusedQueues(queues.store, queues.catalog, queues.scripts, () -> subscribed);
-  private boolean areAllUpgraded = true;
 
   @AfterEach
   void close() {
@@ -30,7 +29,7 @@ final class UnusedQueuesIT {
   }
 
   private UnusedNames keptFor(Duration keep) {
-    return new UnusedNames(names, keep, level -> areAllUpgraded, System::nanoTime);
+    return new UnusedNames(names, keep, System::nanoTime);
   }
 
   private void useOnce(String queue) {
@@ -84,12 +83,10 @@ final class UnusedQueuesIT {
   }
 
   @Test
-  void nodesOfAnEarlierRelease_orATimeOfZero_keepAllQueues() {
+  void timeOfZero_keepsAllQueues() {
     useOnce("idle");
 
     assertThat(keptFor(Duration.ZERO).makeRoom(Optional.empty())).isFalse();
-    areAllUpgraded = false;
-    assertThat(keptFor(Duration.ofHours(1)).makeRoom(Optional.empty())).isFalse();
   }
 
   @Test

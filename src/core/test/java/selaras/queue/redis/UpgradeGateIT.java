@@ -2,8 +2,7 @@ package selaras.queue.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static selaras.store.UpgradeLevel.RELEASE_0_4;
-import static selaras.store.UpgradeLevel.RELEASE_0_5;
+import static selaras.store.UpgradeLevel.RELEASE_0_6;
 
 import java.time.Duration;
 import java.util.List;
@@ -36,36 +35,42 @@ final class UpgradeGateIT {
     return gate;
   }
 
-  /** Writes a heartbeat as the last release before this level does. */
-  private void heartbeatBefore(UpgradeLevel level, String name) {
-    double score = System.currentTimeMillis() - 10 + (level == RELEASE_0_5 ? 0.5 : 0);
+  private void heartbeatOfLastRelease(String name) {
+    heartbeat(name, 0.75);
+  }
+
+  private void heartbeat(String name, double fraction) {
+    double score = System.currentTimeMillis() - 10 + fraction;
     queues.store.call(client -> client.zadd(HEARTBEATS, score, name));
   }
 
   @Test
-  void gateOfAnEarlierLevel_besideANodeOfThatLevel_isOpen() {
-    heartbeatBefore(RELEASE_0_5, "two");
-    RedisUpgradeGate one = started("one");
+  void neighbourOfARelease_beforeTheLast_isNoticed() {
+    var nodes = new RedisLiveNodes(new NodeId("one"), queues.store, Duration.ofMinutes(1));
+    heartbeatOfLastRelease("two");
+    nodes.announce();
+    assertThat(nodes.hasUnsupportedNeighbour()).isFalse();
 
-    assertThat(one.isOpen(RELEASE_0_4)).isTrue();
-    assertThat(one.isOpen(RELEASE_0_5)).isFalse();
+    heartbeat("two", 0.5);
+    nodes.announce();
+    assertThat(nodes.hasUnsupportedNeighbour()).isTrue();
   }
 
   @Test
-  void gate_whenRedisIsFullAndHasOnlyTheKeyOfAnEarlierLevel_opensAndKeepsTheHeartbeats() {
-    heartbeatBefore(RELEASE_0_5, "two");
+  void gate_whenRedisIsFull_opensAndKeepsTheHeartbeats() {
+    heartbeatOfLastRelease("two");
     RedisUpgradeGate one = started("one");
     redis.fill();
 
-    assertThat(started("two").isOpen(RELEASE_0_5)).isTrue();
+    assertThat(started("two").isOpen(RELEASE_0_6)).isTrue();
     one.announce();
-    assertThat(one.isOpen(RELEASE_0_5)).isTrue();
+    assertThat(one.isOpen(RELEASE_0_6)).isTrue();
   }
 
   @ParameterizedTest
   @EnumSource
   void gate_duringARollingUpgrade_opensWithTheLastNode(UpgradeLevel level) {
-    heartbeatBefore(level, "two");
+    heartbeatOfLastRelease("two");
     RedisUpgradeGate one = started("one");
     assertThatThrownBy(() -> one.require(level, "topics"))
         .isInstanceOf(UpgradePendingException.class)
@@ -98,7 +103,7 @@ final class UpgradeGateIT {
   void gate_whenANodeGoesBack_closes(UpgradeLevel level) {
     started("two");
     RedisUpgradeGate one = started("one");
-    heartbeatBefore(level, "two");
+    heartbeatOfLastRelease("two");
     one.announce();
     assertThat(one.isOpen(level)).isFalse();
 

@@ -108,16 +108,16 @@ final class RedisBackedNode implements AutoCloseable {
             store.scripts(), work, 100, LIMITS.rememberFor(), PrincipalShare.WHOLE);
     admin = new RedisQueueAdmin(catalog, scripts, LIMITS);
     var calls = new PartitionCalls(catalog, work, LIMITS);
-    controls = new RedisQueueControls(store.scripts(), catalog, calls, level -> true);
+    controls = new RedisQueueControls(store.scripts(), catalog, calls);
     var declared =
         new RedisScheduleStore(
             store.scripts(), Capacity.ofCluster("schedules", 10, PrincipalShare.WHOLE));
     var outlet = new RedisScheduleOutlet(work, calls, controls);
-    schedules = new Schedules(declared, outlet, new CronTimetables(), level -> true);
+    schedules = new Schedules(declared, outlet, new CronTimetables());
     scheduler = new Scheduler(declared, outlet, new CronTimetables(), schedules);
     mirror = new RedisMirror(self, store, "selaras:locks");
     ChannelSettings channels = channels();
-    origin = new RedisOrigin(self, store, channels, fences, new RememberedAnswers(() -> true));
+    origin = new RedisOrigin(self, store, channels, fences);
     cache =
         new CoherentCache(
             self,

@@ -22,7 +22,6 @@ import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.redis.MessageCounter;
 import selaras.queue.redis.TopicNode;
-import selaras.store.UpgradePendingException;
 import selaras.store.redis.RedisSettings;
 import selaras.temporary.NamedSubscriptions;
 import selaras.temporary.NamedSubscriptions.Deletion;
@@ -43,13 +42,11 @@ final class RedisTemporariesIT {
   private final RealRedis redis = RealRedis.inMemory();
   private final RedisSettings settings = new RedisSettings(redis.uri(), Duration.ofSeconds(10), 4);
   private final TopicNode node = new TopicNode(settings);
-  private boolean isUpgraded = true;
   private final RedisTemporaries temporaries =
       new RedisTemporaries(
           node.store,
           node.topics,
           node.queues,
-          level -> isUpgraded,
           Capacity.ofCluster("temporaries", MAX, new PrincipalShare(1)),
           Duration.ZERO);
   private final NamedSubscriptions named =
@@ -211,10 +208,6 @@ final class RedisTemporariesIT {
     assertThat(temporaries.create(Owner.NOBODY, last, LONG).orElseThrow().limit()).isEqualTo(MAX);
     assertThat(named.join(Owner.NOBODY, "a", DURABLE, LONG, Optional.empty()))
         .isInstanceOf(NamedSubscriptions.OverLimit.class);
-
-    isUpgraded = false;
-    assertThatThrownBy(() -> temporaries.create(Owner.NOBODY, last, LONG))
-        .isInstanceOf(UpgradePendingException.class);
   }
 
   @Test
@@ -253,8 +246,7 @@ final class RedisTemporariesIT {
   @Test
   void repeatedRequests_takeEffectOnce() {
     RedisTemporaries remembering =
-        new RedisTemporaries(
-            node.store, node.topics, node.queues, level -> true, temporaries.capacity, LONG);
+        new RedisTemporaries(node.store, node.topics, node.queues, temporaries.capacity, LONG);
     Joined first = join(DURABLE, LONG, "join");
     assertThat(join(DURABLE, LONG, "join").consumer()).isEqualTo(first.consumer());
     remembering.delete(List.of(first.consumer()));

@@ -37,7 +37,6 @@ import selaras.consensus.MembershipOutcome.Changed;
 import selaras.consensus.MembershipOutcome.Refused;
 import selaras.store.UpgradeGate;
 import selaras.store.UpgradeLevel;
-import selaras.store.UpgradePendingException;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
@@ -77,13 +76,13 @@ public class ClusterResource {
                     .with("time", System.currentTimeMillis()));
   }
 
-  /** Returns the latest release that all members are known to have reached, or null. */
+  /** Returns the latest release that all members are known to have reached. */
   private String commonRelease() {
     return Stream.of(UpgradeLevel.values())
         .filter(upgrade::wasOpen)
         .max(Comparator.naturalOrder())
         .map(UpgradeLevel::release)
-        .orElse(null);
+        .orElse(UpgradeLevel.EARLIEST_NEIGHBOUR);
   }
 
   @PUT
@@ -149,7 +148,7 @@ public class ClusterResource {
 
   /** Returns the leader that this node knows, or null. */
   private String leader() {
-    return consensus.view().leader().map(NodeId::value).orElse(null);
+    return consensus.view().leader().map(NodeId::value).orElse(UpgradeLevel.EARLIEST_NEIGHBOUR);
   }
 
   /** Returns all locks and sessions as a file, and with {@code scope=all} the keys of Redis too. */
@@ -168,12 +167,10 @@ public class ClusterResource {
   /** A problem that is thrown before the first byte still becomes the response. */
   private void writeAll(OutputStream out) throws IOException {
     try {
-      // a cluster that goes back to 0.4 could not restore the file
-      upgrade.require(UpgradeLevel.RELEASE_0_5, "backups of messages");
       if (!backups.writeTo(out)) {
         throw Problem.tooMany("commands", "another backup is being made on this node");
       }
-    } catch (SnapshotRefusedException | UpgradePendingException e) {
+    } catch (SnapshotRefusedException e) {
       throw Problem.of(409, "snapshot refused", e.getMessage());
     }
   }

@@ -17,6 +17,8 @@ import selaras.consensus.ConsensusView;
 import selaras.lifecycle.NodeState;
 import selaras.store.Store;
 import selaras.store.StoreWarning;
+import selaras.store.UpgradeGate;
+import selaras.store.UpgradeLevel;
 
 /**
  * The health checks of this node. They create no part of the node before it runs, since the server
@@ -24,9 +26,15 @@ import selaras.store.StoreWarning;
  */
 @ApplicationScoped
 public class HealthChecks {
+  private static final String SKIPPED_RELEASE =
+      "another node cannot read what this one stores; stop this node, and upgrade all nodes to "
+          + UpgradeLevel.EARLIEST_NEIGHBOUR
+          + " first";
+
   @Inject private NodeState state;
   @Inject private Instance<Consensus> consensus;
   @Inject private Instance<Store> store;
+  @Inject private Instance<UpgradeGate> upgrade;
 
   /**
    * Returns the check that is down if the Raft server has stopped while the process still runs, so
@@ -82,8 +90,12 @@ public class HealthChecks {
       store.get().warnings().stream()
           .sorted(Comparator.comparing(StoreWarning::stopsCalls))
           .forEach(warning -> redis.withData(warning.setting().toString(), warning.detail()));
+      boolean hasSkippedRelease = upgrade.get().hasUnsupportedNeighbour();
+      if (hasSkippedRelease) {
+        redis.withData("release", SKIPPED_RELEASE);
+      }
       return redis
-          .status(store.get().isReachable() && !store.get().lacksReplicas())
+          .status(store.get().isReachable() && !store.get().lacksReplicas() && !hasSkippedRelease)
           .withData("form", store.get().setup().form())
           .build();
     };

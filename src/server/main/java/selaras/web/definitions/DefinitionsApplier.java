@@ -6,8 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import selaras.access.Caller;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 import selaras.web.definitions.DefinitionsPlan.Step;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
@@ -17,10 +15,8 @@ import selaras.web.http.Problem;
 public class DefinitionsApplier {
   @Inject private StoredDefinitions stored;
   @Inject private DefinitionCalls calls;
-  @Inject private UpgradeGate upgrade;
 
   DefinitionsPlan plan(String text) {
-    upgrade.require(UpgradeLevel.RELEASE_0_5, "files of definitions");
     return new DefinitionsPlan(DefinitionsReader.read(text), stored.read(), calls);
   }
 

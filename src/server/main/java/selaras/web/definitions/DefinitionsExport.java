@@ -6,7 +6,6 @@ import jakarta.inject.Singleton;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import selaras.store.UpgradePendingException;
 import selaras.web.definitions.StoredDefinitions.Stored;
 import selaras.web.http.Problem;
 
@@ -51,7 +50,7 @@ class DefinitionsExport {
   private boolean gives(DefinitionName name, JsonObject members, JsonObject result) {
     try {
       return calls.preview(name, members).toString().equals(result.toString());
-    } catch (Problem | UpgradePendingException e) {
+    } catch (Problem e) {
       return false;
     }
   }

@@ -6,18 +6,12 @@ import selaras.queue.Consume;
 import selaras.queue.consumer.RecentConsumers;
 import selaras.queue.consumer.RecentConsumers.Identity;
 import selaras.queue.policy.ConsumerName;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 import selaras.web.http.Call;
 
-/**
- * Notes who consumes, so that operators see who holds a message. Names and marks are left out while
- * nodes of 0.4 run. Thread-safe.
- */
+/** Notes who consumes, so that operators see who holds a message. Thread-safe. */
 @Singleton
 public class ConsumerNotes {
   @Inject private RecentConsumers consumers;
-  @Inject private UpgradeGate upgrade;
 
   /**
    * Returns the caller of a request for messages.
@@ -25,12 +19,7 @@ public class ConsumerNotes {
    * @param program what the protocol knows of its program, or an empty text
    */
   public Identity caller(Call call, String protocol, String program) {
-    return new Identity(
-        call.principal(),
-        call.request().getRemoteAddr(),
-        protocol,
-        isUpgraded() ? program : "",
-        "");
+    return new Identity(call.principal(), call.request().getRemoteAddr(), protocol, program, "");
   }
 
   /**
@@ -41,20 +30,10 @@ public class ConsumerNotes {
     consumers.note(queue, command.consumer().map(it -> caller.named(it.name())).orElse(caller));
     boolean needsMark =
         command.consumer().isEmpty() && command.pollId().isEmpty() && !command.autoAck();
-    return needsMark ? command.withCallerMark(markOf(caller)) : command;
-  }
-
-  String markOf(Identity caller) {
-    return isUpgraded() ? caller.mark() : "";
+    return needsMark ? command.withCallerMark(caller.mark()) : command;
   }
 
   void noteHeartbeat(Call call, ConsumerName consumer) {
-    if (isUpgraded()) {
-      consumers.note(call.name(), caller(call, "poll", "").named(consumer));
-    }
-  }
-
-  private boolean isUpgraded() {
-    return upgrade.wasOpen(UpgradeLevel.RELEASE_0_5);
+    consumers.note(call.name(), caller(call, "poll", "").named(consumer));
   }
 }

@@ -28,8 +28,6 @@ import selaras.queue.inspection.MessageInspector.Outcome;
 import selaras.queue.inspection.MessageInspector.Page;
 import selaras.queue.inspection.MessageSearch;
 import selaras.queue.inspection.MessageState;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
@@ -49,7 +47,6 @@ public class MessagesResource {
   @Inject private RecentConsumers consumers;
   @Inject private LargeResponses largeResponses;
   @Inject private QueueRequests requests;
-  @Inject private UpgradeGate upgrade;
 
   /** Lists the messages in a {@code state}, or the one with a {@code message_id}. */
   @GET
@@ -139,7 +136,6 @@ public class MessagesResource {
   public JsonAnswer delete(@Context Call call) {
     String queue = call.name();
     MessageId id = id(call.query());
-    upgrade.require(UpgradeLevel.RELEASE_0_5, "deletions of single messages");
     call.noteChange("message " + id);
     Outcome outcome = inspector.delete(queue, id, call.query().requestId());
     return changed(queue, outcome, "the message has just changed its state; call again");

@@ -47,13 +47,6 @@ final class PolicyJson {
                 .orElse(other.jitterPercent()));
   }
 
-  /** Returns whether nodes of 0.4 would ignore a setting that the caller has chosen. */
-  static boolean needsRelease05(QueuePolicy policy, QueueLimits limits) {
-    return policy.hasSingleConsumer()
-        || policy.bytesMax() > 0
-        || !policy.retry().equals(limits.defaults().policy().retry());
-  }
-
   static JsonAnswer write(JsonAnswer answer, QueuePolicy policy) {
     RetryPolicy retry = policy.retry();
     answer

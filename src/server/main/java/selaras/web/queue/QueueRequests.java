@@ -1,8 +1,5 @@
 package selaras.web.queue;
 
-import static selaras.store.UpgradeLevel.RELEASE_0_4;
-import static selaras.store.UpgradeLevel.RELEASE_0_5;
-
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -29,11 +26,9 @@ import selaras.queue.pace.QueueControls;
 import selaras.queue.policy.ConsumerName;
 import selaras.queue.policy.PacePolicy;
 import selaras.queue.policy.QueuePolicy;
-import selaras.queue.property.MessageProperty;
 import selaras.queue.property.MessageSize;
 import selaras.queue.transaction.Transactions;
 import selaras.selector.Selector;
-import selaras.store.UpgradeGate;
 import selaras.web.http.Attachments;
 import selaras.web.http.Body;
 import selaras.web.http.LargeMessages;
@@ -76,7 +71,6 @@ class QueueRequests {
   @Inject private ConsumerLimits consumers;
   @Inject private RequestLimits api;
   @Inject private LargeMessages largeMessages;
-  @Inject private UpgradeGate upgrade;
   @Inject private QueueControls controls;
 
   static Produce produce(List<NewMessage> messages, Body body) {
@@ -95,7 +89,7 @@ class QueueRequests {
         Optional.empty(),
         false,
         trace(body),
-        properties(body),
+        PropertiesJson.read(body),
         terms(body).named(name(body)));
   }
 
@@ -106,7 +100,6 @@ class QueueRequests {
         throw Problem.badMember(
             "name", "does not go with dedup_id, which keeps the earlier message");
       }
-      upgrade.require(RELEASE_0_5, "names of messages");
     }
     return name;
   }
@@ -123,23 +116,11 @@ class QueueRequests {
     return limit > 0;
   }
 
-  private MessageTerms terms(Body body) {
+  private static MessageTerms terms(Body body) {
     long priority =
         body.optionalNumber("priority", 0, MessageTerms.MAX_PRIORITY)
             .orElse(MessageTerms.DEFAULT.priority());
-    MessageTerms terms = MessageTerms.of((int) priority, body.timeOrZero("ttl_ms", MOST_RETENTION));
-    if (!terms.equals(MessageTerms.DEFAULT)) {
-      upgrade.require(RELEASE_0_4, "priorities and times to live");
-    }
-    return terms;
-  }
-
-  private Map<String, MessageProperty> properties(Body body) {
-    Map<String, MessageProperty> properties = PropertiesJson.read(body);
-    if (!properties.isEmpty()) {
-      upgrade.require(RELEASE_0_4, "properties");
-    }
-    return properties;
+    return MessageTerms.of((int) priority, body.timeOrZero("ttl_ms", MOST_RETENTION));
   }
 
   private static Optional<TraceContext> trace(Body body) {
@@ -160,7 +141,7 @@ class QueueRequests {
     body.refuseTogetherWith("messages", OF_ONE_MESSAGE);
     List<Body> entries = body.objects("messages", limits.batchMax());
     entries.forEach(this::delay);
-    entries.forEach(this::terms);
+    entries.forEach(QueueRequests::terms);
     return BatchEntries.of(entries, entry -> message(entry, queue));
   }
 
@@ -182,15 +163,11 @@ class QueueRequests {
   private Consume consume(Query query, Optional<Selector> selector, List<MessageId> behind) {
     boolean autoAck = query.choice("ack", "manual", "auto").equals("auto");
     int perKey = query.count("per_key", 1, limits.batchMax());
-    if (perKey > 1) {
-      upgrade.require(RELEASE_0_4, "several messages of one key");
-    }
     int backAfter = query.count("back_after", 0, UNLIMITED);
     if (selector.isPresent()) {
       if (perKey > 1 || backAfter > 0) {
         throw Problem.badMember("selector", "goes with neither per_key nor back_after");
       }
-      upgrade.require(RELEASE_0_4, "selectors");
     }
     return new Consume(max(query), visibility(query), autoAck, query.requestId())
         .inOrder(perKey, backAfter)
@@ -200,14 +177,12 @@ class QueueRequests {
         .by(query.call().owner());
   }
 
-  /** A name is ignored while nodes of 0.4 run, since these would take no heartbeats. */
   private Optional<Consume.Named> named(Query query, List<MessageId> behind) {
     boolean follows = query.choice("follow_groups", "false", "true").equals("true");
     if (!follows && !behind.isEmpty()) {
       throw Problem.badMember("behind", "needs follow_groups");
     }
     return consumer(query, query.choice("takeover", "false", "true").equals("true"), follows)
-        .filter(any -> upgrade.wasOpen(RELEASE_0_5))
         .map(name -> new Consume.Named(name, follows, behind));
   }
 
@@ -378,18 +353,12 @@ class QueueRequests {
     if (policy.hasSingleConsumer() && partitions > 1) {
       throw Problem.badMember("single_active_consumer", "needs a queue with one partition");
     }
-    if (PolicyJson.needsRelease05(policy, limits)) {
-      upgrade.require(RELEASE_0_5, "retry policies, single active consumers and limits in bytes");
-    }
     check(policy.pace(), partitions);
     return policy;
   }
 
   /** Refuses a pace that the cluster cannot keep for a queue with so many partitions. */
   void check(PacePolicy pace, int partitions) {
-    if (!pace.isFree()) {
-      upgrade.require(RELEASE_0_5, "rates, and limits and turns of keys");
-    }
     if (pace.rate().isPresent() && partitions > 1 && !controls.canPartitionsShareRate()) {
       throw Problem.badMember("rate", "needs a queue with one partition in a Redis Cluster");
     }

@@ -67,7 +67,7 @@ public class QueueSubscriptionsResource {
     var consumer = notes.caller(call, "subscribe", "");
     Subscriber.Options options =
         requests.options(
-            queue, call.query(), notes.markOf(consumer), () -> definition(queue).visibility());
+            queue, call.query(), consumer.mark(), () -> definition(queue).visibility());
     // without Redis, the request is answered with a 503 instead of a stream without messages
     definition(queue);
     BooleanSupplier isConnected = call.connection()::isConnected;

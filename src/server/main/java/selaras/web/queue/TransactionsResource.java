@@ -1,7 +1,5 @@
 package selaras.web.queue;
 
-import static selaras.store.UpgradeLevel.RELEASE_0_4;
-
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -35,7 +33,6 @@ import selaras.queue.transaction.TransactedReceipt;
 import selaras.queue.transaction.TransactionId;
 import selaras.queue.transaction.TransactionOutcome;
 import selaras.queue.transaction.Transactions;
-import selaras.store.UpgradeGate;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.FastPath;
@@ -64,7 +61,6 @@ public class TransactionsResource {
   @Inject private LargeResponses largeResponses;
   @Inject private QueueLimits limits;
   @Inject private QueueRequests requests;
-  @Inject private UpgradeGate upgrade;
 
   /**
    * Stores the messages, which no consumer receives before the commit, and holds those of the
@@ -95,7 +91,6 @@ public class TransactionsResource {
   @RequiresRole(Role.CLIENT)
   @Reads(body = WORK)
   public CompletionStage<JsonAnswer> commitAtOnce(Body body) {
-    upgrade.require(RELEASE_0_4, "commits in one call");
     TransactionId id = new TransactionId(body.call().owner(), body.call().name());
     return answer(id, body, transactions.commitAtOnce(id, messages(body), receipts(body)));
   }
@@ -112,17 +107,6 @@ public class TransactionsResource {
   }
 
   /**
-   * Reads a list of a transaction. Older nodes could not finish one that is longer than a batch.
-   */
-  private List<Body> entries(Body body, String list) {
-    List<Body> entries = body.objects(list, Transactions.ENTRIES_MAX);
-    if (entries.size() > limits.batchMax()) {
-      upgrade.require(RELEASE_0_4, "transactions of more than " + limits.batchMax() + " messages");
-    }
-    return entries;
-  }
-
-  /**
    * Reads the messages of a transaction, which may have none if it has receipts. An invalid message
    * refuses the whole transaction, since its messages are sent together or not at all.
    */
@@ -132,7 +116,7 @@ public class TransactionsResource {
       return messages;
     }
     Map<String, Integer> sizes = new HashMap<>();
-    for (Body entry : entries(body, MESSAGES)) {
+    for (Body entry : body.objects(MESSAGES, Transactions.ENTRIES_MAX)) {
       String queue = destination(entry, messages.size());
       NewMessage message = requests.message(entry, entry.optionalName("queue"));
       int limit = sizes.computeIfAbsent(queue, this::messageBytes);
@@ -156,7 +140,6 @@ public class TransactionsResource {
     if (entry.has("queue")) {
       throw Problem.badMember("messages[" + index + "].topic", "does not go with queue");
     }
-    upgrade.require(RELEASE_0_4, "topics");
     return HiddenQueue.of(entry.name("topic"));
   }
 
@@ -164,7 +147,7 @@ public class TransactionsResource {
   private List<TransactedReceipt> receipts(Body body) {
     List<TransactedReceipt> receipts = new ArrayList<>();
     if (body.isList(RECEIPTS, MESSAGES)) {
-      for (Body entry : entries(body, RECEIPTS)) {
+      for (Body entry : body.objects(RECEIPTS, Transactions.ENTRIES_MAX)) {
         String queue = entry.name("queue");
         receipts.add(
             Receipt.parse(requests.receipt(entry))
@@ -232,9 +215,7 @@ public class TransactionsResource {
     return largeResponses.ofList(
         () ->
             JsonAnswer.success()
-                .with(
-                    "messages_max",
-                    upgrade.isOpen(RELEASE_0_4) ? Transactions.ENTRIES_MAX : limits.batchMax())
+                .with("messages_max", Transactions.ENTRIES_MAX)
                 .with(
                     "transactions",
                     transactions.list(owner).stream().map(TransactionAnswers::open).toList())

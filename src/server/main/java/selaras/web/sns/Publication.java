@@ -21,9 +21,8 @@ import selaras.web.sqs.SqsMessage;
  * stores a message of SQS, so subscribers that know nothing of SNS can read it.
  *
  * @param bytes the size that the limit of SNS applies to
- * @param hasNumberArrays whether it has attributes at which a filter of release 0.4 would stop
  */
-record Publication(NewMessage message, int bytes, boolean hasNumberArrays) {
+record Publication(NewMessage message, int bytes) {
   static final int MAX_BYTES = 262_144;
 
   /** The property that has the subject. */
@@ -72,8 +71,7 @@ record Publication(NewMessage message, int bytes, boolean hasNumberArrays) {
             Optional.empty(),
             properties,
             MessageTerms.DEFAULT);
-    return new Publication(
-        message, text.getBytes(UTF_8).length + attributes.bytes(), !arrays.isEmpty());
+    return new Publication(message, text.getBytes(UTF_8).length + attributes.bytes());
   }
 
   /** Returns the text for queues from a message that may have one for each protocol. */

@@ -12,8 +12,6 @@ import selaras.queue.MessageOrigin;
 import selaras.queue.NewMessage;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 import selaras.topic.Topics;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
@@ -27,7 +25,6 @@ public class SnsPublisher {
 
   @Inject private Topics topics;
   @Inject private SnsTopics snsTopics;
-  @Inject private UpgradeGate upgrade;
 
   CompletableFuture<JsonAnswer> publish(SnsCall call) {
     TopicAttributes topic = snsTopics.find(targetOf(call));
@@ -110,9 +107,6 @@ public class SnsPublisher {
 
   private CompletableFuture<List<ProduceOutcome>> store(
       SnsCall call, TopicArn topic, List<Publication> publications) {
-    if (publications.stream().anyMatch(Publication::hasNumberArrays)) {
-      upgrade.require(UpgradeLevel.RELEASE_0_5, "arrays of numbers");
-    }
     List<NewMessage> messages = publications.stream().map(Publication::message).toList();
     return topics.publish(
         topic.name(), new Produce(messages, Optional.empty(), Optional.empty(), call.owner()));

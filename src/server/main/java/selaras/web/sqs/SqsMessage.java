@@ -13,8 +13,8 @@ import selaras.web.aws.XmlResponse;
  * A message as Amazon SQS knows it, and as the queue stores it. Its attributes are the properties
  * of the stored message. A message that has only a body besides them is stored as a JSON string.
  * Any other is an object with the members that {@code SendMessage} has in the JSON protocol. That
- * object also has the attributes if release 0.3 must be able to read them. A JSON value of any
- * other form, which other clients have sent, is a body with the text of this value.
+ * object also has the attributes if release 0.3 or 0.4 has stored it. A JSON value of any other
+ * form, which other clients have sent, is a body with the text of this value.
  *
  * @param attributes the attributes by name; empty for a message without attributes
  * @param systemAttributes the attributes with a meaning for AWS, such as {@code AWSTraceHeader}

@@ -1,7 +1,5 @@
 package selaras.web.sqs;
 
-import static selaras.store.UpgradeLevel.RELEASE_0_4;
-
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -20,7 +18,6 @@ import selaras.queue.WorkQueue;
 import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.RecentConsumers;
-import selaras.store.UpgradeGate;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.LargeResponses;
@@ -47,7 +44,6 @@ public class SqsReceiver {
   @Inject private SqsMoves moves;
   @Inject private QueueLimits limits;
   @Inject private ConsumerNotes consumers;
-  @Inject private UpgradeGate upgrade;
 
   CompletableFuture<JsonAnswer> receive(SqsRequest request) {
     var consumer = consumers.caller(request.call(), "sqs", application(request.call()));
@@ -92,7 +88,7 @@ public class SqsReceiver {
             .orElse(1);
     Optional<String> attempt =
         queue.isFifo() ? request.optionalText("ReceiveRequestAttemptId") : Optional.empty();
-    int perKey = queue.isFifo() && upgrade.isOpen(RELEASE_0_4) ? max : 1;
+    int perKey = queue.isFifo() ? max : 1;
     return new Consume(max, visibility(request), false, request.call().owner().scope(attempt))
         .inOrder(perKey, queue.isFifo() ? 1 : BACK_AFTER)
         .by(request.call().owner());

@@ -1,7 +1,6 @@
 package selaras.web.sqs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static selaras.store.UpgradeLevel.RELEASE_0_4;
 
 import com.google.gson.JsonObject;
 import jakarta.inject.Inject;
@@ -24,7 +23,6 @@ import selaras.queue.QueueCatalog;
 import selaras.queue.QueueLimits;
 import selaras.queue.WorkQueue;
 import selaras.queue.property.MessageProperty;
-import selaras.store.UpgradeGate;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
 
@@ -38,7 +36,6 @@ public class SqsSender {
 
   @Inject private QueueCatalog catalog;
   @Inject private WorkQueue queues;
-  @Inject private UpgradeGate upgrade;
   @Inject private QueueLimits limits;
 
   /** A message that is ready to be stored. */
@@ -141,17 +138,16 @@ public class SqsSender {
       properties.put(SqsMessage.TRACE_PROPERTY, MessageProperty.string(trace));
     }
     properties.putAll(content.traceProperty());
-    boolean asProperties = !properties.isEmpty() && upgrade.isOpen(RELEASE_0_4);
     NewMessage message =
         new NewMessage(
-            (asProperties ? content.withoutAttributes() : content).json(),
+            content.withoutAttributes().json(),
             group,
             delay(queue, request),
             dedupOrSum,
             Optional.empty(),
             !queue.deduplicatesByGroup(),
             Optional.empty());
-    return new Letter(content, asProperties ? message.withProperties(properties) : message);
+    return new Letter(content, message.withProperties(properties));
   }
 
   private static Optional<String> id(SqsRequest request, String name) {

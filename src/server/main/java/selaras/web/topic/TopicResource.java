@@ -1,7 +1,5 @@
 package selaras.web.topic;
 
-import static selaras.store.UpgradeLevel.RELEASE_0_5;
-
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -21,7 +19,6 @@ import selaras.access.Role;
 import selaras.queue.BlockingCallLimit;
 import selaras.queue.policy.QueuePolicy;
 import selaras.selector.Selector;
-import selaras.store.UpgradeGate;
 import selaras.topic.SubscriptionDefinition;
 import selaras.topic.TopicDefinition;
 import selaras.topic.Topics;
@@ -47,7 +44,6 @@ public class TopicResource {
   private final BlockingCallLimit waits = new BlockingCallLimit(64, "waiting for copies");
   @Inject private Topics topics;
   @Inject private Sending sending;
-  @Inject private UpgradeGate upgrade;
   @Inject private TopicAnswers answers;
 
   /** Publishes one {@code message}, or several {@code messages}. */
@@ -84,9 +80,6 @@ public class TopicResource {
   private TopicDefinition definition(Body body) {
     int depthMax = body.count("depth_max", 0, Integer.MAX_VALUE);
     long bytesMax = body.optionalNumber("depth_max_bytes", 0, QueuePolicy.MAX_BYTES).orElse(0);
-    if (bytesMax > 0) {
-      upgrade.require(RELEASE_0_5, "limits in bytes");
-    }
     return new TopicDefinition(depthMax, Map.of(), bytesMax);
   }
 
@@ -160,9 +153,6 @@ public class TopicResource {
     body.refuseAllBut("filter when_full"); // a misnamed filter would subscribe to everything
     String filter = filter(body);
     boolean drops = body.choice("when_full", "wait", "drop_oldest").equals("drop_oldest");
-    if (drops) {
-      upgrade.require(RELEASE_0_5, "subscriptions that drop messages");
-    }
     return new SubscriptionDefinition(queue, filter).droppingOldest(drops);
   }
 

@@ -86,7 +86,6 @@ final class PublicationTest {
         SqsMessage.of(
             new Message("0-1-a", stored.body(), stored.key(), stored.trace(), stored.properties()));
 
-    assertThat(publication.hasNumberArrays()).isTrue();
     assertThat(read.body()).isEqualTo("m");
     assertThat(read.attributes().get("a"))
         .hasToString("{\"StringValue\":\"[100, 50]\",\"DataType\":\"Number.Array\"}");

@@ -1,7 +1,5 @@
 package selaras.queue.pace.redis;
 
-import static selaras.store.UpgradeLevel.RELEASE_0_5;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +21,6 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.pace.CancelOutcome;
 import selaras.queue.pace.QueueControls;
 import selaras.queue.redis.PartitionCalls;
-import selaras.store.UpgradeGate;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
 import selaras.store.redis.ScriptCall;
@@ -43,7 +40,6 @@ public final class RedisQueueControls implements QueueControls {
   private static final List<String> IN_TWO_SLOTS =
       List.of("selaras:q:{0}:none", "selaras:q:{1}:none");
 
-  private static final String HOLDS = "pauses and holds";
   private static final long PAUSE = -1;
   private static final long RESUME = 0;
 
@@ -54,14 +50,11 @@ public final class RedisQueueControls implements QueueControls {
   private final RedisScripts scripts;
   private final QueueCatalog catalog;
   private final PartitionCalls calls;
-  private final UpgradeGate upgrade;
 
-  public RedisQueueControls(
-      RedisScripts scripts, QueueCatalog catalog, PartitionCalls calls, UpgradeGate upgrade) {
+  public RedisQueueControls(RedisScripts scripts, QueueCatalog catalog, PartitionCalls calls) {
     this.scripts = scripts;
     this.catalog = catalog;
     this.calls = calls;
-    this.upgrade = upgrade;
   }
 
   @Override
@@ -101,7 +94,6 @@ public final class RedisQueueControls implements QueueControls {
   }
 
   private void requireStoppable(String queue) {
-    upgrade.require(RELEASE_0_5, HOLDS);
     if (TemporaryName.QUEUE.matches(queue)) {
       throw TemporaryRefusedException.unsupported("a temporary queue cannot be paused or held");
     }
@@ -141,7 +133,6 @@ public final class RedisQueueControls implements QueueControls {
   }
 
   private List<Partition> partitionsOf(String queue) {
-    upgrade.require(RELEASE_0_5, "cancellations");
     return catalog.definition(queue).map(it -> it.partitionsOf(queue)).orElse(List.of());
   }
 
