@@ -32,13 +32,14 @@
     <maven.compiler.release>21</maven.compiler.release>
     <maven.compiler.testRelease>21</maven.compiler.testRelease>
     <root>${maven.multiModuleProjectDirectory}</root>
-    <!-- the JUnit tags of the tests to run and to leave out; see the profile long -->
+    <!-- the JUnit tags of the tests to run and to leave out; see the profiles faults and release -->
     <groups/>
-    <excludedGroups>long</excludedGroups>
+    <excludedGroups>faults,release</excludedGroups>
     <!-- the logging of the tests: one line for each failure; their temporary files stay in target/ -->
     <argLine>
       -Djava.util.logging.config.file=${root}/src/testkit/main/resources/logging.properties
       -Djava.io.tmpdir=${project.build.directory}
+      -Dselaras.strict=${strict}
     </argLine>
     <maven.test.skip>false</maven.test.skip>
     <skipTests>${maven.test.skip}</skipTests>
@@ -48,8 +49,10 @@
     <unit.forks>1</unit.forks>
     <it.forks>1</it.forks>
     <order>alphabetical</order>
-    <skipLinters>false</skipLinters>
-    <!-- WildFly and Open Liberty, which only long tests need -->
+    <!-- whether a test fails that would be skipped; see LeftOutTests -->
+    <strict>false</strict>
+    <skipLinters>true</skipLinters>
+    <!-- WildFly and Open Liberty, which only the tests before a release need -->
     <skipServers>true</skipServers>
     <!-- target/selaras-VERSION.tar.gz -->
     <release.skip>false</release.skip>
@@ -426,15 +429,31 @@
       <modules>
         <module>testkit</module>
         <module>core/test</module>
-        <module>api-tests</module>
+        <module>linters.xml</module>
         <module>acceptance</module>
       </modules>
       <properties>
-        <!-- the profiles quick and long build it -->
+        <!-- the profiles quick and release build it -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>true</fork>
+              <compilerArgs combine.children="append">
+                <!-- javac runs too briefly for the second compiler to pay off. So does Maven: see .mvn/jvm.config. -->
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+                <!-- these save a fifth of its processor time -->
+                <arg>-J-Xmn400m</arg>
+                <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
+                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                <arg>-J-XX:+UseTransparentHugePages</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
           <plugin>
             <artifactId>maven-failsafe-plugin</artifactId>
           </plugin>
@@ -442,19 +461,29 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Plong runs the tests that mvn verify leaves out -->
-      <id>long</id>
+      <!-- mvn verify -Pfaults runs the tests that each change must pass besides those of mvn verify -->
+      <id>faults</id>
       <properties>
-        <groups>long</groups>
+        <groups>faults</groups>
+        <excludedGroups>release</excludedGroups>
+        <skipUnitTests>true</skipUnitTests>
+        <strict>true</strict>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -Prelease runs all other tests -->
+      <id>release</id>
+      <properties>
+        <groups>release</groups>
         <excludedGroups/>
         <skipUnitTests>true</skipUnitTests>
-        <skipLinters>true</skipLinters>
+        <strict>true</strict>
         <skipServers>false</skipServers>
         <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>
     </profile>
     <profile>
-      <!-- -Dit.test=... runs only these integration tests, whether they are long or not -->
+      <!-- -Dit.test=... runs only these integration tests, of any tier -->
       <id>named-tests</id>
       <activation>
         <property>
@@ -464,41 +493,26 @@
       <properties>
         <excludedGroups/>
         <skipUnitTests>true</skipUnitTests>
-        <skipLinters>true</skipLinters>
         <skipServers>false</skipServers>
       </properties>
     </profile>
     <profile>
-      <!-- Error Prone checks each compilation; linters.xml has the others -->
+      <!-- mvn verify -Plinters: Error Prone checks each compilation; linters.xml has the others -->
       <id>linters</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
-      <modules>
-        <module>linters.xml</module>
-      </modules>
+      <properties>
+        <skipLinters>false</skipLinters>
+      </properties>
       <build>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <fork>true</fork>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <!-- Disabled are checks of style, and three that do not fit this code: it compares by identity on
                      purpose, it ignores some futures, and Nimbus needs a java.util.Date. -->
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.* -Xep:ReferenceEquality:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:JavaUtilDate:OFF -Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:CanonicalDuration:OFF -Xep:EnumOrdinal:OFF -Xep:InlineFormatString:OFF -Xep:JdkObsolete:OFF -Xep:LongDoubleConversion:OFF -Xep:MissingSummary:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringSplitter:OFF -Xep:UndefinedEquals:OFF</arg>
-                <!-- javac runs too briefly for the second compiler to pay off. So does Maven: see .mvn/jvm.config. -->
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-                <!-- these save a fifth of its processor time -->
-                <arg>-J-Xmn400m</arg>
-                <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
-                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-                <arg>-J-XX:+UseTransparentHugePages</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

@@ -10,15 +10,15 @@
   </parent>
   <artifactId>selaras-acceptance</artifactId>
   <name>Selaras acceptance tests</name>
-  <description>The tests that need a cluster, a library against real nodes, other servers or the manual</description>
+  <description>The tests that need real nodes, other servers or the manual</description>
 
   <properties>
     <wildfly.version>39.0.1.Final</wildfly.version>
     <openliberty.version>25.0.0.12</openliberty.version>
     <artemis.version>2.57.0</artemis.version>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
-    <!-- most tests wait for servers -->
-    <it.forks>2</it.forks>
+    <!-- Most tests wait for the one cluster of their JVM, so their classes run side by side. -->
+    <it.classes>concurrent</it.classes>
   </properties>
 
   <dependencies>
@@ -325,6 +325,9 @@
             <!-- the directories in target/servers -->
             <selaras.wildfly>wildfly-${wildfly.version}</selaras.wildfly>
             <selaras.openliberty>openliberty-${openliberty.version}</selaras.openliberty>
+            <junit.jupiter.execution.parallel.mode.classes.default>${it.classes}</junit.jupiter.execution.parallel.mode.classes.default>
+            <!-- without it, each class that waits for a future lets another one begin -->
+            <junit.jupiter.execution.parallel.config.fixed.max-pool-size>4</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -349,4 +352,33 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- The tests of the upper tiers stop servers, so they run one by one, in two JVMs with a cluster each. -->
+  <profiles>
+    <profile>
+      <id>faults</id>
+      <properties>
+        <it.classes>same_thread</it.classes>
+        <it.forks>2</it.forks>
+      </properties>
+    </profile>
+    <profile>
+      <id>release</id>
+      <properties>
+        <it.classes>same_thread</it.classes>
+        <it.forks>2</it.forks>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <it.classes>same_thread</it.classes>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -14,6 +14,8 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- these tests mostly wait, and other modules wait for them -->
+    <unit.forks>2</unit.forks>
   </properties>
 
   <dependencies>

@@ -15,6 +15,8 @@
   <properties>
     <maven.install.skip>false</maven.install.skip>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- these tests mostly wait, and other modules wait for them -->
+    <unit.forks>2</unit.forks>
   </properties>
 
   <dependencies>

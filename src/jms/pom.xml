@@ -16,6 +16,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <maven.install.skip>false</maven.install.skip>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- these tests mostly wait, and other modules wait for them -->
+    <unit.forks>2</unit.forks>
   </properties>
 
   <dependencies>

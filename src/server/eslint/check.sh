@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks the scripts of the web pages with ESLint; mvn verify calls this. Where ESLint cannot run it says so and
+# Checks the scripts of the web pages with ESLint; mvn verify -Plinters calls this. Where ESLint cannot run it says so and
 # succeeds, but fails if CI is set. Files that passed are not checked again until one changes.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Builds a copy of each example as its reader would, which runs the example's own tests. */
 final class ExamplesIT {
   @Test
+  @Tag("release")
   void shopOnPayara_passesItsTests_andStartsWithoutAnError() throws Exception {
     String log = Files.readString(verifyCopy("example").resolve("target/test-data/shop.log"));
 
@@ -19,6 +21,7 @@ final class ExamplesIT {
   }
 
   @Test
+  @Tag("release")
   void shopInSpringBoot_passesItsTests() throws Exception {
     verifyCopy("example-spring");
   }

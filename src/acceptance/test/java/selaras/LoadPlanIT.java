@@ -15,7 +15,7 @@ import selaras.testing.Processes;
 import selaras.testing.TestCluster;
 
 /** Runs the load plan with the commands of the manual, for some seconds. */
-@Tag("long")
+@Tag("release")
 final class LoadPlanIT {
   /** The longest time for a command, which may have to download JMeter. */
   private static final Duration BOUND = Duration.ofMinutes(10);

@@ -1,7 +1,6 @@
 package selaras;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static selaras.ManualContainersTest.commandsInTheHead;
 
 import java.io.IOException;
@@ -13,15 +12,16 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import selaras.launcher.NodeImage;
 import selaras.testing.Ports;
 import selaras.testing.Processes;
 
 /**
  * Runs the commands of the manual for containers with a Docker engine: it starts nodes, upgrades,
- * disconnects, restores and encrypts them. Skipped without an engine that has the image {@code
- * selaras}. All containers, volumes and networks have names of their own.
+ * disconnects, restores and encrypts them. All containers, volumes and networks have names of their
+ * own.
  */
-@Tag("long")
+@Tag("release")
 final class ManualContainersIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
   private static final Path FILES = Path.of("docker");
@@ -71,7 +71,6 @@ final class ManualContainersIT {
         docker rmi $NAME:before $NAME
       }
       trap 'remove >/dev/null 2>&1' EXIT
-      docker tag selaras $NAME
       """;
 
   private final String name = "selaras-it-" + ProcessHandle.current().pid();
@@ -81,13 +80,19 @@ final class ManualContainersIT {
 
   @Test
   void nodesInContainers_keptAsTheManualSays_serveTheirLocks() throws Exception {
-    assumeTrue(run("docker image inspect selaras").contains("\"Id\""), "no image selaras");
+    String image = NodeImage.build();
     Path copies = Files.createDirectory(directory.resolve(FILES));
     for (String file : List.of(COMPOSE, COMPOSE_TLS)) {
       Files.writeString(copies.resolve(file), withNames(Files.readString(FILES.resolve(file))));
     }
 
-    String output = run(FUNCTIONS + withNames(withCompose() + withoutCompose()));
+    String output =
+        run(
+            FUNCTIONS
+                + "docker tag "
+                + image
+                + " $NAME\n"
+                + withNames(withCompose() + withoutCompose()));
 
     assertThat(output)
         .containsPattern("upgraded: 1\n.*\"holder_id\":\"ann\"")

@@ -25,7 +25,7 @@ import selaras.testing.TestCluster;
  * output with that in the manual. Ids, numbers, the width of columns and the order of lines may
  * differ; {@code ...} stands for any text.
  */
-@Tag("long")
+@Tag("release")
 final class ManualExamplesIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final String CLIENT = "selaras-client.jar";

@@ -20,7 +20,7 @@ import selaras.testing.ServerProcess;
  * everything, with the commands of the manual. All nodes run on this machine, so they have other
  * addresses than in the manual.
  */
-@Tag("long")
+@Tag("release")
 final class ManualInstallIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
   private static final ManualPage INSTALL = ManualPage.of(Path.of("docs", "install.md"));

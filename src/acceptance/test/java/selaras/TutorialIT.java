@@ -21,7 +21,7 @@ import selaras.testing.SharedServer;
  * Runs the commands of the tutorial in one shell, with a cluster of their own on free ports. Their
  * output must be that of the page, and so must its numbers, which show that no order was lost.
  */
-@Tag("long")
+@Tag("release")
 final class TutorialIT {
   private static final String END = "-- end of a step --";
 

@@ -18,7 +18,7 @@ import selaras.testing.RealPrometheus;
  * do not fire in the healthy ones. {@link DashboardIT} tests that the metrics of the alerts exist.
  * Skipped without promtool.
  */
-@Tag("long")
+@Tag("faults")
 final class AlertsIT {
   private static final Path DIRECTORY = Path.of("docker", "prometheus");
   private static final Path TIMES = DIRECTORY.resolve("alerts.test.yml");

@@ -13,10 +13,12 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import selaras.testing.Answer;
 import selaras.testing.Eventually;
 import selaras.testing.TestCluster;
 
+@Isolated
 class CacheIT {
   private final TestCluster cluster = TestCluster.shared();
   private final Calls calls = new Calls(cluster.api());

@@ -27,7 +27,7 @@ import selaras.testing.TestCluster;
  * Tests the console as an operator uses it: in a real browser, on the page of a follower. Skipped
  * without Chromium.
  */
-@Tag("long")
+@Tag("release")
 final class ConsoleIT {
   private static final int WIDE = 1280;
   private static final int MEDIUM = 800;

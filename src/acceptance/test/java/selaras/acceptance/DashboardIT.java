@@ -29,7 +29,7 @@ import selaras.testing.TestCluster;
  * Tests that every query of the dashboard returns a number, and that every metric used by an alert
  * exists, while a real Prometheus scrapes real nodes under load. Skipped without Prometheus.
  */
-@Tag("long")
+@Tag("release")
 final class DashboardIT {
   private static final Path DASHBOARD = Path.of("docker", "grafana", "dashboards", "selaras.json");
   private static final Path ALERTS = Path.of("docker", "prometheus", "alerts.yml");

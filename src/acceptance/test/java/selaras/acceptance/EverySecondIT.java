@@ -7,14 +7,18 @@ import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Answer;
+import selaras.testing.Eventually;
+import selaras.testing.OwnNode;
 import selaras.testing.Pause;
-import selaras.testing.TestCluster;
+import selaras.testing.RealRedis;
 
 /**
  * Tests that Redis with {@code appendfsync everysec} loses no message that was acknowledged at
@@ -27,64 +31,61 @@ import selaras.testing.TestCluster;
  * writes a change before it responds, so that this test normally loses nothing, as the printed
  * numbers show. This test cannot show what is lost when the machine crashes.
  */
-@Tag("long")
+@Tag("release")
 class EverySecondIT {
   private static final Duration MAY_BE_LOST = Duration.ofSeconds(2);
 
   private record Stored(String message, long askedAt, long answeredAt) {}
 
-  private final TestCluster cluster = TestCluster.shared();
+  private final RealRedis redis =
+      RealRedis.with("--appendonly", "yes", "--appendfsync", "everysec");
+  private final OwnNode node = new OwnNode(Map.of(), redis, directory -> {});
   private final String queue = fresh("every-second");
   private final Queue<Stored> stored = new ConcurrentLinkedQueue<>();
 
-  @Test
-  void redisKilled_whatWasAcknowledgedTwoSecondsBefore_arrives() {
-    cluster.restartRedis("--appendfsync everysec");
-    try {
-      run();
-    } finally {
-      cluster.restartRedis("");
-    }
+  @AfterEach
+  void stop() {
+    node.close();
   }
 
-  private void run() {
+  @Test
+  void redisKilled_whatWasAcknowledgedTwoSecondsBefore_arrives() {
     long killedAt;
     long backAt;
     try (Load producers = new Load()) {
-      TestCluster.NODES.forEach(node -> producers.start("producer-" + node, producer(node)));
+      for (int i = 0; i < 3; i++) {
+        producers.start("producer-" + i, this::produce);
+      }
       producers.awaitSteps(20);
       Pause.of(MAY_BE_LOST.plusSeconds(1));
       killedAt = System.nanoTime(); // slightly too early, which makes the test slightly less strict
-      cluster.killRedis();
-      cluster.startRedis();
+      redis.kill();
+      redis.start();
       backAt = System.nanoTime();
       producers.awaitSteps(20);
     }
     check(killedAt - MAY_BE_LOST.toNanos(), backAt, arrived());
   }
 
-  private Runnable producer(int node) {
-    PersistentClient client = new PersistentClient(cluster.api(Duration.ofSeconds(3)), node);
-    return () -> {
-      String message = fresh("m");
-      long askedAt = System.nanoTime();
-      client
-          .post(
-              "/queue/produce/" + queue,
-              "{\"message\":\"%s\",\"request_id\":\"%s\"}".formatted(message, fresh("p")))
-          .ok();
-      stored.add(new Stored(message, askedAt, System.nanoTime()));
-    };
+  private void produce() {
+    String message = fresh("m");
+    String json = "{\"message\":\"%s\",\"request_id\":\"%s\"}".formatted(message, fresh("p"));
+    long askedAt = System.nanoTime();
+    Eventually.holds(
+        "the message is stored",
+        () -> node.api().post(1, "/queue/produce/" + queue, json).status() == 200);
+    stored.add(new Stored(message, askedAt, System.nanoTime()));
   }
 
   private Set<String> arrived() {
-    PersistentClient client = new PersistentClient(cluster.api(), 1);
     Set<String> all = new HashSet<>();
     List<JsonObject> batch;
     do {
       Answer answer =
-          client
-              .get("/queue/consume/%s?max=100&ack=auto&request_id=%s".formatted(queue, fresh("c")))
+          node.api()
+              .get(
+                  1,
+                  "/queue/consume/%s?max=100&ack=auto&request_id=%s".formatted(queue, fresh("c")))
               .ok();
       batch = answer.json().getJsonArray("messages").getValuesAs(JsonObject.class);
       batch.forEach(one -> all.add(one.getString("message")));

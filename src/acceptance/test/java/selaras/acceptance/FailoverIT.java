@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import selaras.testing.Eventually;
 import selaras.testing.TestCluster;
 
-@Tag("long")
+@Tag("faults")
 class FailoverIT {
   private final TestCluster cluster = TestCluster.shared();
   private final Calls calls = new Calls(cluster.api());

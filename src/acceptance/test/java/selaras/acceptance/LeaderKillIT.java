@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import selaras.testing.Answer;
 import selaras.testing.Api;
 import selaras.testing.Eventually;
@@ -22,6 +23,7 @@ import selaras.testing.TestCluster;
  * attempt. A stall of the machine can spoil that, so only half of the kills must show it, and
  * further ones make up for those that do not.
  */
+@Isolated
 class LeaderKillIT {
   private static final int ROUNDS = Integer.getInteger("selaras.kill.rounds", 1);
   private static final int SPARE_ROUNDS = 4;

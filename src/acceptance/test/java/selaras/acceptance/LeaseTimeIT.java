@@ -14,7 +14,7 @@ import selaras.testing.TestCluster;
  * Tests that a lease never ends early, and that it ends late by no more than is documented: one
  * second for each change of the leader, plus the time without a leader.
  */
-@Tag("long")
+@Tag("faults")
 final class LeaseTimeIT {
   /**
    * The maximum lag of the log time when a leader is lost. The time is logged at least every

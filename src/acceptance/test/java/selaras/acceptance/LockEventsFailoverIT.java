@@ -20,7 +20,7 @@ import selaras.testing.Following.Message;
 import selaras.testing.TestCluster;
 
 /** Tests subscriptions to lock events while nodes and lock holders fail. */
-@Tag("long")
+@Tag("release")
 class LockEventsFailoverIT {
   private static final String ALL = "/locks/events?prefix=contended";
   private static final int CLIENTS = 3;

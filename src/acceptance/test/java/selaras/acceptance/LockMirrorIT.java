@@ -6,17 +6,14 @@ import static selaras.acceptance.Calls.fresh;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.store.redis.RedisSettings;
-import selaras.store.redis.RedisStore;
 import selaras.testing.Answer;
 import selaras.testing.Api;
 import selaras.testing.Eventually;
 import selaras.testing.TestCluster;
 
-@Tag("long")
+@Tag("release")
 class LockMirrorIT {
   private static final Duration MAX_RESPONSE_TIME = Duration.ofSeconds(1);
   private static final int STEPS = 20;
@@ -24,16 +21,8 @@ class LockMirrorIT {
   private final TestCluster cluster = TestCluster.shared();
   private final Api api = cluster.api();
   private final Calls calls = new Calls(api);
-  private final RedisStore store =
-      new RedisStore(
-          new RedisSettings(cluster.redisUri(), Duration.ofMillis(500), 2), Runnable::run);
-  private final ShownLocks shown = new ShownLocks(api, store);
+  private final ShownLocks shown = new ShownLocks(cluster);
   private final String file = fresh("file");
-
-  @AfterEach
-  void close() {
-    store.close();
-  }
 
   @Test
   void mirror_whenLoadIsOver_isWhatEveryNodeLists() {
@@ -55,16 +44,17 @@ class LockMirrorIT {
   }
 
   @Test
-  void mirror_redisRestartedEmpty_isRebuiltWithoutDelayingLockCalls() {
+  void mirror_lostWhileRedisWasAway_isRebuiltWithoutDelayingLockCalls() {
     calls.lock(1, file, "keeper").ok();
     awaitEqual();
+    shown.deleteMirror();
     cluster.killRedis();
     workOnLocks();
     for (int node : TestCluster.NODES) {
       Answer granted = calls.lock(node, fresh("meanwhile"), "client").ok();
       assertThat(granted.took()).isLessThan(MAX_RESPONSE_TIME);
     }
-    cluster.startEmptyRedis();
+    cluster.startRedis();
 
     awaitEqual();
     assertThat(shown.mirrored()).containsKey(file);

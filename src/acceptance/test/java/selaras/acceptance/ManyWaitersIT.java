@@ -18,7 +18,7 @@ import selaras.testing.TestCluster;
 /**
  * Tests ten thousand clients that wait for one lock on three nodes, each with its own connection.
  */
-@Tag("long")
+@Tag("release")
 final class ManyWaitersIT {
   private static final int WAITERS = 10_000;
   private static final int IN_KNOWN_ORDER = 10;

@@ -17,7 +17,7 @@ import selaras.testing.Eventually;
 import selaras.testing.TestCluster;
 
 /** Tests that nodes can be added, removed and replaced while clients work and hold locks. */
-@Tag("long")
+@Tag("release")
 class MembersIT {
   private static final long LONG_LEASE_MILLIS = 1_800_000;
 

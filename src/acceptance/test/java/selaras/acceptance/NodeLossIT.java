@@ -16,7 +16,7 @@ import selaras.testing.TestCluster;
  * Tests the loss of the majority and then of all nodes: two of three nodes are killed, one of them
  * is started again, and then all running nodes are killed.
  */
-@Tag("long")
+@Tag("faults")
 class NodeLossIT {
   private static final long LONG_LEASE_MILLIS = 1_800_000;
 

@@ -2,14 +2,12 @@ package selaras.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -20,8 +18,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.client.Options;
@@ -34,7 +30,6 @@ import selaras.client.schedule.MissedTimes;
 import selaras.client.schedule.ScheduleSpec;
 import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.OwnRedisCluster;
 import selaras.testing.Scrape;
 import selaras.testing.TestCluster;
 
@@ -42,10 +37,9 @@ import selaras.testing.TestCluster;
  * Tests a rate and schedules on three nodes with a Redis beside each, while masters of Redis and
  * nodes are killed.
  */
-@Tag("long")
+@Tag("faults")
 final class PaceFaultsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
-  private static final OwnRedisCluster CLUSTER = new OwnRedisCluster();
 
   private static final int RATE = 100;
   private static final int BURST = 10;
@@ -54,53 +48,21 @@ final class PaceFaultsIT {
   private static final int SCHEDULES = 1_000;
   private static final int KILLS = Integer.getInteger("selaras.pace.kills", 3);
 
-  private final Api api = CLUSTER.api();
-
-  @BeforeAll
-  static void start() {
-    CLUSTER.up();
-  }
-
-  @AfterAll
-  static void stop() {
-    CLUSTER.close();
-  }
+  private final TestCluster cluster = TestCluster.shared();
+  private final Api api = cluster.api();
 
   /** Connects with one node first. */
-  private static Selaras connect(int first) {
+  private Selaras connect(int first) {
     String nodes =
         IntStream.range(first, first + 3)
-            .mapToObj(i -> "http://127.0.0.1:" + CLUSTER.httpPort(1 + i % 3))
+            .mapToObj(i -> "http://127.0.0.1:" + cluster.httpPort(1 + i % 3))
             .collect(Collectors.joining(","));
     return Selaras.connect(nodes, Options.defaults().withTimeout(PATIENCE));
   }
 
-  /** Waits until all servers have a vote, so that the master can be lost, and returns its node. */
-  private int master() {
-    return Eventually.found(
-        "all servers are in step",
-        PATIENCE,
-        () -> {
-          List<JsonObject> servers =
-              api.get(1, "/status")
-                  .json()
-                  .getJsonObject("redis")
-                  .getJsonObject("failover")
-                  .getJsonArray("servers")
-                  .getValuesAs(JsonObject.class);
-          List<String> roles =
-              servers.stream()
-                  .filter(it -> it.getBoolean("vote"))
-                  .map(it -> it.getString("role"))
-                  .toList();
-          return Optional.of(roles.indexOf("master") + 1)
-              .filter(node -> node > 0 && Collections.frequency(roles, "replica") == 2);
-        });
-  }
-
   private void killMaster() {
-    CLUSTER.killRedis(master());
-    CLUSTER.startRedis();
+    cluster.killRedis(cluster.master());
+    cluster.startRedis();
   }
 
   /**
@@ -126,7 +88,7 @@ final class PaceFaultsIT {
         awaitMore(times);
         killMaster();
       }
-      master();
+      cluster.master();
       awaitMore(times);
       load.check();
     }
@@ -220,13 +182,13 @@ final class PaceFaultsIT {
                 TestCluster.NODES.stream()
                     .filter(it -> Scrape.of(api, it).value("selaras_schedules") > 0)
                     .findFirst());
-    CLUSTER.kill(node);
+    cluster.kill(node);
     long before = selaras.queue(queue).statistics().produced();
     Eventually.holds(
         "the others step in",
         PATIENCE,
         () -> selaras.queue(queue).statistics().produced() > before);
-    CLUSTER.start(node);
+    cluster.start(node);
   }
 
   private static void verify(

@@ -14,7 +14,7 @@ import selaras.testing.Eventually;
 import selaras.testing.Links;
 import selaras.testing.TestCluster;
 
-@Tag("long")
+@Tag("faults")
 class PartitionIT {
   private static final Duration MAX_RESPONSE_TIME = Duration.ofSeconds(6);
   private static final Duration ELECTION = Duration.ofSeconds(30);

@@ -15,7 +15,7 @@ import selaras.testing.Http2Greeting;
 import selaras.testing.TestCluster;
 
 /** Turns on tokens, and TLS between the nodes, while clients work. */
-@Tag("long")
+@Tag("release")
 class ProtectionIT {
   private static final String TOKEN = "s3cret";
 

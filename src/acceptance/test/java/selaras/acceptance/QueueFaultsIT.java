@@ -19,11 +19,10 @@ import selaras.testing.TestCluster;
 
 /**
  * Tests a queue ordered by key, with producers and consumers on all nodes, under faults. One node
- * is killed, another is suspended for longer than a lease, and Redis, which writes each change to
- * disk before it responds, is killed twice. {@code -Dselaras.seed} repeats the random choices of
- * the clients.
+ * is killed, another is suspended for longer than a lease, and all servers of Redis are killed
+ * twice. {@code -Dselaras.seed} repeats the random choices of the clients.
  */
-@Tag("long")
+@Tag("faults")
 class QueueFaultsIT {
   private static final Duration LEASE = Duration.ofSeconds(2);
   private static final int KEYS_OF_A_PRODUCER = 3;
@@ -36,15 +35,6 @@ class QueueFaultsIT {
 
   @Test
   void nodesAndRedisFail_messagesKeepTheirOrderAndNoneIsLost() {
-    cluster.restartRedis("--appendfsync always");
-    try {
-      run();
-    } finally {
-      cluster.restartRedis("");
-    }
-  }
-
-  private void run() {
     define();
     try (Load consumers = new Load()) {
       try (Load producers = new Load()) {

@@ -10,7 +10,7 @@ import selaras.testing.Answer;
 import selaras.testing.Eventually;
 import selaras.testing.TestCluster;
 
-@Tag("long")
+@Tag("faults")
 class RedisLossIT {
   private static final Duration MAX_RESPONSE_TIME = Duration.ofSeconds(1);
 

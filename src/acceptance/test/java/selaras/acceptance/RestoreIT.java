@@ -16,7 +16,7 @@ import selaras.testing.Api;
 import selaras.testing.TestCluster;
 
 /** Tests that the cluster can be restored from a backup after all nodes were stopped. */
-@Tag("long")
+@Tag("release")
 class RestoreIT {
   private static final long LONG_LEASE_MILLIS = 1_800_000;
 

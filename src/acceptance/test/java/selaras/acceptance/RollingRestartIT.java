@@ -19,7 +19,7 @@ import selaras.testing.Pause;
 import selaras.testing.TestCluster;
 
 /** Tests a rolling restart of all nodes while clients work and wait. */
-@Tag("long")
+@Tag("release")
 class RollingRestartIT {
   private static final Duration GRANT = Duration.ofSeconds(30);
 

@@ -9,15 +9,18 @@ import java.io.StringReader;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import selaras.store.redis.RedisStore;
+import java.util.function.Function;
+import redis.clients.jedis.Jedis;
 import selaras.testing.Answer;
-import selaras.testing.Api;
+import selaras.testing.TestCluster;
 
 /**
  * Reads all resources in use by name, as a node lists them and as the mirror in Redis has them.
  * Times are left out, since they differ from one read to the next.
  */
-record ShownLocks(Api api, RedisStore store) {
+record ShownLocks(TestCluster cluster) {
+  private static final String MIRROR = "selaras:locks";
+  private static final String STATE = "{selaras:locks}:state";
   private static final Set<String> CHANGING_MEMBERS =
       Set.of(
           "success",
@@ -32,7 +35,7 @@ record ShownLocks(Api api, RedisStore store) {
     Map<String, JsonObject> all = new TreeMap<>();
     String after = "";
     do {
-      Answer page = api.get(node, "/locks?limit=1000" + after).ok();
+      Answer page = cluster.api().get(node, "/locks?limit=1000" + after).ok();
       for (JsonObject lock : page.json().getJsonArray("locks").getValuesAs(JsonObject.class)) {
         all.put(lock.getString("resource_id"), withoutChangingMembers(lock));
       }
@@ -43,15 +46,24 @@ record ShownLocks(Api api, RedisStore store) {
 
   Map<String, JsonObject> mirrored() {
     Map<String, JsonObject> all = new TreeMap<>();
-    store
-        .<Map<String, String>>call(client -> client.hgetAll("selaras:locks"))
+    onMaster(redis -> redis.hgetAll(MIRROR))
         .forEach((name, json) -> all.put(name, withoutChangingMembers(parse(json))));
     return all;
   }
 
   /** Returns the state that the mirror stores about itself. */
   Map<String, String> state() {
-    return store.call(client -> client.hgetAll("{selaras:locks}:state"));
+    return onMaster(redis -> redis.hgetAll(STATE));
+  }
+
+  void deleteMirror() {
+    onMaster(redis -> redis.del(MIRROR, STATE));
+  }
+
+  private <T> T onMaster(Function<Jedis, T> call) {
+    try (Jedis redis = new Jedis(cluster.redisUri())) {
+      return call.apply(redis);
+    }
   }
 
   private static JsonObject parse(String json) {

@@ -18,7 +18,7 @@ import selaras.testing.TestCluster;
  * environment, as systemd, Docker and Kubernetes do. One of them has lost its disk each time. There
  * is one round by default; {@code -Dselaras.supervisor.seconds=3600} goes on for an hour.
  */
-@Tag("long")
+@Tag("release")
 class SupervisorIT {
   private static final Duration TIME =
       Duration.ofSeconds(Long.getLong("selaras.supervisor.seconds", 0));

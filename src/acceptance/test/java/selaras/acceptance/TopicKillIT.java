@@ -25,10 +25,10 @@ import selaras.testing.TestCluster;
 
 /**
  * Publishes to five subscriptions while nodes and Redis are killed, and tests that no copy is lost,
- * stored twice or out of order. By default Redis and the node that forwards are killed once each;
- * {@code -Dselaras.topic.seconds=600} goes on for ten minutes.
+ * stored twice or out of order. By default the master of Redis and the node that forwards are
+ * killed once each; {@code -Dselaras.topic.seconds=600} goes on for ten minutes.
  */
-@Tag("long")
+@Tag("faults")
 class TopicKillIT {
   private static final int SECONDS = Integer.getInteger("selaras.topic.seconds", 0);
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -119,7 +119,7 @@ class TopicKillIT {
 
   private void killAndBringBack() {
     awaitCopies();
-    cluster.killRedis();
+    cluster.killRedis(cluster.master());
     cluster.startRedis();
     awaitCopies();
     int owner =

@@ -16,7 +16,7 @@ import selaras.testing.WallClocks;
 /**
  * Tests that a lease lasts as long as promised even if the wall clocks of the nodes are changed.
  */
-@Tag("long")
+@Tag("release")
 final class WallClockIT {
   private static final Duration HOURS = Duration.ofHours(7);
 

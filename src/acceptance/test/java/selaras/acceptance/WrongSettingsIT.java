@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import selaras.testing.OwnNode;
 
-@Tag("long")
+@Tag("release")
 class WrongSettingsIT {
   /** The error of a conversion would only show the value. */
   @ParameterizedTest

@@ -35,7 +35,7 @@ import selaras.testing.Processes;
 import selaras.testing.SingleNode;
 
 /** Runs the real command between a real Artemis and a real node, and kills it. */
-@Tag("long")
+@Tag("release")
 final class BridgeIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -20,7 +20,7 @@ import selaras.testing.OwnRedisCluster;
 /**
  * Destroys all disks of a cluster that chooses its master of Redis, and restores it from a backup.
  */
-@Tag("long")
+@Tag("faults")
 final class ClusterRestoreIT {
   @TempDir Path directory;
 

@@ -33,6 +33,7 @@ import selaras.testing.Ports;
 import selaras.testing.SingleNode;
 
 /** Runs the commands that start no program inside this JVM, against a real node. */
+@Tag("faults")
 final class CommandsIT {
   private final String node = "127.0.0.1:" + SingleNode.httpPort();
   private final String name = "cli-" + UUID.randomUUID();
@@ -282,7 +283,6 @@ final class CommandsIT {
   }
 
   /** The client begins with a node that it draws, so the silent one has two of three places. */
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(
       strings = {

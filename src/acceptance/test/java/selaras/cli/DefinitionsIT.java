@@ -22,7 +22,7 @@ import selaras.cli.Cli.Outcome;
 import selaras.testing.OwnNode;
 
 /** Exports and applies definitions on a node of its own, which has applied a file at its start. */
-@Tag("long")
+@Tag("release")
 final class DefinitionsIT {
   private static final String FILE =
       """

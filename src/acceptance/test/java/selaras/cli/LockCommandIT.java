@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code selaras lock} as a process, with the faults that such commands are known for. */
-@Tag("long")
+@Tag("faults")
 final class LockCommandIT {
   /**
    * A command with three children that ignore SIGTERM: an orphan, and one without its variables.

@@ -23,6 +23,7 @@ import selaras.testing.Processes;
 import selaras.testing.SingleNode;
 
 /** Moves messages to files, back, and to other queues, on a real node. */
+@Tag("faults")
 final class MovingIT {
   private static final String ODD_MESSAGES =
       """
@@ -217,7 +218,6 @@ final class MovingIT {
   }
 
   @Test
-  @Tag("long")
   void largeMessage_returnsFromItsFile() {
     int bytes = 15 << 20;
     cli.run("queue", "define", from, "--message-max-bytes", "" + bytes).ok();
@@ -270,7 +270,6 @@ final class MovingIT {
   }
 
   @Test
-  @Tag("long")
   void eachCommand_killedAndContinued_losesAndDoublesNothing() throws Exception {
     List<String> numbers = cli.fill(from, 6_000);
     killAndContinue(from, "acknowledged", "queue", "save", from, file(), "--remove");

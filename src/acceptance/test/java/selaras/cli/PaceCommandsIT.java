@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import selaras.cli.Cli.Outcome;
-import selaras.testing.SingleNode;
+import selaras.testing.TestCluster;
 
 /** Runs the commands for rates, pauses, names and schedules against a real node. */
 final class PaceCommandsIT {
-  private final Cli cli = Cli.at(SingleNode.httpPort());
+  private final Cli cli = Cli.at(TestCluster.shared().httpPort(1));
   private final String name = "cli-" + UUID.randomUUID();
 
   /** Runs a line in which NAME stands for the name of this test. */
@@ -22,7 +22,7 @@ final class PaceCommandsIT {
   }
 
   private String leaseAll() {
-    return SingleNode.api().get(1, "/queue/consume/" + name + "?max=10").text();
+    return TestCluster.shared().api().get(1, "/queue/consume/" + name + "?max=10").text();
   }
 
   @Test

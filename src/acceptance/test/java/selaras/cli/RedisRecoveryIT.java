@@ -33,7 +33,7 @@ import selaras.testing.TestCluster;
  * Tests what an operator sees and does when the nodes choose the master of Redis: with the command
  * line, the metrics and the console of three real nodes.
  */
-@Tag("long")
+@Tag("release")
 final class RedisRecoveryIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final String METRIC = "selaras_redis_failover_";

@@ -25,7 +25,7 @@ import selaras.testing.Pause;
 import selaras.testing.TestCluster;
 
 /** Tests the client with a real cluster whose nodes are killed and paused. */
-@Tag("long")
+@Tag("faults")
 class ClientIT {
   private static final Duration WAIT = Duration.ofSeconds(30);
   private static final int RESOURCES = 3;

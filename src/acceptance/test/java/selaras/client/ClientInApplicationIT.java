@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import selaras.client.exceptions.RefusedException;
 import selaras.testing.Eventually;
-import selaras.testing.SingleNode;
+import selaras.testing.TestCluster;
 
 /** Tests the client as a part of a large application, with the single address of a real node. */
 @Timeout(180)
@@ -31,9 +31,9 @@ final class ClientInApplicationIT {
   private static final Executor VIRTUAL = Thread::startVirtualThread;
 
   private final String name = "application-" + System.nanoTime();
-  private final Path authority = SingleNode.certificate().pem();
-  private final String secure = "https://127.0.0.1:" + SingleNode.httpsPort();
-  private final String plain = "http://127.0.0.1:" + SingleNode.httpPort();
+  private final Path authority = TestCluster.shared().certificate().pem();
+  private final String secure = "https://127.0.0.1:" + TestCluster.shared().httpsPort(1);
+  private final String plain = "http://127.0.0.1:" + TestCluster.shared().httpPort(1);
   private final Options options = Options.defaults().withAuthority(authority).withTimeout(WAIT);
 
   /** Defines its own copies of some classes, like the loader of a web application. */

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
@@ -22,15 +21,13 @@ import selaras.testing.Processes;
 import selaras.testing.TestCluster;
 
 /**
- * Runs several processes that use the client while the nodes of the cluster fail in all ways.
- * {@code -Dselaras.processes.seconds=600} sets the duration. {@link ClientIT} has shorter tests of
- * the same failures.
+ * Runs several processes that use the client while the nodes of the cluster fail in all ways. There
+ * is one round of faults by default; {@code -Dselaras.processes.seconds=600} goes on for ten
+ * minutes. {@link ClientIT} has shorter tests of the same failures.
  */
-@EnabledIfSystemProperty(named = ProcessesIT.SECONDS, matches = "[0-9]+")
-@Tag("long")
+@Tag("release")
 class ProcessesIT {
-  static final String SECONDS = "selaras.processes.seconds";
-
+  private static final long SECONDS = Long.getLong("selaras.processes.seconds", 1);
   private static final int PROCESSES = 12;
   private static final Duration LAST_MESSAGES = Duration.ofMinutes(2);
   private static final Duration BETWEEN_FAULTS = Duration.ofSeconds(5);
@@ -42,12 +39,11 @@ class ProcessesIT {
 
   @Test
   void nodesAndRedisFail_noLockIsHeldTwiceNoMessageLostNoCallFails() throws Exception {
-    cluster.restartRedis("--appendfsync always");
     try {
       for (int n = 0; n < PROCESSES; n++) {
         workers.add(start("worker" + n));
       }
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.getLong(SECONDS));
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
       while (System.nanoTime() < end) {
         strike();
       }
@@ -61,7 +57,6 @@ class ProcessesIT {
       }
     } finally {
       workers.forEach(Process::destroyForcibly);
-      cluster.restartRedis("");
     }
     System.out.printf(
         "%d messages sent, %d received, locks lost: %s%n",

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,13 +29,12 @@ import selaras.testing.Processes;
 import selaras.testing.ServerProcess;
 
 /**
- * Installs three machines with the sentinels that release 0.4 has set up, and with nodes of the last
- * release. Then it upgrades them and moves them as the manual says, while programs send messages and
- * hold a lock. The release runs on the server and the libraries of this build; {@link
+ * Installs three machines with the sentinels that release 0.4 has set up, and with nodes of the
+ * last release. Then it upgrades them and moves them as the manual says, while programs send
+ * messages and hold a lock. The release runs on the server and the libraries of this build; {@link
  * RollingUpgradeIT} runs it on its own.
  */
-@Tag("long")
-@EnabledOnOs(OS.LINUX) // other systems have only one loopback address
+@Tag("release")
 final class LeaveSentinelsIT {
   private static final List<String> HOSTS = List.of("127.0.0.21", "127.0.0.22", "127.0.0.23");
   private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -55,6 +53,7 @@ final class LeaveSentinelsIT {
 
   @BeforeEach
   void installTheRelease() throws Exception {
+    assumeTrue(OS.LINUX.isCurrentOs(), "only Linux has several loopback addresses");
     InstalledMachine.assumeRedisIsInstalled();
     Path release = unpacked(ReleaseBuild.LAST);
     cluster = directory.resolve("cluster").toAbsolutePath();

@@ -1,7 +1,6 @@
 package selaras.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
@@ -25,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compares the public types of each library with those of the release, with japicmp. A program that
  * was written against the release must still compile, and run without being compiled again.
  */
-@Tag("long")
+@Tag("faults")
 final class ReleasedApiIT {
   /** The classes of the release that are public only for the sake of its other packages. */
   private static final Pattern INTERNAL =

@@ -1,7 +1,6 @@
 package selaras.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +35,7 @@ import selaras.testing.RealRedis;
  * nodes by default, so that both have to write every log entry; {@code -Dselaras.upgrade.nodes=3}
  * adds a third one.
  */
-@Tag("long")
+@Tag("faults")
 class RollingUpgradeIT {
   private static final Path HOME = Path.of("target", "rolling-upgrade-it").toAbsolutePath();
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -88,7 +87,9 @@ class RollingUpgradeIT {
     assertThat(api(0).get(1, "/status").ok().text()).doesNotContain("data-loss");
   }
 
-  /** Only the first node is new. The release refuses these calls beside one that it takes for 0.4. */
+  /**
+   * Only the first node is new. The release refuses these calls beside one that it takes for 0.4.
+   */
   private void featuresOfTheReleaseWorkAtBothBuilds() {
     String schedule = "{\"cron\":\"@yearly\",\"queue\":\"paced\",\"message\":1}";
     for (int node : List.of(0, 1)) {

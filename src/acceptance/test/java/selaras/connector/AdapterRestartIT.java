@@ -20,7 +20,7 @@ import selaras.testing.TestCluster;
  * Tests two applications with beans, one of which brings a configuration of the adapter. Payara
  * restarts the adapter each time when that application comes or goes.
  */
-@Tag("long")
+@Tag("release")
 class AdapterRestartIT {
   private static final Duration BOUND = Duration.ofSeconds(60);
 

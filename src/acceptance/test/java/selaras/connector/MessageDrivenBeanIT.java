@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -297,6 +298,7 @@ class MessageDrivenBeanIT {
   }
 
   @Test
+  @Tag("faults")
   void node_lostInMidDelivery_anotherIsAsked() {
     CountDownLatch released = new CountDownLatch(1);
     String atWork = fresh("at-work");

@@ -12,7 +12,7 @@ import selaras.testing.OwnNode;
 import selaras.testing.Ports;
 
 /** Tests the resource adapter on Open Liberty, which is configured by the file in the manual. */
-@Tag("long")
+@Tag("release")
 class OpenLibertyIT {
   private static final String PORTS =
       """

@@ -21,7 +21,7 @@ import selaras.testing.Pause;
  * every order has one row and one booking. Every second order goes through Jakarta Messaging, and
  * plain programs with transacted sessions suffer the same outages.
  */
-@Tag("long")
+@Tag("release")
 class OrdersDuringOutagesIT {
   /**
    * For how long the outages are repeated, as {@code -Dselaras.orders.minutes=10}. By default each

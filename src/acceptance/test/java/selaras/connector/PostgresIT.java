@@ -24,7 +24,7 @@ import selaras.testing.Eventually;
  * Tests commits during which PostgreSQL, a connection to it, or the server goes away. Each failure
  * hits an order through the API of the adapter, and one through Jakarta Messaging.
  */
-@Tag("long")
+@Tag("release")
 class PostgresIT {
   private static ShopOnPostgres shop;
 

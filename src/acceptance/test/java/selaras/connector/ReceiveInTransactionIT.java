@@ -20,7 +20,7 @@ import selaras.testing.TestCluster;
  * Tests a bean that writes a row for each message. Each message has one row in the end, even if the
  * server is killed while it commits.
  */
-@Tag("long")
+@Tag("faults")
 class ReceiveInTransactionIT {
   /** How often the server is killed. */
   private static final int KILLS = Integer.getInteger("selaras.delivery.kills", 3);

@@ -14,7 +14,7 @@ import selaras.testing.Ports;
 import selaras.testing.RealRedis;
 
 /** Tests the service, the adapter and an application that uses both on the same server. */
-@Tag("long")
+@Tag("release")
 class SameServerIT {
   private static final Duration BOUND = Duration.ofSeconds(60);
 

@@ -27,7 +27,7 @@ import selaras.testing.TestCluster;
  * Tests an application that writes to a database and sends to a queue in one transaction. Either
  * both happen or none, even if the server is killed in the middle of the commit.
  */
-@Tag("long")
+@Tag("faults")
 class SendInTransactionIT {
   /**
    * How often the server is killed. Each time, there are two transactions at every {@link

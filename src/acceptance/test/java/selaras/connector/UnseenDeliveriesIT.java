@@ -24,7 +24,7 @@ import selaras.client.Options;
 import selaras.client.Selaras;
 import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.SingleNode;
+import selaras.testing.TestCluster;
 
 /**
  * A delivery that reaches no handler and no bean does not count. The queue allows one delivery, and
@@ -40,7 +40,7 @@ class UnseenDeliveriesIT {
     BEAN
   }
 
-  private final Api node = SingleNode.api();
+  private final Api node = TestCluster.shared().api();
   private final String queue = "unseen-" + UUID.randomUUID();
   private final FaultyGateway gateway = new FaultyGateway(node);
   private final List<String> handled = new CopyOnWriteArrayList<>();

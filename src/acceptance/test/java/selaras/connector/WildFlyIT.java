@@ -16,7 +16,7 @@ import selaras.testing.Ports;
 import selaras.testing.Processes;
 
 /** Tests the resource adapter on WildFly, which is configured by the commands in the manual. */
-@Tag("long")
+@Tag("release")
 class WildFlyIT {
   private static final Duration CONFIGURED = Duration.ofSeconds(60);
 

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import selaras.jms.destination.SelarasQueue;
+import selaras.testing.Answer;
 import selaras.testing.Eventually;
-import selaras.testing.SingleNode;
 import selaras.testing.TestCluster;
 
 /** Tests what sessions leave to real nodes: TLS, limits, leases and failover. */
@@ -33,11 +33,12 @@ import selaras.testing.TestCluster;
 final class JmsSessionsIT {
   private static final long WAIT_MS = 60_000;
 
+  private final TestCluster cluster = TestCluster.shared();
   private final String name = "jms-" + UUID.randomUUID();
   private final Queue queue = new SelarasQueue(name);
 
   private static SelarasConnectionFactory singleNode() {
-    return new SelarasConnectionFactory("http://localhost:" + SingleNode.httpPort());
+    return new SelarasConnectionFactory("http://localhost:" + TestCluster.shared().httpPort(1));
   }
 
   private static List<String> numbers(int count) {
@@ -70,8 +71,8 @@ final class JmsSessionsIT {
   @Test
   void connectionForEachReceive_overTls_getsEachMessageOnceAndInOrder() throws JMSException {
     SelarasConnectionFactory factory =
-        new SelarasConnectionFactory("https://127.0.0.1:" + SingleNode.httpsPort());
-    factory.setAuthority(SingleNode.certificate().pem().toString());
+        new SelarasConnectionFactory("https://127.0.0.1:" + cluster.httpsPort(1));
+    factory.setAuthority(cluster.certificate().pem().toString());
     try (Connection connection = factory.createConnection()) {
       sendAsynchronously(connection, numbers(20));
     }
@@ -83,6 +84,9 @@ final class JmsSessionsIT {
         assertThat(message.getJMSRedelivered()).isFalse();
       }
     }
+    Answer stats = cluster.api().get(1, "/queue/stats/" + name).ok();
+    assertThat(stats.number("produced")).isEqualTo(20);
+    assertThat(stats.number("acknowledged")).isEqualTo(20);
   }
 
   @Test
@@ -105,7 +109,7 @@ final class JmsSessionsIT {
 
   @Test
   void fullQueue_refusesOnlyTheMessagesThatDoNotFit() throws JMSException {
-    SingleNode.api().send("PUT", 1, "/queue/" + name, "application/json", "{\"depth_max\":3}").ok();
+    cluster.api().send("PUT", 1, "/queue/" + name, "application/json", "{\"depth_max\":3}").ok();
     try (Connection connection = singleNode().createConnection()) {
       assertThat(sendAsynchronously(connection, numbers(5)))
           .hasSize(2)
@@ -122,9 +126,8 @@ final class JmsSessionsIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("faults")
   void nodeDies_producerAndListenerGoOn_andEachMessageArrivesOnce() throws JMSException {
-    TestCluster cluster = TestCluster.shared();
     SelarasConnectionFactory factory =
         new SelarasConnectionFactory(
             "http://localhost:%d,http://localhost:%d"
@@ -149,7 +152,12 @@ final class JmsSessionsIT {
       death.join();
 
       int all = sent;
-      Eventually.holds("all has arrived", Duration.ofMillis(WAIT_MS), () -> received.size() >= all);
+      String stats = "/queue/stats/" + name;
+      Eventually.holds(
+          "all is acknowledged",
+          Duration.ofMillis(WAIT_MS),
+          () -> cluster.api().get(2, stats).number("acknowledged") >= all);
+      assertThat(cluster.api().get(2, stats).ok().number("produced")).isEqualTo(all);
       List<String> texts = new ArrayList<>();
       for (Message message : received) {
         texts.add(message.getBody(String.class));
@@ -162,7 +170,7 @@ final class JmsSessionsIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("faults")
   void thousandsOfUnacknowledgedMessages_outlastTheirLease_andAreRecoveredInOrder()
       throws JMSException {
     SelarasConnectionFactory factory = singleNode();

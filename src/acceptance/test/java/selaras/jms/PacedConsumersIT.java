@@ -20,7 +20,7 @@ import selaras.client.queue.HoldException;
 import selaras.client.queue.QueuePace;
 import selaras.client.queue.QueueSettings;
 import selaras.testing.Eventually;
-import selaras.testing.SingleNode;
+import selaras.testing.TestCluster;
 import selaras.web.sns.AwsClients;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
@@ -32,7 +32,8 @@ final class PacedConsumersIT {
   private static final Duration HOUR = Duration.ofHours(1);
 
   private final String name = "paced-" + UUID.randomUUID();
-  private final Selaras client = Selaras.connect("http://127.0.0.1:" + SingleNode.httpPort());
+  private final Selaras client =
+      Selaras.connect("http://127.0.0.1:" + TestCluster.shared().httpPort(1));
   private final ManagedQueue queue = client.queue(name);
   private final SelarasConnectionFactory factory = new SelarasConnectionFactory(client);
 
@@ -100,7 +101,8 @@ final class PacedConsumersIT {
 
   @Test
   void sqs_obeysTheLimitsOfKeys_keepsThemInNewAttributes_andHoldsByItsReceipt() {
-    try (SqsClient sqs = AwsClients.of(SqsClient.builder(), SingleNode.httpPort(), "dummy")) {
+    try (SqsClient sqs =
+        AwsClients.of(SqsClient.builder(), TestCluster.shared().httpPort(1), "dummy")) {
       String url = sqs.createQueue(it -> it.queueName(name)).queueUrl();
       queue.setPace(QueuePace.unlimited().withMaxInFlightPerKey(1));
       sqs.createQueue(it -> it.queueName(name));
@@ -114,7 +116,7 @@ final class PacedConsumersIT {
       assertThat(first).extracting(Message::body).containsExactly("a1", "b1");
 
       String hold = "{\"hold_ms\":600000,\"receipt\":\"" + first.getFirst().receiptHandle() + "\"}";
-      SingleNode.api().post(1, "/queue/hold/" + name, hold).ok();
+      TestCluster.shared().api().post(1, "/queue/hold/" + name, hold).ok();
       assertThat(receive(sqs, url)).isEmpty();
       queue.resume();
       assertThat(receive(sqs, url)).extracting(Message::body).containsExactly("a1");

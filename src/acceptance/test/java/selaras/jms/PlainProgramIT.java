@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.ManualPage;
 import selaras.testing.Processes;
-import selaras.testing.SingleNode;
+import selaras.testing.TestCluster;
 
 /** Runs the program of the manual with only the finished jar and the API on its class path. */
 final class PlainProgramIT {
@@ -20,7 +20,7 @@ final class PlainProgramIT {
     String source =
         ManualPage.of(Path.of("docs", "jms.md"))
             .code("class Hello")
-            .replaceAll("localhost:800\\d", "127.0.0.1:" + SingleNode.httpPort());
+            .replaceAll("localhost:800\\d", "127.0.0.1:" + TestCluster.shared().httpPort(1));
     Path api = Path.of(Message.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     ProcessBuilder java =
         new ProcessBuilder(

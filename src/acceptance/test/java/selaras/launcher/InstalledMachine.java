@@ -21,12 +21,12 @@ public final class InstalledMachine {
     this.folder = folder.toAbsolutePath();
   }
 
-  /** Skips the test on a machine without the distribution's Redis, except in CI. */
+  /** Skips the test on a machine without the distribution's Redis. */
   public static void assumeRedisIsInstalled() {
     boolean hasRedis =
         Stream.of(System.getenv("PATH").split(":"))
             .anyMatch(path -> Files.isExecutable(Path.of(path, "redis-server")));
-    assumeTrue(hasRedis || System.getenv("CI") != null, "redis-server is not installed");
+    assumeTrue(hasRedis, "redis-server is not installed");
   }
 
   void switchOn() throws IOException {

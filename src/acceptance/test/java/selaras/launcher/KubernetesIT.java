@@ -1,7 +1,6 @@
 package selaras.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static selaras.launcher.KubernetesManifest.at;
 import static selaras.launcher.KubernetesManifest.first;
 import static selaras.launcher.KubernetesManifest.list;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,11 +23,8 @@ import selaras.testing.Answer;
 import selaras.testing.Api;
 import selaras.testing.Eventually;
 
-/**
- * Runs the image as {@code docker/kubernetes.yaml} says, in containers. Skipped without a Docker
- * engine that has the image {@code selaras}.
- */
-@Tag("long")
+/** Runs the image as {@code docker/kubernetes.yaml} says, in containers. */
+@Tag("release")
 final class KubernetesIT {
   private static final Duration READY = Duration.ofMinutes(8);
   private static final String TOKEN = "s3cret";
@@ -36,14 +33,20 @@ final class KubernetesIT {
   private static final String TOKENS =
       "olga operator 1ec1c26b50d5d3c58d9583181af8076655fe00756bf7285940ba3670f99fcba0\n";
 
+  private static String image;
+
   private final KubernetesManifest manifest = new KubernetesManifest();
   private final String name = "selaras-it-" + ProcessHandle.current().pid();
   private final int replicas = (int) at(manifest.set, "spec").get("replicas");
   @TempDir private Path secret;
 
+  @BeforeAll
+  static void build() throws IOException, InterruptedException {
+    image = NodeImage.build();
+  }
+
   @BeforeEach
   void prepare() throws IOException {
-    assumeTrue(hasImage(), "Docker has no image selaras");
     Files.writeString(secret.resolve("tokens"), TOKENS);
     Files.writeString(secret.resolve("redis-password"), "secret");
     Object settings = at(manifest.object("ConfigMap", "selaras"), "data").get("redis.conf");
@@ -53,25 +56,14 @@ final class KubernetesIT {
     docker("network", "create", name);
   }
 
-  private static boolean hasImage() {
-    try {
-      docker("image", "inspect", "--format", "{{.Id}}", "selaras");
-      return true;
-    } catch (IOException | AssertionError without) {
-      return false;
-    }
-  }
-
   @AfterEach
   void remove() throws IOException {
-    if (hasImage()) {
-      List<String> all = new ArrayList<>(List.of("rm", "-f", "-v"));
-      for (int n = 0; n < replicas; n++) {
-        all.add(name + "-" + n);
-      }
-      docker(all.toArray(String[]::new));
-      docker("network", "rm", name);
+    List<String> all = new ArrayList<>(List.of("rm", "-f", "-v"));
+    for (int n = 0; n < replicas; n++) {
+      all.add(name + "-" + n);
     }
+    docker(all.toArray(String[]::new));
+    docker("network", "rm", name);
   }
 
   @Test
@@ -116,7 +108,7 @@ final class KubernetesIT {
     Map<String, Object> data = first(manifest.container, "volumeMounts");
     run.addAll(List.of("--volume", "" + data.get("mountPath")));
     run.addAll(List.of("--volume", secret + ":/etc/selaras-redis:ro"));
-    run.addAll(List.of("--volume", secret + ":/etc/selaras:ro", "selaras"));
+    run.addAll(List.of("--volume", secret + ":/etc/selaras:ro", image));
     docker(run.toArray(String[]::new));
   }
 

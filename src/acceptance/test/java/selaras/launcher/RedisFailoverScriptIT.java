@@ -16,7 +16,7 @@ import selaras.testing.Ports;
 import selaras.testing.Processes;
 
 /** Tests the servers of {@code REDIS_FAILOVER=yes payara/cluster.sh}, without nodes. */
-@Tag("long")
+@Tag("release")
 final class RedisFailoverScriptIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -22,7 +22,7 @@ import selaras.testing.Ports;
 import selaras.testing.RealRedis;
 
 /** Unpacks the archive of the release and runs a node with nothing but its files. */
-@Tag("long")
+@Tag("release")
 final class ReleaseIT {
   private static final Duration START = Duration.ofMinutes(15);
 

@@ -2,6 +2,7 @@ package selaras.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.ConnectException;
 import java.net.Socket;
@@ -18,7 +19,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,8 +38,7 @@ import selaras.testing.ServerProcess;
  * kills a Redis and switches a machine off while messages are sent and locks are taken. With {@code
  * -Dselaras.machines.off=3}, each machine is switched off in turn.
  */
-@Tag("long")
-@EnabledOnOs(OS.LINUX) // other systems have only one loopback address
+@Tag("release")
 final class ThreeMachinesIT {
   private static final List<String> HOSTS = List.of("127.0.0.11", "127.0.0.12", "127.0.0.13");
   private static final int SWITCHED_OFF = Integer.getInteger("selaras.machines.off", 1);
@@ -59,6 +58,7 @@ final class ThreeMachinesIT {
 
   @BeforeEach
   void setUp() throws Exception {
+    assumeTrue(OS.LINUX.isCurrentOs(), "only Linux has several loopback addresses");
     InstalledMachine.assumeRedisIsInstalled();
     cluster = directory.resolve("cluster").toAbsolutePath();
     ProcessBuilder init =

@@ -23,24 +23,25 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import selaras.client.http.Authority;
 import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.SingleNode;
+import selaras.testing.TestCluster;
 
 /** The link of a real node, frame by frame. */
 class LinkIT {
   private static final Duration BOUND = Duration.ofSeconds(60);
   private static final String ONE = "{\"messages\":[{\"message\":0}]}";
 
-  private final Api node = SingleNode.api();
+  private final Api node = TestCluster.shared().api();
   private final String name = "link-" + UUID.randomUUID();
   private final String produce = "/queue/produce/" + name;
   private final String consume = "/queue/consume/" + name;
-  private final RawLink link = new RawLink(SingleNode.httpPort(), "");
+  private final RawLink link = new RawLink(TestCluster.shared().httpPort(1), "");
 
   LinkIT() throws IOException {}
 
@@ -138,7 +139,7 @@ class LinkIT {
         "82050300000001"
       })
   void wrongOrHugeFrame_endsOnlyItsLink(String hex) throws IOException {
-    try (RawLink wrong = new RawLink(SingleNode.httpPort(), "")) {
+    try (RawLink wrong = new RawLink(TestCluster.shared().httpPort(1), "")) {
       wrong.write(ByteBuffer.wrap(HexFormat.of().parseHex(hex)));
 
       assertThatThrownBy(() -> wrong.next(Frame.Reply.class))
@@ -153,23 +154,26 @@ class LinkIT {
     String value =
         "{\"key\":\"%s\",\"ttl_ms\":60000,\"value\":\"%s\"}".formatted(name, "-".repeat(1_000_000));
     node.post(1, "/cache", value).ok();
-    try (RawLink deaf = new RawLink(SingleNode.httpPort(), "")) {
+    try (RawLink deaf = new RawLink(TestCluster.shared().httpPort(1), "")) {
       deaf.send(
           IntStream.range(0, 1_000)
               .mapToObj(id -> ask(id, "GET", "/cache/" + name, ""))
               .toArray(Frame[]::new));
 
       for (int id = 0; id < 50; id++) {
-        assertThat(link.call(ask(id, "POST", produce, ONE, "1")).status()).isEqualTo(200);
-        assertThat(link.call(ask(id, "GET", consume + "?ack=auto", "")).status()).isEqualTo(200);
+        assertThat(link.call(ask(id, "POST", produce, ONE, "" + id)).status()).isEqualTo(200);
+        link.send(ask(id, "GET", consume + "?ack=auto", ""));
+        assertThat(link.next(Frame.Push.class).message().json()).isEqualTo("" + id);
+        assertThat(link.next(Frame.Reply.class).status()).isEqualTo(200);
       }
     }
   }
 
   @Test
+  @Tag("faults")
   void clientThatConsumesAndReadsNothing_losesItsLink() throws IOException {
     String large = "{\"message\":\"%s\"}".formatted("-".repeat(1_000_000));
-    try (RawLink deaf = new RawLink(SingleNode.httpPort(), "")) {
+    try (RawLink deaf = new RawLink(TestCluster.shared().httpPort(1), "")) {
       deaf.send(
           IntStream.range(0, 90)
               .mapToObj(id -> ask(id, "GET", consume + "?wait_ms=60000", ""))
@@ -185,6 +189,7 @@ class LinkIT {
   }
 
   @Test
+  @Tag("faults")
   void largeMessage_needsItsQueuesConsent_andArrivesWhole() throws IOException {
     byte[] bytes = new byte[16 << 20];
     new Random(1).nextBytes(bytes);
@@ -212,14 +217,15 @@ class LinkIT {
   @Test
   void subprotocolsInSeveralLines_areAllRead() throws IOException {
     try (RawLink other =
-        new RawLink(SingleNode.httpPort(), "Sec-WebSocket-Protocol: selaras.v2\r\n")) {
+        new RawLink(TestCluster.shared().httpPort(1), "Sec-WebSocket-Protocol: selaras.v2\r\n")) {
       assertThat(other.head).startsWith("HTTP/1.1 101");
     }
   }
 
   @Test
   void pageInABrowser_getsNoLink() throws IOException {
-    try (RawLink page = new RawLink(SingleNode.httpPort(), "Origin: http://localhost\r\n")) {
+    try (RawLink page =
+        new RawLink(TestCluster.shared().httpPort(1), "Origin: http://localhost\r\n")) {
       assertThat(page.head).startsWith("HTTP/1.1 403");
     }
   }
@@ -252,14 +258,15 @@ class LinkIT {
         };
     try (HttpClient client =
         HttpClient.newBuilder()
-            .sslContext(Authority.read(SingleNode.certificate().pem()).context())
+            .sslContext(Authority.read(TestCluster.shared().certificate().pem()).context())
             .build()) {
       WebSocket socket =
           client
               .newWebSocketBuilder()
               .subprotocols(Frame.PROTOCOL)
               .buildAsync(
-                  URI.create("wss://127.0.0.1:" + SingleNode.httpsPort() + Frame.PATH), listener)
+                  URI.create("wss://127.0.0.1:" + TestCluster.shared().httpsPort(1) + Frame.PATH),
+                  listener)
               .get(60, TimeUnit.SECONDS);
 
       socket

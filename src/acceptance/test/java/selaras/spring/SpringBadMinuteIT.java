@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ import selaras.testing.TestCluster;
  * A listener with the default settings books orders while a neighbour fails. The failure outlasts
  * the timeout of a call; {@code -Doutage.seconds=30} makes it longer.
  */
-@Tag("long")
+@Tag("release")
 final class SpringBadMinuteIT {
   private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("outage.seconds", 11));
   private static final Duration BOUND = Duration.ofMinutes(3);
@@ -97,7 +98,11 @@ final class SpringBadMinuteIT {
     assertThat(booked).doesNotHaveDuplicates();
     assertThat(booked.stream().collect(Collectors.groupingBy(order -> order % GROUPS)).values())
         .allSatisfy(group -> assertThat(group).isSorted());
-    assertThat(cluster.api().get(2, "/queue/stats/" + orders).ok().number("acknowledged"))
+    JsonObject left = cluster.api().get(2, "/queue/stats/" + orders).ok().json();
+    assertThat(left.getInt("acknowledged")).isEqualTo(ORDERS);
+    // no order is left that could be booked again, so the count of the bills is final
+    assertThat(left.getInt("depth") + left.getInt("in_flight")).isZero();
+    assertThat(cluster.api().get(2, "/queue/stats/" + bills).ok().number("produced"))
         .isEqualTo(ORDERS);
   }
 

@@ -10,12 +10,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import selaras.client.ManagedQueue;
 import selaras.client.Selaras;
 import selaras.testing.Eventually;
 import selaras.testing.TestCluster;
 
 /** Tests a Spring application whose worker books orders while all nodes are down. */
-@Tag("long")
+@Tag("release")
 final class SpringOutageIT {
   private static final Duration BOUND = Duration.ofMinutes(2);
   private static final int THREADS = 4;
@@ -52,7 +53,12 @@ final class SpringOutageIT {
               Eventually.holds("some are booked", BOUND, () -> booked.size() > THREADS);
               cluster.killAll();
               cluster.up();
-              Eventually.holds("all are booked", BOUND, () -> booked.size() >= orders.size());
+              ManagedQueue queue = application.getBean(Selaras.class).queue("outage-orders");
+              Eventually.holds(
+                  "all are acknowledged",
+                  BOUND,
+                  () -> queue.statistics().acknowledged() >= orders.size());
+              assertThat(queue.statistics().produced()).isEqualTo(orders.size());
               assertThat(booked)
                   .containsExactlyInAnyOrderElementsOf(orders.stream().map(Order::number).toList());
             });

@@ -5,7 +5,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the simulations of the cache with many schedules. */
-@Tag("long")
+@Tag("release")
 final class ManySchedulesIT {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

@@ -24,7 +24,7 @@ import selaras.testing.Eventually;
  * Tests the artifact {@code selaras-testing} in a program that has nothing else of Selaras on its
  * class path.
  */
-@Tag("long")
+@Tag("release")
 final class LocalNodeIT {
   private static final Duration START = Duration.ofMinutes(3);
 

@@ -40,13 +40,11 @@ public final class RealPostgres implements AutoCloseable {
   private final int port = Ports.free(1);
   private final Thread cleanup = new Thread(this::remove);
 
-  /**
-   * Starts a new server. Skips the test if PostgreSQL is missing, unless the variable CI is set.
-   */
+  /** Starts a new server. Skips the test if PostgreSQL is missing. */
   public RealPostgres() throws IOException {
     Optional<Path> found = findPrograms();
-    assumeTrue(found.isPresent() || System.getenv("CI") != null, "PostgreSQL is not installed");
-    programs = found.orElseThrow(() -> new IllegalStateException("PostgreSQL is not installed"));
+    assumeTrue(found.isPresent(), "PostgreSQL is not installed");
+    programs = found.orElseThrow();
     // the other user may not be allowed to enter the directory of the project
     home =
         IS_ROOT

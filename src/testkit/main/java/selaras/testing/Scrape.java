@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The metrics that a node exposes at {@code /metrics}, parsed from the text format of Prometheus.
@@ -22,6 +23,11 @@ public final class Scrape {
 
   public static Scrape of(Api api, int node) {
     return new Scrape(api.get(node, "/metrics").ok().text());
+  }
+
+  /** Returns the metrics of all nodes, for a series that only the owner of something has. */
+  public static Stream<Scrape> ofAllNodes(Api api) {
+    return TestCluster.NODES.stream().map(node -> of(api, node));
   }
 
   private void read(String line) {

@@ -5,13 +5,11 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * A cluster of one node, shared by all tests that need no more. The first of these tests starts it,
- * and it ends with the JVM. Each test uses names of its own for locks, queues and keys.
+ * A cluster of one node with low limits and a Redis of others, for the tests of the upper tiers
+ * that need these. The first of them starts it, and it ends with the JVM. Each test uses names of
+ * its own for locks, queues and keys.
  */
 public final class SingleNode {
-  /** The maximum number of clients that can follow the lock events at the same time. */
-  public static final int FOLLOWERS = 100;
-
   /** The maximum number of clients that can follow the status of the node at the same time. */
   public static final int WATCHERS = 5;
 
@@ -39,12 +37,9 @@ public final class SingleNode {
                   Map.entry("api.tls.certificate", certificate.pem().toString()),
                   Map.entry("api.tls.port", "" + HTTPS_PORT),
                   Map.entry("api.tls.required", "true"), // all tests call from this machine
-                  Map.entry("api.tls.reload_ms", "200"),
-                  Map.entry("lock.events.followers.max", "" + FOLLOWERS),
                   Map.entry("console.watchers.max", "" + WATCHERS),
                   Map.entry("metrics.queues.max", "" + QUEUES_SHOWN),
                   Map.entry("metrics.queues.max_age_ms", "100"),
-                  Map.entry("queue.history.interval_ms", "1000"),
                   Map.entry("queue.webhook.hosts", "hooks.example.com"),
                   Map.entry("redis.timeout_ms", "" + REDIS_TIMEOUT.toMillis())));
       Runtime.getRuntime().addShutdownHook(new Thread(SingleNode::end));

@@ -1,5 +1,6 @@
 package selaras.testing;
 
+import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -7,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,16 +16,23 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A cluster of three real nodes and a real Redis, which {@code payara/cluster.sh} runs with their
- * own state directory and ports. Starting it is expensive, so that all tests of a run share one
- * cluster: {@link #shared} restarts any part that an earlier test has stopped. The cluster is
- * stopped when the JVM ends.
+ * A cluster of three real nodes with a Redis beside each, as the manual recommends. {@code
+ * payara/cluster.sh} runs it with its own state directory and ports. Starting it is expensive, so
+ * that all tests of a run share one cluster: {@link #shared} restarts any part that an earlier test
+ * has stopped. The cluster is stopped when the JVM ends.
+ *
+ * <p>In {@code mvn verify}, several classes of tests use the cluster at the same time. So each test
+ * has names of its own, and a class that disturbs the others or counts their calls is {@code
+ * Isolated}.
  *
  * <p>Nodes are numbered from 1. Every wait has a timeout. If the script fails, the exception has
  * its output.
  */
 public final class TestCluster implements AutoCloseable {
   public static final List<Integer> NODES = List.of(1, 2, 3);
+
+  /** The maximum number of clients that can follow the lock events of a node at the same time. */
+  public static final int FOLLOWERS = 100;
 
   private static TestCluster shared;
   private static boolean closing;
@@ -32,11 +41,12 @@ public final class TestCluster implements AutoCloseable {
   private final int httpPort = Ports.free(4);
 
   private final int raftPort = Ports.free(4);
-  private final int redisPort = Ports.free(1);
+  private final int redisPort = Ports.free(4);
+  private final int httpsPort = Ports.free(4);
+  private final Certificate certificate = Certificate.in(Directories.fresh("cluster-tls"));
   private final Api api = new Api(httpPort);
   private Links links;
   private WallClocks clocks;
-  private String redisOptions = "";
   private Map<String, String> changedSettings = Map.of();
 
   private final Path home = Directories.own("cluster");
@@ -44,7 +54,7 @@ public final class TestCluster implements AutoCloseable {
 
   private TestCluster() {}
 
-  /** Returns the shared cluster of this run, with three nodes that are ready, and Redis. */
+  /** Returns the shared cluster of this run, whose three nodes are ready. */
   public static synchronized TestCluster shared() {
     if (shared == null) {
       shared = new TestCluster();
@@ -243,6 +253,15 @@ public final class TestCluster implements AutoCloseable {
     return httpPort + node - 1;
   }
 
+  public int httpsPort(int node) {
+    return httpsPort + node - 1;
+  }
+
+  /** Returns the certificate that all nodes use for HTTPS. */
+  public Certificate certificate() {
+    return certificate;
+  }
+
   public int raftPort(int node) {
     return raftPort + node - 1;
   }
@@ -346,37 +365,55 @@ public final class TestCluster implements AutoCloseable {
     script.run("restore", file.toString());
   }
 
+  /** Kills the Redis of a node. */
+  public void killRedis(int node) {
+    script.run("redis", "kill", "" + node);
+  }
+
+  /** Kills all three servers of Redis. */
   public void killRedis() {
-    script.run("redis", "kill");
+    NODES.forEach(this::killRedis);
   }
 
-  /** Shuts Redis down cleanly. */
+  /** Shuts all three servers of Redis down cleanly. */
   public void stopRedis() {
-    script.run("redis", "stop");
+    NODES.forEach(node -> script.run("redis", "stop", "" + node));
   }
 
+  /** Starts the servers of Redis that are down. */
   public void startRedis() {
     script.run("redis", "start");
   }
 
   /**
-   * Restarts Redis with these options, which also apply to later starts. An empty string restores
-   * the defaults.
+   * Returns the node whose Redis is the master. Waits until all servers have a vote, so that any of
+   * them can be lost.
    */
-  public void restartRedis(String options) {
-    redisOptions = options;
-    killRedis();
-    startRedis();
+  public int master() {
+    return Eventually.found("all servers are in step", Duration.ofMinutes(2), this::masterOfAll);
   }
 
-  /** Starts Redis without its earlier data. Redis must have been killed before. */
-  public void startEmptyRedis() {
-    Directories.delete(home.resolve("redis").resolve("appendonlydir"));
-    startRedis();
+  private Optional<Integer> masterOfAll() {
+    int asked = NODES.stream().filter(this::isLive).findFirst().orElseThrow();
+    List<String> roles =
+        api
+            .get(asked, "/status")
+            .json()
+            .getJsonObject("redis")
+            .getJsonObject("failover")
+            .getJsonArray("servers")
+            .getValuesAs(JsonObject.class)
+            .stream()
+            .filter(server -> server.getBoolean("vote"))
+            .map(server -> server.getString("role"))
+            .toList();
+    return Optional.of(roles.indexOf("master") + 1)
+        .filter(node -> node > 0 && Collections.frequency(roles, "replica") == 2);
   }
 
+  /** Returns the address of the {@linkplain #master() master} of Redis. */
   public URI redisUri() {
-    return URI.create("redis://127.0.0.1:" + redisPort);
+    return URI.create("redis://127.0.0.1:" + (redisPort + master() - 1));
   }
 
   /**
@@ -417,8 +454,9 @@ public final class TestCluster implements AutoCloseable {
   /** Stops the processes of an earlier run and deletes their data. The unpacked server is kept. */
   private void wipe() {
     close();
-    for (String name : List.of("node-1", "node-2", "node-3", "node-4", "redis")) {
-      Directories.delete(home.resolve(name));
+    for (int node = 1; node <= NODES.size() + 1; node++) {
+      Directories.delete(home.resolve("node-" + node));
+      Directories.delete(home.resolve("redis-" + node));
     }
     try {
       Files.deleteIfExists(home.resolve("nodes"));
@@ -436,7 +474,14 @@ public final class TestCluster implements AutoCloseable {
     environment.put("HTTP_PORT", "" + httpPort);
     environment.put("RAFT_PORT", "" + raftPort);
     environment.put("REDIS_PORT", "" + redisPort);
-    environment.put("REDIS_OPTS", redisOptions);
+    environment.put("REDIS_FAILOVER", "yes");
+    environment.put("API_TLS_KEY", "" + certificate.key());
+    environment.put("API_TLS_CERTIFICATE", "" + certificate.pem());
+    environment.put("API_TLS_PORT", "" + httpsPort);
+    environment.put("API_TLS_REQUIRED", "true"); // all tests call from this machine
+    environment.put("API_TLS_RELOAD_MS", "200");
+    environment.put("LOCK_EVENTS_FOLLOWERS_MAX", "" + FOLLOWERS);
+    environment.put("QUEUE_HISTORY_INTERVAL_MS", "1000");
     environment.put("QUEUE_WEBHOOK_HOSTS", "127.0.0.1,hooks.example.com");
     if (links != null) {
       NODES.forEach(node -> environment.put("CLUSTER_NODES_" + node, links.nodesSeenBy(node)));

@@ -41,7 +41,7 @@ import selaras.testing.TestCluster;
  * often each fault is injected, and {@code -Dseed=...} the random choices.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("long")
+@Tag("faults")
 class CacheHistoryIT {
   private static final int ROUNDS = Integer.getInteger("selaras.cache.rounds", 1);
   private static final Duration TIMEOUT = Duration.ofSeconds(6);

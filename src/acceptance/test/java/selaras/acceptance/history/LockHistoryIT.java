@@ -29,7 +29,7 @@ import selaras.testing.TestCluster;
  * once.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("long")
+@Tag("faults")
 class LockHistoryIT {
   private static final long SECONDS = Long.getLong("selaras.history.seconds", 20);
   private static final int CLIENTS = 8;

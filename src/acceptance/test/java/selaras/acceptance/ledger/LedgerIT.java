@@ -3,6 +3,7 @@ package selaras.acceptance.ledger;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  *   <li>{@code selaras.ledger.redis}: another program than {@code redis-server}.
  * </ul>
  */
+@Tag("faults")
 class LedgerIT {
   private static final int FAULTS = Integer.getInteger("selaras.ledger.faults", 0);
   private static final String KINDS = System.getProperty("selaras.ledger.kinds", "");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import selaras.testing.Pause;
 
 /** The slower faults of {@link LedgerIT}, and the proof that its ledger notices a loss. */
-@Tag("long")
+@Tag("faults")
 class SlowFaultsLedgerIT {
   private static final String SAVE =
       """

@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
  * -Dselaras.sqs.seconds=600} goes on so long, and adds the programs in other languages, which
  * {@code .ci/run} installs.
  */
-@Tag("long")
+@Tag("release")
 final class SqsProgramsIT {
   private static final Duration TIME = Duration.ofSeconds(Long.getLong("selaras.sqs.seconds", 0));
 

@@ -16,7 +16,7 @@ import selaras.testing.Pause;
 import selaras.testing.TestCluster;
 
 /** Tests the injected client and the annotations of methods in an application on two servers. */
-@Tag("long")
+@Tag("release")
 class InjectedClientIT {
   private static final int CALLERS = 10;
 

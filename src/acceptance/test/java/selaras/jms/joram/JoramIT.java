@@ -27,7 +27,7 @@ import selaras.testing.SingleNode;
  * Runs the Joram tests, which were written for any provider of JMS, on a real node. Some of them
  * wait to see that no message comes, so several run at the same time.
  */
-@Tag("long")
+@Tag("release")
 final class JoramIT {
   private static final int TESTS = 196;
 

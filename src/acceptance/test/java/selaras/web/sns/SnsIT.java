@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.SingleNode;
+import selaras.testing.TestCluster;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sns.model.BatchEntryIdsNotDistinctException;
@@ -41,12 +41,12 @@ import software.amazon.awssdk.services.sts.StsClient;
 
 /** Calls a node with the AWS SDK for Java. */
 final class SnsIT {
-  private static final int PORT = SingleNode.httpPort();
+  private static final int PORT = TestCluster.shared().httpPort(1);
   private static final SnsClient SNS = AwsClients.of(SnsClient.builder(), PORT, "dummy");
   private static final SqsClient SQS = AwsClients.of(SqsClient.builder(), PORT, "dummy");
   private static final Map<String, String> RAW = Map.of("RawMessageDelivery", "true");
 
-  private final Api api = SingleNode.api();
+  private final Api api = TestCluster.shared().api();
   private final String name = "sns-" + UUID.randomUUID();
 
   @AfterAll

@@ -20,7 +20,7 @@ import selaras.testing.SingleNode;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /** Runs an application of Spring Cloud AWS, which takes the endpoint from its configuration. */
-@Tag("long")
+@Tag("release")
 final class SpringSnsIT {
   record Order(String item, int count) {}
 

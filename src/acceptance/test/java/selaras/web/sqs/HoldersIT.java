@@ -10,14 +10,14 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import selaras.jms.SelarasConnectionFactory;
 import selaras.testing.Api;
-import selaras.testing.SingleNode;
+import selaras.testing.TestCluster;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**
  * An operator finds a message by the id that a program of SQS or JMS knows, and sees who holds it.
  */
 final class HoldersIT {
-  private final Api api = SingleNode.api();
+  private final Api api = TestCluster.shared().api();
   private final String name = "held-" + UUID.randomUUID();
   private final String path = "/queues/" + name + "/messages";
 
@@ -35,8 +35,8 @@ final class HoldersIT {
 
   @Test
   void sqsConsumer_isNamedByItsAddressAndItsApplicationId() {
-    try (SqsClient plain = SqsClients.at(SingleNode.httpPort());
-        SqsClient mailer = SqsClients.ofApplication("mailer", SingleNode.httpPort())) {
+    try (SqsClient plain = SqsClients.at(TestCluster.shared().httpPort(1));
+        SqsClient mailer = SqsClients.ofApplication("mailer", TestCluster.shared().httpPort(1))) {
       String url = plain.createQueue(to -> to.queueName(name)).queueUrl();
       String id = plain.sendMessage(to -> to.queueUrl(url).messageBody("stuck")).messageId();
       assertThat(find(id).getString("state")).isEqualTo("ready");
@@ -51,7 +51,8 @@ final class HoldersIT {
 
   @Test
   void jmsConsumer_isNamedByItsProcess() throws JMSException {
-    var factory = new SelarasConnectionFactory("http://127.0.0.1:" + SingleNode.httpPort());
+    var factory =
+        new SelarasConnectionFactory("http://127.0.0.1:" + TestCluster.shared().httpPort(1));
     try (JMSContext jms = factory.createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
       Queue queue = jms.createQueue(name);
       jms.createProducer().send(queue, "stuck");

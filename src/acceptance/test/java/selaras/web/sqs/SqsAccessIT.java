@@ -32,7 +32,7 @@ import software.amazon.awssdk.services.sts.StsClient;
  * Calls a node that requires tokens. The program is the same for each kind of token, and has its
  * token from the configuration of the SDK alone.
  */
-@Tag("long")
+@Tag("release")
 final class SqsAccessIT {
   private static Issuer issuer;
   private static OwnNode node;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.SingleNode;
+import selaras.testing.TestCluster;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.BatchRequestTooLongException;
 import software.amazon.awssdk.services.sqs.model.ListMessageMoveTasksResultEntry;
@@ -28,10 +28,10 @@ import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
  * The answers that programs know from Amazon SQS, in the cases in which a plain queue would differ.
  */
 final class SqsAsAwsIT {
-  private static final SqsClient SQS = SqsClients.at(SingleNode.httpPort());
+  private static final SqsClient SQS = SqsClients.at(TestCluster.shared().httpPort(1));
   private static final int MEBIBYTE = 1 << 20;
 
-  private final Api api = SingleNode.api();
+  private final Api api = TestCluster.shared().api();
 
   @AfterAll
   static void close() {

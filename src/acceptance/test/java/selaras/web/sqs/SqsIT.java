@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Answer;
 import selaras.testing.Api;
-import selaras.testing.SingleNode;
+import selaras.testing.TestCluster;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
@@ -29,9 +29,9 @@ import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
  * sends and receives.
  */
 final class SqsIT {
-  private static final SqsClient SQS = SqsClients.at(SingleNode.httpPort());
+  private static final SqsClient SQS = SqsClients.at(TestCluster.shared().httpPort(1));
 
-  private final Api api = SingleNode.api();
+  private final Api api = TestCluster.shared().api();
   private final String name = "sqs-" + UUID.randomUUID();
 
   @AfterAll
@@ -57,7 +57,8 @@ final class SqsIT {
   void queue_isCreatedFoundChangedAndDeleted() {
     String url = create(Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "7"));
 
-    assertThat(url).isEqualTo("http://127.0.0.1:%d/000000000000/%s", SingleNode.httpPort(), name);
+    assertThat(url)
+        .isEqualTo("http://127.0.0.1:%d/000000000000/%s", TestCluster.shared().httpPort(1), name);
     assertThat(create(Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "7"))).isEqualTo(url);
     assertThatThrownBy(() -> create(Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "8")))
         .isInstanceOf(QueueNameExistsException.class);

@@ -20,7 +20,7 @@ import selaras.testing.SingleNode;
  * Runs programs in other languages against a node. A program whose libraries are not installed is
  * skipped; {@code .ci/run} installs them.
  */
-@Tag("long")
+@Tag("release")
 final class SqsScriptsIT {
   private static final Path SCRIPTS = Path.of("src", "acceptance", "test", "sqs").toAbsolutePath();
 

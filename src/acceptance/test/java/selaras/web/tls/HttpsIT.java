@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import selaras.client.HeldLock;
 import selaras.client.Options;
 import selaras.client.Selaras;
@@ -29,20 +30,21 @@ import selaras.testing.Api;
 import selaras.testing.Certificate;
 import selaras.testing.Eventually;
 import selaras.testing.RawClient;
-import selaras.testing.SingleNode;
+import selaras.testing.TestCluster;
 
 /** Sends requests to a node over TLS, also while its certificate is renewed. */
+@Isolated
 final class HttpsIT {
   private static final Duration WAIT = Duration.ofSeconds(5);
 
-  private final Certificate certificate = SingleNode.certificate();
-  private final Api api = SingleNode.api();
+  private final Certificate certificate = TestCluster.shared().certificate();
+  private final Api api = TestCluster.shared().api();
   private final String resource = "https-" + UUID.randomUUID();
 
   @Test
   void client_trustingTheAuthority_holdsALock() {
     Options options = Options.defaults().withAuthority(certificate.pem());
-    String address = "https://127.0.0.1:" + SingleNode.httpsPort();
+    String address = "https://127.0.0.1:" + TestCluster.shared().httpsPort(1);
     try (Selaras selaras = Selaras.connect(address, options);
         HeldLock lock = selaras.lock(resource, WAIT)) {
       assertThat(lock.isHeld()).isTrue();
@@ -92,10 +94,11 @@ final class HttpsIT {
     Optional<String> address = addressInTheNetwork();
     assumeTrue(address.isPresent(), "this machine has a network");
     try (HttpClient http = HttpClient.newHttpClient()) {
-      String node = "http://" + address.get() + ":" + SingleNode.httpPort();
+      String node = "http://" + address.get() + ":" + TestCluster.shared().httpPort(1);
       var refused = http.send(get(node + "/locks"), BodyHandlers.ofString());
       assertThat(refused.statusCode()).isEqualTo(403);
-      assertThat(refused.body()).contains("use https:// and port " + SingleNode.httpsPort());
+      assertThat(refused.body())
+          .contains("use https:// and port " + TestCluster.shared().httpsPort(1));
       assertThat(http.send(get(node + "/health"), BodyHandlers.ofString()).statusCode())
           .isEqualTo(200);
     }
@@ -135,7 +138,7 @@ final class HttpsIT {
   }
 
   private static RawClient connect(Certificate trusted) {
-    return new RawClient(SingleNode.httpsPort(), trusted.trusting().getSocketFactory());
+    return new RawClient(TestCluster.shared().httpsPort(1), trusted.trusting().getSocketFactory());
   }
 
   private int holders() {

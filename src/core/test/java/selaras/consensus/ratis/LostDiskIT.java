@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.async.ElasticExecutor;
@@ -29,6 +30,7 @@ import selaras.testing.Pause;
 import selaras.testing.Ports;
 
 /** Nodes in one process that start with empty disks, as new nodes and after a loss. */
+@Tag("faults")
 final class LostDiskIT {
   private static final int MOST = 5;
   private static final Duration BOUND = Duration.ofSeconds(60);

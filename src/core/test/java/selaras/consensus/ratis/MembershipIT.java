@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.cluster.Peer;
@@ -30,6 +31,7 @@ import selaras.testing.Pause;
 /**
  * Raft servers in one process that are added and removed: three members at first, and up to five.
  */
+@Tag("faults")
 final class MembershipIT {
   @TempDir private Path dir;
   private RaftServers servers;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.consensus.ratis.RatisTls.Mode;
 import selaras.testing.Certificate;
@@ -34,6 +35,7 @@ final class RatisTlsIT extends ThreeServers {
   }
 
   @Test
+  @Tag("faults")
   void rollingRestarts_fromPlainTextToANewAuthority_alwaysAgree() throws Exception {
     Certificate first = Certificate.in(Files.createDirectory(dir.resolve("first")));
     Certificate next = Certificate.in(Files.createDirectory(dir.resolve("next")));

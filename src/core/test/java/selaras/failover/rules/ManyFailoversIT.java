@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the simulation of the fail-over with many seeds. */
-@Tag("long")
+@Tag("release")
 final class ManyFailoversIT {
   @Test
   void run_withAllRules_losesNothingAndServesAgain() {

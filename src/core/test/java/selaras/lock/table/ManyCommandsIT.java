@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the simulations of the lock table with many commands. */
-@Tag("long")
+@Tag("release")
 final class ManyCommandsIT {
   private final LockTableSimulationTest simulation = new LockTableSimulationTest();
 

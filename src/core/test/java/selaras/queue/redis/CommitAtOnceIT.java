@@ -219,7 +219,7 @@ class CommitAtOnceIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("release")
   void commit_inARedisCluster_withOneAndSeveralPartitions() {
     queues.close();
     try (RedisCluster cluster = new RedisCluster()) {

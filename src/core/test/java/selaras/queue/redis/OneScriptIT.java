@@ -99,7 +99,7 @@ class OneScriptIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("release")
   void calls_togetherInManyRounds_answeredAsOneByOne() {
     compare(12);
   }

@@ -1,7 +1,6 @@
 package selaras.queue.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static selaras.queue.redis.Paces.budget;
 import static selaras.queue.redis.Paces.ofKeys;
 import static selaras.queue.redis.Paces.ofQueue;
@@ -33,7 +32,6 @@ import selaras.queue.policy.PacePolicy;
 import selaras.queue.policy.QueuePolicy;
 import selaras.queue.policy.Rate;
 import selaras.queue.policy.RetryPolicy;
-import selaras.store.UpgradePendingException;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
 
@@ -366,7 +364,7 @@ class PaceIT extends QueueOnOneNode {
 
   /** Commands are counted, since each takes logarithmic time at most. */
   @Test
-  @Tag("long")
+  @Tag("faults")
   void freeKey_beside100000ThrottledOnes_costsAsMuchAsInAnEmptyQueue() {
     int keys = 100_000;
     define(ofKeys(budget(1), 0, true));

@@ -132,7 +132,7 @@ class SelectorsIT extends QueueOnOneNode {
   }
 
   @Test
-  @Tag("long")
+  @Tag("faults")
   void waitingConsumer_matchBeyondTheRoundsOfOneCall_getsItWithoutAnotherNotification() {
     queues.define(orders, Sent.roomy(1, Ordering.FIFO));
     backlog(101_000);

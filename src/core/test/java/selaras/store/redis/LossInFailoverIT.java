@@ -21,7 +21,7 @@ import selaras.testing.RedisCluster;
 import selaras.testing.WatchedRedis;
 
 /** Tests which fail-overs of sentinels and of a Redis Cluster are reported as a loss. */
-@Tag("long")
+@Tag("faults")
 final class LossInFailoverIT {
   private static final ClientKillParams REPLICAS = new ClientKillParams().type(ClientType.REPLICA);
 

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.MigrateParams;
@@ -43,6 +44,7 @@ import selaras.testing.Eventually;
 import selaras.testing.RedisCluster;
 
 /** Tests all Redis features of a node on a real Redis Cluster with a password. */
+@Tag("release")
 class RedisClusterIT {
   private static final Duration FAILOVER = Duration.ofSeconds(15);
 

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ import selaras.testing.WatchedRedis;
  * Tests all Redis features of a node with real sentinels, and passwords for Redis and the
  * sentinels.
  */
+@Tag("release")
 class RedisSentinelIT {
   private static final Duration FAILOVER = Duration.ofSeconds(20);
   private static final Duration CALL = Duration.ofSeconds(4);
