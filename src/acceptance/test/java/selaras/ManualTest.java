@@ -140,6 +140,7 @@ final class ManualTest {
         Files.newBufferedReader(RESOURCES.resolve("microprofile-config.properties"))) {
       keys.load(file);
     }
+    assertThat(PAGES.stream().flatMap(page -> groups(KEY, page.text()))).isNotEmpty();
     for (ManualPage page : PAGES) {
       assertThat(groups(KEY, page.text()))
           .as(page.file().toString())
@@ -161,6 +162,7 @@ final class ManualTest {
   @Test
   void testsInCommands_exist() {
     String classes = Modules.files("test/java").toString();
+    assertThat(PAGES.stream().flatMap(page -> groups(TEST, page.text()))).isNotEmpty();
     for (ManualPage page : PAGES) {
       assertThat(groups(TEST, page.text()))
           .as(page.file().toString())

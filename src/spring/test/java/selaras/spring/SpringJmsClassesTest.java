@@ -108,6 +108,7 @@ final class SpringJmsClassesTest {
         .isEqualTo(texts);
     container.shutdown();
     assertThat(client.queue("orders").statistics().acknowledged()).isEqualTo(texts.size());
+    assertThat(client.queue("bills").statistics().produced()).isEqualTo(texts.size());
   }
 
   @Test

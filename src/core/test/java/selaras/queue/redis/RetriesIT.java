@@ -30,7 +30,7 @@ final class RetriesIT extends QueueOnOneNode {
     queues.fail(orders, queues.take(orders));
     long hours = 0;
     for (; queues.admin.stats(orders).delayed() > 0; hours++) {
-      queues.shortenDelays(orders, HOUR);
+      queues.shortenDelays(orders, HOUR.plusSeconds(1)); // what is due in this ms still counts
     }
     return hours;
   }
@@ -115,7 +115,7 @@ final class RetriesIT extends QueueOnOneNode {
       queues.fail(orders, queues.take(orders));
       String delayed = "selaras:q:{" + orders + "/0}:delayed";
       waits += queues.store.call(redis -> redis.zscore(delayed, "1")) - before;
-      queues.shortenDelays(orders, HOUR);
+      queues.shortenDelays(orders, HOUR.plusSeconds(1)); // what is due in this ms still counts
     }
 
     assertThat(waits).isGreaterThan(60_000);
