@@ -73,12 +73,7 @@ public final class QueueNode implements AutoCloseable {
             parts.store.scripts(), parts.catalog, new MessageCountLimit(0, PrincipalShare.WHOLE));
     topics =
         new RedisTopics(
-            parts.store,
-            parts.work,
-            copies,
-            level -> true,
-            new TopicLimits(100, 100),
-            PrincipalShare.WHOLE);
+            parts.store, parts.work, copies, new TopicLimits(100, 100), PrincipalShare.WHOLE);
     log = new RedisTopicLog(parts.store, copies);
   }
 
