@@ -2,9 +2,6 @@ package selaras.backup.redis;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import com.moilioncircle.redis.replicator.io.RedisInputStream;
-import com.moilioncircle.redis.replicator.rdb.BaseRdbParser.StringHelper;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -16,8 +13,6 @@ import selaras.backup.KeyChunker;
 
 /** Reads the forms in which Redis packs several elements into one string. */
 final class PackedValues {
-  private static final int BUFFER_BYTES = 4 << 10;
-  private static final int UNCOUNTED = 0xffff;
   private static final int DELETED = 1;
   private static final int SAME_FIELDS = 2;
 
@@ -38,7 +33,7 @@ final class PackedValues {
   }
 
   static void addItems(byte[] packed, KeyChunker value) throws IOException {
-    for (byte[] item : items(packed)) {
+    for (byte[] item : Listpack.items(packed)) {
       value.add(List.of(item));
     }
   }
@@ -47,7 +42,7 @@ final class PackedValues {
    * @param swapped whether the second item of each pair is the first word of its element
    */
   static void addPairs(byte[] packed, boolean swapped, KeyChunker value) throws IOException {
-    for (Iterator<byte[]> items = items(packed).iterator(); items.hasNext(); ) {
+    for (Iterator<byte[]> items = Listpack.items(packed).iterator(); items.hasNext(); ) {
       List<byte[]> pair = List.of(items.next(), items.next());
       value.add(swapped ? pair.reversed() : pair);
     }
@@ -59,7 +54,7 @@ final class PackedValues {
    */
   static void addStreamEntries(byte[] nodeId, byte[] packed, KeyChunker value) throws IOException {
     ByteBuffer base = ByteBuffer.wrap(nodeId);
-    Iterator<byte[]> items = items(packed).iterator();
+    Iterator<byte[]> items = Listpack.items(packed).iterator();
     long entries = number(items) + number(items); // the live and the deleted ones
     List<byte[]> sharedFields = take(items, number(items));
     items.next();
@@ -81,23 +76,6 @@ final class PackedValues {
         value.add(words);
       }
     }
-  }
-
-  private static List<byte[]> items(byte[] listpack) throws IOException {
-    var in =
-        new RedisInputStream(
-            new ByteArrayInputStream(listpack), Math.min(listpack.length, BUFFER_BYTES));
-    in.readInt(Integer.BYTES);
-    int count = (int) in.readUInt(Short.BYTES) & UNCOUNTED;
-    if (count == UNCOUNTED) {
-      throw new IOException(
-          "Redis packs more than 65,534 items into one list; lower its limits for listpacks");
-    }
-    List<byte[]> items = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      items.add(StringHelper.listPackEntry(in));
-    }
-    return items;
   }
 
   private static List<byte[]> take(Iterator<byte[]> items, long count) {
