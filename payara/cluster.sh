@@ -55,6 +55,8 @@ fail() { say "error: $*" >&2; exit 1; }
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 ROOT=${HERE%/*}
 . "$HERE/node/java.sh"
+. "$HERE/node/redis-settings.sh"
+. "$HERE/node/redis-files.sh"
 . "$HERE/cluster/settings.sh"
 . "$HERE/cluster/processes.sh"
 . "$HERE/cluster/http.sh"

@@ -33,6 +33,8 @@ HERE=$HOME_DIR/payara           # also in a checkout, where this file itself is 
 . "$HERE/node/server.sh"
 . "$HERE/node/class-archive.sh"
 . "$HERE/node/redis.sh"
+. "$HERE/node/redis-settings.sh"
+. "$HERE/node/redis-files.sh"
 . "$HERE/node/supervisor.sh"
 . "$HERE/node/cli.sh"
 

@@ -47,8 +47,15 @@ start_own_servers() {
     is_running "redis-$n" || require_free_port "$(redis_port "$n")" "redis-$n" REDIS_PORT
     addresses="$addresses 127.0.0.1:$(redis_port "$n")"
   done
-  for n in $1; do is_running "redis-$n" || launch_redis "redis-$n" "$(redis_port "$n")" "$HERE/redis.conf"; done
+  for n in $1; do is_running "redis-$n" || launch_own_server "$n"; done
   say "redis    running at$addresses"
+}
+
+launch_own_server() { # N
+  local buffers='' limit='--maxmemory +([^ ]+)'
+  if [[ ${REDIS_OPTS:-} =~ $limit ]]; then buffers=$(replication_buffers "${BASH_REMATCH[1]}" | sed 's/^/--/'); fi
+  prepare_redis_files "$STATE/redis-$1" | sed 's/^/redis    /'
+  REDIS_OPTS="$buffers ${REDIS_OPTS:-}" launch_redis "redis-$1" "$(redis_port "$1")" "$HERE/redis.conf"
 }
 
 # retire_own_server N: stops the server of a node that was removed, and moves its data beside the node's old log

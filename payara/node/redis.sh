@@ -17,6 +17,7 @@ check_own_redis() {
   fi
   find_redis_program
   read_redis_secret
+  check_operators_settings
   # Without a port, Redis reads its settings and ends before it opens its data.
   output=$("$REDIS_PROGRAM" - < <(redis_settings / && printf '%s\n' 'port 0' 'unixsocket ""' 'logfile ""' &&
     if has_redis_tls; then say 'tls-port 0'; fi) 2>&1) || true
@@ -36,9 +37,6 @@ find_redis_program() {
   [ "${version:-0}" -ge 7 ] || refuse REDIS_OWN_PROGRAM "$REDIS_PROGRAM is neither Redis 7 or newer nor Valkey"
 }
 
-# text_of FILE: without a byte-order mark, and with the ends of lines that Redis knows
-text_of() { LC_ALL=C sed $'1s/^\xEF\xBB\xBF//' "$1" | LC_ALL=C tr '\r' '\n'; }
-
 # Reads the password as the node does.
 read_redis_secret() {
   local expression='(^|[^\\])\$\{'
@@ -54,39 +52,15 @@ read_redis_secret() {
   [ -n "$REDIS_SECRET" ] || refuse REDIS_OWN_CONFIG_FILE 'redis.own.config.file needs redis.password or redis.password.file'
 }
 
-# redis_settings DIRECTORY: a later line wins, so the operator's file can change what is before it, and nothing after it
-redis_settings() {
-  local port=${REDIS_OWN_ADDRESS##*:}
-  [ -z "${API_BIND_HOST:-}" ] || say "bind $(addresses_of "${API_BIND_HOST//[][]/}")"
-  say "dir $(quoted "$1")"
-  if has_redis_tls; then
-    say "tls-cert-file $(quoted "$RAFT_TLS_CERTIFICATE")"
-    say "tls-key-file $(quoted "$RAFT_TLS_KEY")"
-    say "tls-ca-cert-file $(quoted "$REDIS_TLS_AUTHORITY")"
-    say 'tls-auth-clients no'
-  fi
-  text_of "$REDIS_OWN_CONFIG_FILE" && echo
-  if has_redis_tls; then printf '%s\n' 'port 0' "tls-port $port" 'tls-replication yes'; else say "port $port"; fi
-  say "requirepass $(quoted "$REDIS_SECRET")"
-  say "masterauth $(quoted "$REDIS_SECRET")"
-  cat "$HERE/redis.conf"
-}
-
-# addresses_of HOST: for a name, Redis would listen only on its IPv4 address, while a replica tries only the first of
-# all its addresses. Redis skips an address after a hyphen if this machine does not have it.
-addresses_of() {
-  say "$1$(getent ahosts "$1" 2>/dev/null | awk -v host="$1" 'host !~ /:/ && $1 ~ /:/ && !seen[$1]++ {printf " -%s", $1}')"
-}
-
-quoted() {
-  local text=${1//\\/\\\\}
-  say "\"${text//\"/\\\"}\""
-}
-
 # Replaces this shell with Redis. It gets its settings on its input, so the password is in no command line.
 run_redis() {
+  local line directory
   mkdir -p "$DATA/redis"
   umask 077
+  directory=$(operators_value dir)
+  while IFS= read -r line; do
+    log WARNING selaras.supervisor "$line"
+  done < <(prepare_redis_files "${directory:-$DATA/redis}" "$(operators_value appenddirname)" 2>&1)
   if [ "${LOG_FORMAT:-text}" = json ]; then exec > >(log_lines_of_redis) 2>&1; fi
   exec "$REDIS_PROGRAM" - < <(redis_settings "$DATA/redis")
 }

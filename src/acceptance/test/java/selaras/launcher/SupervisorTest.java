@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 import selaras.testing.Eventually;
 import selaras.testing.Ports;
@@ -36,7 +39,7 @@ final class SupervisorTest {
       say() { printf '%s\\n' "$*"; }
       fail() { say "error: $*" >&2; exit 1; }
       HERE=payara
-      for part in settings redis supervisor; do . payara/node/$part.sh; done
+      for part in settings redis redis-settings redis-files supervisor; do . payara/node/$part.sh; done
       RESTART_SECONDS=0
       run_node() {
         trap 'sleep 0.5; kill -0 $(cat $DATA/redis.pid) && touch $DATA/stopped-first; exit' TERM
@@ -62,7 +65,7 @@ final class SupervisorTest {
     settings.put("API_BIND_HOST", "localhost");
     settings.put("REDIS_OWN_ADDRESS", "localhost:" + port);
     settings.put("REDIS_PASSWORD", PASSWORD);
-    configureRedis("maxmemory 10mb\nappendfsync no\nreplicaof 127.0.0.1 1");
+    configureRedis("maxmemory 10mb\nAppendFsync \"always\"\nsave ''");
   }
 
   private void configureRedis(String lines) throws IOException {
@@ -85,13 +88,79 @@ final class SupervisorTest {
   }
 
   @Test
-  void redis_hasTheOperatorsSettings_butNoneThatAreUnsafe() throws IOException {
+  void redis_hasTheOperatorsSettings_andThoseThatKeepMessagesSafe() throws IOException {
     start();
     assertThat(setting("maxmemory")).isEqualTo("10485760");
     assertThat(setting("appendfsync")).isEqualTo("always");
     assertThat(setting("replicaof")).isEqualTo("127.0.0.1 0");
     assertThat(setting("masterauth")).isEqualTo(PASSWORD);
     assertThat(Path.of(setting("dir"))).isEqualTo(data.resolve("redis").toRealPath());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          maxmemory 32MB                                                | 2097152   | 268435456
+          maxmemory 1gb                                                 | 67108864  | 536870912
+          maxmemory 1mb;maxmemory "16g"                                 | 268435456 | 8000000000
+          repl-backlog-size 3mb;client-output-buffer-limit slave 1g 0 0 | 3145728   | 1000000000
+          """)
+  void buffersOfReplicas_followTheMemory_unlessTheOperatorSetsThem(
+      String lines, String backlog, String changes) throws IOException {
+    configureRedis(lines.replace(';', '\n'));
+    start();
+    assertThat(setting("repl-backlog-size")).isEqualTo(backlog);
+    assertThat(setting("client-output-buffer-limit")).contains("slave " + changes + " 0 0");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          APPENDFSYNC everysec          | appendfsync must be always
+          no-appendfsync-on-rewrite yes | no-appendfsync-on-rewrite must be no
+          slaveof 127.0.0.1 1           | slaveof must be 127.0.0.1 0
+          save 900 1                    | save must be ""
+          port 1                        | port follows from redis.own.address
+          requirepass other             | requirepass follows from redis.password
+          """)
+  void lineThatTheOperatorMayNotChange_isRefusedByName(String line, String reason)
+      throws Exception {
+    configureRedis("# mine\r\n\r\n  " + line);
+    assertThat(Processes.output(script, PATIENCE))
+        .startsWith("error: " + data.resolve("redis.conf") + ", line 3: " + reason)
+        .doesNotContain(PASSWORD);
+  }
+
+  @Test
+  void lineOfAnIncludedFile_isRefusedToo() throws Exception {
+    Path other = Files.writeString(data.resolve("more.inc"), "maxmemory-policy allkeys-lru");
+    configureRedis("include \"" + data.resolve("*.inc") + "\"");
+    assertThat(Processes.output(script, PATIENCE))
+        .startsWith("error: " + other + ", line 1: maxmemory-policy must be noeviction");
+  }
+
+  @Test
+  void redis_whoseLogEndsWithZeros_startsWithAllThatItHadConfirmed() throws Exception {
+    start();
+    try (Jedis redis = connect()) {
+      redis.replicaofNoOne();
+      redis.set("confirmed", "yes");
+    }
+    stop();
+    Path log = data.resolve("redis/appendonlydir/appendonly.aof.1.incr.aof");
+    String torn = "*3\r\n$3\r\nSET\r\n$4\r\ntorn\r\n$4\r\nab" + "\0".repeat(5_000);
+    Files.writeString(log, torn, StandardOpenOption.APPEND);
+
+    start();
+
+    try (Jedis redis = connect()) {
+      Eventually.holds("the data", PATIENCE, () -> redis.keys("*").equals(Set.of("confirmed")));
+    }
+    assertThat(Files.readString(data.resolve("log"))).contains("ended with 5000 zeros");
   }
 
   @Test
@@ -159,10 +228,15 @@ final class SupervisorTest {
   }
 
   private String setting(String name) {
-    try (Jedis redis = new Jedis("127.0.0.1", port)) {
-      redis.auth(PASSWORD);
+    try (Jedis redis = connect()) {
       return redis.configGet(name).get(name);
     }
+  }
+
+  private Jedis connect() {
+    var login =
+        DefaultJedisClientConfig.builder().serverDefaultProtocol().password(PASSWORD).build();
+    return new Jedis("127.0.0.1", port, login);
   }
 
   private ProcessHandle process(String name) {

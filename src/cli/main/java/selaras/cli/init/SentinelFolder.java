@@ -35,8 +35,8 @@ final class SentinelFolder {
       Pattern.compile(
           "(?i)\\s*(#.*)?|\\s*(port|dir|requirepass|masterauth|user default|replicaof|slaveof"
               + "|replica-announce-ip|appendonly|appendfsync|save|maxmemory-policy"
-              + "|min-replicas-[a-z-]+|repl-backlog-size|repl-diskless-sync-delay"
-              + "|latency-tracking-info-percentiles)\\s.*");
+              + "|min-replicas-[a-z-]+|latency-tracking-info-percentiles)\\s.*"
+              + "|\\s*(repl-backlog-size\\s+(64mb|67108864)|repl-diskless-sync-delay\\s+0)\\s*");
 
   private final Path path;
   private final List<String> nodeLines;

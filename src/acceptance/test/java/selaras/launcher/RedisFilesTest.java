@@ -1,0 +1,138 @@
+package selaras.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import selaras.testing.Processes;
+
+/** Tests {@code payara/node/redis-files.sh}. SupervisorTest starts a real Redis after it. */
+final class RedisFilesTest {
+  private static final String COMMAND = "*2\r\n$3\r\nDEL\r\n$3\r\na\0\0\r\n";
+  private static final String ZEROS = "\0".repeat(4_096);
+
+  @TempDir private Path directory;
+  private Path base;
+  private Path earlier;
+  private Path last;
+
+  @BeforeEach
+  void writeFiles() throws IOException {
+    Path logs = Files.createDirectory(directory.resolve("appendonlydir"));
+    Files.writeString(
+        logs.resolve("a.manifest"),
+        """
+        file a.1.base.rdb seq 1 type b
+        file a.9.incr.aof seq 9 type i
+        file a.10.incr.aof seq 10 type i startoffset 7
+        """);
+    base = Files.writeString(logs.resolve("a.1.base.rdb"), "REDIS0010" + ZEROS);
+    earlier = Files.writeString(logs.resolve("a.9.incr.aof"), COMMAND);
+    last = Files.writeString(logs.resolve("a.10.incr.aof"), COMMAND);
+  }
+
+  /**
+   * @param standIns functions in the place of programs
+   */
+  private String prepare(String standIns) throws Exception {
+    String script =
+        """
+        set -euo pipefail
+        say() { printf '%s\\n' "$*"; }
+        . payara/node/redis-files.sh
+        eval "$2"
+        prepare_redis_files "$1"
+        """;
+    var bash = new ProcessBuilder("bash", "-c", script, "test", directory.toString(), standIns);
+    return Processes.output(bash, Duration.ofMinutes(1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 65_514, 65_536, 200_000})
+  void zerosAtTheEnd_areCutOff_andTheOriginalIsKept(int zeros) throws Exception {
+    String original = COMMAND + "\0".repeat(zeros);
+    Files.writeString(last, original);
+
+    assertThat(prepare("")).contains("ended with " + zeros + " zeros");
+    assertThat(prepare("")).isEmpty();
+
+    assertThat(Files.readString(last)).isEqualTo(COMMAND);
+    assertThat(Files.readString(directory.resolve("before-repair/a.10.incr.aof")))
+        .isEqualTo(original);
+  }
+
+  @Test
+  void zerosBeforeACommand_stay() throws Exception {
+    Files.writeString(earlier, COMMAND + ZEROS);
+    Files.writeString(last, COMMAND + ZEROS + COMMAND);
+
+    assertThat(prepare("")).isEmpty();
+
+    assertThat(Files.readString(earlier)).isEqualTo(COMMAND + ZEROS);
+    assertThat(Files.readString(last)).isEqualTo(COMMAND + ZEROS + COMMAND);
+  }
+
+  @Test
+  void zerosBeforeAFileWithoutCommands_areCutOff_butNotThoseOfTheSnapshot() throws Exception {
+    Files.writeString(earlier, COMMAND + ZEROS);
+    Files.writeString(last, ZEROS);
+
+    assertThat(prepare("").lines()).hasSize(2);
+
+    assertThat(Files.readString(earlier)).isEqualTo(COMMAND);
+    assertThat(last).isEmptyFile();
+    assertThat(Files.readString(base)).endsWith(ZEROS);
+  }
+
+  @Test
+  void diskThatIsShortOfRoom_keepsOnlyTheEndOfTheOriginal() throws Exception {
+    Files.writeString(last, COMMAND + ZEROS);
+
+    prepare("ORIGINAL_END_BYTES=5; df() { printf 'head\\ndisk 9 8 1\\n'; }");
+
+    assertThat(Files.readString(last)).isEqualTo(COMMAND);
+    assertThat(Files.readString(directory.resolve("before-repair/a.10.incr.aof.from-byte-17")))
+        .isEqualTo("a\0\0\r\n" + ZEROS);
+  }
+
+  @Test
+  void originalThatCannotBeKept_isNotChanged() throws Exception {
+    Files.writeString(last, COMMAND + ZEROS);
+    assertThat(prepare("tail() { return 1; }")).contains("is not repaired");
+    assertThat(Files.readString(last)).isEqualTo(COMMAND + ZEROS);
+  }
+
+  @Test
+  void filesOfOldCopies_areDeleted() throws Exception {
+    List<Path> needless =
+        List.of(
+            directory.resolve("dump.rdb"),
+            directory.resolve("temp-1798.77.rdb"),
+            directory.resolve("temp-rewriteaof-bg-77.aof"),
+            last.resolveSibling("temp-a.incr"));
+    for (Path file : needless) {
+      Files.writeString(file, "x");
+    }
+
+    assertThat(prepare("")).isEmpty();
+
+    assertThat(needless).noneMatch(Files::exists);
+    assertThat(List.of(base, earlier, last)).allMatch(Files::exists);
+  }
+
+  @Test
+  void dumpWithoutAppendOnlyFiles_stays() throws Exception {
+    Files.delete(last.resolveSibling("a.manifest"));
+    Path dump = Files.writeString(directory.resolve("dump.rdb"), "x");
+    assertThat(prepare("")).isEmpty();
+    assertThat(dump).exists();
+  }
+}
