@@ -85,7 +85,7 @@
                 <sourceDir>
                   <directory>${root}</directory>
                   <includes>
-                    <include>.ci/run</include>
+                    <include>.ci/*</include>
                     <include>jmeter/*.sh</include>
                     <include>docker/*.sh</include>
                     <include>payara/*.sh</include>
