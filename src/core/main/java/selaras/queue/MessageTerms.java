@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * The priority of a message, how long it lives, and its name. The store turns a time to live into
- * the time of the expiry, which the message then keeps wherever it moves.
+ * the time of the expiry, which the message keeps unless it is moved or redriven.
  *
  * @param priority from 0 to 9; a message is delivered before all ready ones with a lower priority
  * @param timeToLive of a message that has not been stored yet; zero for no limit

@@ -77,7 +77,8 @@ public record NewMessage(
   }
 
   /**
-   * Creates a message that moves from another queue. It gives up its name, and so replaces none.
+   * Creates a message that moves from another queue. It gives up its name, and so replaces none. It
+   * also gives up its time to live, since a failed message must stay until somebody sees to it.
    */
   public static NewMessage moved(Message message, Partition from) {
     return new NewMessage(
@@ -89,7 +90,7 @@ public record NewMessage(
         false,
         message.trace(),
         message.properties(),
-        message.terms().named(Optional.empty()));
+        MessageTerms.of(message.terms().priority(), Duration.ZERO));
   }
 
   /**

@@ -3,8 +3,7 @@ local NODES = KEYS[1] -- the registered nodes: a sorted set, scored by the time 
 local own_node = ARGV[1]
 local duration_ms = ARGV[2] -- how long the registration lasts
 
-local time = redis.call('TIME')
-local now = time[1] * 1000 + math.floor(time[2] / 1000)
+local now = require('store/clock').now()
 redis.call('ZREMRANGEBYSCORE', NODES, '-inf', now)
 redis.call('ZADD', NODES, now + duration_ms, own_node)
 -- Redis's clock can go back when a replica takes over. Registrations from before that would last too long, so they

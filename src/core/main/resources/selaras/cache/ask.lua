@@ -4,7 +4,6 @@ local NODES = KEYS[1] -- the registered nodes; see announce.lua
 local channel = ARGV[1] -- the channel for questions
 local question = ARGV[2] -- partition|number|writer
 
-local time = redis.call('TIME')
-local now = time[1] * 1000 + math.floor(time[2] / 1000)
+local now = require('store/clock').now()
 redis.call('PUBLISH', channel, question)
 return redis.call('ZRANGEBYSCORE', NODES, now, '+inf')

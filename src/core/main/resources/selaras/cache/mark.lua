@@ -4,6 +4,7 @@
 -- that finds no value. So if the mark is the same as before, the key was not changed. If the mark differs, the key
 -- or another key with the same mark was changed. Marks are change numbers, which are times in ms, and so they are
 -- higher than any version of an entry.
+local marks = {}
 local UNMARKED = 1000000000000
 
 local function mark_of(key)
@@ -11,13 +12,15 @@ local function mark_of(key)
 end
 
 -- Returns the version of the absence of a key, which is its mark.
-local function absent_version(partition, key)
+function marks.absent_version(partition, key)
   return tonumber(redis.call('HGET', partition, mark_of(key)) or UNMARKED)
 end
 
 -- Raises the mark of a key, at least to the given number: the change number, or the time in ms for a deletion that
 -- has no change number.
-local function mark(partition, key, number)
-  local higher = math.max(number, absent_version(partition, key) + 1)
+function marks.raise(partition, key, number)
+  local higher = math.max(number, marks.absent_version(partition, key) + 1)
   redis.call('HSET', partition, mark_of(key), string.format('%.0f', higher))
 end
+
+return marks

@@ -1,5 +1,4 @@
 -- Reads an entry for a node and enters the node among the holders of a copy.
--- Uses    cache/mark
 -- Returns {number of the partition's last change, value, version, remaining time to live in ms or -1, state E|S|I},
 -- or {number of the partition's last change, version of the absence} if the entry is absent.
 local ENTRY = KEYS[1] -- a hash with v (value), n (version), h (holders: node:ticket,node:ticket)
@@ -12,7 +11,7 @@ local loads = ARGV[4] -- the channel for loads, by which the only holder learns 
 local sequence = tonumber(redis.call('HGET', PARTITION, 's') or 0)
 local entry = redis.call('HMGET', ENTRY, 'v', 'n', 'h')
 if not entry[1] then
-  return {sequence, absent_version(PARTITION, key)}
+  return {sequence, require('cache/mark').absent_version(PARTITION, key)}
 end
 local answer = {sequence, entry[1], tonumber(entry[2]), redis.call('PTTL', ENTRY), 'I'}
 if ticket == '' then

@@ -1,39 +1,42 @@
 -- Reads one part of the messages that are in a state, in no order. A message that keeps its state meanwhile is in at
 -- least one part.
--- Uses    inspection/leases
 -- Returns the cursor of the next part, or '0' after the last one; and a list with the sequence of each message and the
---         mark of its holder, or ''
+--         id of its holder, or ''
+local holder_in = require 'inspection/holder'
+local leases = require 'queue/leases'
+local partition = require 'queue/partition'
+
+local p = partition.open(KEYS)
 local state = ARGV[1] -- 'in_flight', 'delayed' or 'waiting'
 local cursor = ARGV[2] -- '0' at first
 local AT_ONCE = 1000
 
 local found = {}
 local function add(seq, token)
-  found[#found + 1] = seq
-  found[#found + 1] = holder_in(token)
+  found[#found + 1], found[#found + 2] = seq, holder_in(token)
 end
 
 if state == 'waiting' then
-  local part = redis.call('HSCAN', NEXT, cursor, 'COUNT', AT_ONCE)
+  local part = redis.call('HSCAN', p.NEXT, cursor, 'COUNT', AT_ONCE)
   for i = 2, #part[2], 2 do
     local seq = string.match(part[2][i], '^%d+')
-    if not (exists(FOLLOWS) and redis.call('ZSCORE', LEASED, seq)) then
+    if not (partition.has(p, 'FOLLOWS') and redis.call('ZSCORE', p.LEASED, seq)) then
       add(seq, '')
     end
   end
   return {part[1], found}
 end
 
-for seq, batch in pairs(state == 'in_flight' and cursor == '0' and all_batches() or {}) do
-  if batch.lease_end >= now then
+for seq, batch in pairs(state == 'in_flight' and cursor == '0' and leases.all_batched(p) or {}) do
+  if batch.ends >= p.now then
     add(seq, batch.token)
   end
 end
-local part = redis.call('ZSCAN', state == 'delayed' and DELAYED or LEASED, cursor, 'COUNT', AT_ONCE)
+local part = state == 'delayed' and redis.call('ZSCAN', p.DELAYED, cursor, 'COUNT', AT_ONCE)
+  or redis.call('ZSCAN', p.LEASED, cursor, 'COUNT', AT_ONCE)
 for i = 1, #part[2], 2 do
-  if tonumber(part[2][i + 1]) >= now then
-    local meta = state == 'in_flight' and redis.call('HGET', META, part[2][i])
-    add(part[2][i], meta and select(2, unpack_meta(meta)) or '')
+  if tonumber(part[2][i + 1]) >= p.now then
+    add(part[2][i], leases.token_in(state == 'in_flight' and redis.call('HGET', p.META, part[2][i])))
   end
 end
 return {part[1], found}

@@ -1,28 +1,28 @@
 -- Tries the next sequences in their order, and finds those of the messages that are in a state.
--- Uses    inspection/leases, inspection/fresh
 -- Returns the last sequence that it has tried, or 0 if the partition has none after it; and those that it has found
+local texts = require 'queue/texts'
+
+local p = require('queue/partition').open(KEYS)
 local state = ARGV[1] -- 'in_flight', 'delayed' or 'waiting'
 local after = tonumber(ARGV[2])
 local most = tonumber(ARGV[3]) -- how many to find
 local AT_ONCE = 1000
 
-local youngest = tonumber(redis.call('HGET', COUNTS, 'sequence') or 0)
+local youngest = tonumber(redis.call('HGET', p.COUNTS, 'sequence') or 0)
 local last = math.min(after + AT_ONCE, youngest)
-local batches = state ~= 'delayed' and all_batches()
-local fresh = state == 'waiting' and last > after and fresh_between(after + 1, last)
-
-local function score(sorted_set, seq)
-  return tonumber(redis.call('ZSCORE', sorted_set, seq) or '')
+local batched, is_fresh = state ~= 'delayed' and require('queue/leases').all_batched(p), {}
+for _, seq in ipairs(state == 'waiting' and require('queue/listing').fresh_after(p, after, AT_ONCE) or {}) do
+  is_fresh[seq] = true
 end
 
 local function is_in_state(seq)
   if state == 'delayed' then
-    return (score(DELAYED, seq) or 0) >= now
+    return tonumber(redis.call('ZSCORE', p.DELAYED, seq) or 0) >= p.now
   elseif state == 'in_flight' then
-    return (batches[seq] and batches[seq].lease_end or score(LEASED, seq) or 0) >= now
+    return tonumber(batched[seq] and batched[seq].ends or redis.call('ZSCORE', p.LEASED, seq) or 0) >= p.now
   end
-  return not (fresh[seq] or batches[seq]) and redis.call('HEXISTS', BODY, seq) == 1
-    and not (score(AGAIN, seq) or score(LEASED, seq) or score(DELAYED, seq))
+  return not (is_fresh[seq] or batched[seq]) and texts.exists(p, seq) and not (
+    redis.call('ZSCORE', p.AGAIN, seq) or redis.call('ZSCORE', p.LEASED, seq) or redis.call('ZSCORE', p.DELAYED, seq))
 end
 
 local found, tried = {}, after

@@ -1,148 +1,186 @@
 -- Sorts the ready messages of a partition into one lane for each key, so that a key which has to wait costs the others
 -- nothing. Messages without a key share a lane, which has no limits.
 --
--- The lanes are only an index: a ready message stays in AGAIN, where all other scripts find it. Whoever makes a message
--- ready, or ends its lease, calls refile.lua; tend.lua finds the new ones. The index can be dropped at any time.
+-- The lanes are only an index, which can be dropped at any time: a ready message stays in AGAIN. The transitions of
+-- queue/states keep it, and pace/filing finds the new messages.
+--   LANES   hash with the fields limits, ticket and the cursors of pace/filing
+--   LINED   sorted set: the place of each ready message, all with score 0
+--   PLACES  hash: sequence -> its place
+--   BUSY    hash: key -> the number of its leased messages
+--   TURNS   sorted set: the keys that may deliver now, in the order in which they do
+--   WAKES   sorted set: key, scored by the ms when it may deliver again
+--   SOUGHT  set: the keys of which a selector was refused a message
+--   CLOCKS  hash: key -> <ms when its hold ends>:<its bucket, or nothing>
+--   IDLE    sorted set: key, scored by the ms from which its value in CLOCKS has no effect
 --
 -- The place of a ready message is <key>\1<its score in AGAIN, as a text that sorts alike><sequence>. That of a leased
 -- one is <key>\1, and exists only if the leases of a key are limited. A key with ready messages is in TURNS, or in
 -- WAKES, or in neither while it has the maximum number of leases.
--- Uses    pace/keys, pace/rate, queue/terms, queue/message
-local limits = {}
-local bytes_read = 0 -- the size of the messages whose keys were looked up
+local message = require 'queue/message'
+local partition = require 'queue/partition'
+local rates = require 'pace/rate'
+local texts = require 'queue/texts'
+
+local lanes = {}
+local LEVEL = message.LEVEL
 
 -- text  <the maximum number of leases of a key, or 0> <1 if keys take turns> <the rate of a key, or nothing>; or ''
-local function adopt_limits(text)
+function lanes.adopt_limits(p, text)
   local leases_max, turns, rate = string.match(text or '', '^(%d+) (%d) (.*)$')
-  limits.text, limits.leases_max, limits.takes_turns = text, tonumber(leases_max or 0), turns == '1'
-  limits.rate = parse_rate(rate or '')
+  p.key_limits =
+    {text = text, leases_max = tonumber(leases_max or 0), takes_turns = turns == '1', rate = rates.parse(rate or '')}
+  return p.key_limits
 end
-adopt_limits(redis.call('HGET', LANES, 'limits'))
 
-local function place_of(key, seq, score)
+function lanes.limits(p)
+  return p.key_limits or lanes.adopt_limits(p, redis.call('HGET', p.LANES, 'limits'))
+end
+
+-- Forgets all messages of the lanes. The holds and buckets of the keys stay.
+function lanes.empty(p)
+  redis.call('UNLINK', p.LINED, p.PLACES, p.BUSY, p.TURNS, p.WAKES, p.SOUGHT)
+end
+
+function lanes.place_of(key, seq, score)
   return key .. string.format('\1%d%019.5f', math.floor(score / LEVEL) + 5, score % LEVEL) .. seq
 end
 
+function lanes.place_of_lease(p, key)
+  return lanes.limits(p).leases_max > 0 and key ~= '' and key .. '\1'
+end
+
 -- Returns the key of a place, and the sequence if it is that of a ready message.
-local function unpack_place(place)
+function lanes.unpack_place(place)
   local RANK_BYTES = 20
   local at = string.find(place, '\1', 1, true)
   return string.sub(place, 1, at - 1), at < #place and string.sub(place, at + 1 + RANK_BYTES)
 end
 
-local function key_of(seq, place)
+-- Returns the key of a message, and how many bytes it has read for that.
+function lanes.key_of(p, seq, place)
   if place then
-    return (unpack_place(place))
+    return lanes.unpack_place(place), 0
   end
-  local packed = redis.call('HGET', BODY, seq)
-  bytes_read = bytes_read + #(packed or '')
-  return packed and select(3, unpack_message(packed)) or ''
+  local packed = texts.get(p, seq)
+  return message.key(packed), #(packed or '')
 end
 
-local function first_place(key)
-  return redis.call('ZRANGEBYLEX', LINED, '[' .. key .. '\1', '(' .. key .. '\2', 'LIMIT', '0', '1')[1]
+function lanes.first_place(p, key)
+  return redis.call('ZRANGEBYLEX', p.LINED, '[' .. key .. '\1', '(' .. key .. '\2', 'LIMIT', '0', '1')[1]
 end
 
 -- Returns when the hold of a key ends, and its bucket.
-local function read_clock(key)
-  local held_until, bucket = string.match(redis.call('HGET', CLOCKS, key) or '0:', '^(%d+):(.*)$')
+function lanes.read_clock(p, key)
+  local held_until, bucket = string.match(redis.call('HGET', p.CLOCKS, key) or '0:', '^(%d+):(.*)$')
   return tonumber(held_until), bucket
 end
 
-local function write_clock(key, held_until, bucket)
-  local rate = limits.rate
-  local full_at = rate and time_of_permits(rate, permits_in(rate, bucket), rate.capacity) or 0
-  redis.call('HSET', CLOCKS, key, string.format('%.0f:%s', held_until, bucket))
-  redis.call('ZADD', IDLE, math.max(held_until, full_at), key)
+function lanes.write_clock(p, key, held_until, bucket)
+  local rate = lanes.limits(p).rate
+  local full_at = rate and rates.time_of(p, rate, rates.permits(p, rate, bucket), rate.capacity) or 0
+  redis.call('HSET', p.CLOCKS, key, string.format('%.0f:%s', held_until, bucket))
+  redis.call('ZADD', p.IDLE, math.max(held_until, full_at), key)
 end
 
 -- Returns from when a key may deliver; math.huge if it has to wait for the end of a lease.
-local function free_at(key)
+function lanes.free_at(p, key)
+  local limits = lanes.limits(p)
   if key == '' then
     return 0
-  elseif limits.leases_max > 0 and tonumber(redis.call('HGET', BUSY, key) or 0) >= limits.leases_max then
+  elseif limits.leases_max > 0 and tonumber(redis.call('HGET', p.BUSY, key) or 0) >= limits.leases_max then
     return math.huge
   end
-  local held_until, bucket = read_clock(key)
-  return math.max(held_until, limits.rate and time_of_permits(limits.rate, permits_in(limits.rate, bucket), 1) or 0)
+  local held_until, bucket = lanes.read_clock(p, key)
+  local rate = limits.rate
+  return math.max(held_until, rate and rates.time_of(p, rate, rates.permits(p, rate, bucket), 1) or 0)
 end
 
--- Returns the score of a key in TURNS: that of its first message, or else its priority and the key's ticket.
-local function turn_of(key, first, has_had_turn)
+-- Returns the score of a key in TURNS: that of its first message, or else its priority and a ticket, which it may draw.
+local function draw_turn(p, key, first, has_had_turn)
   local level, order = string.match(first, '\1(%d)(%d+%.%d%d%d%d%d)')
-  if limits.takes_turns then
-    local before = not has_had_turn and redis.call('ZSCORE', TURNS, key)
-    order = before and before % LEVEL or redis.call('HINCRBY', LANES, 'ticket', '1')
+  if lanes.limits(p).takes_turns then
+    local before = not has_had_turn and redis.call('ZSCORE', p.TURNS, key)
+    order = before and before % LEVEL or redis.call('HINCRBY', p.LANES, 'ticket', '1')
   end
   return (level - 5) * LEVEL + order
 end
 
 -- Puts a key into TURNS or WAKES, or takes it out, after anything about it has changed.
-local function line_up(key, has_had_turn)
-  local first = first_place(key)
-  local at = first and free_at(key) or math.huge
-  if at > now then
-    redis.call('ZREM', TURNS, key)
+function lanes.line_up(p, key, has_had_turn)
+  local first = lanes.first_place(p, key)
+  local at = first and lanes.free_at(p, key) or math.huge
+  if at > p.now then
+    redis.call('ZREM', p.TURNS, key)
     if at == math.huge then
-      redis.call('ZREM', WAKES, key)
-    elseif redis.call('ZADD', WAKES, at, key) == 1 and not has_had_turn then
-      announce() -- a consume call tells the waiting consumers when to come back
+      redis.call('ZREM', p.WAKES, key)
+    elseif redis.call('ZADD', p.WAKES, at, key) == 1 and not has_had_turn then
+      partition.announce(p) -- a consume call tells the waiting consumers when to come back
     end
     if not first then
-      redis.call('SREM', SOUGHT, key)
+      redis.call('SREM', p.SOUGHT, key)
     end
-  elseif redis.call('ZADD', TURNS, string.format('%.17g', turn_of(key, first, has_had_turn)), key) == 1 then
-    redis.call('ZREM', WAKES, key)
-    if redis.call('SREM', SOUGHT, key) == 1 then
-      redis.call('UNLINK', RETURNS) -- all searches start anew, and find the messages that they were refused
+  elseif redis.call('ZADD', p.TURNS, string.format('%.17g', draw_turn(p, key, first, has_had_turn)), key) == 1 then
+    redis.call('ZREM', p.WAKES, key)
+    if redis.call('SREM', p.SOUGHT, key) == 1 then
+      redis.call('UNLINK', p.RETURNS) -- all searches start anew, and find the messages that they were refused
     end
-    announce()
+    partition.announce(p)
   end
 end
 
 -- Moves a message from one place to another. Either may be false. Returns whether its key has to be lined up again.
-local function move(seq, key, old, new)
+function lanes.move(p, seq, key, old, new)
   local lease = key .. '\1'
-  local leases_left = old == lease and redis.call('HINCRBY', BUSY, key, '-1')
+  local leases_left = old == lease and redis.call('HINCRBY', p.BUSY, key, '-1')
   if leases_left and leases_left <= 0 then
-    redis.call('HDEL', BUSY, key)
+    redis.call('HDEL', p.BUSY, key)
   elseif old and old ~= lease then
-    redis.call('ZREM', LINED, old)
+    redis.call('ZREM', p.LINED, old)
   end
   if new == lease then
-    redis.call('HINCRBY', BUSY, key, '1')
+    redis.call('HINCRBY', p.BUSY, key, '1')
   elseif new then
-    redis.call('ZADD', LINED, '0', new)
+    redis.call('ZADD', p.LINED, '0', new)
   end
   if new then
-    redis.call('HSET', PLACES, seq, new)
+    redis.call('HSET', p.PLACES, seq, new)
   elseif old then
-    redis.call('HDEL', PLACES, seq)
+    redis.call('HDEL', p.PLACES, seq)
   end
-  return new or not leases_left or leases_left + 1 >= limits.leases_max
-end
-
-local function place_of_lease(key)
-  return limits.leases_max > 0 and key ~= '' and key .. '\1'
+  return new or not leases_left or leases_left + 1 >= lanes.limits(p).leases_max
 end
 
 -- Gives messages the places that fit their states. Returns how many it has looked at before it had read bytes_max.
-local function file_messages(seqs, bytes_max)
-  local keys, has_changed, count = {}, {}, 0
-  while seqs[count + 1] and bytes_read < bytes_max do
+function lanes.file(p, seqs, bytes_max)
+  local keys, has_changed, count, bytes = {}, {}, 0, 0
+  while seqs[count + 1] and bytes < bytes_max do
     count = count + 1
     local seq = seqs[count]
-    local old, score = redis.call('HGET', PLACES, seq), redis.call('ZSCORE', AGAIN, seq)
-    local is_leased = not score and limits.leases_max > 0 and redis.call('ZSCORE', LEASED, seq)
-    local key = (old or score or is_leased) and key_of(seq, old)
-    local new = score and place_of(key, seq, score) or is_leased and place_of_lease(key)
-    if new ~= old and move(seq, key, old, new) then
-      keys[#keys + 1] = not has_changed[key] and key or nil
-      has_changed[key] = true
+    local old, score = redis.call('HGET', p.PLACES, seq), redis.call('ZSCORE', p.AGAIN, seq)
+    local is_leased = not score and lanes.limits(p).leases_max > 0 and redis.call('ZSCORE', p.LEASED, seq)
+    if old or score or is_leased then
+      local key, read = lanes.key_of(p, seq, old)
+      local new = score and lanes.place_of(key, seq, score) or is_leased and lanes.place_of_lease(p, key)
+      if new ~= old and lanes.move(p, seq, key, old, new) and not has_changed[key] then
+        keys[#keys + 1], has_changed[key] = key, true
+      end
+      bytes = bytes + read
     end
   end
   for _, key in ipairs(keys) do
-    line_up(key)
+    lanes.line_up(p, key)
   end
   return count
 end
+
+-- Frees the places of messages that are gone. A delivered one has a place only if the leases of its key are limited.
+function lanes.unfile(p, seqs)
+  for _, seq in ipairs(seqs) do
+    if redis.call('HEXISTS', p.PLACES, seq) == 1 then
+      lanes.file(p, seqs, math.huge)
+      return
+    end
+  end
+end
+
+return lanes

@@ -1,5 +1,4 @@
 -- Notes that a consumer has asked for messages, or lists those of a queue.
--- Uses    queue/clock
 -- KEYS    1 sorted set: <consumer><line feed><queue>, scored by the time in ms when it was noted
 -- Returns for a list, for each consumer: its text, and the ms since it was noted
 local CONSUMERS = KEYS[1]
@@ -7,6 +6,7 @@ local queue = ARGV[1]
 local remember_ms = ARGV[2] -- how long a consumer is remembered, or how far a list looks back
 local noted, most = ARGV[3], ARGV[4] -- a consumer and how many are remembered in all queues; missing for a list
 
+local now = require('store/clock').now()
 local ending, since, out = '\n' .. queue, now - remember_ms, {}
 if noted then
   redis.call('ZREMRANGEBYSCORE', CONSUMERS, '-inf', since)

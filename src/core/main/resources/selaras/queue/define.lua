@@ -1,10 +1,12 @@
 -- Creates a queue or changes its definition. The first two words of a definition can never change.
--- Uses    queue/catalog, queue/creator
 -- Returns {'created', definition}, {'changed', definition}, or {'placed otherwise', existing definition}; or a
 --         temporary refusal, which is not remembered: {'deleting'}, {'too many'}, or {'share'} if the principal has
 --         its maximum number of queues
+local catalog = require 'queue/catalog'
+
+local c = catalog.open(KEYS)
 local ANSWER = KEYS[3] -- the remembered answer
-local CREATORS = KEYS[4] -- see creator.lua
+local CREATORS = KEYS[4] -- see queue/catalog
 local queue = ARGV[1] -- the name of the queue
 local queues_max = tonumber(ARGV[2]) -- the maximum number of queues
 local wanted = ARGV[3] -- the new definition
@@ -25,7 +27,7 @@ local function placement_of(definition)
   return string.match(definition, '^%S+ %S+')
 end
 
-local known = redis.call('HGET', DEFINITIONS, queue)
+local known = redis.call('HGET', c.DEFINITIONS, queue)
 if known and string.match(known, '^deleting ') then
   return {'deleting'}
 end
@@ -35,12 +37,12 @@ end
 if known and not may_change then
   return remember('changed', known)
 end
-if not known and redis.call('ZCARD', NAMES) >= queues_max then
+if not known and redis.call('ZCARD', c.NAMES) >= queues_max then
   return {'too many'}
 end
-if not known and not may_create(CREATORS, queue, creator, share) then
+if not known and not catalog.record_creator(c, CREATORS, queue, creator, share) then
   return {'share'}
 end
-redis.call('ZADD', NAMES, 0, queue)
-redis.call('HSET', DEFINITIONS, queue, wanted)
+redis.call('ZADD', c.NAMES, 0, queue)
+redis.call('HSET', c.DEFINITIONS, queue, wanted)
 return remember(known and 'changed' or 'created', wanted)

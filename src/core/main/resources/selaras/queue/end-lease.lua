@@ -1,8 +1,10 @@
 -- Ends the lease of a delivered message now. The receipt stays valid, as it does when the time of a lease is over.
--- Uses    queue/receipt, queue/put-back, queue/report
--- ARGV    after those of receipt.lua: the deliveries after which a message becomes a dead letter
-return by_receipt(KEYS, ARGV, function(seq, token, _, max_deliveries)
-  take_out(seq)
-  report(seq, token, 0)
-  put_back(seq, max_deliveries)
+-- ARGV    after those of queue/receipt: the deliveries after which a message becomes a dead letter
+local by_receipt = require 'queue/receipt'
+local leases = require 'queue/leases'
+local retry = require 'queue/retry'
+
+return by_receipt(KEYS, ARGV, function(p, seq, meta, max_deliveries)
+  leases.notify_pusher(seq, meta.token, 0)
+  retry.release_or_bury(p, seq, tonumber(max_deliveries), meta)
 end)

@@ -3,21 +3,40 @@
 -- A message joins the chain of its group only when a consumer takes it. Until then it is ready like any other, for
 -- selectors and browsers too. It is delivered if it is the first of the chain, or if the consumer handles messages one
 -- after the other and holds the one before it. Otherwise it waits in the chain.
--- Uses    queue/prelude, queue/message, queue/terms
--- Calls   queue/unchain
+local leases = require 'queue/leases'
+local message = require 'queue/message'
+local states = require 'queue/states'
+local texts = require 'queue/texts'
+
+local function follower_of(p, leader)
+  return string.match(redis.call('HGET', p.NEXT, leader) or '', '^%d+')
+end
+
+-- Makes the messages of a group ready again that were returned behind its first one, so that the selector which has got
+-- that one sees them too. If the chain has any other message, it stays as it is.
+local function release_returned(p, first, key)
+  local returned, seq = {}, follower_of(p, first)
+  while seq do
+    if redis.call('HEXISTS', p.META, seq) == 0 or redis.call('ZSCORE', p.LEASED, seq) then
+      return
+    end
+    returned[#returned + 1], seq = seq, follower_of(p, seq)
+  end
+  states.release_chain(p, first, key, returned)
+end
 
 -- Returns a table with the functions begin_call and take.
--- terms  see consume.lua
--- ready  see take.lua
-local function open_groups(terms, ready)
-  local follows, is_selected = string.sub(terms.groups, 1, 1) == ',', terms.selection ~= ''
+-- request  see queue/consume
+-- ready    see queue/take-ready
+return function(p, request, ready)
+  local follows, consumer = string.sub(request.groups, 1, 1) == ',', request.consumer or ''
   local held = {} -- by sequence: whether the consumer holds a message
   local followers = {} -- the messages that wait directly behind those, the oldest last
   local groups = {}
 
-  local function hold(leader)
+  local function note_held(leader)
     held[leader] = true
-    local seq = not is_selected and tonumber(string.match(redis.call('HGET', NEXT, leader) or '', '^%d+') or '')
+    local seq = not request.selection and tonumber(follower_of(p, leader) or '')
     if seq then
       local place = #followers + 1
       while place > 1 and followers[place - 1].seq < seq do
@@ -29,37 +48,32 @@ local function open_groups(terms, ready)
 
   function groups.begin_call()
     held, followers = {}, {}
-    for seq in string.gmatch(terms.groups, '%d+') do
-      local token = string.match(redis.call('HGET', META, seq) or '', '^%d+:(%w*)') or ''
-      if string.sub(token, 1, #terms.mark) == terms.mark and redis.call('ZSCORE', LEASED, seq) then
-        hold(seq)
+    for seq in string.gmatch(request.groups, '%d+') do
+      local token = leases.token_in(redis.call('HGET', p.META, seq))
+      if string.sub(token, 1, #consumer) == consumer and redis.call('ZSCORE', p.LEASED, seq) then
+        note_held(seq)
       end
     end
   end
 
-  -- Puts a message that was taken into the chain of its group. Returns whether it can be delivered.
-  local function joins(seq, key, extras)
-    local last = redis.call('HGET', TAILS, key)
-    if last == seq or last and redis.call('HEXISTS', NEXT, seq) == 1 then
-      if is_selected and last ~= seq then
-        unchain(KEYS, {seq, key})
+  -- Puts a message that was taken into the chain of its group. Returns it if it can be delivered.
+  local function join_chain(it, key)
+    local last = redis.call('HGET', p.TAILS, key)
+    if last == it.seq or last and redis.call('HEXISTS', p.NEXT, it.seq) == 1 then
+      if request.selection and last ~= it.seq then
+        release_returned(p, it.seq, key)
       end
-      return true
-    elseif not last or redis.call('HEXISTS', BODY, last) == 0 then
-      if terms.lease_ms > 0 then
-        redis.call('HSET', TAILS, key, seq)
+    elseif last and texts.exists(p, last) then
+      states.hold_behind(p, it.seq, key, last)
+      if not held[last] then
+        ready.may_pass = ready.may_pass - 1
+        return nil
       end
-      return true
+      states.take(p, it.seq, select(2, message.options(it.extras)), last)
+    elseif request.lease_ms > 0 then
+      states.start_chain(p, it.seq, key)
     end
-    redis.call('HSET', TAILS, key, seq)
-    redis.call('HSET', NEXT, last, seq .. ':0')
-    redis.call('ZADD', FOLLOWS, last, seq)
-    noted[FOLLOWS] = true
-    local _, expires = terms_of(extras)
-    if expires and not held[last] then
-      redis.call('ZADD', EXPIRIES, expires, seq)
-    end
-    return held[last]
+    return it
   end
 
   -- Takes the oldest of the ready messages and the followers that can be delivered.
@@ -70,17 +84,14 @@ local function open_groups(terms, ready)
       if oldest and not it and not ready.has_passed_many then
         followers[#followers] = nil
         it = ready.take_follower(oldest.leader)
-      elseif not (it and it.extras and string.find(it.extras, GROUP_PROPERTY, 1, true)) then
+      elseif not (it and message.is_in_group(it.extras)) then
         return it
-      else
-        local _, _, key = unpack_message(it.packed)
-        if key ~= '' and not joins(it.seq, key, it.extras) then
-          it, ready.may_pass = nil, ready.may_pass - 1
-        end
+      elseif message.key(it.packed) ~= '' then
+        it = join_chain(it, message.key(it.packed))
       end
       if it then
         if follows then
-          hold(it.seq)
+          note_held(it.seq)
         end
         return it
       end

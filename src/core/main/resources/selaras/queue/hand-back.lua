@@ -1,6 +1,9 @@
 -- Puts a message that reached no consumer back in its place. The delivery does not count.
--- Uses    queue/receipt, queue/put-back, queue/report
-return by_receipt(KEYS, ARGV, function(seq, token, meta)
-  report(seq, token, 0)
-  hand_back(seq, meta)
+local by_receipt = require 'queue/receipt'
+local leases = require 'queue/leases'
+local states = require 'queue/states'
+
+return by_receipt(KEYS, ARGV, function(p, seq, meta)
+  leases.notify_pusher(seq, meta.token, 0)
+  states.undo_delivery(p, seq, meta)
 end)

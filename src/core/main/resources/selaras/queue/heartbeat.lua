@@ -1,12 +1,14 @@
 -- Records that a program which holds messages is alive, or that one of its consumers has closed.
--- Uses    queue/signs
 -- Returns 1
-local mark = ARGV[1] -- that of the consumer
+local turns = require 'queue/turns'
+
+local p = require('queue/partition').open(KEYS)
+local consumer = ARGV[1] -- its id
 local has_closed = ARGV[2] == '1'
 
 if not has_closed then
-  give_sign(program_of(mark))
-elseif redis.call('GET', ACTIVE) == mark then
-  redis.call('DEL', ACTIVE)
+  turns.record_heartbeat(p, turns.program_of(consumer))
+elseif redis.call('GET', p.ACTIVE) == consumer then
+  redis.call('DEL', p.ACTIVE)
 end
 return 1

@@ -1,31 +1,23 @@
 -- Lists a page of the ready messages in the order of their delivery.
--- Uses    queue/listing
--- Returns the page, and its last score or '' if no message follows
-local due_max = ARGV[1] -- the maximum number of due messages to move
-local max_deliveries = ARGV[2] -- the deliveries after which a message becomes a dead letter
-local after = ARGV[3] -- the score after which the page begins, or -inf; '' for no page
-local most = tonumber(ARGV[4]) -- the number of messages after which the page ends
+-- Returns the page (queue/listing), and its last score or '' if no message follows
+-- The named arguments:
+--   due_max         the maximum number of due messages to move
+--   max_deliveries  the deliveries after which a message becomes a dead letter
+--   after           the score after which the page begins, or -inf
+--   max             the number of messages after which the page ends
+local listing = require 'queue/listing'
 
-move_due(LEASED, due_max, max_deliveries)
-move_due(DELAYED, due_max, max_deliveries)
+local p = require('queue/partition').open(KEYS)
+local request = require('store/arguments')(ARGV[1])
 
-local start = tonumber(after) or -math.huge
+require('queue/retry').release_due(p, request.due_max, request.max_deliveries)
 
--- FRESH is sorted, so halving finds the beginning of the page.
-local low, high = 0, start > 0 and redis.call('LLEN', FRESH) or 0
-while low < high do
-  local middle = math.floor((low + high) / 2)
-  if tonumber(redis.call('LINDEX', FRESH, middle)) > start then
-    high = middle
-  else
-    low = middle + 1
-  end
-end
-local fresh = redis.call('LRANGE', FRESH, low, low + most + TIES - 1)
-local again = redis.call('ZRANGEBYSCORE', AGAIN, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, most + TIES)
+local after, wanted = request.after or '', request.max + listing.TIES
+local fresh = listing.fresh_after(p, tonumber(after) or -math.huge, wanted)
+local again = redis.call('ZRANGEBYSCORE', p.AGAIN, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, wanted)
 
 local f, a, sorted = 1, 1, {}
-while #sorted < 2 * (most + TIES) and (fresh[f] or again[a]) do
+while #sorted < 2 * wanted and (fresh[f] or again[a]) do
   local last = #sorted
   if again[a] and (not fresh[f] or tonumber(again[a + 1]) < tonumber(fresh[f])) then
     sorted[last + 1], sorted[last + 2], a = again[a], again[a + 1], a + 2
@@ -33,5 +25,5 @@ while #sorted < 2 * (most + TIES) and (fresh[f] or again[a]) do
     sorted[last + 1], sorted[last + 2], f = fresh[f], fresh[f], f + 1
   end
 end
-local page, last_score = page_of(sorted, most)
+local page, last_score = listing.page(p, sorted, request.max)
 return {page, last_score or ''}

@@ -1,12 +1,15 @@
--- The common part of search.lua and list-ready.lua, which show ready messages without their texts to a selector. A
--- list has the sequence, the score and the extras or '' of each message.
--- Uses    queue/put-back
-local LIST_BYTES = 1000000 -- the size of the extras after which a list ends
-local TIES = 2 -- a message that has moved to the back (take.lua) can have the score of one other message
+-- Lists ready messages without their texts, for selectors and for inspection. A list has the sequence, the score and
+-- the extras or '' of each message.
+local texts = require 'queue/texts'
+
+local listing = {
+  BYTES = 1000000, -- the size of the extras after which a list ends
+  TIES = 2 -- a message that has moved to the back can have the score of one other message
+}
 
 -- Adds a message to a list, and returns the size of its extras.
-local function list_message(list, seq, score)
-  local extras, last = redis.call('HGET', EXTRAS, seq) or '', #list
+function listing.add(p, list, seq, score)
+  local extras, last = texts.extras(p, seq) or '', #list
   list[last + 1], list[last + 2], list[last + 3] = seq, score, extras
   return #extras
 end
@@ -14,13 +17,29 @@ end
 -- Returns a page, and its last score if more messages follow. It never ends between two messages with one score.
 -- most    the number of messages after which the page ends
 -- sorted  the sequence and the score of each message after the beginning, at least most + TIES if there are so many
-local function page_of(sorted, most)
+function listing.page(p, sorted, most)
   local page, bytes = {}, 0
   for i = 1, #sorted, 2 do
-    if (i > 2 * most or bytes >= LIST_BYTES) and sorted[i + 1] ~= sorted[i - 1] then
+    if (i > 2 * most or bytes >= listing.BYTES) and sorted[i + 1] ~= sorted[i - 1] then
       return page, sorted[i - 1]
     end
-    bytes = bytes + list_message(page, sorted[i], sorted[i + 1])
+    bytes = bytes + listing.add(p, page, sorted[i], sorted[i + 1])
   end
   return page, nil
 end
+
+-- Returns at most so many messages of FRESH that come after a score. FRESH is sorted, so halving finds the first.
+function listing.fresh_after(p, score, most)
+  local low, high = 0, score > 0 and redis.call('LLEN', p.FRESH) or 0
+  while low < high do
+    local middle = math.floor((low + high) / 2)
+    if tonumber(redis.call('LINDEX', p.FRESH, middle)) > score then
+      high = middle
+    else
+      low = middle + 1
+    end
+  end
+  return redis.call('LRANGE', p.FRESH, low, low + most - 1)
+end
+
+return listing

@@ -1,26 +1,30 @@
--- The only part of the scripts that knows how a message is packed. PackedMessage is its counterpart in Java.
+-- The only module that knows how a message is packed. PackedMessage is its counterpart in Java.
 --   content  <bytes of the key>:<key><text>. The text is JSON, or the byte 255 and then the bytes of a Base64 string
---   extras   the terms (terms.lua), the trace context and the properties, if any, as text without a colon. The scripts
---            keep them in EXTRAS and read only the terms, so a member that no script needs is added in Java alone.
---   packed   <random part of the id>:<ms when produced>:<content>. This is the value in BODY.
+--   packed   <random part of the id>:<ms when produced>:<content>
+--   extras   the options, the trace context and the properties, if any, as text without a colon. The scripts read only
+--            the options, so a member that no script needs is added in Java alone
+--   options  !<priority>,<ms when it expires, or nothing>! and then =<name>; if it has a name. A message with the
+--            default priority, no time to live and no name has none. Java sends a time to live as +<ms>, so that only
+--            the clock of Redis is used
 --   shown    <sequence>:<deliveries>:<token>:<ms of the first delivery>, then a space and the extras if there are any,
---            then :<packed>. All scripts but consume.lua return messages in this form.
+--            then :<packed>. All scripts but queue/consume return messages in this form
+local message = {
+  HEAD_BYTES = 33, -- those before the text of a packed message without a key
+  OVERHEAD = 100, -- about what Redis needs for a message besides its texts; a part of each size
+  LEVEL = 2^42 -- the difference between the offsets of two priorities; greater than any sequence
+}
 
-local PACKED_HEAD_BYTES = 33 -- those before the text of a message without a key
-local GROUP_PROPERTY = 'JMSXGroupID'
-
-local function pack_content(key, text)
+function message.content(key, text)
   return #key .. ':' .. key .. text
 end
 
-local function pack_message(random, produced, content)
+function message.pack(random, produced, content)
   return random .. ':' .. produced .. ':' .. content
 end
 
 -- Returns the random part of the id, the ms when produced, the key, and the position of the text, which is not copied.
--- The packed message may begin at a later position of the given text.
-local function unpack_message(packed, position)
-  local random, produced, length, key_at = string.match(packed, '^([^:]+):([^:]+):([^:]+):()', position)
+function message.unpack(packed)
+  local random, produced, length, key_at = string.match(packed, '^([^:]+):([^:]+):([^:]+):()')
   if length == '0' then
     return random, produced, '', key_at
   end
@@ -28,6 +32,51 @@ local function unpack_message(packed, position)
   return random, produced, string.sub(packed, key_at, text_at - 1), text_at
 end
 
-local function show_message(seq, deliveries, token, first, extras, packed)
-  return seq .. ':' .. deliveries .. ':' .. token .. ':' .. first .. (extras and ' ' .. extras .. ':' or ':') .. packed
+-- Returns the key, or '' if the message has none or its text is lost.
+function message.key(packed)
+  return packed and select(3, message.unpack(packed)) or ''
 end
+
+-- Returns the size of the text and the extras, by which lists of messages are limited.
+function message.payload_bytes(packed, extras)
+  return #packed - select(4, message.unpack(packed)) + 1 + (extras and #extras or 0)
+end
+
+function message.show(seq, deliveries, first, extras, packed)
+  return seq .. ':' .. deliveries .. '::' .. first .. (extras and ' ' .. extras .. ':' or ':') .. packed
+end
+
+function message.has_options(extras)
+  return extras and string.byte(extras) == 33 -- the exclamation mark
+end
+
+-- Returns the offset of the priority, which is 0 for the default and negative for a higher one, and the ms when the
+-- message expires. Both are nil if it has no options.
+function message.options(extras)
+  local priority, expires = string.match(extras or '', '^!(%d),(%d*)!')
+  return priority and (4 - priority) * message.LEVEL, tonumber(expires or '')
+end
+
+function message.name(extras)
+  return string.match(extras, '^!%d,%d*!=([^;]+);')
+end
+
+function message.is_in_group(extras)
+  return extras and string.find(extras, 'JMSXGroupID', 1, true)
+end
+
+-- Returns extras in which a time to live has become the time when the message expires.
+function message.with_expiry(extras, start)
+  local head, ttl, rest = string.match(extras, '^(!%d,)%+(%d+)()')
+  return head and string.format('%s%.0f', head, start + ttl) .. string.sub(extras, rest) or extras
+end
+
+function message.without_name(extras)
+  return (string.gsub(extras, '^(!%d,%d*!)=[^;]+;', '%1'))
+end
+
+function message.without_expiry(extras)
+  return (string.gsub(extras, '^(!%d,)%d+!', '%1!'))
+end
+
+return message

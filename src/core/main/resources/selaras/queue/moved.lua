@@ -1,9 +1,12 @@
 -- Removes dead letters that are in another queue now.
--- Uses    queue/dead-letters
 -- ARGV    for each dead letter its sequence and the random part of its id
 -- Returns how many were removed
-local removed = 0
+local texts = require 'queue/texts'
+
+local p, letters = require('queue/partition').open(KEYS), {}
 for i = 1, #ARGV, 2 do
-  removed = removed + remove_letter(ARGV[i], ARGV[i + 1])
+  local letter = texts.letter(p, ARGV[i])
+  letters[#letters + 1] = letter and letter.random == ARGV[i + 1] and letter or nil
 end
-return removed
+require('queue/states').remove_letters(p, letters)
+return #letters

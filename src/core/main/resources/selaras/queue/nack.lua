@@ -1,7 +1,11 @@
 -- Returns a delivered message to the queue, at once or after a delay, or turns it into a dead letter.
--- Uses    queue/receipt, queue/put-back, queue/report
--- ARGV    after those of receipt.lua: the delays; the deliveries after which a message becomes a dead letter; 'failed',
---         'excused' if this delivery does not count, or 'rejected' for a dead letter; and the error or ''
+-- ARGV    after those of queue/receipt: the delays; the deliveries after which a message becomes a dead letter;
+--         'failed', 'excused' if this delivery does not count, or 'rejected' for a dead letter; and the error or ''
+local by_receipt = require 'queue/receipt'
+local leases = require 'queue/leases'
+local retry = require 'queue/retry'
+local states = require 'queue/states'
+local texts = require 'queue/texts'
 
 -- Returns the delay after so many failed deliveries.
 -- delays   <retries without a delay> <first delay in ms> <factor> <longest delay in ms> <stretch in thousandths>
@@ -11,26 +15,21 @@ local function delay_after(failures, delays)
   return delayed < 1 and 0 or math.floor(math.min(first * factor ^ (delayed - 1), tonumber(longest)) * stretch / 1000)
 end
 
-return by_receipt(KEYS, ARGV, function(seq, token, meta, delays, max_deliveries, outcome, why)
-  take_out(seq)
-  report(seq, token, 0)
-  meta.token = ''
-  write_meta(seq, meta)
+return by_receipt(KEYS, ARGV, function(p, seq, meta, delays, max_deliveries, outcome, why)
+  leases.notify_pusher(seq, meta.token, 0)
+  states.revoke_receipt(p, seq, meta, outcome == 'excused')
   if why ~= '' or outcome == 'excused' then
-    redis.call('HSET', ERRORS, seq, why)
+    texts.put_error(p, seq, why)
   end
+  local failures = outcome == 'failed' and retry.failures(p, seq, meta)
+  local delay_ms = failures and delay_after(failures, delays) or 0
   if outcome == 'rejected' then
-    make_dead(seq, meta, 'rejected')
-  elseif outcome == 'excused' then
-    redis.call('HINCRBY', EXCUSED, seq, 1)
-    make_ready(seq)
+    states.bury(p, seq, meta, 'rejected')
+  elseif failures and failures >= tonumber(max_deliveries) then
+    states.bury(p, seq, meta, 'max_deliveries')
+  elseif delay_ms > 0 then
+    states.delay(p, seq, p.now + delay_ms)
   else
-    local failures = counted(seq, meta.deliveries)
-    local delay_ms = delay_after(failures, delays)
-    if delay_ms > 0 and failures < tonumber(max_deliveries) then
-      make_ready_at(seq, now + delay_ms)
-    else
-      put_back(seq, max_deliveries)
-    end
+    states.release(p, seq)
   end
 end)

@@ -4,12 +4,18 @@
 -- then, if there are any, a table from sequences to extras. A series remembers no text of a leased message, so the
 -- acknowledgement frees it. The answer with a batch is a table with its token and its sequences.
 --
--- The functions here and in deliver.lua pass the messages of a call as a list. It has the fields token and bytes, and
+-- The functions here and in queue/deliver pass the messages of a call as a list. It has the fields token and bytes, and
 -- each message is a table with seq, delivery, first, extras and packed.
--- Uses    queue/batches, queue/message, store/answers
+local answers = require 'store/answers'
+local leases = require 'queue/leases'
+local message = require 'queue/message'
+local states = require 'queue/states'
+local texts = require 'queue/texts'
 
--- Returns the answer of consume.lua.
-local function answer_of(outcome, passed, messages)
+local recall = {}
+
+-- Returns the answer of queue/consume.
+function recall.answer(outcome, passed, messages)
   if not messages[1] then
     return {outcome, passed, 0}
   end
@@ -22,18 +28,18 @@ local function answer_of(outcome, passed, messages)
   return answer
 end
 
-local function memory_of_batch(token, seqs)
+function recall.memory_of_batch(token, seqs)
   return cmsgpack.pack({token = token, seqs = seqs})
 end
 
-local function memory_of_messages(terms, reference, messages)
+function recall.memory_of_messages(request, reference, messages)
   local kept, kept_extras = {}, nil
-  local needs_text = terms.lease_ms == 0 or terms.is_clients and not select(2, keys_of_answer(reference))
+  local needs_text = request.lease_ms == 0 or request.has_request_id and not select(2, answers.keys_of(reference))
   for i, it in ipairs(messages) do
-    local random, _, key, text_at = unpack_message(it.packed)
+    local random, _, key, text_at = message.unpack(it.packed)
     local last = 5 * i
     kept[last - 4], kept[last - 3], kept[last - 2] = it.seq .. '-' .. random, it.delivery, messages.token
-    kept[last - 1], kept[last] = key, needs_text and string.sub(it.packed, text_at)
+    kept[last - 1], kept[last] = key, needs_text and string.sub(it.packed, text_at) or false
     if it.extras and needs_text then
       kept_extras = kept_extras or {}
       kept_extras[it.seq] = it.extras
@@ -43,8 +49,8 @@ local function memory_of_messages(terms, reference, messages)
 end
 
 -- Splits a batch, and returns the list that would have been remembered for its messages.
-local function list_of_batch(batch)
-  split_batch(batch.token)
+local function split_into_list(p, batch)
+  states.split_batch(p, batch.token)
   local kept = {}
   for seq in string.gmatch(batch.seqs, '%d+') do
     local last = #kept
@@ -56,34 +62,34 @@ end
 
 -- Returns the messages of a remembered answer, without those that were since redelivered, perhaps to another consumer,
 -- or returned to the queue. If a lease is over and its message no longer exists, another consumer may have settled it.
--- Returns 'superseded' if the client's series has gone on, or lacks one of its messages.
-local function recall_messages(terms, reference, answer)
+-- Returns 'superseded' if the client's series has gone on, or lacks one of its messages. It splits their batch.
+function recall.split_and_read(p, request, reference, answer)
   if answer == 'superseded' then
     return answer
   end
-  local own_key = keys_of_answer(reference)
-  local age = own_key and terms.answer_ms - redis.call('PTTL', own_key) or math.huge
+  local own_key = answers.keys_of(reference)
+  local age = own_key and request.answer_ms - redis.call('PTTL', own_key) or math.huge
   local kept, kept_extras = cmsgpack.unpack(answer)
-  kept = kept.token and list_of_batch(kept) or kept
+  kept = kept.token and split_into_list(p, kept) or kept
   local messages = {token = kept[3], bytes = 0}
   for i = 1, #kept, 5 do
     local id, delivery, token, key, text = unpack(kept, i, i + 4)
     local seq, random = string.match(id, '^(%d+)-(%w+)$')
-    local body, meta = redis.call('HGET', BODY, seq), redis.call('HGET', META, seq)
-    local produced = body and select(2, unpack_message(body)) or '0'
-    local packed = text and pack_message(random, produced, pack_content(key, text)) or body
-    local is_over, first = not text or terms.lease_ms > 0 and age > terms.lease_ms, '0'
+    local body, meta = texts.get(p, seq), leases.meta(p, seq)
+    local produced = body and select(2, message.unpack(body)) or '0'
+    local packed = text and message.pack(random, produced, message.content(key, text)) or body
+    local is_over = not text or request.lease_ms > 0 and age > request.lease_ms
     if meta then
-      local latest, latest_token
-      latest, latest_token, first = unpack_meta(meta)
-      is_over = latest ~= delivery or latest_token ~= token
+      is_over = meta.deliveries ~= tonumber(delivery) or meta.token ~= token
     end
     if packed and not is_over then
-      local extras = kept_extras and kept_extras[seq] or redis.call('HGET', EXTRAS, seq)
+      local first, extras = meta and meta.first or '0', kept_extras and kept_extras[seq] or texts.extras(p, seq)
       messages[#messages + 1] = {seq = seq, delivery = delivery, first = first, extras = extras, packed = packed}
       messages.bytes = messages.bytes + #packed
     end
   end
   local lacks_one = kept[5] == false and 5 * #messages < #kept
-  return terms.is_clients and lacks_one and 'superseded' or messages
+  return request.has_request_id and lacks_one and 'superseded' or messages
 end
+
+return recall

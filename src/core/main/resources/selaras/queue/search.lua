@@ -1,51 +1,45 @@
 -- One round of the search for messages that match selectors; see the package selaras.queue.search. It lists the
 -- messages that have become ready since the last round of this node, and a page of all ready ones.
 --
--- New messages are found by their sequences, and the others in RETURNS. Messages move from FRESH to AGAIN on the way.
--- That changes no order, and lets a consumer take any of them.
--- Uses    queue/listing
--- Calls   pace/sort-in
+-- New messages are found by their sequences. The others are found in RETURNS, a list with a time to live: a random
+-- text, the epoch, and then each sequence that has become ready since. Whoever removes it starts all searches anew.
 -- Returns the epoch, sequence and index for the next round; 1 if the search starts anew, with a page from the
 --         beginning; 1 if more messages have become ready; the number of messages in AGAIN; the list of those that
 --         have become ready; the page; and the score up to which the page is complete, or '' if no message follows
-local due_max = ARGV[1] -- the maximum number of due messages to move
-local max_deliveries = ARGV[2] -- the deliveries after which a message becomes a dead letter
-local after = ARGV[3] -- the score after which the page begins, or -inf; '' for no page
-local most = tonumber(ARGV[4]) -- the number of messages after which the page ends
-local known_epoch = ARGV[5] -- the first element of RETURNS in the last round, or ''
-local sequence = tonumber(ARGV[6]) -- the last sequence that the node has seen
-local index = tonumber(ARGV[7]) -- the first index in RETURNS that it has not seen
-local new_epoch = ARGV[8] -- a random text
+-- The named arguments are those of queue/list-ready, where after is missing for no page, and:
+--   epoch      that of the last round, if any
+--   sequence   the last sequence that the node has seen
+--   index      the first index in RETURNS that it has not seen
+--   new_epoch  a random text
+local listing = require 'queue/listing'
+
+local p = require('queue/partition').open(KEYS)
+local request = require('store/arguments')(ARGV[1])
+local after, sequence, index = request.after, request.sequence, request.index
 local AT_ONCE = 1000
 local EPOCH_MS = 600000 -- so that a message is found in the end even if Redis has lost its latest writes
 
-move_due(LEASED, due_max, max_deliveries)
-move_due(DELAYED, due_max, max_deliveries)
-local last_text, has_lanes = unpack(redis.call('HMGET', COUNTS, 'sequence', 'lanes'))
+require('queue/retry').release_due(p, request.due_max, request.max_deliveries)
+local last_text, has_lanes = unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'lanes'))
 if has_lanes then
-  sort_in(KEYS, {})
+  require('pace/filing').catch_up(p)
 end
 
-local moved, scored = redis.call('LPOP', FRESH, AT_ONCE) or {}, {}
-for i, seq in ipairs(moved) do
-  scored[2 * i - 1], scored[2 * i] = seq, seq
-end
-if moved[1] then
-  redis.call('ZADD', AGAIN, unpack(scored))
-end
-local first_fresh = moved[AT_ONCE] and tonumber(redis.call('LINDEX', FRESH, 0) or '')
+local moved = redis.call('LRANGE', p.FRESH, 0, AT_ONCE - 1)
+require('queue/states').move_to_sorted(p, moved)
+local first_fresh = moved[AT_ONCE] and tonumber(redis.call('LINDEX', p.FRESH, 0))
 
-local epoch = redis.call('LINDEX', RETURNS, 0)
+local epoch = redis.call('LINDEX', p.RETURNS, 0)
 if not epoch then
-  epoch = new_epoch
-  redis.call('RPUSH', RETURNS, epoch)
-  redis.call('PEXPIRE', RETURNS, EPOCH_MS)
+  epoch = request.new_epoch
+  redis.call('RPUSH', p.RETURNS, epoch)
+  redis.call('PEXPIRE', p.RETURNS, EPOCH_MS)
 end
-local length, depth = redis.call('LLEN', RETURNS), redis.call('ZCARD', AGAIN)
+local length, depth = redis.call('LLEN', p.RETURNS), redis.call('ZCARD', p.AGAIN)
 local last = tonumber(last_text or 0)
 local unseen = last - sequence + length - index
-local is_anew = epoch ~= known_epoch or last < sequence or length < index
-  or unseen > AT_ONCE and unseen > AT_ONCE + depth + redis.call('LLEN', FRESH) -- a new search reads less
+local is_anew = epoch ~= request.epoch or last < sequence or length < index
+  or unseen > AT_ONCE and unseen > AT_ONCE + depth + redis.call('LLEN', p.FRESH) -- a new search reads less
 if is_anew then
   sequence, index, after = last, length, '-inf'
 end
@@ -54,11 +48,11 @@ local arrived, bytes = {}, 0
 
 -- Lists those of the messages that are ready, and returns how many of the messages it has looked at.
 local function list_arrived(seqs)
-  for i, score in ipairs(seqs[1] and redis.call('ZMSCORE', AGAIN, unpack(seqs)) or {}) do
-    if bytes >= LIST_BYTES then
+  for i, score in ipairs(seqs[1] and redis.call('ZMSCORE', p.AGAIN, unpack(seqs)) or {}) do
+    if bytes >= listing.BYTES then
       return i - 1
     end
-    bytes = bytes + (score and list_message(arrived, seqs[i], score) or 0)
+    bytes = bytes + (score and listing.add(p, arrived, seqs[i], score) or 0)
   end
   return #seqs
 end
@@ -73,14 +67,15 @@ for seq = sequence + 1, newest do
 end
 sequence = sequence + list_arrived(new)
 if index < length then
-  index = index + list_arrived(redis.call('LRANGE', RETURNS, index, index + AT_ONCE - 1))
+  index = index + list_arrived(redis.call('LRANGE', p.RETURNS, index, index + AT_ONCE - 1))
 end
 
 local page, complete_to = {}, nil
-if after ~= '' then
+if after then
   local before = first_fresh and string.format('(%.0f', first_fresh) or '+inf'
-  page, complete_to =
-    page_of(redis.call('ZRANGEBYSCORE', AGAIN, '(' .. after, before, 'WITHSCORES', 'LIMIT', 0, most + TIES), most)
+  local wanted = request.max + listing.TIES
+  local sorted = redis.call('ZRANGEBYSCORE', p.AGAIN, '(' .. after, before, 'WITHSCORES', 'LIMIT', 0, wanted)
+  page, complete_to = listing.page(p, sorted, request.max)
   complete_to = complete_to or first_fresh and string.format('%.0f', first_fresh - 1)
 end
 local is_behind = sequence < last or index < length

@@ -1,4 +1,5 @@
 -- Notifies the waiting consumers, so that a search which has used up the rounds of one call goes on at once.
--- Uses    queue/prelude
-announce()
+local partition = require 'queue/partition'
+
+partition.announce(partition.open(KEYS))
 return 1

@@ -1,12 +1,14 @@
 -- Deletes a schedule.
--- Uses    schedule/prelude
--- Returns what list_schedules has returned for it before
+-- Returns what schedules.list has returned for it before
+local schedules = require 'schedule/schedules'
+
+local s = schedules.open(KEYS)
 local name = ARGV[1]
 
-local before = list_schedules({name}, math.huge)
-redis.call('ZREM', NAMES, name)
-redis.call('ZREM', DUE, name)
-redis.call('HDEL', DEFINITIONS, name)
-redis.call('HDEL', STATES, name)
-redis.call('HDEL', CREATORS, name)
+local before = schedules.list(s, {name}, math.huge)
+redis.call('ZREM', s.NAMES, name)
+redis.call('ZREM', s.DUE, name)
+redis.call('HDEL', s.DEFINITIONS, name)
+redis.call('HDEL', s.STATES, name)
+redis.call('HDEL', s.CREATORS, name)
 return before

@@ -1,6 +1,8 @@
 -- Reads one schedule.
--- Uses    schedule/prelude
--- Returns what list_schedules returns
+-- Returns what schedules.list returns
+local schedules = require 'schedule/schedules'
+
+local s = schedules.open(KEYS)
 local name = ARGV[1]
 
-return list_schedules({name}, math.huge)
+return schedules.list(s, {name}, math.huge)

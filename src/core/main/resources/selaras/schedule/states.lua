@@ -1,4 +1,4 @@
 -- Reads the states of all schedules.
--- Uses    schedule/prelude
 -- Returns the time, and a list with the name and the state of each
-return {now, redis.call('HGETALL', STATES)}
+local s = require('schedule/schedules').open(KEYS)
+return {s.now, redis.call('HGETALL', s.STATES)}

@@ -4,22 +4,23 @@
 -- its answer. A request with a lower number is a delayed duplicate, and is answered with 'superseded'. Each answer
 -- renews the life of the key, so a duplicate is refused for at least as long as a plain key would answer it.
 --
--- For a numbered id, KEYS has a reference in the place of the key: <stem>\30<number><mode><own key>
+-- For a numbered id, KEYS has a reference in the place of the key: <stem>\30<number><sender><own key>
 --   stem     followed by \30, it is the key of the series
---   mode     s for the number of a client; n for a number that a node has given to a call, which has no own key.
---   own key  the key that the id would have if it were plain; left out if that is <stem><number>. It is only read:
---            a node of 0.5 writes it until its first heartbeat.
+--   sender   s for a number of a client; n for one that a node has given to a call, which has no own key
+--   own key  the key that the id would have if it were plain; left out if that is <stem><number>. It is only read,
+--            since a node of release 0.5 stores the answer there until its first heartbeat
 -- The value of a series is <number><own key>\30<answer>. No two calls in one script are of the same series (RoundTrip).
+local answers = {}
 
 -- Returns the own key of a request, if it has one. For a numbered id, also returns the key of its series, and the
 -- beginning of the value there.
-local function keys_of_answer(reference)
+function answers.keys_of(reference)
   local at = string.find(reference, '\30', 1, true)
   if not at then
     return reference
   end
-  local digits, mode, own = string.match(reference, '^(%d+)(.)(.*)', at + 1)
-  local own_key = mode ~= 'n' and (own == '' and string.sub(reference, 1, at - 1) .. digits or own)
+  local digits, sender, own = string.match(reference, '^(%d+)(.)(.*)', at + 1)
+  local own_key = sender ~= 'n' and (own == '' and string.sub(reference, 1, at - 1) .. digits or own)
   return own_key, string.sub(reference, 1, at), digits .. own
 end
 
@@ -33,13 +34,13 @@ end
 -- Returns a list with the remembered answer, 'superseded' or false for each of the references in a range. Also returns
 -- a function that remembers an answer. It takes the place in that list, the answer, and for how many ms; '0' is for a
 -- step of a script that remembers its outcome itself.
-local function recall_answers(references, from, to)
+function answers.recall(references, from, to)
   local count = to - from + 1
   -- Lists that have their size from the start cost less than ones that grow.
   local keys, heads = {unpack(references, from, to)}, {unpack(references, from, to)}
   local own_places = {} -- by place: that of its own key among the keys
   for i = 1, count do
-    local own_key, of_series, head = keys_of_answer(keys[i])
+    local own_key, of_series, head = answers.keys_of(keys[i])
     keys[i], heads[i] = of_series or own_key, head or false
     if of_series and own_key then
       keys[#keys + 1] = own_key
@@ -58,8 +59,19 @@ local function recall_answers(references, from, to)
 
   return known, function(place, answer, for_ms)
     if for_ms ~= '0' then
-      local head = heads[place]
-      redis.call('SET', keys[place], head and head .. '\30' .. answer or answer, 'PX', for_ms)
+      redis.call('SET', keys[place], heads[place] and heads[place] .. '\30' .. answer or answer, 'PX', for_ms)
     end
   end
 end
+
+-- Returns the answer that a plain key remembers. If there is none, runs the action and remembers what it returns.
+function answers.once(key, for_ms, action)
+  local answer = redis.call('GET', key)
+  if not answer then
+    answer = action()
+    redis.call('SET', key, answer, 'PX', for_ms)
+  end
+  return answer
+end
+
+return answers

@@ -5,8 +5,7 @@ local LOSSES = KEYS[1] -- sorted set: the reports, scored by the time in ms at w
 local keep_ms = tonumber(ARGV[1]) -- how long a report is kept
 local REPORTS_MAX = 1000
 
-local time = redis.call('TIME')
-local now = time[1] * 1000 + math.floor(time[2] / 1000)
+local now = require('store/clock').now()
 for i = 2, #ARGV do
   redis.call('ZADD', LOSSES, 'NX', string.format('%.0f', now), ARGV[i])
 end

@@ -1,6 +1,5 @@
 -- Shows a token to its fence and changes nothing else. From now on, older tokens are refused.
--- Uses    store/fence
 -- Returns the newest token if this one is older, else nil
 local fence, seen_elsewhere, token, fence_ms = KEYS[#KEYS], unpack(ARGV, #ARGV - 2) -- see fence.lua
 
-return newer_token(fence, seen_elsewhere, token, fence_ms)
+return require('store/fence').show(fence, seen_elsewhere, token, fence_ms)

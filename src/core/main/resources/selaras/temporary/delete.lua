@@ -1,14 +1,16 @@
 -- Ends temporaries that have a lease.
--- Uses    temporary/ending
 -- ARGV    after the first, the names
--- Returns the remains (ending.lua), and the names that have ended, now or before
-local linger_ms = ARGV[1] -- see ending.lua
+-- Returns the remains (temporaries.lua), and the names that have ended, now or before
+local temporaries = require 'temporary/temporaries'
+
+local t = temporaries.open(KEYS)
+local linger_ms = ARGV[1] -- see temporaries.lua
 
 local ended = {}
 for i = 2, #ARGV do
-  if redis.call('ZSCORE', LEASES, ARGV[i]) ~= 'inf' then
-    finish(ARGV[i], linger_ms)
+  if redis.call('ZSCORE', t.LEASES, ARGV[i]) ~= 'inf' then
+    temporaries.finish(t, ARGV[i], linger_ms)
     ended[#ended + 1] = ARGV[i]
   end
 end
-return {remains, ended}
+return {t.remains, ended}

@@ -1,9 +1,11 @@
 -- Forgets what has ended, after the second removal of its data.
--- Uses    temporary/prelude
 -- ARGV    the names
 -- Returns 1
+local temporaries = require 'temporary/temporaries'
+
+local t = temporaries.open(KEYS)
 for _, name in ipairs(ARGV) do
-  redis.call('ZREM', ENDED, name)
-  redis.call('ZREMRANGEBYLEX', LINKS, links_of(name))
+  redis.call('ZREM', t.ENDED, name)
+  redis.call('ZREMRANGEBYLEX', t.LINKS, temporaries.links_of(name))
 end
 return 1

@@ -1,15 +1,18 @@
 -- Notes that a temporary queue is about to be subscribed to a topic.
--- Uses    temporary/prelude
 -- Returns 'done', 'ended', or 'too many'
+local temporaries = require 'temporary/temporaries'
+
+local t = temporaries.open(KEYS)
 local queue, topic = ARGV[1], ARGV[2]
 local most = tonumber(ARGV[3]) -- the maximum number of links of a queue
 
 local link = queue .. '\n' .. topic
-if not redis.call('ZSCORE', LEASES, queue) then
+if not redis.call('ZSCORE', t.LEASES, queue) then
   return 'ended'
 end
-if not redis.call('ZSCORE', LINKS, link) and redis.call('ZLEXCOUNT', LINKS, links_of(queue)) >= most then
+if not redis.call('ZSCORE', t.LINKS, link)
+  and redis.call('ZLEXCOUNT', t.LINKS, temporaries.links_of(queue)) >= most then
   return 'too many'
 end
-redis.call('ZADD', LINKS, 0, link)
+redis.call('ZADD', t.LINKS, 0, link)
 return 'done'

@@ -1,11 +1,13 @@
 -- Records how far subscriptions have got, removes the messages that all have passed, and reads their next messages.
 -- Positions only move forward, so any number of forwarders may call this, however late.
--- Uses    topic/positions
 -- ARGV    after the common ones, for each subscription with news: its id, the sequence of the last message that it has
 --         passed, and its state. Unless that is 'ok', no messages are read for it
 -- Returns 0 if nothing is left of the topic; else for each position a list of three: the id, the last number (or 0)
 --         and the overflow of each subscription there; the number and the text of each message that follows; and 1 if
 --         these end with the latest message, else 0
+local log = require 'topic/log'
+
+local p = log.open(KEYS)
 local most = tonumber(ARGV[1]) -- the maximum number of messages for one position
 local bytes_max = tonumber(ARGV[2]) -- their maximum size, after which at most one more position is read
 local REPORTS = 2
@@ -15,26 +17,26 @@ local REPORTS = 2
 local numbers = {}
 local function number_at(seq)
   if not numbers[seq] then
-    local following = redis.call('XRANGE', LOG, seq .. '-1', '+', 'COUNT', 1)[1]
-    numbers[seq] = following and following[2][2] - 1 or published
+    local following = redis.call('XRANGE', p.LOG, seq .. '-1', '+', 'COUNT', 1)[1]
+    numbers[seq] = following and following[2][2] - 1 or p.published
   end
   return numbers[seq]
 end
 
 local rests = {}
 for i = REPORTS + 1, #ARGV, 3 do
-  local it, seq, state = read_position(ARGV[i]), ARGV[i + 1], ARGV[i + 2]
+  local it, seq, state = log.position(p, ARGV[i]), ARGV[i + 1], ARGV[i + 2]
   rests[ARGV[i]] = state ~= 'ok'
   if it and tonumber(seq) > tonumber(it.seq) then
     it.seq, it.number, it.state = seq, number_at(seq), state
-    write_position(it)
-  elseif it and it.state ~= state and it.number < published then
+    log.write_position(p, it)
+  elseif it and it.state ~= state and it.number < p.published then
     it.state = state
-    write_position(it)
+    log.write_position(p, it)
   end
 end
-local positions = all_positions()
-if not trim(positions) then
+local positions = log.all_positions(p)
+if not log.trim(p, positions) then
   return 0
 end
 
@@ -46,7 +48,7 @@ for _, it in ipairs(positions) do
 end
 local groups, at = {}, {}
 for _, it in pairs(oldest) do
-  if it.number < published and not rests[it.id] then
+  if it.number < p.published and not rests[it.id] then
     if not at[it.seq] then
       at[it.seq] = {seq = it.seq, number = it.number, members = {}}
       groups[#groups + 1] = at[it.seq]
@@ -59,37 +61,37 @@ table.sort(groups, function(a, b) return a.number > b.number end) -- none waits 
 -- Returns by how many messages the queue may exceed its depth, or -1 for the default depth of topics. A queue that has
 -- left takes what waits for it, so that it holds up no publisher. But it takes no more however often it comes and goes.
 local function overflow(it)
-  local has_left = it.last and redis.call('HEXISTS', CURRENT, it.queue) == 0
-  return has_left and tonumber(redis.call('HGET', COUNTS, 'depth_max') or -1) or 0
+  local has_left = it.last and redis.call('HEXISTS', p.CURRENT, it.queue) == 0
+  return has_left and tonumber(redis.call('HGET', p.COUNTS, 'depth_max') or -1) or 0
 end
 
-local count = math.max(1, math.min(most, math.floor(bytes_max / (redis.call('HGET', COUNTS, 'largest') or 1))))
+local count = log.fitting(p, most, bytes_max)
 local out, bytes = {}, 0
 for _, group in ipairs(groups) do
   if bytes > bytes_max and out[2] then
     break
   end
   local messages = {}
-  for _, entry in ipairs(redis.call('XRANGE', LOG, group.seq .. '-1', '+', 'COUNT', count)) do
+  for _, entry in ipairs(redis.call('XRANGE', p.LOG, group.seq .. '-1', '+', 'COUNT', count)) do
     messages[#messages + 1] = entry[2][2]
     messages[#messages + 1] = entry[2][4]
     bytes = bytes + #entry[2][4]
   end
-  local members, first = {}, tonumber(messages[1] or published + 1)
+  local members, first = {}, tonumber(messages[1] or p.published + 1)
   for _, it in ipairs(group.members) do
-    if first > (it.last or published) then -- the messages that it waits for were lost
-      it.number = it.last or published
-      write_position(it)
+    if first > (it.last or p.published) then -- the messages that it waits for were lost
+      it.number = it.last or p.published
+      log.write_position(p, it)
     else
       members[#members + 1] = it.id
       members[#members + 1] = it.last or 0
       members[#members + 1] = overflow(it)
     end
   end
-  local is_last = tonumber(messages[#messages - 1] or published) >= published
+  local is_last = tonumber(messages[#messages - 1] or p.published) >= p.published
   out[#out + 1] = members[1] and {members, messages, is_last and 1 or 0} or nil
 end
 if not out[1] then
-  redis.call('HDEL', COUNTS, 'awake')
+  redis.call('HDEL', p.COUNTS, 'awake')
 end
 return out

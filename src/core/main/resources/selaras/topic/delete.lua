@@ -1,8 +1,10 @@
 -- Deletes a topic, and ends its subscriptions. Its keys go when these have got their last messages.
--- Uses    topic/positions
 -- Returns 1 if the topic existed, else 0; then 1 if it still has keys, else 0
-local existed = redis.call('HDEL', COUNTS, 'definition')
-for _, it in ipairs(all_positions()) do
-  end_subscription(it)
+local log = require 'topic/log'
+
+local p = log.open(KEYS)
+local existed = redis.call('HDEL', p.COUNTS, 'definition')
+for _, it in ipairs(log.all_positions(p)) do
+  log.end_subscription(p, it)
 end
-return {existed, trim(all_positions()) and 1 or 0}
+return {existed, log.trim(p, log.all_positions(p)) and 1 or 0}

@@ -1,10 +1,12 @@
 -- Ends the subscription of a queue.
--- Uses    topic/positions
 -- Returns 1, or 0 if the queue was not subscribed
+local log = require 'topic/log'
+
+local p = log.open(KEYS)
 local queue = ARGV[1]
 
-local it = read_position(redis.call('HGET', CURRENT, queue))
+local it = log.position(p, redis.call('HGET', p.CURRENT, queue))
 if it then
-  end_subscription(it)
+  log.end_subscription(p, it)
 end
 return it and 1 or 0

@@ -1,8 +1,8 @@
 -- Lists the transactions that have not ended, or the heuristic outcomes.
 -- Returns the time in ms, then the id and the entry of each transaction
-local hash = KEYS[1] -- ENTRIES or HEURISTIC of keys.lua
+local hash = KEYS[1] -- ENTRIES or HEURISTIC of transactions.lua
 
-local time = redis.call('TIME')
+local _, now = require('store/clock').now()
 local all = redis.call('HGETALL', hash)
-table.insert(all, 1, time[1] .. string.sub('00000' .. time[2], -6, -4))
+table.insert(all, 1, now)
 return all

@@ -1,6 +1,6 @@
 -- Records that the receipts of a transaction are settled.
--- Uses    transaction/keys
 -- Returns 1, or 0 if it was recorded before
+local t = require('transaction/transactions').open(KEYS)
 local id = ARGV[1]
 
-return redis.call('HDEL', RECEIPTS, id)
+return redis.call('HDEL', t.RECEIPTS, id)

@@ -1,10 +1,12 @@
 -- Records that all messages of a transaction are in their queues.
--- Uses    transaction/state
 -- Returns 1
+local transactions = require 'transaction/transactions'
+
+local t = transactions.open(KEYS)
 local id = ARGV[1]
 
-local state, entry = read_state(id)
+local state, entry = transactions.read_state(t, id)
 if state then
-  redis.call('HSET', ENTRIES, id, (string.gsub(entry, '^%l+', 'shown')))
+  redis.call('HSET', t.ENTRIES, id, (string.gsub(entry, '^%l+', 'shown')))
 end
 return 1

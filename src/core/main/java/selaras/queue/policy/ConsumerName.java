@@ -6,7 +6,7 @@ import selaras.access.Sha256;
 
 /**
  * The name of a consumer, by which a queue tells whose turn it is. The tokens of its receipts begin
- * with its mark, as {@code signs.lua} reads it.
+ * with its mark, as {@code turns.lua} reads it.
  *
  * @param mark the mark of its program, and then a digest of the whole name
  * @param label what people see of the name of its program: all before a {@code #}

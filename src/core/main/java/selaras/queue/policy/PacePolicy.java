@@ -32,7 +32,7 @@ public record PacePolicy(
     return concernsKeys() ? keyInFlightMax + (keysTakeTurns ? " 1 " : " 0 ") + text(keyRate) : "";
   }
 
-  /** Returns all settings as {@code pace/open-pace.lua} takes them. */
+  /** Returns all settings as {@code pace/limits.lua} takes them. */
   public String text() {
     return isFree() ? "" : text(rate) + "," + keyLimitsText();
   }

@@ -19,6 +19,7 @@ import selaras.queue.policy.StandbyException;
 import selaras.queue.search.Searches;
 import selaras.queue.search.Searches.Offered;
 import selaras.selector.Selector;
+import selaras.store.redis.NamedArguments;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
 import selaras.temporary.TemporaryName;
@@ -56,6 +57,8 @@ final class ConsumeCall {
   /** Whether a partition has messages but delivers none, since the maximum number is in flight. */
   private boolean isInFlightLimitReached;
 
+  private boolean isOperator;
+
   /** What all consume calls of a node share. */
   record Parts(
       int batchBytes,
@@ -74,6 +77,12 @@ final class ConsumeCall {
     this.deadLetters = parts.deadLetters();
     this.searches = parts.searches();
     this.first = definition.partitionFor(queue, request.id()).index();
+  }
+
+  /** Takes messages for a command of an operator, whatever holds back the consumers. */
+  CompletableFuture<List<Delivery>> runForOperator() {
+    isOperator = true;
+    return run();
   }
 
   CompletableFuture<List<Delivery>> run() {
@@ -181,23 +190,7 @@ final class ConsumeCall {
    * @param selection see {@code consume.lua}
    */
   private CompletableFuture<Offered> lease(Partition partition, int max, String selection) {
-    Duration lease = command.visibility().orElse(definition.visibility());
-    List<Object> common = new ArrayList<>();
-    common.add(command.autoAck() ? 0 : lease.toMillis());
-    common.add(max);
-    common.add(batchBytes);
-    common.add(definition.maxDeliveries());
-    common.add(definition.inFlightMax());
-    common.add(command.order().perKey());
-    common.add(command.order().backAfter());
-    common.add(definition.maxDeliveriesOnReturn());
-    common.add(selection);
-    common.addAll(consumerArgs(partition));
-    common.add(request.rememberMillis());
-    common.add(request.sent());
-    common.add(command.waits());
-    common.add(mayBatch(max));
-    common.add(definition.policy().pace().text());
+    List<String> common = List.of(arguments(partition, max).with("selection", selection).text());
     String drawn = command.pollId().map(WithdrawCall::tokenOf).orElseGet(RequestId::random);
     String mark = command.consumer().map(it -> it.name().mark()).orElse(command.watcher());
     String token = command.owner().mark(mark + command.callerMark() + drawn);
@@ -206,10 +199,38 @@ final class ConsumeCall {
         key ->
             new ScriptCall(
                 QueueScripts.CONSUME,
-                partitions.commonKeys(partition),
+                PartitionKeys.of(partition),
                 common,
                 List.of(key),
                 List.of(token)));
+  }
+
+  private NamedArguments arguments(Partition partition, int max) {
+    Duration lease = command.visibility().orElse(definition.visibility());
+    int maxOnReturn = definition.maxDeliveriesOnReturn();
+    var named =
+        new NamedArguments()
+            .with("lease_ms", command.autoAck() ? 0 : lease.toMillis())
+            .with("max", max)
+            .with("bytes_max", batchBytes)
+            .with("max_on_return", maxOnReturn)
+            .withIf(command.order().perKey() > 1, "per_key", command.order().perKey())
+            .withIf(command.order().backAfter() > 0, "back_after", command.order().backAfter())
+            .with("groups", definition.ordersOnlyGroups() ? groups(partition) : "")
+            .with("answer_ms", Long.toString(request.rememberMillis()))
+            .with("has_request_id", request.sent())
+            .with("is_long_poll", command.waits());
+    if (isOperator) {
+      return named.with("is_operator", true).with("in_flight_max", Integer.MAX_VALUE);
+    }
+    int maxDeliveries = definition.maxDeliveries();
+    return named
+        .with("in_flight_max", definition.inFlightMax())
+        .withIf(maxDeliveries != maxOnReturn, "max_deliveries", maxDeliveries)
+        .with("consumer", consumer())
+        .with("turns", turns())
+        .with("pace", definition.policy().pace().text())
+        .with("may_batch", mayBatch(max));
   }
 
   /**
@@ -225,27 +246,24 @@ final class ConsumeCall {
         && (!request.sent() || request.numbered().isPresent());
   }
 
-  /**
-   * Returns the arguments {@code mark}, {@code turns} and {@code groups} of {@code consume.lua}.
-   * They tell the consumers of a program apart only if need be, since equal calls share a script.
-   */
-  private List<String> consumerArgs(Partition partition) {
-    boolean isSingle = definition.policy().hasSingleConsumer();
-    String groups = definition.ordersOnlyGroups() ? groups(partition) : "";
+  /** Tells the consumers of a program apart only if need be, since equal calls share a script. */
+  private String consumer() {
+    boolean needsOwnId = definition.policy().hasSingleConsumer() || command.holdsGroups();
+    return command
+        .consumer()
+        .map(Consume.Named::name)
+        .map(name -> needsOwnId ? name.mark() : name.programMark())
+        .orElse("");
+  }
+
+  private String turns() {
     boolean keepsOneOrder =
         command.consumer().isPresent()
             && command.selector().isEmpty()
             && !command.autoAck()
             && definition.partitions() == 1
             && !TemporaryName.QUEUE.matches(queue);
-    return List.of(
-        command
-            .consumer()
-            .map(Consume.Named::name)
-            .map(name -> isSingle || command.holdsGroups() ? name.mark() : name.programMark())
-            .orElse(""),
-        isSingle ? "single" : keepsOneOrder ? "shared" : "",
-        groups);
+    return definition.policy().hasSingleConsumer() ? "single" : keepsOneOrder ? "shared" : "";
   }
 
   private String groups(Partition partition) {

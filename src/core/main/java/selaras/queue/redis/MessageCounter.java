@@ -93,7 +93,7 @@ public final class MessageCounter {
   }
 
   /**
-   * Returns the number of messages in a partition, counted as in {@code produce.lua}. This runs no
+   * Returns the number of messages in a partition, counted as in {@code bytes.lua}. This runs no
    * script of the queue, since a busy queue may refuse scripts, and busy queues are the most
    * important ones to count.
    */

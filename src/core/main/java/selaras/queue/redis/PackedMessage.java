@@ -112,7 +112,7 @@ final class PackedMessage {
       return text.toString();
     }
 
-    /** Returns the terms as {@code terms.lua} describes them. */
+    /** Returns the terms as {@code message.lua} describes them. */
     private String termsText() {
       if (terms.equals(MessageTerms.DEFAULT)) {
         return "";
@@ -259,7 +259,7 @@ final class PackedMessage {
         head.firstMillis());
   }
 
-  /** Parses a message of {@code listing.lua}. Its name is that of {@code take.lua}. */
+  /** Parses a message of {@code listing.lua}. A selection in {@code take-ready.lua} names it. */
   static ReadyMessage ready(String sequence, double rank, String extras) {
     Extras parsed = Extras.parse(extras);
     Map<String, Object> values = new HashMap<>();

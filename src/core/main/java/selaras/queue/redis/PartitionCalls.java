@@ -64,8 +64,8 @@ public final class PartitionCalls {
   }
 
   /**
-   * Runs a script that remembers its answer in the key {@code ANSWER}. It gets the time for that as
-   * a further argument.
+   * Runs a script that remembers its answer in its third key. It gets the time for that as a
+   * further argument.
    */
   public Object runOnce(
       LuaScript script, Partition partition, Optional<String> requestId, List<?> args) {

@@ -1,7 +1,6 @@
 package selaras.queue.redis;
 
 import java.util.List;
-import java.util.stream.Stream;
 import selaras.queue.NewMessage;
 import selaras.queue.Partition;
 
@@ -10,27 +9,22 @@ import selaras.queue.Partition;
  * Cluster's hash tag: the keys of a partition share a slot.
  */
 final class PartitionKeys {
-  private static final List<String> PARTS =
-      List.of(
-          "fresh", "again", "leased", "delayed", "body", "meta", "tails", "next", "dead", "grave",
-          "counts");
-
-  /** A key that is never written. {@code prelude.lua} explains why scripts need it. */
+  /** A key that is never written. {@code partition.lua} explains why scripts need it. */
   private static final String NONE = "none";
 
   private PartitionKeys() {}
 
-  /** Returns the keys of {@code prelude.lua}, without a key for an answer. */
+  /** Returns the keys of {@code partition.lua}, without a key for an answer. */
   static List<String> of(Partition partition) {
-    return with(partition, none(partition));
+    return List.of(part(partition, "counts"), none(partition));
   }
 
   /**
-   * Returns the keys of {@code prelude.lua}, with the key that remembers the answer to this
+   * Returns the keys of {@code partition.lua}, with the key that remembers the answer to this
    * operation under this request id.
    */
   static List<String> of(Partition partition, String verb, String requestId) {
-    return with(partition, answer(partition, verb, requestId));
+    return List.of(part(partition, "counts"), none(partition), answer(partition, verb, requestId));
   }
 
   /** Returns the key that is never written. */
@@ -38,14 +32,9 @@ final class PartitionKeys {
     return prefix(partition) + NONE;
   }
 
-  /** Returns the key with this name in {@code prelude.lua}. */
+  /** Returns the key with this name in {@code partition.lua}. */
   static String part(Partition partition, String name) {
     return prefix(partition) + name;
-  }
-
-  private static List<String> with(Partition partition, String answer) {
-    String prefix = prefix(partition);
-    return Stream.concat(PARTS.stream().map(part -> prefix + part), Stream.of(answer)).toList();
   }
 
   static String answer(Partition partition, String verb, String requestId) {

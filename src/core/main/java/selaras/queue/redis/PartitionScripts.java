@@ -24,17 +24,13 @@ import selaras.store.redis.ScriptCall;
  * queue are limited, so that a busy queue does not use up Redis for the others.
  *
  * <p>Thread-safe. A call beyond the limit is refused at once with a {@link QueueBusyException}. A
- * queue without calls uses no memory but for the names of its keys.
+ * queue without calls uses no memory.
  */
 public final class PartitionScripts {
-  /** The maximum number of partitions with known keys. One more partition clears them. */
-  static final int KNOWN_MAX = 4_096;
-
   private final RedisScripts scripts;
   private final int callsMax;
   private final Map<String, Integer> calls = new ConcurrentHashMap<>();
   private final OwnSeries series = new OwnSeries();
-  private final Map<Partition, List<String>> known = new ConcurrentHashMap<>();
 
   /**
    * @param callsMax the maximum number of calls in flight for one queue
@@ -131,14 +127,6 @@ public final class PartitionScripts {
 
   static boolean isTemporary(Throwable failure) {
     return failure instanceof QueueBusyException || failure instanceof StoreUnavailableException;
-  }
-
-  /** Returns the keys of {@code prelude.lua}, for a script that carries out several calls. */
-  List<String> commonKeys(Partition partition) {
-    if (known.size() >= KNOWN_MAX) {
-      known.clear();
-    }
-    return known.computeIfAbsent(partition, PartitionKeys::of);
   }
 
   /** Starts the call, unless the limit is reached. The call counts until its future is complete. */

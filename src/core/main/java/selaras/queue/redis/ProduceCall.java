@@ -22,6 +22,7 @@ import selaras.queue.QueueDefinition;
 import selaras.store.RequestSupersededException;
 import selaras.store.redis.Fences;
 import selaras.store.redis.LuaScript;
+import selaras.store.redis.NamedArguments;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
 
@@ -118,16 +119,9 @@ final class ProduceCall {
   }
 
   private ScriptCall roomCall(Partition partition) {
-    List<?> args = List.of(definition.depthMax(), bytesMax);
-    if (HiddenQueue.isOne(queue)) {
-      return new ScriptCall(QueueScripts.TOPIC_ROOM, PartitionKeys.of(partition), args);
-    }
-    List<String> keys =
-        List.of(
-            PartitionKeys.part(partition, "body"),
-            PartitionKeys.part(partition, "dead"),
-            PartitionKeys.part(partition, "counts"));
-    return new ScriptCall(QueueScripts.QUEUE_ROOM, keys, args);
+    LuaScript script = HiddenQueue.isOne(queue) ? QueueScripts.TOPIC_ROOM : QueueScripts.QUEUE_ROOM;
+    return new ScriptCall(
+        script, PartitionKeys.of(partition), List.of(definition.depthMax(), bytesMax));
   }
 
   /**
@@ -238,24 +232,25 @@ final class ProduceCall {
     boolean hasDedupIds = anyHas(indexes, it -> it.dedupId().isPresent());
     boolean hasDelays =
         hasDedupIds || anyHas(indexes, it -> !it.delay().isZero()); // so that more calls are alike
-    List<?> common =
-        List.of(
-            indexes.size(),
-            indexes.size() / answerKeys.size(),
-            limits.depthMax(),
-            limits.bytesMax(),
-            definition.ordering() == Ordering.KEY,
-            request.rememberMillis(),
-            hasDedupIds ? definition.dedupWindow().toMillis() : 0,
-            hasDelays,
-            limits.isOnlyIfUsed());
+    long dedupMillis = definition.dedupWindow().toMillis();
+    var common =
+        new NamedArguments()
+            .with("each", indexes.size())
+            .with("span", indexes.size() / answerKeys.size())
+            .with("depth_max", limits.depthMax())
+            .with("bytes_max", limits.bytesMax())
+            .with("by_key", definition.ordering() == Ordering.KEY)
+            .with("only_if_used", limits.isOnlyIfUsed())
+            .with("answer_ms", Long.toString(request.rememberMillis()))
+            .withIf(hasDedupIds && dedupMillis > 0, "dedup_ms", dedupMillis)
+            .with("has_delays", hasDelays);
     List<String> keys = new ArrayList<>(answerKeys);
     if (hasDedupIds) {
       indexes.forEach(i -> keys.add(dedupKey(partition, message(i))));
     }
     LuaScript script = HiddenQueue.isOne(queue) ? QueueScripts.PUBLISH : QueueScripts.PRODUCE;
     return fences
-        .call(script, partitions.commonKeys(partition), common, command.fence())
+        .call(script, PartitionKeys.of(partition), List.of(common.text()), command.fence())
         .thenApply(call -> call.with(keys, args(indexes, hasDelays)));
   }
 

@@ -28,7 +28,7 @@ final class QueueScripts {
   static final LuaScript END_HOLD = LuaScript.load("queue/end-hold").alsoWhenFull();
   static final LuaScript FORGET = LuaScript.load("queue/forget").alsoWhenFull();
 
-  static final LuaScript GIVE_BACK = LuaScript.load("queue/give-back").alsoWhenFull().expendable();
+  static final LuaScript SWEEP = LuaScript.load("queue/sweep").alsoWhenFull().expendable();
   static final LuaScript STATS = LuaScript.load("queue/stats").expendable();
   static final LuaScript PEEK = LuaScript.load("queue/peek").alsoWhenFull().expendable();
   static final LuaScript LIST_READY =

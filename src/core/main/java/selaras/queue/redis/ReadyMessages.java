@@ -8,6 +8,7 @@ import selaras.queue.Partition;
 import selaras.queue.QueueDefinition;
 import selaras.queue.search.ReadyMessage;
 import selaras.queue.search.Round;
+import selaras.store.redis.NamedArguments;
 import selaras.store.redis.ScriptCall;
 
 /** Lists the ready messages of a partition without their texts, as {@code listing.lua} does. */
@@ -25,27 +26,33 @@ record ReadyMessages(PartitionScripts scripts, Partition partition, QueueDefinit
 
   /** Reads a page, and blocks until it is there. */
   Page page(Round.PageRequest request) {
-    Object[] args = args(Optional.of(request)).toArray();
+    String args = args(Optional.of(request)).text();
     List<?> reply = (List<?>) scripts.runAndWait(QueueScripts.LIST_READY, partition, args);
     return new Page(messages(reply.get(0)), end(reply.get(1)));
   }
 
   @Override
   public CompletableFuture<Round> next(Round.Position from, Optional<Round.PageRequest> page) {
-    List<Object> args = args(page);
-    args.addAll(List.of(from.epoch(), from.sequence(), from.index(), RequestId.random()));
+    var named =
+        args(page)
+            .with("epoch", from.epoch())
+            .with("sequence", from.sequence())
+            .with("index", from.index())
+            .with("new_epoch", RequestId.random());
+    List<String> args = List.of(named.text());
     return scripts
         .run(partition, new ScriptCall(QueueScripts.SEARCH, PartitionKeys.of(partition), args))
         .thenApply(reply -> round((List<?>) reply));
   }
 
-  private List<Object> args(Optional<Round.PageRequest> page) {
-    return new ArrayList<>(
-        List.of(
-            QueueScripts.DUE_AT_ONCE,
-            definition.maxDeliveriesOnReturn(),
-            page.map(it -> Double.isInfinite(it.after()) ? "-inf" : "" + it.after()).orElse(""),
-            page.map(Round.PageRequest::size).orElse(FIRST_PAGE)));
+  private NamedArguments args(Optional<Round.PageRequest> page) {
+    return new NamedArguments()
+        .with("due_max", QueueScripts.DUE_AT_ONCE)
+        .with("max_deliveries", definition.maxDeliveriesOnReturn())
+        .with(
+            "after",
+            page.map(it -> Double.isInfinite(it.after()) ? "-inf" : "" + it.after()).orElse(""))
+        .with("max", page.map(Round.PageRequest::size).orElse(FIRST_PAGE));
   }
 
   private static Round round(List<?> reply) {

@@ -1,5 +1,7 @@
 package selaras.queue.redis;
 
+import static java.util.stream.Collectors.toSet;
+
 import com.google.gson.Gson;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -264,7 +266,7 @@ public final class RedisMessageMoves implements MoveTasks {
 
   private MoveTask step(MoveTask task, int max) {
     Consume command = new Consume(max, Optional.of(LEASE), false, Optional.empty());
-    List<Delivery> deliveries = Futures.await(queues.consume(task.source(), command));
+    List<Delivery> deliveries = queues.leaseForOperator(task.source(), command);
     if (deliveries.isEmpty()) {
       // messages that a stopped node was moving are still leased, or just became ready again
       QueueStats left = admin.stats(task.source());
@@ -284,32 +286,41 @@ public final class RedisMessageMoves implements MoveTasks {
       }
       byTarget.computeIfAbsent(target.get(), any -> new ArrayList<>()).add(delivery);
     }
-    return task.plus(redrive(task.source(), byTarget).size());
+    List<Delivery> staying = new ArrayList<>(deliveries);
+    try {
+      byTarget.forEach((target, its) -> redrive(task.source(), target, its, staying));
+      return task.plus(deliveries.size() - staying.size());
+    } finally {
+      handBack(task.source(), staying); // at once, or later messages would pass them
+    }
   }
 
-  /** Moves leased messages to their targets, and returns the ids of those that these have taken. */
-  private Set<String> redrive(String source, Map<String, List<Delivery>> byTarget) {
-    Set<String> moved = new HashSet<>();
-    byTarget.forEach(
-        (target, deliveries) -> {
-          List<NewMessage> messages = new ArrayList<>();
-          Map<String, String> receipts = new HashMap<>();
-          for (Delivery delivery : deliveries) {
-            var from = new Partition(source, delivery.receipt().messageId().partition());
-            messages.add(DeadLetterHistory.redriven(delivery.message(), from));
-            receipts.put(delivery.message().id(), delivery.receipt().toString());
-          }
-          move(
-              messages,
-              target,
-              stored -> {
-                acknowledge(source, stored, receipts);
-                stored.forEach(origin -> moved.add(origin.messageId()));
-              });
+  /**
+   * Moves leased messages to a queue, and returns how many it has taken.
+   *
+   * @param staying loses the messages that were moved
+   */
+  private int redrive(
+      String source, String target, List<Delivery> deliveries, List<Delivery> staying) {
+    List<NewMessage> messages = new ArrayList<>();
+    Map<String, String> receipts = new HashMap<>();
+    for (Delivery delivery : deliveries) {
+      var from = new Partition(source, delivery.receipt().messageId().partition());
+      messages.add(DeadLetterHistory.redriven(delivery.message(), from));
+      receipts.put(delivery.message().id(), delivery.receipt().toString());
+    }
+    return move(
+        messages,
+        target,
+        stored -> {
+          Set<String> ids = stored.stream().map(MessageOrigin::messageId).collect(toSet());
+          List<String> done = stored.stream().map(it -> receipts.get(it.messageId())).toList();
+          staying.removeIf(it -> ids.contains(it.message().id()));
+          Futures.await(queues.ackAll(source, done, Optional.empty()));
         });
-    return moved;
   }
 
+  /** A queue that has refused a message gets no later one in this call, which would pass it. */
   @Override
   public int redriveToOrigins(String queue) {
     long start = System.nanoTime();
@@ -317,17 +328,25 @@ public final class RedisMessageMoves implements MoveTasks {
         new Consume(AT_ONCE, Optional.of(LEASE), false, Optional.empty())
             .selecting(Optional.of(DeadLetterHistory.HAS_ORIGIN));
     List<Delivery> staying = new ArrayList<>();
+    Set<String> refusing = new HashSet<>();
     int moved = 0;
     try {
       while (moved + staying.size() < limits.redriveMax()
           && System.nanoTime() - start < REDRIVE_NANOS) {
-        List<Delivery> deliveries = Futures.await(queues.consume(queue, command));
+        List<Delivery> deliveries = queues.leaseForOperator(queue, command);
         if (deliveries.isEmpty()) {
           break;
         }
-        Set<String> done = redrive(queue, byOrigin(deliveries));
-        moved += done.size();
-        deliveries.stream().filter(it -> !done.contains(it.message().id())).forEach(staying::add);
+        staying.addAll(deliveries);
+        for (var its : byOrigin(deliveries).entrySet()) {
+          String origin = its.getKey();
+          int taken =
+              refusing.contains(origin) ? 0 : redrive(queue, origin, its.getValue(), staying);
+          if (taken < its.getValue().size()) {
+            refusing.add(origin);
+          }
+          moved += taken;
+        }
       }
     } finally {
       handBack(queue, staying); // only now, or they would come again and again
@@ -356,12 +375,6 @@ public final class RedisMessageMoves implements MoveTasks {
                   .map(command -> queues.settle(source, command))
                   .toList()));
     }
-  }
-
-  private void acknowledge(
-      String source, List<MessageOrigin> stored, Map<String, String> receipts) {
-    List<String> done = stored.stream().map(it -> receipts.get(it.messageId())).toList();
-    Futures.await(queues.ackAll(source, done, Optional.empty()));
   }
 
   private Optional<String> originOf(Delivery delivery) {

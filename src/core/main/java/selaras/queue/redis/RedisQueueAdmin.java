@@ -26,6 +26,7 @@ import selaras.queue.QueueLimits;
 import selaras.queue.QueueStats;
 import selaras.selector.Selector;
 import selaras.store.StoreUnavailableException;
+import selaras.store.redis.NamedArguments;
 import selaras.store.redis.ScriptCall;
 
 /**
@@ -147,7 +148,10 @@ public final class RedisQueueAdmin implements QueueAdmin {
               id ->
                   redrive(
                       new Partition(queue, id.partition()),
-                      List.of(id.sequence(), id.random(), "", 1),
+                      new NamedArguments()
+                          .with("seq", id.sequence())
+                          .with("random", id.random())
+                          .with("max", 1),
                       definition.get(),
                       request.id()))
           .map(Redriven::messageIds)
@@ -171,7 +175,8 @@ public final class RedisQueueAdmin implements QueueAdmin {
     int found = 1;
     for (int run = 0; found > 0 && sent.size() < limits.redriveMax(); run++) {
       int most = Math.min(REDRIVE_AT_ONCE, limits.redriveMax() - sent.size());
-      var done = redrive(partition, List.of("", "", last, most), definition, request.part(run));
+      var which = new NamedArguments().with("last", last).with("max", most);
+      var done = redrive(partition, which, definition, request.part(run));
       last = done.last();
       found = done.messageIds().size();
       sent.addAll(done.messageIds());
@@ -181,16 +186,16 @@ public final class RedisQueueAdmin implements QueueAdmin {
   /**
    * Redrives some dead letters of a partition.
    *
-   * @param which the first arguments of the script
+   * @param which the arguments that choose the dead letters
    */
   private Redriven redrive(
-      Partition partition, List<?> which, QueueDefinition definition, String answerId) {
-    List<Object> args = new ArrayList<>(which);
-    args.add(limits.batchBytes());
-    args.add(definition.ordering() == Ordering.KEY);
-    args.add(limits.rememberFor().toMillis());
+      Partition partition, NamedArguments which, QueueDefinition definition, String answerId) {
+    which
+        .with("bytes_max", limits.batchBytes())
+        .with("by_key", definition.ordering() == Ordering.KEY)
+        .with("answer_ms", limits.rememberFor().toMillis());
     List<String> keys = PartitionKeys.of(partition, "redrive", answerId);
-    var call = new ScriptCall(QueueScripts.REDRIVE, keys, args);
+    var call = new ScriptCall(QueueScripts.REDRIVE, keys, List.of(which.text()));
     List<?> words = (List<?>) Futures.await(partitions.run(partition, call));
     List<String> ids =
         words.stream().skip(1).map(word -> id(partition, (String) word).toString()).toList();

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import selaras.access.Owner;
+import selaras.async.Futures;
 import selaras.async.ResponseBacklog;
 import selaras.queue.Consume;
 import selaras.queue.DefineOutcome;
@@ -109,12 +110,12 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   CompletableFuture<List<ProduceOutcome>> produceUnlessInReserve(
       String queue, Produce command, RequestId request) {
     return catalog.memory().isDownToReserve()
-        ? ask(queue, command, request).thenApply(RedisWorkQueue::unlessNew)
+        ? ask(queue, command, request).thenApply(RedisWorkQueue::requireRepetition)
         : produce(queue, command, request);
   }
 
   /** Returns the outcomes of a repeated request. New messages fail as they do in a full Redis. */
-  private static List<ProduceOutcome> unlessNew(List<ProduceOutcome> asked) {
+  private static List<ProduceOutcome> requireRepetition(List<ProduceOutcome> asked) {
     if (asked.stream().anyMatch(QueueFull.class::isInstance)
         && asked.stream().noneMatch(ProduceOutcome.Produced.class::isInstance)) {
       throw new StoreUnavailableException(
@@ -302,6 +303,19 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
     return catalog.lookUp(queue).thenCompose(definition -> consumeFrom(queue, command, definition));
   }
 
+  /**
+   * Leases messages that an operator moves, and blocks. An operator is no consumer: no pause, hold,
+   * rate, limit of leases or active consumer applies, and no permit is used up.
+   */
+  List<Delivery> leaseForOperator(String queue, Consume command) {
+    RequestId request = RequestId.of(Optional.empty(), limits);
+    return catalog
+        .definition(queue)
+        .map(it -> new ConsumeCall(queue, command, it, request, consuming).runForOperator())
+        .map(Futures::await)
+        .orElse(List.of());
+  }
+
   private CompletableFuture<List<Delivery>> consumeFrom(
       String queue, Consume command, Optional<QueueDefinition> known) {
     if (known.isEmpty() && command.requestId().isEmpty()) {
@@ -383,7 +397,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
     QueueDefinition definition = catalog.definition(partition.queue()).orElse(limits.defaults());
     Object moved =
         partitions.runAndWait(
-            QueueScripts.GIVE_BACK,
+            QueueScripts.SWEEP,
             partition,
             QueueScripts.DUE_AT_ONCE,
             definition.maxDeliveriesOnReturn(),

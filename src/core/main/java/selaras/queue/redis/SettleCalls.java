@@ -99,8 +99,7 @@ final class SettleCalls {
             script.name(),
             request,
             key ->
-                new ScriptCall(
-                    script, partitions.commonKeys(partition), List.of(), List.of(key), args))
+                new ScriptCall(script, PartitionKeys.of(partition), List.of(), List.of(key), args))
         .thenApply(SettleCalls::outcome)
         .thenCompose(
             outcome ->
@@ -186,13 +185,13 @@ final class SettleCalls {
       Partition partition, Collection<Receipt> receipts, String answerKey, long rememberMillis) {
     return new ScriptCall(
         QueueScripts.ACK,
-        partitions.commonKeys(partition),
+        PartitionKeys.of(partition),
         List.of(),
         List.of(answerKey),
         List.of(rememberMillis, runs(receipts)));
   }
 
-  /** Returns receipts as the function {@code runs} of {@code meta.lua} reads them. */
+  /** Returns receipts as the function {@code runs} of {@code leases.lua} reads them. */
   static String runs(Collection<Receipt> receipts) {
     StringBuilder text = new StringBuilder();
     Receipt before = null;

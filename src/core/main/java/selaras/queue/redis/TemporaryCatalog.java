@@ -33,12 +33,12 @@ public final class TemporaryCatalog {
     this.store = store;
   }
 
-  /** Returns the key with this name in {@code temporary/prelude.lua}. */
+  /** Returns the key with this name in {@code temporary/temporaries.lua}. */
   public static String key(String name) {
     return PREFIX + name;
   }
 
-  /** Runs an idempotent script with the keys of {@code temporary/prelude.lua}, and blocks. */
+  /** Runs an idempotent script with the keys of {@code temporary/temporaries.lua}, and blocks. */
   public Object run(LuaScript script, List<?> args, String... moreKeys) {
     List<String> keys = Stream.concat(KEYS.stream(), Stream.of(moreKeys)).toList();
     return Futures.await(store.scripts().runWithRetries(new ScriptCall(script, keys, args)));

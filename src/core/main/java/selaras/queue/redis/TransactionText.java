@@ -91,7 +91,7 @@ final class TransactionText {
   }
 
   /**
-   * Parses an entry. {@code transaction/keys.lua} describes its parts.
+   * Parses an entry. {@code transaction/transactions.lua} describes its parts.
    *
    * @param now the time in ms, by the clock of Redis
    */

@@ -34,7 +34,8 @@ final class MajorityAcknowledgement implements Acknowledgement {
   private final MasterRecord serving;
   private final Duration timeout;
   private final int replicas;
-  private final List<CommandArguments> after;
+  private final ScriptCall advance;
+  private final CommandArguments waitForReplicas;
 
   /**
    * @param timeout the timeout for one reply of Redis; the master waits for its replicas for three
@@ -45,14 +46,12 @@ final class MajorityAcknowledgement implements Acknowledgement {
     this.serving = serving;
     this.timeout = timeout;
     this.replicas = serving.majority() - 1;
-    this.after =
-        List.of(
-            new ScriptCall(ADVANCE, List.of(RedisStore.POSITION_KEY), List.of(serving.epoch()))
-                .textCommand(),
-            new CommandArguments(Command.WAIT)
-                .add(replicas)
-                .add(Math.max(1, timeout.toMillis() * 3 / 4)),
-            STATS);
+    this.advance =
+        new ScriptCall(ADVANCE, List.of(RedisStore.POSITION_KEY), List.of(serving.epoch()));
+    this.waitForReplicas =
+        new CommandArguments(Command.WAIT)
+            .add(replicas)
+            .add(Math.max(1, timeout.toMillis() * 3 / 4));
   }
 
   @Override
@@ -63,7 +62,7 @@ final class MajorityAcknowledgement implements Acknowledgement {
     }
     OptionalLong trustedLinks = elected.trustedLinks(serving.epoch());
     List<CommandArguments> all = new ArrayList<>(commands);
-    all.addAll(after);
+    all.addAll(List.of(ScriptCommand.after(commands, advance), waitForReplicas, STATS));
     List<Object> replies = exchange.apply(all);
     List<Object> own = replies.subList(0, commands.size());
     return missing(replies.subList(commands.size(), all.size()), trustedLinks)

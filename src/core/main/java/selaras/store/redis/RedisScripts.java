@@ -13,15 +13,13 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisAskDataException;
 import redis.clients.jedis.exceptions.JedisException;
-import redis.clients.jedis.exceptions.JedisNoScriptException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 import selaras.async.Futures;
 import selaras.store.redis.RoundTrip.Plain;
-import selaras.store.redis.RoundTrip.Sending;
 
 /**
- * Runs Lua scripts in Redis by their digests. The text of a script is sent only when Redis does not
- * have it. A script returns a {@code Long}, a {@code String}, a {@code List} or null.
+ * Runs Lua scripts in Redis. A script returns a {@code Long}, a {@code String}, a {@code List} or
+ * null.
  *
  * <p>Thread-safe. No call blocks its thread while it waits for calls of others: if a connection is
  * free, the returned future is complete; otherwise another thread completes it. Only a {@linkplain
@@ -67,9 +65,7 @@ public final class RedisScripts {
   }
 
   public CompletableFuture<Object> run(ScriptCall call) {
-    return call.isLarge()
-        ? runBlocking(call).thenApply(call::resultIn)
-        : result(call, begin(call, call));
+    return call.isLarge() ? runBlocking(call).thenApply(call::resultIn) : result(call, begin(call));
   }
 
   /** Runs all of these calls in as few round trips as possible. Returns one result for each. */
@@ -94,8 +90,8 @@ public final class RedisScripts {
     return Futures.await(run(new ScriptCall(script, keys, args)));
   }
 
-  private CompletableFuture<Object> begin(ScriptCall call, Sending what) {
-    return Futures.begun(() -> servers.serverFor(call.keys()).begin(List.of(what), timeout).get(0));
+  private CompletableFuture<Object> begin(ScriptCall call) {
+    return Futures.begun(() -> servers.serverFor(call.keys()).begin(List.of(call), timeout).get(0));
   }
 
   private CompletableFuture<Object> result(ScriptCall call, CompletableFuture<Object> reply) {
@@ -111,10 +107,6 @@ public final class RedisScripts {
 
   private CompletableFuture<Object> afterFailure(Throwable failure, ScriptCall call) {
     return switch (failure) {
-      case JedisNoScriptException notLoadedYet ->
-          begin(call, new Plain(call.textCommand()))
-              .thenApply(RedisScripts::decoded)
-              .exceptionallyCompose(second -> afterFailure(Futures.causeOf(second), call));
       case JedisRedirectionException elsewhere -> runBlocking(call);
       default -> CompletableFuture.failedFuture(failures.translated(failure));
     };
@@ -127,15 +119,7 @@ public final class RedisScripts {
   }
 
   private Object execute(ScriptCall call) {
-    try {
-      return execute(call.command());
-    } catch (JedisNoScriptException notLoadedYet) {
-      return execute(call.textCommand());
-    }
-  }
-
-  private Object execute(CommandArguments command) {
-    return StoredText.read(send(new CommandObject<>(command, BuilderFactory.RAW_OBJECT)));
+    return StoredText.read(send(new CommandObject<>(call.command(), BuilderFactory.RAW_OBJECT)));
   }
 
   /**

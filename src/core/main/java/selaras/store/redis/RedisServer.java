@@ -24,9 +24,9 @@ import selaras.store.redis.RoundTrip.Sending;
  * one round trip, since on a loaded node the round trip costs more than the command. One connection
  * is reserved for health checks and for commands that have to go to this server.
  *
- * <p>Thread-safe. No command is retried. A connection is closed when the server does not reply in
- * time, and also when the server reports that it is a replica: if several servers share one
- * address, such as a DNS name, the next connection leads to the new master.
+ * <p>Thread-safe. No command that Redis has begun is retried. A connection is closed when the
+ * server does not reply in time, and also when the server reports that it is a replica: if several
+ * servers share one address, such as a DNS name, the next connection leads to the new master.
  */
 final class RedisServer extends Combiner<Sending, Object> implements Servers {
   private static final System.Logger LOG = System.getLogger(RedisServer.class.getName());
@@ -47,6 +47,7 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
   private final ConnectionPool connections;
   private final ConnectionFactory shared;
   private final Acknowledgement acknowledgement;
+  private final ServerScripts scripts;
 
   /** Whether the last call failed, judged by its outcome. Each change is logged once. */
   private final AtomicBoolean isLost = new AtomicBoolean();
@@ -67,6 +68,7 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
     this.connections = connections;
     this.shared = shared;
     this.acknowledgement = acknowledgement;
+    this.scripts = new ServerScripts(address.toString());
   }
 
   HostAndPort address() {
@@ -105,7 +107,15 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
   /** Sends the commands in one round trip. Returns the reply to each, which may be an error. */
   List<Object> send(List<CommandArguments> commands) {
     return withConnection(
-        connection -> acknowledgement.send(commands, all -> replies(connection, all)));
+        connection -> send(connection, commands, all -> replies(connection, all)));
+  }
+
+  private List<Object> send(
+      Connection connection,
+      List<CommandArguments> commands,
+      Function<List<CommandArguments>, List<Object>> exchange) {
+    return scripts.send(
+        commands, all -> exchange(connection, all), all -> acknowledgement.send(all, exchange));
   }
 
   /** Returns a reply, or throws it if it is an error. */
@@ -119,7 +129,7 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
   /** Sends a command for a slot that is moving to this server. */
   Object ask(CommandArguments command) {
     return withConnection(
-            connection -> acknowledgement.send(List.of(command), all -> ask(connection, all)))
+            connection -> send(connection, List.of(command), all -> ask(connection, all)))
         .get(0);
   }
 
@@ -130,8 +140,7 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
   }
 
   private List<Object> replies(Connection connection, List<CommandArguments> commands) {
-    write(connection, commands);
-    List<Object> replies = connection.getMany(commands.size());
+    List<Object> replies = exchange(connection, commands);
     for (Object reply : replies) {
       if (reply instanceof JedisDataException error && FailureTranslator.isFromReplica(error)) {
         closeConnections(connection, error.getMessage());
@@ -139,6 +148,11 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
       }
     }
     return replies;
+  }
+
+  private List<Object> exchange(Connection connection, List<CommandArguments> commands) {
+    write(connection, commands);
+    return connection.getMany(commands.size());
   }
 
   private void write(Connection connection, List<CommandArguments> commands) {

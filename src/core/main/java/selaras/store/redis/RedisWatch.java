@@ -26,6 +26,10 @@ import selaras.store.StoreWarning.Setting;
 final class RedisWatch implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RedisWatch.class.getName());
 
+  /** Long enough for the usual upgrade, during which two libraries are in use. */
+  private static final Duration CLEANING = Duration.ofHours(1);
+
+  private final OtherLibraries libraries = new OtherLibraries();
   private final Servers servers;
   private final RedisSettings settings;
   private final ScheduledExecutorService timer = RepeatedTask.timer("redis-watch");
@@ -39,6 +43,12 @@ final class RedisWatch implements AutoCloseable {
 
   void start() {
     RepeatedTask.every(Duration.ZERO, settings.refresh(), "the check of Redis", this::check, timer);
+    RepeatedTask.every(
+        CLEANING,
+        CLEANING,
+        "the deletion of old libraries in Redis",
+        () -> servers.masters().forEach(libraries::deleteUnused),
+        timer);
   }
 
   List<StoreWarning> warnings() {

@@ -50,7 +50,7 @@ final class ReplicaAcknowledgement implements Acknowledgement {
    * one successful write is enough.
    */
   List<CommandArguments> commandsAfter(List<CommandArguments> commands) {
-    if (commands.stream().noneMatch(ScriptCall::isScript)) {
+    if (commands.stream().noneMatch(ScriptCommand::isScript)) {
       return List.of();
     }
     List<CommandArguments> all = new ArrayList<>();
@@ -93,7 +93,8 @@ final class ReplicaAcknowledgement implements Acknowledgement {
     }
     List<Object> checked = new ArrayList<>(replies);
     for (int i = 0; i < checked.size(); i++) {
-      if (ScriptCall.isScript(commands.get(i)) && !(checked.get(i) instanceof JedisDataException)) {
+      if (ScriptCommand.isScript(commands.get(i))
+          && !(checked.get(i) instanceof JedisDataException)) {
         checked.set(i, new MissingException(missing));
       }
     }

@@ -76,7 +76,7 @@ final class RoundTrip {
 
     @Override
     public CommandArguments command() {
-      return ScriptCall.command(calls);
+      return ScriptCommand.of(calls);
     }
 
     @Override

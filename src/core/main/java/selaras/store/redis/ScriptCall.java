@@ -1,10 +1,7 @@
 package selaras.store.redis;
 
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Protocol.Command;
 
 /**
  * A call of a Lua script. Its arguments are texts, bytes, numbers and booleans; the script receives
@@ -31,13 +28,6 @@ public record ScriptCall(
    */
   static final int CHARS_MAX = 32 << 10;
 
-  /** The command of an {@linkplain LuaScript#expendable expendable} script. */
-  private static final class ExpendableCommand extends CommandArguments {
-    ExpendableCommand(Command verb) {
-      super(verb);
-    }
-  }
-
   /** Creates a call that runs alone. */
   public ScriptCall(LuaScript script, List<String> keys, List<?> args) {
     this(script, keys, args, List.of(), List.of());
@@ -46,14 +36,6 @@ public record ScriptCall(
   /** Returns this call with keys and arguments of its own. */
   public ScriptCall with(List<String> keysOfItsOwn, List<?> argsOfItsOwn) {
     return new ScriptCall(script, keys, args, keysOfItsOwn, argsOfItsOwn);
-  }
-
-  static boolean isScript(CommandArguments command) {
-    return command.getCommand() == Command.EVALSHA || command.getCommand() == Command.EVAL;
-  }
-
-  static boolean isExpendable(CommandArguments command) {
-    return command instanceof ExpendableCommand;
   }
 
   boolean sharesScript() {
@@ -81,52 +63,8 @@ public record ScriptCall(
     return sharesScript() ? ((List<?>) reply).get(0) : reply;
   }
 
-  /**
-   * Returns the command that runs the script by its digest. It fails if Redis does not have the
-   * text.
-   */
   @Override
   public CommandArguments command() {
-    return command(List.of(this));
-  }
-
-  /** Returns one command for several calls that differ only in their own keys and arguments. */
-  static CommandArguments command(List<ScriptCall> calls) {
-    return command(Command.EVALSHA, calls.get(0).script.digest(), calls);
-  }
-
-  /** Returns the command that runs the script by its text, which Redis then caches. */
-  CommandArguments textCommand() {
-    return command(Command.EVAL, script.source(), List.of(this));
-  }
-
-  private static CommandArguments command(Command verb, String text, List<ScriptCall> calls) {
-    ScriptCall first = calls.get(0);
-    int keys = first.keys.size();
-    for (ScriptCall call : calls) {
-      keys += call.ownKeys.size();
-    }
-    CommandArguments command =
-        first.script.isExpendable() ? new ExpendableCommand(verb) : new CommandArguments(verb);
-    command.add(text).add(keys).keys(first.keys);
-    addInTurn(calls, ScriptCall::ownKeys, command::key);
-    command.addObjects(first.args);
-    addInTurn(calls, ScriptCall::ownArgs, command::add);
-    return command;
-  }
-
-  private static void addInTurn(
-      List<ScriptCall> calls, Function<ScriptCall, List<?>> own, Consumer<Object> command) {
-    boolean isMore = true;
-    for (int i = 0; isMore; i++) {
-      isMore = false;
-      for (ScriptCall call : calls) {
-        List<?> words = own.apply(call);
-        if (i < words.size()) {
-          command.accept(words.get(i));
-          isMore = true;
-        }
-      }
-    }
+    return ScriptCommand.of(List.of(this));
   }
 }

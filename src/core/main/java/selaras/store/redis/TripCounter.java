@@ -1,11 +1,9 @@
 package selaras.store.redis;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.JedisClusterCRC16;
 import selaras.store.AcknowledgedTrips;
@@ -33,17 +31,6 @@ final class TripCounter implements Acknowledgement {
       List.of("selaras:{" + RedisStore.POSITION_KEY + "}:trips", RedisStore.POSITION_KEY);
 
   private static final LuaScript COUNT = LuaScript.load("store/count-trip").alsoWhenFull();
-
-  /**
-   * The script goes by its text, since Redis forgets digests just when the count matters: in a
-   * restart or fail-over. Redis hashes the text each time, so it has no comments.
-   */
-  private static final byte[] TEXT =
-      COUNT
-          .source()
-          .replaceAll(" *--.*", "")
-          .replaceAll("\n\\s+", "\n")
-          .getBytes(StandardCharsets.UTF_8);
 
   /** A hash tag for each slot. */
   private static final class TagOfSlot {
@@ -99,15 +86,15 @@ final class TripCounter implements Acknowledgement {
       List<CommandArguments> commands, Function<List<CommandArguments>, List<Object>> exchange) {
     boolean hasScript = false;
     for (CommandArguments command : commands) {
-      if (ScriptCall.isScript(command)) {
-        if (!ScriptCall.isExpendable(command)) {
+      if (ScriptCommand.isScript(command)) {
+        if (!ScriptCommand.isExpendable(command)) {
           return sendCounted(commands, shardFor(command), exchange);
         }
         hasScript = true;
       }
     }
     return hasScript && !isPartitioned
-        ? replicas.send(followedBy(commands, script(WHOLE)), exchange).subList(0, commands.size())
+        ? replicas.send(counted(commands, WHOLE, List.of()), exchange).subList(0, commands.size())
         : replicas.send(commands, exchange);
   }
 
@@ -123,8 +110,8 @@ final class TripCounter implements Acknowledgement {
     Count counter = trips.begin(countedIn);
     long number = 0;
     try {
-      var count = script(countedIn).add(nameOf(node, counter)).add(counter.number());
-      List<Object> replies = replicas.send(followedBy(commands, count), exchange);
+      List<?> args = List.of(nameOf(node, counter), counter.number());
+      List<Object> replies = replicas.send(counted(commands, countedIn, args), exchange);
       Object reply = replies.getLast();
       number = reply instanceof Long counted ? counted : 0;
       if (isPartitioned) {
@@ -138,19 +125,13 @@ final class TripCounter implements Acknowledgement {
     }
   }
 
-  private CommandArguments script(int countedIn) {
-    return new CommandArguments(Command.EVAL)
-        .add(TEXT)
-        .add(2)
-        .keys(keysOf(countedIn))
-        .add(isPartitioned ? 0 : 1);
-  }
-
-  private static List<CommandArguments> followedBy(
-      List<CommandArguments> commands, CommandArguments last) {
-    List<CommandArguments> all = new ArrayList<>(commands.size() + 1);
-    all.addAll(commands);
-    all.add(last);
+  /** Returns the commands, followed by the script that counts them. */
+  private List<CommandArguments> counted(
+      List<CommandArguments> commands, int countedIn, List<?> ofCounter) {
+    List<Object> args = new ArrayList<>(List.of(!isPartitioned));
+    args.addAll(ofCounter);
+    List<CommandArguments> all = new ArrayList<>(commands);
+    all.add(ScriptCommand.after(commands, new ScriptCall(COUNT, keysOf(countedIn), args)));
     return all;
   }
 }

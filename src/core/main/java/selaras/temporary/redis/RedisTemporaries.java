@@ -79,7 +79,7 @@ public final class RedisTemporaries implements Temporaries {
     return limit;
   }
 
-  /** Returns the limit for a refusal of {@code adding.lua}, or empty for any other reply. */
+  /** Returns the limit for a refusal of {@code temporaries.lua}, or empty for any other reply. */
   Optional<LimitReached> limitIn(Object reply, Owner creator) {
     return switch ((String) reply) {
       case "too many" -> Optional.of(capacity.full());
@@ -129,7 +129,7 @@ public final class RedisTemporaries implements Temporaries {
     }
   }
 
-  /** Removes the data of the remains of {@code ending.lua}, and returns their names. */
+  /** Removes the data of the remains of {@code temporaries.lua}, and returns their names. */
   List<String> remove(Object remains) {
     List<String> names = new ArrayList<>();
     for (Object each : (List<?>) remains) {

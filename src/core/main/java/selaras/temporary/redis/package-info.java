@@ -1,2 +1,2 @@
-/** Temporaries on Redis. {@code temporary/prelude.lua} describes their keys. */
+/** Temporaries on Redis. {@code temporary/temporaries.lua} describes their keys. */
 package selaras.temporary.redis;

@@ -1,2 +1,2 @@
-/** Topics on Redis. {@code topic/prelude.lua} describes their keys. */
+/** Topics on Redis. {@code topic/log.lua} describes their keys. */
 package selaras.topic.redis;

@@ -48,7 +48,7 @@ class BatchedCallsIT {
     useByAll();
     // how many calls share a script depends on their timing; OneScriptIT makes calls wait for each
     // other
-    assertThat(redis.calls("evalsha")).isLessThan((long) THREADS * ROUNDS * CALLS_A_ROUND);
+    assertThat(CommandCounts.scripts(redis)).isLessThan((long) THREADS * ROUNDS * CALLS_A_ROUND);
   }
 
   @Test
@@ -61,12 +61,13 @@ class BatchedCallsIT {
       isUsed.set(false);
     }
     forgetting.join();
-    assertThat(redis.calls("eval")).isGreaterThan(10);
+    assertThat(redis.calls("function|load") + redis.calls("eval")).isGreaterThan(10);
   }
 
   private void forgetScriptsWhile(AtomicBoolean isUsed) {
     while (isUsed.get()) {
       queues.store.call(redis -> redis.scriptFlush(QUEUE));
+      queues.store.call(redis -> redis.functionFlush());
       Pause.millis(5);
     }
   }

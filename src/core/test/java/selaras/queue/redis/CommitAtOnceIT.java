@@ -126,10 +126,10 @@ class CommitAtOnceIT {
   void commit_smallWithSeveralQueues_isOneScript() {
     List<TransactedReceipt> receipts = receive(2);
     commit(id("warming"), to("out", 1), receipts.subList(0, 1));
-    long before = redis.calls("evalsha");
+    long before = CommandCounts.scripts(redis);
     assertThat(commit(ID, to("out", 100), receipts.subList(1, 2))).isEqualTo(new Committed(100));
     // the definition of the queue may have been read again
-    assertThat(redis.calls("evalsha") - before).isBetween(1L, 2L);
+    assertThat(CommandCounts.scripts(redis) - before).isBetween(1L, 2L);
     assertThat(stored("in")).isZero();
   }
 

@@ -87,9 +87,9 @@ class DeletionIT extends QueueOnTwoNodes {
     here.produce(orders, "0");
     here.delete(orders);
     // an older release knows nothing of the deleted queue, and counts from one
-    List<String> keys = PartitionKeys.of(new Partition(orders, 0));
-    here.store.call(client -> client.hset(keys.get(10), "sequence", "0"));
-    here.store.call(client -> client.hincrBy(keys.get(10), "sequence", 1));
+    String counts = PartitionKeys.part(new Partition(orders, 0), "counts");
+    here.store.call(client -> client.hset(counts, "sequence", "0"));
+    here.store.call(client -> client.hincrBy(counts, "sequence", 1));
 
     assertThat(here.produce(orders, deduplicated())).isInstanceOf(Produced.class);
     assertThat(here.produce(orders, deduplicated())).isInstanceOf(ProduceOutcome.Duplicate.class);

@@ -312,13 +312,13 @@ class LongPollsIT {
   void consume_twoThousandWaiters_eachServedOnceWithFewCalls() {
     int count = 2_000;
     WaitingNode crowded = node(LONG, count).listening();
-    long before = redis.calls("evalsha");
+    long before = CommandCounts.scripts(redis);
     List<CompletableFuture<ConsumeOutcome>> waiting = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       waiting.add(crowded.await(queue));
     }
     awaitListeners(1);
-    assertThat(redis.calls("evalsha") - before).as("looks for those who came").isLessThan(10);
+    assertThat(CommandCounts.scripts(redis) - before).as("looks for those who came").isLessThan(10);
     Set<String> seen = new HashSet<>();
     for (int i = 0; i < count; i += 40) {
       for (int j = i; j < i + 40; j++) {
@@ -334,7 +334,7 @@ class LongPollsIT {
     assertThat(seen).hasSize(count);
     // one script for each produce and its ack, and for each message two looks, of which the second
     // finds nothing
-    assertThat(redis.calls("evalsha") - before).isLessThan(4L * count + count / 2);
+    assertThat(CommandCounts.scripts(redis) - before).isLessThan(4L * count + count / 2);
     String clients = SafeEncoder.encode((byte[]) call(Protocol.Command.CLIENT, "LIST"));
     assertThat(clients.lines().count()).as(clients).isLessThan(30);
   }

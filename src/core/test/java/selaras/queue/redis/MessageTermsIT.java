@@ -153,12 +153,12 @@ class MessageTermsIT extends QueueOnOneNode {
   }
 
   @Test
-  void deadLetter_redrivenOrMoved_keepsItsTermsAndItsError() {
+  void deadLetter_redrivenOrMoved_keepsItsPriorityAndItsError() {
     queues.define(orders, with(ZERO, Optional.of("failed")));
     queues.produce(orders, Sent.with("urgent", "", 8, HOUR));
     Delivery first = queues.take(orders);
-    MessageTerms terms = first.message().terms();
-    assertThat(terms)
+    MessageTerms terms = MessageTerms.of(8, ZERO);
+    assertThat(first.message().terms())
         .isEqualTo(new MessageTerms(8, ZERO, first.producedMillis() + HOUR.toMillis()));
     queues.reject(orders, first);
     queues.produce(orders, "plain");

@@ -169,7 +169,7 @@ final class MillionMessages {
   }
 
   private long scriptMicros() {
-    return figure("commandstats", Pattern.compile("cmdstat_evalsha:.*?usec=(\\d+)"));
+    return figure("commandstats", Pattern.compile("cmdstat_fcall:.*?usec=(\\d+)"));
   }
 
   private long figure(String section, Pattern pattern) {

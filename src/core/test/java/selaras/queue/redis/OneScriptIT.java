@@ -116,9 +116,9 @@ class OneScriptIT {
         List<Call> group = group();
         String where = "seed %d, round %d, group %d".formatted(seed, round, i);
         List<String> expected = group.stream().map(call -> one.read(call.apply(one))).toList();
-        long before = redis.calls("evalsha");
+        long before = CommandCounts.scripts(redis);
         assertThat(atOnce(group, all)).as(where).isEqualTo(expected);
-        scripts += redis.calls("evalsha") - before;
+        scripts += CommandCounts.scripts(redis) - before;
         calls += group.size();
         Pause.of(INSTANT.multipliedBy(3)); // after this, all short leases and delays have ended
         assertThat(state(all)).as(where).isEqualTo(state(one));

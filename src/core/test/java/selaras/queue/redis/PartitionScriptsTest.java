@@ -98,14 +98,6 @@ class PartitionScriptsTest {
   }
 
   @Test
-  void commonKeys_morePartitionsThanAreKept_stillRight() {
-    for (int i = 0; i <= PartitionScripts.KNOWN_MAX; i++) {
-      Partition partition = new Partition("queue-" + i, i);
-      assertThat(partitions.commonKeys(partition)).startsWith(PartitionKeys.of(partition).get(0));
-    }
-  }
-
-  @Test
   void inTurn_noneFails_oneAfterTheOther() {
     runFailing(NONE, BUSY);
     assertThat(begun).hasSize(3);

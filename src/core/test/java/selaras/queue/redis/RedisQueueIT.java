@@ -29,6 +29,7 @@ import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueStats;
 import selaras.queue.Receipt;
+import selaras.store.redis.NamedArguments;
 import selaras.store.redis.RememberedAnswers;
 import selaras.testing.Eventually;
 
@@ -330,10 +331,16 @@ class RedisQueueIT extends QueueOnOneNode {
     keys.add(
         RememberedAnswers.referenceOfNode(
             PartitionKeys.answer(partition, "consume", "n:"), new NumberedId("n:", 1)));
-    List<?> args =
-        List.of(
-            30_000, 2, 1000, 3, 20, 1, 0, 3, "", "", "", "", 10_000, false, false, asBatch, "",
-            "aa");
+    var named =
+        new NamedArguments()
+            .with("lease_ms", 30_000)
+            .with("max", 2)
+            .with("bytes_max", 1000)
+            .with("max_on_return", 3)
+            .with("in_flight_max", 20)
+            .with("answer_ms", 10_000)
+            .with("may_batch", asBatch);
+    List<?> args = List.of(named.text(), "aa");
     List<?> answers = (List<?>) queues.store.scripts().runAndWait(QueueScripts.CONSUME, keys, args);
     List<?> answer = (List<?>) answers.getFirst();
     return PackedMessage.parse(partition, answer.subList(3, answer.size()));

@@ -159,17 +159,13 @@ class SelectorsIT extends QueueOnOneNode {
       queues.produce(orders, "for anybody");
       assertThat(WaitingNode.body(plain)).isEqualTo("for anybody");
 
-      Map<String, Integer> counts =
-          CommandCounts.during(
-              redis,
-              () -> {
-                for (int i = 299; i >= 270; i--) {
-                  queues.produce(orders, Sent.colored("reply " + i, "", "" + i));
-                  assertThat(WaitingNode.body(waits.get(i))).isEqualTo("reply " + i);
-                }
-              });
+      long before = CommandCounts.scripts(redis);
+      for (int i = 299; i >= 270; i--) {
+        queues.produce(orders, Sent.colored("reply " + i, "", "" + i));
+        assertThat(WaitingNode.body(waits.get(i))).isEqualTo("reply " + i);
+      }
 
-      assertThat(counts.get("evalsha"))
+      assertThat(CommandCounts.scripts(redis) - before)
           .as("far fewer than one for each selector")
           .isLessThan(30 * 135);
       produce(

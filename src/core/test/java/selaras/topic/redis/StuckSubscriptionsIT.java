@@ -105,6 +105,23 @@ final class StuckSubscriptionsIT {
   }
 
   @Test
+  void largeMessagesThatHavePassed_leaveNoWeightOnASmallOneThatWaits() {
+    node.defineQueue("billing", 1, 3);
+    node.topics.define(Owner.NOBODY, TOPIC, any -> new TopicDefinition(0, Map.of(), 3_000));
+    node.subscribe("billing", "");
+    IntStream.rangeClosed(1, 3).forEach(i -> publish(i, "x".repeat(700)));
+    IntStream.rangeClosed(4, 6).forEach(i -> publish(i, "bill"));
+
+    node.forward();
+
+    long fitting =
+        IntStream.range(7, 30)
+            .takeWhile(i -> publish(i, "bill") instanceof ProduceOutcome.Produced)
+            .count();
+    assertThat(fitting).as("the 17th small message passes the limit, and three wait").isEqualTo(14);
+  }
+
+  @Test
   void ruleThatFailsAtOneMessage_skipsOnlyThatOne() {
     node.subscribe("export", "");
     IntStream.rangeClosed(1, 3).forEach(i -> publish(i, "bill"));

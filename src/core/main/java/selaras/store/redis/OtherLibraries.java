@@ -1,0 +1,44 @@
+package selaras.store.redis;
+
+import java.lang.System.Logger.Level;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.Protocol.Keyword;
+import redis.clients.jedis.resps.LibraryInfo;
+
+/**
+ * Deletes the libraries of functions that other releases have left in Redis.
+ *
+ * <p>A deletion does no harm, since a node that still runs the library loads it again at its next
+ * call. A library that has come back in this way is in use, and this node leaves it alone from then
+ * on. The nodes that take the place of its users delete it.
+ *
+ * <p>Not thread-safe.
+ */
+final class OtherLibraries {
+  private static final System.Logger LOG = System.getLogger(OtherLibraries.class.getName());
+
+  private final Set<String> deleted = new HashSet<>();
+
+  /** Does nothing at a master that refuses functions. */
+  void deleteUnused(RedisServer master) {
+    var list =
+        new CommandArguments(Command.FUNCTION)
+            .add(Keyword.LIST)
+            .add(Keyword.LIBRARYNAME)
+            .add(LuaLibrary.PREFIX + "[0-9a-f]".repeat(12));
+    if (!(master.send(List.of(list)).getFirst() instanceof List<?> reply)) {
+      return;
+    }
+    for (LibraryInfo library : LibraryInfo.LIBRARY_INFO_LIST.build(reply)) {
+      String name = library.getLibraryName();
+      if (!name.equals(LuaLibrary.NAME) && deleted.add(master.address() + " " + name)) {
+        master.send(List.of(new CommandArguments(Command.FUNCTION).add(Keyword.DELETE).add(name)));
+        LOG.log(Level.INFO, "Redis at {0}: deleted the library {1}", master.address(), name);
+      }
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package selaras.store.redis;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Protocol.Command;
+
+/** The command that runs a script for calls that differ only in their own keys and arguments. */
+final class ScriptCommand extends CommandArguments {
+  private final List<ScriptCall> calls;
+
+  /**
+   * @param verb {@code FCALL}, {@code EVALSHA} or {@code EVAL}
+   */
+  private ScriptCommand(Command verb, List<ScriptCall> calls) {
+    super(verb);
+    this.calls = calls;
+    ScriptCall first = calls.getFirst();
+    int keys = first.keys().size();
+    for (ScriptCall call : calls) {
+      keys += call.ownKeys().size();
+    }
+    add(
+        switch (verb) {
+          case FCALL -> script().function();
+          case EVALSHA -> script().digest();
+          default -> script().source();
+        });
+    add(keys).keys(first.keys());
+    addInTurn(ScriptCall::ownKeys, this::key);
+    addObjects(first.args());
+    addInTurn(ScriptCall::ownArgs, this::add);
+  }
+
+  /** Returns the cheapest command. {@link ServerScripts} changes it if the server needs another. */
+  static ScriptCommand of(List<ScriptCall> calls) {
+    boolean isFunction = !calls.getFirst().script().function().isEmpty();
+    return new ScriptCommand(isFunction ? Command.FCALL : Command.EVALSHA, calls);
+  }
+
+  /**
+   * Returns the command of a short script that ends a round trip. It must not fail if the others
+   * succeed, so it is a function only if they all are, and else goes by its text.
+   */
+  static ScriptCommand after(List<CommandArguments> others, ScriptCall call) {
+    boolean areFunctions = true;
+    for (CommandArguments other : others) {
+      areFunctions &= other.getCommand() == Command.FCALL;
+    }
+    return new ScriptCommand(areFunctions ? Command.FCALL : Command.EVAL, List.of(call));
+  }
+
+  static boolean isScript(CommandArguments command) {
+    var verb = command.getCommand();
+    return verb == Command.FCALL || verb == Command.EVALSHA || verb == Command.EVAL;
+  }
+
+  static boolean isExpendable(CommandArguments command) {
+    return command instanceof ScriptCommand it && it.script().isExpendable();
+  }
+
+  LuaScript script() {
+    return calls.getFirst().script();
+  }
+
+  ScriptCommand by(Command verb) {
+    return verb == getCommand() ? this : new ScriptCommand(verb, calls);
+  }
+
+  private void addInTurn(Function<ScriptCall, List<?>> own, Consumer<Object> command) {
+    boolean isMore = true;
+    for (int i = 0; isMore; i++) {
+      isMore = false;
+      for (ScriptCall call : calls) {
+        List<?> words = own.apply(call);
+        if (i < words.size()) {
+          command.accept(words.get(i));
+          isMore = true;
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,141 @@
+-- Starts and stops the lanes, sorts messages into them, and wakes the keys whose time has come.
+--
+-- A partition has lanes while its queue has limits or turns for keys, or a key is held. After a hold they stay until
+-- the backlog is short, so that the next hold need not sort it again. The field lanes of COUNTS exists with them.
+-- Lanes can start beside any backlog, which is filed a part at a time. Three fields of LANES say how far:
+--   leases  the cursor in LEASED; missing when all leases are counted
+--   rank    the score in AGAIN up to which the older messages are filed; missing when all are
+--   sorted  the sequence up to which the newer messages are filed
+local call_with_all = require 'store/call-with-all'
+local lanes = require 'pace/lanes'
+local partition = require 'queue/partition'
+local states = require 'queue/states'
+
+local filing = {KEYS_AT_ONCE = 256}
+local FILED_AT_ONCE, FILED_BYTES = 1000, 4000000
+
+local function drop_lanes(p)
+  lanes.empty(p)
+  redis.call('UNLINK', p.LANES, p.RETURNS)
+  redis.call('HDEL', p.COUNTS, 'lanes')
+  p.exists.LANES, p.key_limits = false, false
+  partition.announce(p)
+end
+
+local function start_lanes(p, limits)
+  drop_lanes(p)
+  lanes.adopt_limits(p, limits)
+  states.split_batches(p, math.huge)
+  local first_fresh = redis.call('LINDEX', p.FRESH, 0)
+  local sorted = first_fresh and first_fresh - 1 or redis.call('HGET', p.COUNTS, 'sequence') or 0
+  redis.call('HSET', p.LANES, 'limits', limits, 'leases', '0', 'rank', '-inf', 'sorted', sorted)
+  redis.call('HSET', p.COUNTS, 'lanes', 1)
+  p.exists.LANES = true
+end
+
+-- Returns the next cursor, or false at the end.
+local function file_leases(p, cursor)
+  local page, seqs = redis.call('ZSCAN', p.LEASED, cursor, 'COUNT', FILED_AT_ONCE), {}
+  for i = 1, #page[2], 2 do
+    seqs[#seqs + 1] = page[2][i]
+  end
+  return lanes.file(p, seqs, FILED_BYTES) < #seqs and cursor or page[1] ~= '0' and page[1]
+end
+
+-- Returns the next rank, or false at the end. A page begins with the last message of the one before, since two
+-- messages can have one score. The messages after sorted are left to file_newer.
+local function file_older(p, rank, sorted)
+  local page = redis.call('ZRANGEBYSCORE', p.AGAIN, rank, '+inf', 'WITHSCORES', 'LIMIT', 0, FILED_AT_ONCE)
+  local seqs, scores = {}, {}
+  for i = 1, #page, 2 do
+    if tonumber(page[i]) <= sorted then
+      seqs[#seqs + 1], scores[#seqs + 1] = page[i], page[i + 1]
+    end
+  end
+  local count = lanes.file(p, seqs, FILED_BYTES)
+  return count < #seqs and scores[count] or page[2 * FILED_AT_ONCE] or false
+end
+
+-- Files new messages. Returns the next value of sorted, and whether there are more.
+local function file_newer(p, sorted)
+  local sequence, base = unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'base'))
+  local from, last = math.max(sorted, tonumber(base or 0)), tonumber(sequence or 0)
+  local to, seqs, fresh = math.min(last, from + FILED_AT_ONCE), {}, {}
+  if to <= from then
+    return sorted, false
+  end
+  for _, seq in ipairs(redis.call('LRANGE', p.FRESH, 0, to - from - 1)) do
+    fresh[#fresh + 1] = tonumber(seq) <= to and seq or nil
+  end
+  states.move_to_sorted(p, fresh)
+  for seq = from + 1, to do
+    seqs[#seqs + 1] = string.format('%.0f', seq)
+  end
+  sorted = from + lanes.file(p, seqs, FILED_BYTES)
+  redis.call('HSET', p.LANES, 'sorted', sorted)
+  return sorted, sorted < last
+end
+
+local function write_cursor(p, field, cursor)
+  if cursor then
+    redis.call('HSET', p.LANES, field, cursor)
+  else
+    redis.call('HDEL', p.LANES, field)
+  end
+  return cursor
+end
+
+-- Returns whether there may be more such keys.
+local function wake_and_forget_keys(p)
+  local due = redis.call('ZRANGEBYSCORE', p.WAKES, '-inf', p.now_text, 'LIMIT', 0, filing.KEYS_AT_ONCE)
+  for _, key in ipairs(due) do
+    lanes.line_up(p, key)
+  end
+  local idle = redis.call('ZRANGEBYSCORE', p.IDLE, '-inf', p.now_text, 'LIMIT', 0, filing.KEYS_AT_ONCE)
+  call_with_all('HDEL', p.CLOCKS, idle)
+  call_with_all('ZREM', p.IDLE, idle)
+  return #due == filing.KEYS_AT_ONCE or #idle == filing.KEYS_AT_ONCE
+end
+
+-- Does a part of the pending work. Returns false if the partition has no lanes any more. Else returns the three
+-- cursors, and in has_more whether work is left for another call.
+-- wanted  the limits of the queue's definition, as lanes.adopt_limits takes them; nil to keep the present ones
+function filing.advance(p, wanted)
+  local present = lanes.limits(p).text
+  wanted = wanted or present
+  local is_needless = wanted == '' and redis.call('EXISTS', p.CLOCKS) == 0
+    and (present ~= '' or redis.call('ZCARD', p.AGAIN) < FILED_AT_ONCE)
+  if not wanted or is_needless then
+    drop_lanes(p)
+    return false
+  elseif wanted ~= present or redis.call('HEXISTS', p.COUNTS, 'lanes') == 0 then
+    start_lanes(p, wanted)
+  end
+  local leases, rank, sorted = unpack(redis.call('HMGET', p.LANES, 'leases', 'rank', 'sorted'))
+  local filed = {sorted = tonumber(sorted)}
+  filed.leases = leases and write_cursor(p, 'leases', lanes.limits(p).leases_max > 0 and file_leases(p, leases))
+  filed.rank = rank and tonumber(write_cursor(p, 'rank', file_older(p, rank, filed.sorted)))
+  if not filed.rank then
+    filed.sorted, filed.has_newer = file_newer(p, filed.sorted)
+  end
+  filed.has_more = wake_and_forget_keys(p) or filed.leases or filed.rank or filed.has_newer
+  return filed
+end
+
+function filing.announce_next_wake(p)
+  local first = redis.call('ZRANGE', p.WAKES, 0, 0, 'WITHSCORES')[2]
+  if first then
+    partition.announce_time(p, math.max(p.now, tonumber(first)))
+  end
+end
+
+-- Does the same as advance, for a script that delivers nothing. Returns whether work is left.
+function filing.catch_up(p, wanted)
+  local filed = filing.advance(p, wanted)
+  if filed then
+    filing.announce_next_wake(p)
+  end
+  return filed and filed.has_more
+end
+
+return filing

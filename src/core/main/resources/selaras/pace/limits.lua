@@ -1,0 +1,50 @@
+-- Says how much a consume call may deliver from a partition that is stopped, or has a rate or lanes.
+--   stopped  field of COUNTS: the time in ms until which the partition delivers nothing
+--   PERMITS  the bucket (pace/rate) of the whole queue; only in its first partition
+local partition = require 'queue/partition'
+local rates = require 'pace/rate'
+
+local limits = {PAUSED = 2^50} -- the value of stopped until somebody resumes the queue
+
+function limits.stopped_until(p)
+  return tonumber(redis.call('HGET', p.COUNTS, 'stopped') or 0)
+end
+
+-- Returns a table with allowed, the number of deliveries; lanes, what pace/take-by-lanes returns; and close, a function
+-- that takes the number of deliveries that were made.
+-- settings            '', or the rate of the queue, a comma, and the limits of its keys (pace/lanes)
+-- stopped, has_lanes  the fields stopped and lanes of COUNTS, or false
+function limits.open(p, settings, stopped, has_lanes)
+  local rate_text, key_limits = string.match(settings, '^([^,]*),?(.*)$')
+  local rate, stopped_until = rates.parse(rate_text), tonumber(stopped or 0)
+  if stopped_until > p.now then
+    if stopped_until < limits.PAUSED then
+      partition.announce_time(p, stopped_until)
+    end
+    return {allowed = 0, close = function() end}
+  elseif stopped then
+    redis.call('HDEL', p.COUNTS, 'stopped')
+  end
+
+  -- All partitions use the bucket of the first one. A queue with several gets no rate where Redis has hash slots.
+  local bucket_key = string.gsub(p.PERMITS, '/%d+}:permits$', '/0}:permits')
+  local permits = rate and rates.permits(p, rate, redis.call('GET', bucket_key))
+  local pace = {allowed = rate and math.max(0, math.floor(permits)) or math.huge}
+  pace.lanes = (key_limits ~= '' or has_lanes) and require('pace/take-by-lanes')(p, key_limits)
+
+  function pace.close(delivered)
+    local left = rate and permits - delivered
+    if rate and delivered > 0 then
+      redis.call('SET', bucket_key, rates.pack(p, left), 'PX', rates.time_of(p, rate, left, rate.capacity) - p.now + 1)
+    end
+    if rate and left < 1 then
+      partition.announce_time(p, rates.time_of(p, rate, left, 1))
+    elseif pace.lanes then
+      require('pace/filing').announce_next_wake(p)
+    end
+  end
+
+  return pace
+end
+
+return limits

@@ -1,0 +1,71 @@
+-- Lets a consume call choose its messages by the lanes.
+local filing = require 'pace/filing'
+local lanes = require 'pace/lanes'
+local rates = require 'pace/rate'
+
+-- Returns false if the partition has no lanes, or else a table with the functions below. Its field is_behind says
+-- whether a message may be ready although first has returned none.
+-- wanted  see filing.advance
+return function(p, wanted)
+  local filed = filing.advance(p, wanted)
+  if not filed then
+    return false
+  end
+  local chooser = {is_behind = false}
+
+  -- Returns whether no earlier message of a lane can be missing in it.
+  local function is_in_reach(seq, score)
+    return not (filed.rank and score > filed.rank) and tonumber(seq) <= filed.sorted
+  end
+
+  -- Returns the first message of the key whose turn it is, and its score in AGAIN; or false. It corrects the places
+  -- that it finds outdated.
+  function chooser.first()
+    for _ = 1, filing.KEYS_AT_ONCE do
+      local key = redis.call('ZRANGE', p.TURNS, '0', '0')[1]
+      if not key or filed.leases then
+        chooser.is_behind = filed.has_more
+        return false
+      end
+      local place = lanes.first_place(p, key)
+      local seq = place and select(2, lanes.unpack_place(place))
+      local score = seq and tonumber(redis.call('ZSCORE', p.AGAIN, seq))
+      if score and not is_in_reach(seq, score) then
+        lanes.move(p, seq, key, place, false) -- pace/filing files it again, after the earlier ones
+      elseif score and place == lanes.place_of(key, seq, score) then
+        return seq, score
+      elseif seq then
+        lanes.move(p, seq, key, place, score and lanes.place_of(key, seq, score))
+      end
+      lanes.line_up(p, key)
+    end
+    chooser.is_behind = true
+    return false
+  end
+
+  -- Returns whether the key of a message may have a delivery out of turn. It records that a selector was refused.
+  function chooser.admit(seq, is_selected)
+    local key = lanes.key_of(p, seq, redis.call('HGET', p.PLACES, seq))
+    local is_free = not filed.leases and lanes.free_at(p, key) <= p.now
+      and not (is_selected and redis.call('SISMEMBER', p.SOUGHT, key) == 1) -- its earlier matches come first
+    if is_selected and filed.leases then
+      redis.call('UNLINK', p.RETURNS) -- the search comes back to this message
+    elseif is_selected and not is_free then
+      redis.call('SADD', p.SOUGHT, key)
+    end
+    return is_free
+  end
+
+  -- Counts a delivery for its key.
+  function chooser.charge(seq, key, is_leased)
+    lanes.move(p, seq, key, redis.call('HGET', p.PLACES, seq), is_leased and lanes.place_of_lease(p, key))
+    local rate = lanes.limits(p).rate
+    if rate and key ~= '' then
+      local held_until, bucket = lanes.read_clock(p, key)
+      lanes.write_clock(p, key, held_until, rates.pack(p, rates.permits(p, rate, bucket) - 1))
+    end
+    lanes.line_up(p, key, true)
+  end
+
+  return chooser
+end

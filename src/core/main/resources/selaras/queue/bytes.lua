@@ -1,0 +1,213 @@
+-- Counts the bytes of a partition, in these fields of COUNTS:
+--   bytes, counted            the size and the number of its messages and dead letters
+--   dead_bytes, dead_counted  those of the dead letters alone
+--   counted_to                the last sequence that this module has seen
+--   size                      the mean size; mixed is 1. Release 0.5 estimates the bytes by these two
+--   recount                   while a recount runs: <the last sequence at its start> <messages or letters> <cursor>
+-- COUNTED is the set of the sequences that a running recount has found.
+--
+-- A node of release 0.5 changes a partition without counting. That shows: after it has stored a message, counted_to is
+-- not the last sequence, and after it has removed or buried one, a number is wrong. The partition is then counted anew,
+-- a part at a time. Until that ends, its bytes are estimated as the number of its messages times their mean size.
+local integer = require 'store/integer'
+local OVERHEAD = require('queue/message').OVERHEAD
+
+local bytes = {}
+local RECOUNT_MESSAGES, RECOUNT_BYTES = 1000, 4000000 -- how much one step of a recount reads
+
+local function mean(size, count)
+  return integer(math.max(OVERHEAD, math.floor(size / count)))
+end
+
+-- Returns a table with the numbers of messages and of letters, their sum as count, their bytes, and whether these are
+-- exact. Since every writer needs them too, it also has the fields sequence, size and lanes of COUNTS.
+function bytes.usage(p)
+  local messages, letters = require('queue/texts').count(p), redis.call('ZCARD', p.DEAD)
+  local sequence, size, lanes, counted_bytes, counted, counted_to, recount =
+    unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'size', 'lanes', 'bytes', 'counted', 'counted_to', 'recount'))
+  local count, is_tracked = messages + letters, counted_to and counted_to == sequence
+  counted_bytes, counted = tonumber(counted_bytes), tonumber(counted)
+  local is_exact = is_tracked and not recount and counted == count and (count > 0 or counted_bytes == 0)
+  return {
+    messages = messages, letters = letters, count = count, bytes = is_exact and counted_bytes or count * (size or 0),
+    is_exact = is_exact, is_tracked = is_tracked, counted_bytes = counted_bytes, counted = counted, recount = recount,
+    sequence = sequence, size = size, lanes = lanes
+  }
+end
+
+local function start_at_zero(p, sequence)
+  redis.call('HSET', p.COUNTS, 'bytes', '0', 'counted', '0', 'dead_bytes', '0', 'dead_counted', '0',
+    'counted_to', sequence, 'mixed', '1')
+  redis.call('HDEL', p.COUNTS, 'recount')
+  redis.call('UNLINK', p.COUNTED)
+end
+
+-- Returns whether a message or dead letter is in the sums, given the field recount.
+local function is_counted(p, seq, recount)
+  return not recount or tonumber(seq) > tonumber(string.match(recount, '^%d+'))
+    or redis.call('SISMEMBER', p.COUNTED, seq) == 1
+end
+
+local function add_letters(p, size, count)
+  if count ~= 0 then
+    redis.call('HINCRBY', p.COUNTS, 'dead_bytes', size)
+    redis.call('HINCRBY', p.COUNTS, 'dead_counted', count)
+  end
+end
+
+-- Counts new messages, and records the sequence of the last one.
+function bytes.add(p, usage, count, size, last)
+  local mean_size = mean(usage.bytes + size, usage.count + count)
+  if usage.count == 0 and not usage.is_exact then
+    start_at_zero(p, last)
+  elseif usage.is_tracked then
+    size, count = usage.counted_bytes + size, usage.counted + count
+  else
+    redis.call('HSET', p.COUNTS, 'sequence', last, 'size', mean_size, 'mixed', '1')
+    return
+  end
+  redis.call('HSET', p.COUNTS, 'sequence', last, 'size', mean_size, 'bytes', integer(size), 'counted', integer(count),
+    'counted_to', last)
+end
+
+-- Takes messages or dead letters out of the count, before they are removed.
+function bytes.subtract(p, seqs, sizes, are_letters)
+  local sequence, counted_to, counted_bytes, counted, recount =
+    unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'counted_to', 'bytes', 'counted', 'recount'))
+  local is_tracked, all, size, count = counted_to and counted_to == sequence, 0, 0, 0
+  for i, seq in ipairs(seqs) do
+    all = all + sizes[i]
+    if is_tracked and is_counted(p, seq, recount) then
+      size, count = size + sizes[i], count + 1
+    end
+  end
+  if recount or not is_tracked then
+    local usage = bytes.usage(p)
+    if usage.count > #seqs and usage.size then
+      redis.call('HSET', p.COUNTS, 'size', mean(usage.bytes - all, usage.count - #seqs))
+    end
+  end
+  if count == 0 then
+    return
+  end
+  counted_bytes, counted = counted_bytes - size, counted - count
+  if counted > 0 and not recount then
+    redis.call('HSET', p.COUNTS, 'bytes', integer(counted_bytes), 'counted', integer(counted),
+      'size', mean(counted_bytes, counted))
+  else
+    redis.call('HSET', p.COUNTS, 'bytes', integer(counted_bytes), 'counted', integer(counted))
+  end
+  if are_letters then
+    add_letters(p, -size, -count)
+  end
+end
+
+local function is_in_sums(p, seq)
+  local counted_to, recount = unpack(redis.call('HMGET', p.COUNTS, 'counted_to', 'recount'))
+  return counted_to and is_counted(p, seq, recount)
+end
+
+function bytes.shrink(p, seq, by)
+  if is_in_sums(p, seq) then
+    redis.call('HINCRBY', p.COUNTS, 'bytes', -by)
+  end
+end
+
+function bytes.move_to_letters(p, seq, size)
+  if is_in_sums(p, seq) then
+    add_letters(p, size, 1)
+  end
+end
+
+local function is_all_exact(p, usage)
+  return usage.is_exact and tonumber(redis.call('HGET', p.COUNTS, 'dead_counted')) == usage.letters
+end
+
+-- Counts a page of the messages or dead letters up to a sequence. Returns the next cursor, and how much it has read.
+local function count_page(p, last, of_letters, cursor, wanted)
+  local next_cursor, seqs, sizes = require('queue/texts').scan_sizes(p, of_letters, cursor, wanted)
+  local read, size, count = 0, 0, 0
+  for i, seq in ipairs(seqs) do
+    read = read + sizes[i]
+    if tonumber(seq) <= tonumber(last) and redis.call('SADD', p.COUNTED, seq) == 1 then
+      size, count = size + sizes[i], count + 1
+    end
+  end
+  redis.call('HINCRBY', p.COUNTS, 'bytes', size)
+  redis.call('HINCRBY', p.COUNTS, 'counted', count)
+  if of_letters then
+    add_letters(p, size, count)
+  end
+  return next_cursor, read
+end
+
+-- Does a step of a recount, unless the count is exact. Messages come before dead letters, so that none is missed that
+-- is buried meanwhile. Returns whether a recount that had begun before has more to do.
+function bytes.recount(p)
+  local COUNTED_MS = 86400000 -- release 0.5 would not remove that key with its queue
+  local usage = bytes.usage(p)
+  if not usage.sequence or is_all_exact(p, usage) then
+    return false
+  end
+  local last, part, cursor = string.match(usage.is_tracked and usage.recount or '', '^(%d+) (%l+) (%d+)$')
+  local had_begun = last ~= nil
+  if not had_begun then
+    last, part, cursor = usage.sequence, 'messages', '0'
+    start_at_zero(p, last)
+  end
+  local page = math.ceil(math.min(100, RECOUNT_BYTES / 4 / (usage.size or OVERHEAD)))
+  local messages_left, bytes_left = RECOUNT_MESSAGES + 2 * page, RECOUNT_BYTES
+  while part and messages_left > 0 and bytes_left > 0 do
+    local read
+    cursor, read = count_page(p, last, part == 'letters', cursor, page)
+    messages_left, bytes_left = messages_left - page, bytes_left - read
+    if cursor == '0' then
+      part = part == 'messages' and 'letters'
+    end
+  end
+  if part then
+    redis.call('HSET', p.COUNTS, 'recount', last .. ' ' .. part .. ' ' .. cursor)
+    redis.call('PEXPIRE', p.COUNTED, COUNTED_MS)
+    return had_begun
+  end
+  redis.call('HDEL', p.COUNTS, 'recount')
+  redis.call('UNLINK', p.COUNTED)
+  usage = bytes.usage(p)
+  if usage.is_exact and usage.count > 0 then
+    redis.call('HSET', p.COUNTS, 'size', mean(usage.bytes, usage.count))
+  end
+  return false
+end
+
+-- Takes all messages or dead letters, or both, out of the count, after they were removed.
+-- before  the usage before that
+function bytes.subtract_all(p, before, of_messages, of_letters)
+  local dead_bytes, dead = unpack(redis.call('HMGET', p.COUNTS, 'dead_bytes', 'dead_counted'))
+  if before.is_exact and tonumber(dead) == before.letters then
+    local size = (of_messages and 0 or before.bytes - dead_bytes) + (of_letters and 0 or dead_bytes)
+    local count = (of_messages and 0 or before.messages) + (of_letters and 0 or before.letters)
+    redis.call('HSET', p.COUNTS, 'bytes', size, 'counted', count, 'size', count > 0 and mean(size, count) or OVERHEAD,
+      'dead_bytes', of_letters and '0' or dead_bytes, 'dead_counted', of_letters and '0' or dead)
+  else
+    redis.call('HDEL', p.COUNTS, 'counted_to')
+    bytes.recount(p)
+  end
+end
+
+-- Returns for how many more messages there is room. While the bytes are below their limit, only the depth counts.
+-- bytes_max  0 for no limit
+function bytes.room(count, size, depth_max, bytes_max)
+  return bytes_max > 0 and size >= bytes_max and math.min(0, depth_max - count) or depth_max - count
+end
+
+-- Returns the usage. A small partition is counted first if only an estimate says that it has reached the limit.
+function bytes.recount_if_full(p, bytes_max)
+  local usage = bytes.usage(p)
+  if usage.is_exact or bytes_max == 0 or usage.bytes < bytes_max or usage.count > RECOUNT_MESSAGES then
+    return usage
+  end
+  bytes.recount(p)
+  return bytes.usage(p)
+end
+
+return bytes

@@ -1,0 +1,118 @@
+-- A partition of a queue, as one call sees it: the names of its keys, the time, and what the call has found out. The
+-- other modules take it as their first parameter, p.
+--
+-- KEYS begins with two keys of the partition: its counts, and a key that is never written. While Redis Cluster moves a
+-- slot, it refuses a script before its start only if one of the given keys is missing. Without the second key, a script
+-- could fail in the middle, at a key that has moved.
+--
+-- Some scripts carry out several calls at once (ScriptCall in Java), since a further command costs Redis many times as
+-- much as a further element of a command. Each call gets the same answer as if they had come one after the other. After
+-- the common keys and arguments come those of the calls, which all have the same number: the first of each call, then
+-- the second of each, and so on.
+--
+-- A message is known by its sequence number, seq. Its id is <partition>-<sequence>-<random>. Each script takes
+-- O(log n) time for each message that it touches, in a queue of n messages.
+--
+-- COUNTS is a hash with these fields, and those that queue/bytes, queue/leases and the modules in pace describe:
+--   sequence      the last sequence number
+--   base          the sequence number before the first message, if the queue was deleted before
+--   purged        the last sequence number when messages and dead letters were purged together
+--   delivered, acknowledged, expired, cancelled, dropped
+--                 totals; dropped counts the messages that made room for copies from a topic
+--   older, newer  samples of the time, sequence, delivered and acknowledged
+--   full          set if a consumer was refused since the maximum number of messages was leased
+--   quiet         the last sequence of an empty partition, and the time when that was first seen
+local clock = require 'store/clock'
+
+local partition = {KEYS = 2}
+
+-- The ends of the keys, which all begin with p.prefix. Each is described in the module that owns it.
+local ENDINGS = {
+  -- queue/states
+  FRESH = 'fresh', AGAIN = 'again', DELAYED = 'delayed', LEASED = 'leased', META = 'meta', BATCHES = 'batches',
+  TAILS = 'tails', NEXT = 'next', FOLLOWS = 'follows', DEAD = 'dead', DUE = 'due', EXCUSED = 'excused',
+  HAS_OPTIONS = 'terms', EXPIRIES = 'expiries', GONE = 'gone',
+  -- queue/texts
+  BODY = 'body', EXTRAS = 'traces', LETTERS = 'grave', ERRORS = 'errors',
+  -- queue/bytes, queue/names, queue/search, queue/turns and pace/limits
+  COUNTED = 'counted', NAMED = 'names', RETURNS = 'returns', ACTIVE = 'active', ASKED = 'knocked', PERMITS = 'permits',
+  -- pace/lanes
+  LANES = 'lanes', LINED = 'lanes:ready', PLACES = 'lanes:places', BUSY = 'lanes:leased', TURNS = 'lanes:turns',
+  WAKES = 'lanes:wakes', SOUGHT = 'lanes:sought', CLOCKS = 'lanes:clocks', IDLE = 'lanes:idle',
+  -- topic/log
+  LOG = 'body', SUBSCRIPTIONS = 'meta', CURRENT = 'tails', POSITIONS = 'next'
+}
+
+-- A key gets its name when it is first needed.
+local NAMING = {
+  __index = function(names, field)
+    names[field] = ENDINGS[field] and names.prefix .. ENDINGS[field]
+    return rawget(names, field)
+  end
+}
+
+-- By the key of the counts: the metatable that gives a partition the names of its keys. They never change, so they are
+-- kept until the next garbage collection.
+local named = setmetatable({}, {__mode = 'v'})
+
+-- Returns a partition without the time, for a call that seldom needs it.
+function partition.open_without_clock(keys)
+  local counts = keys[1]
+  local names = named[counts]
+  if not names then
+    local prefix = string.sub(counts, 1, -7)
+    local queue, index = string.match(prefix, '{(.+)/(%d+)}')
+    local known = {COUNTS = counts, prefix = prefix, channel = 'selaras:q:ready:' .. queue, index = index}
+    names = {__index = setmetatable(known, NAMING)}
+    named[counts] = names
+  end
+  return setmetatable({
+    now = false, now_text = false, time = false, exists = {}, has_announced = false, has_split = false,
+    has_buried = false, key_limits = false
+  }, names)
+end
+
+function partition.read_clock(p)
+  p.now, p.now_text, p.time = clock.now()
+  return p
+end
+
+function partition.open(keys)
+  return partition.read_clock(partition.open_without_clock(keys))
+end
+
+-- Returns whether a key exists, and asks Redis only once. Whoever creates the key afterwards notes that in p.exists.
+function partition.has(p, name)
+  if p.exists[name] == nil then
+    p.exists[name] = redis.call('EXISTS', p[name]) == 1
+  end
+  return p.exists[name]
+end
+
+-- Notifies the waiting consumers on all nodes that messages of the queue are ready, at most once in a call.
+-- Without waiting consumers the channel of the queue has no subscribers, and the notification costs almost nothing.
+-- new_id  the id of a message that this call has stored, if any. A node that has taken it need not ask again
+function partition.announce(p, new_id)
+  if not p.has_announced then
+    redis.call('PUBLISH', p.channel, new_id and '#' .. p.index .. '-' .. new_id or '')
+    p.has_announced = true
+  end
+end
+
+-- Tells the waiting consumers on all nodes when to ask again, so that they need not ask in a loop until then.
+function partition.announce_time(p, time)
+  redis.call('PUBLISH', p.channel, string.format('%.0f', time - p.now))
+end
+
+-- Returns for how many ms an empty partition or topic has been seen without a new message, and notes this look.
+function partition.note_quiet(p)
+  local sequence, quiet = unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'quiet'))
+  local seen, since = string.match(quiet or '', '^(%d+) (%d+)$')
+  if seen ~= (sequence or '0') then
+    redis.call('HSET', p.COUNTS, 'quiet', (sequence or '0') .. ' ' .. p.now_text)
+    return 0
+  end
+  return math.max(0, p.now - since)
+end
+
+return partition

@@ -1,0 +1,724 @@
+-- The states of a message, and the transitions between them. No other file writes these keys; architecture.md has the
+-- picture. A transition also keeps the counts, the indexes and the texts, and notifies the waiting consumers.
+--
+-- A message is in exactly one state:
+--   ready    FRESH    list: the messages that have been ready since they were produced, oldest first
+--            AGAIN    sorted set: all others, scored by the sequence plus the offset of the priority (queue/message). A
+--                     message with options is never in FRESH, since it could not be taken from the middle of a list
+--   delayed  DELAYED  sorted set, scored by the ms when the delay ends
+--   leased   LEASED   sorted set, scored by the ms when the lease ends; or BATCHES (queue/leases)
+--   waiting  NEXT     hash: sequence -> <sequence>:<ms when due> of the message with the same key that waits behind it
+--   dead     DEAD     sorted set, scored by the sequence
+-- Within one consume call it may also be taken: no longer ready, and about to be leased, removed or held behind.
+--
+-- In a queue ordered by key, and in the groups that consumers have begun (queue/groups), the messages with one key form
+-- a chain. Only the first one can be ready, leased or delayed, and the others wait. Only a consumer that asks for
+-- several messages of a key leases some of those too; they keep their places in the chain.
+--   TAILS        hash: key -> the youngest message of its chain
+--   FOLLOWS      sorted set: a message that may have to leave the middle of its chain, scored by the one before it
+-- These keys say more about a message:
+--   META         hash: its deliveries and its receipt (queue/leases), which stays valid after the lease has ended
+--   EXCUSED      hash: how many of its deliveries do not count. Such a message has an error too (queue/texts)
+--   DUE          hash: the ms when the latest delay ended that held it back. Its retention counts from then
+--   EXPIRIES     sorted set, scored by the ms when it expires, of those with a time to live that are not leased
+--   HAS_OPTIONS  exists while a message may have options
+--   GONE         the last sequence of a deleted queue, for as long as a deduplication id may be remembered
+local bytes = require 'queue/bytes'
+local call_with_all = require 'store/call-with-all'
+local integer = require 'store/integer'
+local leases = require 'queue/leases'
+local message = require 'queue/message'
+local partition = require 'queue/partition'
+local texts = require 'queue/texts'
+
+local states = {}
+local has, announce = partition.has, partition.announce
+
+-- The steps of which the transitions are made
+
+local function update_lanes(p, seqs)
+  if has(p, 'LANES') then
+    require('pace/lanes').file(p, seqs, math.huge)
+  end
+end
+
+-- A plain queue has none of the keys for which a returning message looks. One command finds that out.
+local function note_if_plain(p)
+  local exists = p.exists
+  if exists.RETURNS == nil and redis.call('EXISTS', p.HAS_OPTIONS, p.FOLLOWS, p.RETURNS, p.LANES) == 0 then
+    exists.HAS_OPTIONS, exists.FOLLOWS, exists.RETURNS, exists.LANES = false, false, false, false
+  end
+end
+
+-- Returns the message before this one in its chain, if FOLLOWS has it.
+local function leader_of(p, seq)
+  return has(p, 'FOLLOWS') and redis.call('ZSCORE', p.FOLLOWS, seq)
+end
+
+-- Records which message is before a waiting one, so that the waiting one can leave the middle of its chain.
+function states.record_leader(p, seq, leader)
+  redis.call('ZADD', p.FOLLOWS, leader, seq)
+  p.exists.FOLLOWS = true
+end
+
+-- Lets the time to live of a message apply again, which it does not during a lease. Returns the offset of its priority.
+local function resume_expiry(p, seq)
+  note_if_plain(p)
+  local offset, expires = message.options(has(p, 'HAS_OPTIONS') and texts.extras(p, seq))
+  if expires then
+    redis.call('ZADD', p.EXPIRIES, expires, seq)
+  end
+  return offset
+end
+
+-- Makes a message ready that is not new. If it is not the first of its chain, it waits there.
+local function enter_ready(p, seq)
+  local RETURNS_MAX = 500000
+  local offset = resume_expiry(p, seq)
+  if not leader_of(p, seq) then
+    redis.call('ZADD', p.AGAIN, offset and offset + seq or seq, seq)
+    if has(p, 'RETURNS') and redis.call('RPUSHX', p.RETURNS, seq) > RETURNS_MAX then
+      redis.call('UNLINK', p.RETURNS) -- all searches start anew
+    end
+    announce(p)
+  end
+  update_lanes(p, {seq})
+end
+
+-- Notifies the waiting consumers if one was refused since the maximum number of messages was leased.
+local function announce_free_lease(p)
+  if redis.call('HDEL', p.COUNTS, 'full') == 1 then
+    announce(p)
+  end
+end
+
+-- Takes a message out of LEASED, DELAYED or AGAIN. Returns false if it was in none of them.
+local function leave(p, seq)
+  if redis.call('ZREM', p.LEASED, seq) == 1 then
+    announce_free_lease(p)
+  elseif redis.call('ZREM', p.DELAYED, seq) == 1 then
+    redis.call('HSET', p.DUE, seq, p.now_text)
+  else
+    return redis.call('ZREM', p.AGAIN, seq) == 1
+  end
+  return true
+end
+
+local function write_meta(p, seq, meta)
+  redis.call('HSET', p.META, seq, leases.pack(meta.deliveries, meta.token, meta.first, meta.last, meta.key))
+end
+
+-- Removes what is stored about messages that are in no state any more, and in no chain.
+local function forget(p, seqs)
+  texts.drop(p, seqs)
+  call_with_all('HDEL', p.META, seqs)
+  if redis.call('EXISTS', p.DUE, p.ERRORS, p.NAMED, p.LANES) == 0 then
+    return
+  end
+  call_with_all('HDEL', p.DUE, seqs)
+  if texts.drop_errors(p, seqs) then
+    call_with_all('HDEL', p.EXCUSED, seqs)
+  end
+  if has(p, 'NAMED') then
+    require('queue/names').free(p, seqs)
+  end
+  if has(p, 'LANES') then
+    require('pace/lanes').unfile(p, seqs)
+  end
+end
+
+local function add_to_total(p, total, count)
+  if total and count > 0 then
+    redis.call('HINCRBY', p.COUNTS, total, integer(count))
+  end
+end
+
+-- Batches of leases
+
+local function split(p, token, batch)
+  local lease_end, delivered, seqs = leases.unpack_batch(batch)
+  local meta, metas, ends = leases.pack('1', token, delivered, delivered, ''), {}, {}
+  for seq in string.gmatch(seqs, '%d+') do
+    local last = #metas
+    metas[last + 1], metas[last + 2], ends[last + 1], ends[last + 2] = seq, meta, lease_end, seq
+  end
+  call_with_all('HSET', p.META, metas)
+  call_with_all('ZADD', p.LEASED, ends)
+  redis.call('HDEL', p.BATCHES, token)
+  redis.call('HINCRBY', p.COUNTS, 'batched', -#metas / 2)
+  p.has_split = true
+end
+
+-- Splits the batch with this token into single leases. Returns false if there is none.
+function states.split_batch(p, token)
+  local batch = redis.call('HGET', p.BATCHES, token)
+  if batch then
+    split(p, token, batch)
+  end
+  return batch ~= false
+end
+
+-- Splits the batches whose leases end before a time.
+function states.split_batches(p, time)
+  local all, earliest = redis.call('HGETALL', p.BATCHES), nil
+  for i = 1, #all, 2 do
+    local lease_end = leases.unpack_batch(all[i + 1])
+    if tonumber(lease_end) < time then
+      split(p, all[i], all[i + 1])
+    elseif not earliest or tonumber(lease_end) < tonumber(earliest) then
+      earliest = lease_end
+    end
+  end
+  if earliest then
+    redis.call('HSET', p.COUNTS, 'batch_end', earliest)
+  end
+end
+
+-- Splits the batches whose leases have ended. Returns how many messages stay in batches, and batch_end or math.huge.
+-- counts  begins with the fields batched and batch_end, if the caller has read them
+function states.split_ended_batches(p, counts)
+  counts = counts or redis.call('HMGET', p.COUNTS, 'batched', 'batch_end')
+  if tonumber(counts[1] or 0) > 0 and tonumber(counts[2] or 0) < p.now then
+    states.split_batches(p, p.now)
+    counts = redis.call('HMGET', p.COUNTS, 'batched', 'batch_end')
+  end
+  local batched = tonumber(counts[1] or 0)
+  return batched, batched > 0 and tonumber(counts[2] or 0) or math.huge
+end
+
+-- Returns the entry in META if this delivery is the latest one of the message and was not settled since; else nil.
+-- The lease is then a single one, as the transitions of one message need it.
+function states.split_out_lease(p, seq, delivery, token)
+  local meta = leases.meta(p, seq) or states.split_batch(p, token) and leases.meta(p, seq)
+  return meta and meta.deliveries == tonumber(delivery) and meta.token == token and meta or nil
+end
+
+-- New messages
+
+-- Starts the sequence numbers of a partition that has none, and returns the one before its first message. After a
+-- deletion of the queue, they continue from the last one before it. If only the counter was lost, they continue from
+-- the time in ms, which is greater than any earlier number: else an old receipt could acknowledge another message.
+function states.start_sequence(p)
+  local has_messages = redis.call('EXISTS', p.FRESH, p.AGAIN, p.LEASED, p.DELAYED, p.BODY, p.META, p.DEAD) > 0
+  local base = has_messages and p.now_text or redis.call('GET', p.GONE)
+  redis.call('HSET', p.COUNTS, 'sequence', base or '0')
+  if base then
+    redis.call('HSET', p.COUNTS, 'base', base)
+  end
+  return base or '0'
+end
+
+-- Puts a new message at the end of the chain of its key. Returns the message behind which it waits, if any.
+local function append_to_chain(p, it)
+  local key = message.key(it.packed)
+  if key == '' then
+    return false
+  end
+  local leader = redis.call('HGET', p.TAILS, key)
+  redis.call('HSET', p.TAILS, key, it.seq)
+  p.exists.TAILS = true
+  if leader then
+    redis.call('HSET', p.NEXT, leader, it.seq .. ':' .. it.due)
+    if it.due > p.now then
+      redis.call('HSET', p.DUE, it.seq, it.due) -- the delay may end while the message waits, and so outside of DELAYED
+    end
+  end
+  return leader
+end
+
+-- Enters the options of a new message in their indexes. Returns the offset of its priority.
+local function index_options(p, it, leader, named)
+  local offset, expires = message.options(it.extras)
+  it.name = message.name(it.extras)
+  p.exists.HAS_OPTIONS = p.exists.HAS_OPTIONS or redis.call('SET', p.HAS_OPTIONS, '')
+  if expires then
+    redis.call('ZADD', p.EXPIRIES, expires, it.seq)
+  end
+  if leader and (expires or it.name) then
+    states.record_leader(p, it.seq, leader)
+  end
+  named[#named + 1] = it.name and it
+  return offset
+end
+
+-- new -> ready, delayed or waiting. A message that had the name of a new one is removed, unless it is leased.
+-- messages  tables with seq, packed, extras or '', and due, the ms when the delay ends; in the order of their sequences
+-- usage     what bytes.usage has returned before
+-- new_id    see partition.announce
+function states.store(p, messages, usage, by_key, new_id)
+  texts.put(p, messages, usage)
+  if by_key and usage.messages == 0 then
+    redis.call('DEL', p.TAILS, p.NEXT) -- these exist only if texts were lost; no message must wait for a lost one
+  end
+  local fresh, named, now = {}, {}, p.now
+  for _, it in ipairs(messages) do
+    local leader = by_key and append_to_chain(p, it)
+    local offset = it.extras ~= '' and message.has_options(it.extras) and index_options(p, it, leader, named)
+    if not leader and it.due > now then
+      redis.call('ZADD', p.DELAYED, it.due, it.seq)
+    elseif not leader and offset then
+      redis.call('ZADD', p.AGAIN, offset + it.seq, it.seq)
+      announce(p)
+    elseif not leader then
+      fresh[#fresh + 1] = it.seq
+    end
+  end
+  if fresh[1] then
+    call_with_all('RPUSH', p.FRESH, fresh)
+    announce(p, new_id)
+  end
+  for _, it in ipairs(named) do
+    local earlier = require('queue/names').give(p, it.seq, it.name)
+    if earlier and not redis.call('ZSCORE', p.LEASED, earlier) and texts.exists(p, earlier) then
+      states.remove(p, {earlier}, 'cancelled')
+    end
+  end
+  if usage.lanes then
+    require('pace/filing').catch_up(p)
+  end
+end
+
+-- Ready messages
+
+-- ready -> ready: moves the first messages of FRESH to AGAIN, where any of them can be taken. That changes no order.
+-- seqs  the beginning of FRESH
+function states.move_to_sorted(p, seqs)
+  local scored = {}
+  for i, seq in ipairs(seqs) do
+    scored[2 * i - 1], scored[2 * i] = seq, seq
+  end
+  call_with_all('ZADD', p.AGAIN, scored)
+  states.take_first(p, #seqs)
+end
+
+-- ready -> ready: moves a returned message behind all others of its priority. Its score has a fraction, so that it
+-- comes before the next new message. A number with an offset has room for fewer digits after the point.
+function states.move_to_back(p, seq, offset)
+  local newest = offset + (redis.call('HGET', p.COUNTS, 'sequence') or seq)
+  local last = redis.call('ZREVRANGEBYSCORE', p.AGAIN, offset + message.LEVEL, newest, 'WITHSCORES', 'LIMIT', 0, 1)[2]
+  redis.call('ZADD', p.AGAIN, string.format('%.17g', (last or newest) + (offset == 0 and 1 / 1024 or 1 / 128)), seq)
+  update_lanes(p, {seq})
+end
+
+-- ready -> taken, for the first messages of FRESH.
+function states.take_first(p, count)
+  if count > 0 then
+    redis.call('LTRIM', p.FRESH, integer(count), '-1')
+  end
+end
+
+-- ready -> taken, for a message anywhere in FRESH. Returns whether it was there. The search begins at the nearer end.
+function states.take_if_fresh(p, seq)
+  local first, last = redis.call('LINDEX', p.FRESH, 0), redis.call('LINDEX', p.FRESH, -1)
+  local behind, ahead = first and seq - first, first and last - seq
+  return first and behind >= 0 and ahead >= 0 and redis.call('LREM', p.FRESH, behind < ahead and 1 or -1, seq) == 1
+end
+
+-- ready -> taken, for a message in AGAIN; or waiting -> taken, for one that keeps its place behind a leased leader.
+function states.take(p, seq, expires, leader)
+  if leader then
+    states.record_leader(p, seq, leader)
+  else
+    redis.call('ZREM', p.AGAIN, seq)
+  end
+  if expires then
+    redis.call('ZREM', p.EXPIRIES, seq)
+  end
+end
+
+-- taken -> leased
+-- messages  tables with seq, delivery, token, first and key
+-- are_filed  whether the lanes know of these leases, since they have chosen the messages
+function states.lease(p, messages, lease_end, are_filed)
+  local metas, ends, seqs = {}, {}, {}
+  for i, it in ipairs(messages) do
+    metas[2 * i - 1], metas[2 * i] = it.seq, leases.pack(it.delivery, it.token, it.first, p.now_text, it.key)
+    ends[2 * i - 1], ends[2 * i], seqs[i] = lease_end, it.seq, it.seq
+  end
+  call_with_all('HSET', p.META, metas)
+  call_with_all('ZADD', p.LEASED, ends)
+  add_to_total(p, 'delivered', #seqs)
+  if not are_filed then
+    update_lanes(p, seqs)
+  end
+end
+
+-- ready -> leased, for the first messages of FRESH in a partition without lanes.
+-- batches  each token, followed by its batch (queue/leases)
+-- counts   batched, batch_end and delivered, as they are before
+function states.lease_in_batches(p, batches, count, lease_end, counts)
+  redis.call('HSET', p.BATCHES, unpack(batches))
+  states.take_first(p, count)
+  redis.call('HSET', p.COUNTS, 'batched', integer(counts.batched + count),
+    'delivered', integer(counts.delivered + count),
+    'batch_end', counts.batch_end < tonumber(lease_end) and integer(counts.batch_end) or lease_end)
+end
+
+-- Makes the end of the next lease notify the waiting consumers.
+function states.await_free_lease(p)
+  redis.call('HSET', p.COUNTS, 'full', '1')
+end
+
+-- Chains
+
+-- Makes a taken message the only one of the chain of its key.
+function states.start_chain(p, seq, key)
+  redis.call('HSET', p.TAILS, key, seq)
+  p.exists.TAILS = true
+end
+
+-- taken -> waiting, at the end of a chain.
+function states.hold_behind(p, seq, key, leader)
+  redis.call('HSET', p.TAILS, key, seq)
+  redis.call('HSET', p.NEXT, leader, seq .. ':0')
+  states.record_leader(p, seq, leader)
+  resume_expiry(p, seq)
+  update_lanes(p, {seq})
+end
+
+-- Takes a message out of the middle or the end of its chain. Its value in NEXT, if any, goes to the one before it.
+local function leave_chain(p, seq, key, leader, waiting)
+  redis.call('ZREM', p.FOLLOWS, seq)
+  if waiting then
+    redis.call('HDEL', p.NEXT, seq)
+    redis.call('HSET', p.NEXT, leader, waiting)
+    redis.call('ZADD', p.FOLLOWS, 'XX', leader, string.match(waiting, '^%d+'))
+  else
+    redis.call('HDEL', p.NEXT, leader)
+    redis.call('HSET', p.TAILS, key, leader)
+  end
+end
+
+-- waiting -> ready or delayed, for the message behind one that leaves its chain for good. A delay of the one that
+-- leaves has held back the next one too, so this runs while it is still in DUE.
+function states.release_next(p, seq, key)
+  if key == '' then
+    return
+  end
+  local leader, waiting = leader_of(p, seq), redis.call('HGET', p.NEXT, seq)
+  if leader then
+    leave_chain(p, seq, key, leader, waiting)
+  elseif waiting then
+    redis.call('HDEL', p.NEXT, seq)
+    local after, due = string.match(waiting, '^(%d+):(%d+)$')
+    local held_until = redis.call('HGET', p.DUE, seq)
+    if held_until and tonumber(held_until) > tonumber(due) then
+      redis.call('HSET', p.DUE, after, held_until)
+    end
+    local has_followed = has(p, 'FOLLOWS') and redis.call('ZREM', p.FOLLOWS, after) == 1
+    if has_followed and redis.call('ZSCORE', p.LEASED, after) then
+      return
+    elseif tonumber(due) > p.now then
+      redis.call('ZADD', p.DELAYED, due, after)
+    else
+      enter_ready(p, after)
+    end
+  elseif redis.call('HGET', p.TAILS, key) == seq then
+    redis.call('HDEL', p.TAILS, key)
+  end
+end
+
+-- waiting -> ready, for all the messages behind the first one of a chain.
+function states.release_chain(p, first, key, followers)
+  redis.call('HDEL', p.NEXT, first)
+  redis.call('HSET', p.TAILS, key, first)
+  for _, seq in ipairs(followers) do
+    redis.call('HDEL', p.NEXT, seq)
+    redis.call('ZREM', p.FOLLOWS, seq)
+    enter_ready(p, seq)
+  end
+end
+
+-- Leased and delayed messages
+
+-- leased -> leased; also for a message whose lease has ended while its receipt is valid.
+-- meta  its entry in META, if that has changed
+function states.extend(p, seq, lease_end, meta)
+  if meta then
+    write_meta(p, seq, meta)
+  end
+  if redis.call('ZADD', p.LEASED, lease_end, seq) == 1 then
+    redis.call('ZREM', p.AGAIN, seq)
+    redis.call('ZREM', p.DELAYED, seq)
+    redis.call('ZREM', p.EXPIRIES, seq)
+    update_lanes(p, {seq})
+  end
+end
+
+-- Lets the retention of a message count from a later time.
+function states.postpone_retention(p, seq, time)
+  redis.call('HSET', p.DUE, seq, time)
+end
+
+-- Makes the latest receipt of a message invalid.
+-- is_excused  whether the delivery does not count for the maximum, although consumers see it
+function states.revoke_receipt(p, seq, meta, is_excused)
+  meta.token = ''
+  write_meta(p, seq, meta)
+  if is_excused then
+    redis.call('HINCRBY', p.EXCUSED, seq, '1')
+  end
+end
+
+-- leased or delayed -> ready, in its old place.
+function states.release(p, seq)
+  leave(p, seq)
+  enter_ready(p, seq)
+end
+
+-- leased -> ready, as if the latest delivery had not happened.
+function states.undo_delivery(p, seq, meta)
+  meta.deliveries = meta.deliveries - 1
+  states.revoke_receipt(p, seq, meta)
+  states.release(p, seq)
+end
+
+-- leased -> delayed, or waiting if it is not the first of its chain.
+function states.delay(p, seq, due)
+  leave(p, seq)
+  resume_expiry(p, seq)
+  local leader = leader_of(p, seq)
+  if leader then
+    redis.call('HSET', p.NEXT, leader, string.format('%s:%.0f', seq, due))
+    redis.call('HSET', p.DUE, seq, due)
+  else
+    redis.call('ZADD', p.DELAYED, due, seq)
+  end
+  update_lanes(p, {seq})
+end
+
+-- The end of a message
+
+-- Takes the runs of receipts out of their batches. Returns the sequences that it has found there, and the other
+-- receipts, each a table with seq, run, and the place of its result.
+local function acknowledge_in_batches(p, runs, tokens)
+  local found, others = {}, {}
+  local rests, ended = {}, {} -- by token: what is left of a batch; and the tokens of those of which nothing is left
+  for i, stored in ipairs(redis.call('HMGET', p.BATCHES, unpack(tokens))) do
+    local run, token = runs[i], tokens[i]
+    local batch, rest, results = rests[token] or stored, nil, run.results
+    if batch and batch ~= '' and leases.is_first_delivery(run.receipt) then
+      rest = leases.batch_without(batch, run.seqs)
+      rests[token] = rest or ''
+      if rest == '' then
+        ended[#ended + 1] = token
+      elseif rest then
+        redis.call('HSET', p.BATCHES, token, rest)
+      else
+        split(p, token, batch)
+      end
+    end
+    for seq in string.gmatch(run.seqs, '%d+') do
+      results[#results + 1] = 'done'
+      if rest then
+        found[#found + 1] = seq
+      else
+        others[#others + 1] = {seq = seq, run = run, token = token, place = #results}
+      end
+    end
+  end
+  call_with_all('HDEL', p.BATCHES, ended)
+  return found, others
+end
+
+-- Returns the number of messages that it has removed, and how many of them were leased.
+local function acknowledge_singly(p, receipts)
+  local seqs, valid, keys = {}, {}, {} -- keys: by sequence
+  for i, it in ipairs(receipts) do
+    seqs[i] = it.seq
+  end
+  for i, stored in ipairs(redis.call('HMGET', p.META, unpack(seqs))) do
+    local it = receipts[i]
+    local key = not keys[it.seq] and leases.key_if_latest(stored, it.run.receipt)
+    if key then
+      keys[it.seq], valid[#valid + 1] = key, it.seq
+      leases.notify_pusher(it.seq, it.token, 0)
+    else
+      it.run.results[it.place] = 'not latest'
+    end
+  end
+  for _, seq in ipairs(valid) do -- first, since a next message may be among these
+    if keys[seq] ~= '' and has(p, 'TAILS') then
+      states.release_next(p, seq, keys[seq])
+    end
+  end
+  local were_leased = call_with_all('ZREM', p.LEASED, valid)
+  if were_leased < #valid then -- the leases of the others have ended
+    call_with_all('ZREM', p.AGAIN, valid)
+    call_with_all('ZREM', p.DELAYED, valid)
+    call_with_all('ZREM', p.EXPIRIES, valid)
+  end
+  if valid[1] then
+    forget(p, valid)
+  end
+  return #valid, were_leased
+end
+
+-- leased -> gone, for the messages whose receipts are valid. It reads the clock itself, unless all are in batches.
+-- runs    tables with receipt and seqs (leases.runs), and results, a list to which 'done' or 'not latest' is added for
+--         each message
+-- tokens  that of each run
+function states.acknowledge(p, runs, tokens)
+  local batched, others = acknowledge_in_batches(p, runs, tokens)
+  local removed, were_leased = 0, 0
+  if others[1] then
+    removed, were_leased = acknowledge_singly(partition.read_clock(p), others)
+  end
+  if batched[1] then
+    texts.drop(p, batched)
+  end
+  if removed + #batched > 0 then
+    local in_batches, acknowledged, is_full = unpack(redis.call('HMGET', p.COUNTS, 'batched', 'acknowledged', 'full'))
+    redis.call('HSET', p.COUNTS, 'batched', integer((in_batches or 0) - #batched),
+      'acknowledged', integer((acknowledged or 0) + removed + #batched))
+    if is_full and were_leased + #batched > 0 then
+      announce_free_lease(p)
+    end
+  end
+end
+
+-- taken -> gone, for a consumer that does not acknowledge. release_next must have run for each message in a chain.
+function states.remove_taken(p, seqs)
+  forget(p, seqs)
+  add_to_total(p, 'delivered', #seqs)
+  add_to_total(p, 'acknowledged', #seqs)
+end
+
+-- any state but dead -> gone. A message must not be in a batch or in the middle of FRESH, and if it waits, its leader
+-- must be recorded.
+-- total  the field of COUNTS that counts such removals, if any
+function states.remove(p, seqs, total)
+  for _, seq in ipairs(seqs) do
+    if not leave(p, seq) and redis.call('LINDEX', p.FRESH, '0') == seq then
+      states.take_first(p, 1)
+    end
+    if has(p, 'TAILS') then
+      states.release_next(p, seq, message.key(texts.get(p, seq)))
+    end
+  end
+  if seqs[1] then
+    call_with_all('ZREM', p.EXPIRIES, seqs)
+    forget(p, seqs)
+    add_to_total(p, total, #seqs)
+  end
+end
+
+-- ready, delayed or waiting -> gone, for messages whose time to live has ended. A leased one stays with its consumer.
+function states.expire(p, seqs)
+  local expired = {}
+  for _, seq in ipairs(seqs) do
+    if texts.exists(p, seq) and not redis.call('ZSCORE', p.LEASED, seq) then
+      expired[#expired + 1] = seq
+    else
+      redis.call('ZREM', p.EXPIRIES, seq)
+    end
+  end
+  states.remove(p, expired, 'expired')
+end
+
+-- Dead letters
+
+-- leased, delayed or ready -> dead, for a message that was delivered. If its text was lost, nothing remains of it.
+function states.bury(p, seq, meta, reason)
+  leave(p, seq)
+  if has(p, 'NAMED') then
+    require('queue/names').free(p, {seq})
+  end
+  if texts.move_to_letters(p, seq, reason, meta) then
+    redis.call('ZADD', p.DEAD, seq, seq)
+    p.has_buried = true
+  end
+  states.release_next(p, seq, meta.key)
+  redis.call('HDEL', p.META, seq)
+  if redis.call('EXISTS', p.DUE, p.EXCUSED, p.EXPIRIES, p.LANES) > 0 then
+    redis.call('HDEL', p.DUE, seq)
+    redis.call('HDEL', p.EXCUSED, seq)
+    redis.call('ZREM', p.EXPIRIES, seq)
+    update_lanes(p, {seq})
+  end
+end
+
+-- dead -> gone
+-- letters  see texts.letter
+function states.remove_letters(p, letters)
+  texts.drop_letters(p, letters)
+  for _, letter in ipairs(letters) do
+    redis.call('ZREM', p.DEAD, letter.seq)
+  end
+end
+
+-- dead -> new. Each letter becomes a message at the end of the partition, produced now and never delivered. It keeps
+-- its priority, but not its time to live, which may have ended long ago. Returns the new ids.
+function states.revive(p, letters, by_key)
+  local usage, messages, ids = bytes.usage(p), {}, {}
+  local last = usage.sequence or states.start_sequence(p)
+  for i, letter in ipairs(letters) do
+    local seq, content = integer(last + i), string.match(letter.packed, '^[^:]+:[^:]+:(.*)$')
+    local extras = message.without_expiry(message.without_name(letter.extras or ''))
+    messages[i] = {seq = seq, packed = message.pack(letter.random, p.now_text, content), extras = extras, due = p.now}
+    ids[i] = seq .. '-' .. letter.random
+  end
+  if letters[1] then
+    states.store(p, messages, usage, by_key)
+    states.remove_letters(p, letters)
+  end
+  return ids
+end
+
+-- The whole partition
+
+local function unlink_all(p, of_messages, of_letters)
+  if of_messages then
+    redis.call('UNLINK', p.FRESH, p.AGAIN, p.DELAYED, p.LEASED, p.META, p.BATCHES, p.TAILS, p.NEXT, p.FOLLOWS, p.DUE,
+      p.EXCUSED, p.HAS_OPTIONS, p.EXPIRIES, p.NAMED)
+    redis.call('HDEL', p.COUNTS, 'batched')
+    require('pace/lanes').empty(p)
+  end
+  if of_letters then
+    redis.call('UNLINK', p.DEAD)
+  end
+  texts.drop_all(p, of_messages, of_letters)
+end
+
+-- any state -> gone, for all messages or all dead letters, or both. Returns their number. Redis frees their memory in
+-- the background.
+function states.purge(p, of_messages, of_letters)
+  local usage = bytes.usage(p)
+  unlink_all(p, of_messages, of_letters)
+  bytes.subtract_all(p, usage, of_messages, of_letters)
+  if of_messages and of_letters and usage.sequence then
+    redis.call('HSET', p.COUNTS, 'purged', usage.sequence)
+  end
+  return (of_messages and usage.messages or 0) + (of_letters and usage.letters or 0)
+end
+
+-- Removes all keys of the partition that do not expire soon.
+-- gone_ms  for how long a later queue with this name begins after the last sequence of this one
+function states.destroy(p, gone_ms)
+  local last = redis.call('HGET', p.COUNTS, 'sequence')
+  if last then
+    redis.call('SET', p.GONE, last, 'PX', gone_ms)
+  end
+  unlink_all(p, true, true)
+  redis.call('UNLINK', p.COUNTS, p.COUNTED, p.RETURNS, p.PERMITS, p.LANES, p.CLOCKS, p.IDLE)
+end
+
+-- Removes some of the entries that belong to no message. A purge and earlier releases leave such entries.
+function states.remove_leftovers(p)
+  local AT_ONCE = 1000
+  texts.drop_leftovers(p)
+  redis.call('PERSIST', p.DUE) -- release 0.5 lets it expire
+  call_with_all('HDEL', p.DUE, texts.leftovers_in(p, p.DUE))
+  call_with_all('HDEL', p.EXCUSED, texts.leftovers_in(p, p.EXCUSED))
+  if has(p, 'HAS_OPTIONS') and texts.count(p) == 0 then
+    redis.call('UNLINK', p.HAS_OPTIONS, p.EXPIRIES)
+    p.exists.HAS_OPTIONS = false
+  end
+  for _, seq in ipairs(has(p, 'HAS_OPTIONS') and redis.call('ZRANDMEMBER', p.EXPIRIES, AT_ONCE) or {}) do
+    if not texts.exists(p, seq) then
+      redis.call('ZREM', p.EXPIRIES, seq)
+    end
+  end
+end
+
+return states

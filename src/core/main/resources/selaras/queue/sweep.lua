@@ -1,0 +1,32 @@
+-- Housekeeping: ends the leases and delays whose time is over, and removes the messages that have expired or waited for
+-- longer than the queue keeps them. It goes on with the lanes and with a recount of the bytes. Every ten seconds it
+-- also samples the totals, from which queue/stats computes the rates, and removes what belongs to no message.
+-- Returns how many messages were moved or removed, and 1 more for each other work that is left
+local expiry = require 'queue/expiry'
+local retry = require 'queue/retry'
+
+local p = require('queue/partition').open(KEYS)
+local at_most = tonumber(ARGV[1]) -- how many leases to end, how many delays, and how many old messages to remove
+local max_deliveries = tonumber(ARGV[2]) -- the deliveries after which a message becomes a dead letter
+local retention_ms = tonumber(ARGV[3]) -- the time after which a ready message is removed; '' for never
+local key_limits = ARGV[4] -- see pace/filing
+local SAMPLE_MS = 10000
+
+local counts = redis.call('HMGET', p.COUNTS, 'batched', 'batch_end',
+  'sequence', 'delivered', 'acknowledged', 'newer', 'lanes', 'counted_to', 'recount')
+local sequence, delivered, acknowledged, newer, has_lanes, counted_to, recount = unpack(counts, 3)
+local is_sampled = sequence and (not newer or p.now - string.match(newer, '^%d+') >= SAMPLE_MS)
+if is_sampled then
+  local sample = table.concat({p.now_text, sequence, delivered or '0', acknowledged or '0'}, ':')
+  redis.call('HSET', p.COUNTS, 'older', newer or '', 'newer', sample)
+  require('queue/states').remove_leftovers(p)
+end
+
+local work = retry.release_due(p, at_most, max_deliveries, counts) + expiry.remove_expired(p, at_most)
+if (key_limits ~= '' or has_lanes) and require('pace/filing').catch_up(p, key_limits) then
+  work = work + 1
+end
+if (is_sampled or recount or counted_to ~= sequence) and require('queue/bytes').recount(p) then
+  work = work + 1
+end
+return work + (retention_ms and expiry.remove_older(p, p.now - retention_ms, at_most) or 0)

@@ -1,0 +1,161 @@
+-- Chooses the next ready messages, in the order of their scores, and takes them. A message is a table as in
+-- queue/recall.
+local leases = require 'queue/leases'
+local message = require 'queue/message'
+local partition = require 'queue/partition'
+local retry = require 'queue/retry'
+local states = require 'queue/states'
+local texts = require 'queue/texts'
+
+local function next_delivery(p, seq, packed, extras, meta)
+  local delivery = meta and string.format('%d', meta.deliveries + 1) or '1'
+  return {seq = seq, packed = packed, extras = extras, delivery = delivery, first = meta and meta.first or p.now_text}
+end
+
+-- Takes the message that waits behind a leased one, unless it is delayed, leased, expired, or about to become a dead
+-- letter.
+local function take_follower(p, leader, max_deliveries)
+  local seq, due = string.match(redis.call('HGET', p.NEXT, leader) or '', '^(%d+):(%d+)$')
+  if not seq or tonumber(due) > p.now or redis.call('ZSCORE', p.LEASED, seq) then
+    return nil
+  end
+  local packed, meta, extras = texts.get(p, seq), leases.meta(p, seq), texts.extras(p, seq)
+  local _, expires = message.options(extras)
+  if not packed or retry.is_exhausted(p, seq, meta, max_deliveries) or expires and expires <= p.now then
+    return nil
+  end
+  states.take(p, seq, expires, leader)
+  return next_delivery(p, seq, packed, extras, meta)
+end
+
+-- Returns the matches of a selection. A search forgets the matches whose keys have to wait, until the next epoch. Its
+-- other matches must not pass those, so none counts after the epoch has ended.
+local function matches_in(p, selection)
+  local matches = {}
+  for one in string.gmatch(selection, ',([^,]+)') do
+    matches[#matches + 1] = one
+  end
+  local has_ended = matches[1] and redis.call('LINDEX', p.RETURNS, 0) ~= string.match(selection, '^[^,]*')
+  return has_ended and {} or matches
+end
+
+-- Returns the ready messages as a table with the functions below, and with these fields:
+--   may_pass         how many more messages may be passed by
+--   has_passed_many  whether a message may be ready although take has returned none
+--   has_selected     whether a selector has chosen messages
+--   passed           how many of the selected messages were taken or are not ready
+-- request, plan  see queue/consume
+return function(p, request, plan)
+  local selected, lanes = request.selection and matches_in(p, request.selection), plan.lanes
+  local ready = {may_pass = plan.may_pass, has_selected = selected and string.find(request.selection, ',.'), passed = 0}
+
+  -- Some messages of FRESH with their texts, the position of the next one among them, and the number before them.
+  local fresh, bodies, all_extras, at, before = {}, nil, nil, 1, 0
+  local at_once = (selected or lanes) and 0 or plan.first_read -- it doubles with each read
+  local back, back_score -- the oldest message in AGAIN; false if there is none, and nil if that is not known
+
+  local function read_more()
+    local FRESH_AT_ONCE = 128
+    before = before + #fresh
+    fresh, at = redis.call('LRANGE', p.FRESH, before, before + at_once - 1), 1
+    if fresh[1] then
+      bodies, all_extras = texts.get_all(p, fresh, 1, #fresh)
+    end
+    local size = #fresh == at_once and math.max(1, #(bodies[1] or ''), #(bodies[#bodies] or ''))
+    at_once = size and math.min(2 * at_once, FRESH_AT_ONCE, math.ceil(plan.bytes_at_once / size)) or 0
+  end
+
+  -- The digest of the extras must be the same too, since a sequence may be given again after Redis has lost its latest
+  -- writes.
+  local function next_selected()
+    while ready.passed < #selected do
+      ready.passed = ready.passed + 1
+      local seq, digest = string.match(selected[ready.passed], '^(%d+):(%x+)$')
+      if redis.call('ZSCORE', p.AGAIN, seq)
+        and string.sub(redis.sha1hex(texts.extras(p, seq) or ''), 1, #digest) == digest
+        and (not lanes or lanes.admit(seq, true)) then
+        return seq
+      end
+    end
+    return false
+  end
+
+  -- Takes a message of AGAIN. Returns it, or nil if it is not to be delivered. One whose text was lost is skipped.
+  local function take_again(seq, score)
+    local packed = texts.get(p, seq)
+    if not packed then
+      states.take(p, seq)
+      return nil
+    end
+    local meta, extras = leases.meta(p, seq), texts.extras(p, seq)
+    local offset, expires = message.options(extras)
+    local is_due_back = meta and request.back_after and meta.deliveries >= request.back_after
+    if expires and expires <= p.now then
+      states.remove(p, {seq}, 'expired')
+    elseif request.max_deliveries and retry.is_exhausted(p, seq, meta, request.max_deliveries) then
+      states.bury(p, seq, meta, 'max_deliveries')
+    elseif is_due_back and score == (offset or 0) + seq and ready.may_pass > 1 then
+      states.move_to_back(p, seq, offset or 0)
+    else
+      states.take(p, seq, expires)
+      return next_delivery(p, seq, packed, extras, meta)
+    end
+    ready.may_pass = ready.may_pass - 1
+  end
+
+  -- Takes and returns the oldest ready message, or returns nil. With up_to, it takes none whose score is greater.
+  function ready.take(up_to)
+    while ready.may_pass > 0 do
+      if not fresh[at] and at_once > 0 then
+        read_more()
+      end
+      if back == nil and selected then
+        back = next_selected()
+      elseif back == nil and lanes then
+        back, back_score = lanes.first()
+      elseif back == nil then
+        local oldest = redis.call('ZRANGE', p.AGAIN, '0', '0', 'WITHSCORES')
+        back, back_score = oldest[1] or false, tonumber(oldest[2])
+      end
+      local seq = fresh[at]
+      local it
+      if not back and lanes and lanes.is_behind then
+        break
+      elseif not (seq or back) or up_to and not (seq and tonumber(seq) <= up_to or back and back_score <= up_to) then
+        return nil
+      elseif seq and not (back and back_score < tonumber(seq)) then
+        it, at = bodies[at] and next_delivery(p, seq, bodies[at], all_extras[at]), at + 1
+      else
+        seq, back = back, nil
+        it = take_again(seq, back_score)
+      end
+      if it then
+        return it
+      end
+    end
+    ready.has_passed_many = true
+    partition.announce(p) -- the next call continues
+  end
+
+  function ready.take_follower(leader)
+    local max_deliveries = request.max_deliveries or request.max_on_return
+    return (not lanes or lanes.admit(leader)) and take_follower(p, leader, max_deliveries) or nil
+  end
+
+  -- To be called when a message may have been added to AGAIN.
+  function ready.look_again()
+    back = nil
+  end
+
+  function ready.has_more()
+    return (not selected or ready.has_selected)
+      and (redis.call('LLEN', p.FRESH) > before + at - 1 or redis.call('EXISTS', p.AGAIN) == 1)
+  end
+
+  -- Removes from FRESH what was taken of it.
+  function ready.close()
+    states.take_first(p, before + at - 1)
+  end
+
+  return ready
+end

@@ -1,0 +1,134 @@
+-- The log of a topic, and the positions of its subscriptions. A topic is a hidden queue with one partition, and uses
+-- five of its keys in its own way:
+--   LOG            stream: the messages that some subscription has not passed yet, unless sift.lua has removed them.
+--                  The id of an entry is the sequence of the message. Its values are its number and the message as
+--                  message.lua shows it, with the time when its delay ends in place of the first delivery
+--   SUBSCRIPTIONS  hash: id -> definition, which never changes; a changed subscription is a new one
+--   CURRENT        hash: queue -> id of its subscription, unless that has ended
+--   POSITIONS      hash: id -> <sequence> <number> <last number> <state> <queue>. Sequence and number are those of the
+--                  last message that the subscription has passed. The last number is - until the subscription ends
+--   COUNTS         hash with these fields:
+--                  definition, depth_max, bytes_max: the settings; the definition is missing if the topic is deleted
+--                  implicit: set if the topic was created by a subscription, and never defined
+--                  size: the bytes of the messages in LOG, divided by their number; quiet: see queue/partition
+--                  sequence, published: the sequence and the number of the latest message
+--                  base: the sequence when the topic was created, before which no deduplication id counts
+--                  largest: the size of the largest message since LOG was empty
+--                  awake: set from a notification until the forwarder finds nothing to do
+-- Numbers count the messages from 1. Sequences are the time in microseconds, or more. So they also grow if the topic
+-- is created again, or if Redis loses its latest writes, and no queue takes a new message for one that it has had.
+local message = require 'queue/message'
+local partition = require 'queue/partition'
+
+local log = {}
+
+-- Returns the partition of a topic, with the number of its latest message as published.
+function log.open(keys)
+  local p = partition.open(keys)
+  p.published = tonumber(redis.call('HGET', p.COUNTS, 'published') or 0)
+  return p
+end
+
+-- Returns the field size, after so many messages and bytes were added to count others. Both may be negative.
+function log.mean_size(count, size, added, bytes)
+  return math.max(message.OVERHEAD, size and (count * size + bytes) / (count + added) or bytes / added)
+end
+
+-- Takes entries out of the field size, before they are removed from LOG.
+function log.subtract(p, entries)
+  local count, bytes = redis.call('XLEN', p.LOG), 0
+  for _, entry in ipairs(entries) do
+    bytes = bytes + message.OVERHEAD + #entry[2][4]
+  end
+  if entries[1] and #entries < count then
+    redis.call('HSET', p.COUNTS, 'size', log.mean_size(count, redis.call('HGET', p.COUNTS, 'size'), -#entries, -bytes))
+  end
+end
+
+-- Returns how many messages are surely within a number of bytes, but at least one.
+function log.fitting(p, most, bytes_max)
+  return math.max(1, math.min(most, math.floor(bytes_max / (redis.call('HGET', p.COUNTS, 'largest') or 1))))
+end
+
+-- Returns for how many more messages a topic has room, given the limits of a topic without such settings.
+function log.room(p, count, default_depth, default_bytes)
+  local size, depth_max, bytes_max = unpack(redis.call('HMGET', p.COUNTS, 'size', 'depth_max', 'bytes_max'))
+  depth_max, bytes_max = tonumber(depth_max or default_depth), tonumber(bytes_max or default_bytes)
+  return require('queue/bytes').room(count, count * (size or 0), depth_max, bytes_max)
+end
+
+local function unpack_position(id, text)
+  local seq, number, last, state, queue = string.match(text, '^(%d+) (%d+) (%S+) (%l+) (.*)$')
+  return {id = id, seq = seq, number = tonumber(number), last = tonumber(last), state = state, queue = queue}
+end
+
+function log.position(p, id)
+  local text = id and redis.call('HGET', p.POSITIONS, id)
+  return text and unpack_position(id, text)
+end
+
+function log.all_positions(p)
+  local texts, all = redis.call('HGETALL', p.POSITIONS), {}
+  for i = 1, #texts, 2 do
+    all[#all + 1] = unpack_position(texts[i], texts[i + 1])
+  end
+  return all
+end
+
+-- Writes a position, or removes the subscription if it has ended and passed its last message.
+function log.write_position(p, it)
+  if it.last and it.number >= it.last then
+    redis.call('HDEL', p.POSITIONS, it.id)
+    redis.call('HDEL', p.SUBSCRIPTIONS, it.id)
+  else
+    local last = it.last and string.format('%.0f', it.last) or '-'
+    local text = string.format('%s %.0f %s %s %s', it.seq, it.number, last, it.state, it.queue)
+    redis.call('HSET', p.POSITIONS, it.id, text)
+  end
+end
+
+-- Ends a subscription. It still gets the messages that were published until now.
+function log.end_subscription(p, it)
+  redis.call('HDEL', p.CURRENT, it.queue)
+  it.last = it.last or p.published
+  log.write_position(p, it)
+end
+
+-- Removes the messages up to a sequence. A subscription passes only so many at a time that all are read for their
+-- sizes; beyond that, the rest is taken to have the mean size.
+local function remove_up_to(p, seq)
+  local PAGES, PAGE, PAGE_BYTES = 16, 1000, 4000000
+  local page = log.fitting(p, PAGE, PAGE_BYTES)
+  for _ = 1, PAGES do
+    local entries = redis.call('XRANGE', p.LOG, '-', seq .. '-0', 'COUNT', page)
+    log.subtract(p, entries)
+    if #entries < page then
+      break
+    end
+    redis.call('XTRIM', p.LOG, 'MAXLEN', redis.call('XLEN', p.LOG) - page)
+  end
+  redis.call('XTRIM', p.LOG, 'MINID', seq .. '-1')
+end
+
+-- Removes the messages that all subscriptions have passed, and what is left of a deleted topic after the last of them.
+-- Returns whether the topic still has keys.
+function log.trim(p, positions)
+  local oldest
+  for _, it in ipairs(positions) do
+    if it.number < (it.last or p.published) and (not oldest or it.number < oldest.number) then
+      oldest = it
+    end
+  end
+  if oldest then
+    remove_up_to(p, oldest.seq)
+  elseif redis.call('UNLINK', p.LOG) == 1 then
+    redis.call('HDEL', p.COUNTS, 'largest')
+  end
+  if positions[1] or redis.call('HEXISTS', p.COUNTS, 'definition') == 1 then
+    return true
+  end
+  redis.call('DEL', p.COUNTS)
+  return false
+end
+
+return log

@@ -1,0 +1,173 @@
+package selaras.store.redis;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Checks the Lua files of the server, and who may use which key. */
+class LuaLibraryTest {
+  private static final Path MAIN = Path.of("src", "core", "main");
+  private static final Path FILES = MAIN.resolve("resources").resolve("selaras");
+  private static final String LUACHECK =
+      "luacheck --no-config --formatter plain --codes --std lua51 --max-line-length 120"
+          + " --read-globals redis cjson cmsgpack ARGV KEYS -- .";
+
+  private static final String STATE_KEYS =
+      "FRESH|AGAIN|DELAYED|LEASED|META|BATCHES|TAILS|NEXT|FOLLOWS|DEAD|DUE|EXCUSED|HAS_OPTIONS"
+          + "|EXPIRIES|GONE";
+  private static final String TEXT_KEYS = "BODY|EXTRAS|LETTERS|ERRORS";
+  private static final String READS =
+      "EXISTS|GET|HEXISTS|HGET|HGETALL|HLEN|HMGET|HSCAN|HVALS|LINDEX|LLEN|LRANGE|ZCARD|ZCOUNT"
+          + "|ZINTERCARD|ZRANGE|ZRANGEBYSCORE|ZSCAN|ZSCORE|ZMSCORE";
+
+  /** The text of each file without its comments, by its name. */
+  private static final Map<String, String> CODE = new TreeMap<>();
+
+  @BeforeAll
+  static void readFiles() throws IOException {
+    for (Path file : filesIn(FILES, ".lua")) {
+      String name = FILES.relativize(file).toString().replace(File.separatorChar, '/');
+      CODE.put(name.replace(".lua", ""), Files.readString(file).replaceAll("--.*", ""));
+    }
+  }
+
+  @Test
+  void library_hasEachFileOnce() {
+    List<String> files = new ArrayList<>(List.of("require"));
+    files.addAll(matches("(?m)^load(?:ed|ers)\\['(.*)'] = function", 1, LuaLibrary.source()));
+
+    assertThat(files).containsExactlyInAnyOrderElementsOf(CODE.keySet());
+  }
+
+  @Test
+  void listedScripts_areThoseThatJavaLoads() throws IOException {
+    List<String> loaded = new ArrayList<>();
+    for (Path file : filesIn(MAIN.resolve("java"), ".java")) {
+      loaded.addAll(matches("LuaScript\\.load\\(\"(.*?)\"", 1, Files.readString(file)));
+    }
+
+    assertThat(LuaLibrary.SCRIPTS).hasSameElementsAs(loaded);
+  }
+
+  @Test
+  void stateKeys_areWrittenOnlyByTheStates() {
+    assertThat(usesBeyond(READS, STATE_KEYS)).containsOnlyKeys("queue/states");
+  }
+
+  @Test
+  void textKeys_areReadAndWrittenOnlyByTheTexts() {
+    assertThat(usesBeyond("EXISTS", TEXT_KEYS)).containsOnlyKeys("queue/texts");
+  }
+
+  @Test
+  void keysOfAPartition_areNamedOnlyInItsTable() {
+    assertThat(found("p\\[\\w|prefix \\.\\. (?!'(sign|knock|doubt):')"))
+        .containsOnlyKeys("queue/partition");
+  }
+
+  @Test
+  void textsOfMessages_areChangedOnlyByTransitions() {
+    assertThat(
+            found(
+                "(?<!function )texts(?:'\\))?\\.(put|drop|drop_all|drop_letters|move_to_letters)\\("))
+        .containsOnlyKeys("queue/states");
+  }
+
+  @Test
+  void pictureOfTheStates_namesOnlyTransitionsThatExist() throws IOException {
+    String manual = Files.readString(Path.of("docs", "architecture.md"));
+    String picture = matches("(?s)## The states of a message.*?```text(.*?)```", 1, manual).get(0);
+
+    assertThat(matches("\\b[a-z_]+\\b", 0, picture))
+        .contains("store", "lease", "bury", "revive")
+        .isSubsetOf(matches("function states\\.(\\w+)", 1, CODE.get("queue/states")));
+  }
+
+  /** Returns the uses of keys that are not plain arguments of one of the commands, by file. */
+  private static Map<String, List<String>> usesBeyond(String commands, String keys) {
+    String allowed = "redis\\.call\\('(?:" + commands + ")'(?:, (?:\\d|p\\.\\w+))+";
+    Map<String, List<String>> uses = new TreeMap<>();
+    CODE.forEach(
+        (name, code) ->
+            uses.put(name, matches("\\bp\\.(" + keys + ")\\b", 0, code.replaceAll(allowed, ""))));
+    uses.values().removeIf(List::isEmpty);
+    return uses;
+  }
+
+  private static Map<String, List<String>> found(String regex) {
+    Map<String, List<String>> all = new TreeMap<>();
+    CODE.forEach((name, code) -> all.put(name, matches(regex, 0, code)));
+    all.values().removeIf(List::isEmpty);
+    return all;
+  }
+
+  @Test
+  void keysAndArguments_haveANumberOnlyWhereTheyGetTheirName() {
+    Pattern numbered = Pattern.compile("(KEYS|ARGV)\\[\\d|#(KEYS|ARGV) *[<>=~]");
+    Pattern naming =
+        Pattern.compile(
+            "^local [\\w, ]+ = (tonumber\\(|require\\('store/arguments'\\)\\()?(KEYS|ARGV)\\[");
+
+    assertThat(CODE.values().stream().flatMap(String::lines).filter(numbered.asPredicate()))
+        .isNotEmpty()
+        .allMatch(naming.asPredicate());
+  }
+
+  @Test
+  void modules_readNoArgumentsOfAScript() {
+    assertThat(found("(?<![.\\w{])(KEYS|ARGV)\\b").keySet()).isSubsetOf(LuaLibrary.SCRIPTS);
+  }
+
+  @Test
+  void functionsOfModules_existIfTheyAreUsed_andAreUsedIfTheyExist() {
+    String all = String.join("\n", CODE.values());
+    String call = "(?:\\b(?!string|table|math|redis|cjson|cmsgpack)[a-z]+|'\\))\\.([a-z_]+)\\(";
+    List<String> defined = matches("function \\w+\\.(\\w+)\\(", 1, all);
+    String uses = all.replaceAll("function \\w+\\.\\w+\\(", "");
+
+    assertThat(matches(call, 1, uses)).isSubsetOf(defined);
+    assertThat(matches("\\.([a-z_]+)\\b", 1, uses)).containsAll(defined);
+  }
+
+  /** Skipped without luacheck, except in continuous integration. */
+  @Test
+  void luacheck_findsNothing() throws Exception {
+    assumeTrue(System.getenv("CI") != null || hasLuacheck(), "luacheck is not on the PATH");
+    Process luacheck =
+        new ProcessBuilder(LUACHECK.split(" "))
+            .directory(FILES.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(luacheck.getInputStream().readAllBytes(), UTF_8);
+
+    assertThat(luacheck.waitFor()).as(output).isZero();
+  }
+
+  private static List<String> matches(String regex, int group, String text) {
+    return Pattern.compile(regex).matcher(text).results().map(it -> it.group(group)).toList();
+  }
+
+  private static boolean hasLuacheck() {
+    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+        .anyMatch(directory -> Files.isExecutable(Path.of(directory, "luacheck")));
+  }
+
+  private static List<Path> filesIn(Path root, String suffix) throws IOException {
+    try (Stream<Path> files = Files.walk(root)) {
+      return files.filter(file -> file.toString().endsWith(suffix)).toList();
+    }
+  }
+}
