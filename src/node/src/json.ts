@@ -25,8 +25,10 @@ function markLargeIntegers(text: string): string {
 
 /** Writes JSON, with a bigint as an integer. It refuses values that JSON.stringify would silently lose. */
 export function stringify(value: unknown): string {
-  const text = JSON.stringify(value, (key, it: unknown) => {
-    if (typeof it === "bigint") return MARK + it.toString();
+  const text = JSON.stringify(value, function (this: Record<string, unknown>, key, it: unknown) {
+    // many programs give BigInt a toJSON, which has made a string of it by now
+    const original = typeof it === "string" ? this[key] : it;
+    if (typeof original === "bigint") return MARK + original.toString();
     if (typeof it === "number" && !Number.isFinite(it)) throw new TypeError(`JSON cannot hold ${it}, in "${key}"`);
     // with an exponent, it comes back as a number
     if (Number.isInteger(it) && !Number.isSafeInteger(it)) return MARK + (it as number).toExponential();

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { LockTimeoutError, ProblemError } from "./errors";
+import { LockTimeoutError, ProblemError, UnavailableError } from "./errors";
 import { Lease, LEASE_MIN_MS } from "./lease";
 import { now } from "./time";
 import type { Series, Transport } from "./transport";
@@ -76,10 +76,14 @@ export async function acquire(
         throw new LockTimeoutError(`the lock "${resource}" had ended when its grant arrived`);
       } catch (failure) {
         if (failure instanceof LockTimeoutError && now() < end) continue;
-        if (!(failure instanceof ProblemError) || failure.mayHaveBeenApplied) {
-          await abandon(transport, series, resource, holder);
-        }
-        throw failure;
+        if (failure instanceof ProblemError && !failure.mayHaveBeenApplied) throw failure;
+        const isRefused = await abandon(transport, series, resource, holder);
+        if (!(failure instanceof UnavailableError)) throw failure;
+        // A wait that was repeated at another node begins anew there, and so can outlast its call.
+        if (now() < end) continue;
+        throw isRefused && waitMs > 0
+          ? new LockTimeoutError(`the lock "${resource}" was not granted in time`)
+          : failure;
       }
     }
   });
@@ -94,11 +98,17 @@ function kindOf(resource: string, { shared, permits, count }: LockOptions): [str
   return [`/semaphore/${name}`, { permits, count }];
 }
 
-/** Releases a lock that may have been granted unseen. The next id of the series also ends its wait. */
-async function abandon(transport: Transport, series: Series, resource: string, holder: string): Promise<void> {
+/**
+ * Releases a lock that may have been granted unseen. The next id of the series also ends its wait. Returns true if the
+ * cluster says that the lock was not granted.
+ */
+async function abandon(transport: Transport, series: Series, resource: string, holder: string): Promise<boolean> {
   const body = { resource_id: resource, holder_id: holder };
   const call = { method: "POST", path: "/unlock", body, series, timeoutMs: CLEAN_UP_MS, isUrgent: true };
-  await transport.send(call).catch(() => {});
+  return transport.send(call).then(
+    () => false,
+    (failure) => failure instanceof ProblemError && failure.title === "not held",
+  );
 }
 
 function granted(transport: Transport, resource: string, grant: Grant, lease: Lease): Lock {

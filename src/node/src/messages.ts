@@ -66,11 +66,26 @@ export interface Delivery extends Pick<Message, "deliveries" | "key" | "name" | 
 type Outcome = Problem & { success: boolean; message_id: string };
 
 /** @internal */
-export function messageOf(queue: string, delivery: Delivery, signal: AbortSignal): Message {
+export function messageOf(queue: string, delivery: Delivery, getSignal: () => AbortSignal): Message {
   const { message: body, message_id: id, deliveries, key, name, priority = 4, traceparent, tracestate } = delivery;
   const expiresAt = delivery.expires_at === undefined ? undefined : new Date(delivery.expires_at);
   const properties = mapValues(delivery.properties ?? {}, (it) => (typeof it === "object" ? decode(it) : it));
-  return { body, id, queue, deliveries, key, name, priority, expiresAt, properties, traceparent, tracestate, signal };
+  return {
+    body,
+    id,
+    queue,
+    deliveries,
+    key,
+    name,
+    priority,
+    expiresAt,
+    properties,
+    traceparent,
+    tracestate,
+    get signal() {
+      return getSignal();
+    },
+  };
 }
 
 function decode({ type, value }: TypedProperty): PropertyValue {

@@ -2,11 +2,13 @@ import { randomUUID } from "node:crypto";
 import { describe, errorOf, type Problem, type SelarasError, UnavailableError } from "./errors";
 import { stringify } from "./json";
 import { type Node, NoResponse, type Response, TIMED_OUT } from "./node";
-import { backoff, now, sleep } from "./time";
+import { backoff, now, sleep, within } from "./time";
 import type { Logger } from "./values";
 
 const ATTEMPT_MS = 3000;
 const UNWATCHED_WAIT_MS = 5000;
+/** The cluster remembers a request id for five minutes. A later repetition could take effect a second time. */
+const REPEAT_MAX_MS = 240_000;
 const CALLS_MAX = 64;
 const IDLE_SERIES_MAX = 1024;
 
@@ -108,11 +110,13 @@ export class Transport {
     const waits = (call.waitMs ?? 0) > UNWATCHED_WAIT_MS;
     let request = encode(call, body, series);
     let index = this.current;
+    let forgotten = Infinity;
     for (;;) {
       const node = this.nodes[index]!;
-      const token = (await this.token())?.trim();
-      const response = await node
-        .ask({ ...request, token, waits }, attempts.timeForNext(end), call.signal)
+      if (!attempts.mayHaveBeenApplied) forgotten = now() + (call.waitMs ?? 0) + REPEAT_MAX_MS;
+      else if (series && now() > forgotten) throw attempts.error();
+      const response = await this.awaitToken(Math.min(timeoutMs, end - now()), call.signal)
+        .then((token) => node.ask({ ...request, token, waits }, attempts.timeForNext(end), call.signal))
         .catch((failure: unknown) => attempts.unanswered(node, failure));
       if (response && response.status < 300) {
         this.lastSuccess = now();
@@ -130,6 +134,18 @@ export class Transport {
       }
       // a timer can fire a millisecond early
       if (call.once || now() + 2 >= end) throw attempts.error();
+    }
+  }
+
+  private async awaitToken(timeoutMs: number, signal?: AbortSignal): Promise<string | undefined> {
+    try {
+      const token = this.token();
+      if (typeof token === "object" && !(await within(timeoutMs, Promise.resolve(token), signal)))
+        throw new Error(TIMED_OUT);
+      return (await token)?.trim();
+    } catch (failure) {
+      signal?.throwIfAborted();
+      throw new NoResponse(`no token: ${String(failure)}`, false);
     }
   }
 }

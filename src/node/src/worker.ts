@@ -1,7 +1,8 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { setMaxListeners } from "node:events";
 import { inspect } from "node:util";
 import type { Consumer } from "./consumer";
-import { isRefusal, QueueFullError, Reject, Retry, UnavailableError } from "./errors";
+import { isRefusal, QueueFullError, Reject, Retry, SelarasError, UnavailableError } from "./errors";
 import type { Lease } from "./lease";
 import { type Delivery, type Message, messageOf } from "./messages";
 import { backoff, now, sleep, within } from "./time";
@@ -10,6 +11,9 @@ import { checkOptions, millis } from "./values";
 const POLL_MAX = 100;
 const ERROR_MAX_CHARS = 1000;
 const ABORT_MS = 2000;
+
+/** In a handler: the lease of its message. */
+const handled = new AsyncLocalStorage<Lease>();
 
 export type Handler<T = unknown> = (message: Message<T>) => unknown;
 
@@ -71,6 +75,12 @@ export class Worker {
     if (this.hasEnded) return true;
     this.stopping.abort();
     this.wake();
+    const stopped = this.awaitStop(graceMs);
+    const own = handled.getStore();
+    return own && this.handling.has(own) ? true : stopped; // a handler cannot wait for its own end
+  }
+
+  private async awaitStop(graceMs: number): Promise<boolean> {
     const handlers = () => Promise.all(this.handling.values());
     const isClean = await within(graceMs, handlers());
     if (!isClean) {
@@ -123,11 +133,11 @@ export class Worker {
     const deliveries = answer.messages ?? (answer.receipt ? [answer as Delivery] : []);
     for (const delivery of deliveries) {
       const lease = this.consumer.leaseOf(delivery, answer.sent);
-      const handled = this.deliver(delivery, lease).finally(() => {
+      const delivered = this.deliver(delivery, lease).finally(() => {
         this.handling.delete(lease);
         this.wake();
       });
-      this.handling.set(lease, handled);
+      this.handling.set(lease, delivered);
     }
     if (!deliveries.length) {
       await sleep(answer.sent + (answer.standby === "inactive" ? 500 : 100) - now(), this.stopping.signal);
@@ -156,7 +166,13 @@ export class Worker {
     // Another handler of the same poll may have blocked the event loop beyond this lease.
     if (!hasBegun || signal.aborted || !lease.isHeld()) return ["nack", { untried: true }];
     try {
-      await this.handler(messageOf(this.consumer.queue, delivery, lease.signal));
+      let hasSignal = false;
+      const message = messageOf(this.consumer.queue, delivery, () => {
+        hasSignal = true;
+        return lease.signal;
+      });
+      await handled.run(lease, this.handler, message);
+      if (hasSignal) lease.signal.throwIfAborted(); // the handler may have returned early for that reason
       return ["ack", {}];
     } catch (failure) {
       const isMeant = failure instanceof Reject || failure instanceof Retry;
@@ -181,7 +197,8 @@ function nackOf(failure: unknown, isAborted: boolean): object {
   if (failure instanceof Reject) return { error, dead: true };
   if (failure instanceof Retry) return { error, delay_ms: failure.delayMs };
   // Neither a stop nor a failure of the cluster is the fault of the message.
-  const causes = [failure, failure instanceof Error && failure.cause];
-  const isOfCluster = causes.some((it) => it instanceof UnavailableError || it instanceof QueueFullError);
+  // A batch that is partly stored is not excused, since each delivery would store that part again.
+  const cause = failure instanceof SelarasError ? failure : failure instanceof Error && failure.cause;
+  const isOfCluster = cause instanceof UnavailableError || cause instanceof QueueFullError;
   return isAborted || isOfCluster ? { error, excused: true } : { error };
 }

@@ -109,3 +109,24 @@ test("a wrong base path is no missing key", async (t) => {
   await assert.rejects(client.cache.get("k"), ProblemError);
   await assert.rejects(client.cache.delete("k"), ProblemError);
 });
+
+test("a toJSON of BigInt makes no string of a token", (t) => {
+  BigInt.prototype.toJSON = () => "a string";
+  t.after(() => delete BigInt.prototype.toJSON);
+  assert.equal(stringify({ token: 5n }), '{"token":5}');
+});
+
+test("a function for the token that fails is asked again, and one that hangs ends with the timeout", async (t) => {
+  const tokens = [() => Promise.reject(new TypeError("fetch failed")), () => "a", () => new Promise(() => {})];
+  const token = () => (tokens.length > 1 ? tokens.shift() : tokens[0])();
+  const { client } = await standIn(t, { [SEND]: [STORED] }, { token, timeoutMs: 2000 });
+  assert.equal(await client.send("q", 1), "m");
+  await assert.rejects(client.send("q", 1), { name: "UnavailableError", message: /no token/ });
+});
+
+test("an id is not repeated after the cluster may have forgotten it", async (t) => {
+  const later = Date.now() + 300_000;
+  const hangUpLater = () => (t.mock.method(Date, "now", () => later), HANG_UP);
+  const { client } = await standIn(t, { [SEND]: [hangUpLater, STORED] }, { timeoutMs: 3_600_000 });
+  await assert.rejects(client.send("q", 1), UnavailableError);
+});

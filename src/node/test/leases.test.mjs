@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { LockLostError, LockTimeoutError, NotAllowedError, Reject, Retry, UnavailableError } from "selaras";
@@ -81,4 +82,36 @@ test("a stop ends although handler and cluster hang", async (t) => {
   await eventually(() => message);
   assert.equal(await worker.stop({ graceMs: 0 }), false);
   assert.deepEqual([worker.running, message.signal.aborted], [false, true]);
+});
+
+for (const [handler, verb] of [
+  [({ signal }) => once(signal, "abort"), NACK],
+  [() => sleep(500), ACK],
+]) {
+  test(`a handler that returns after a stop leads to ${verb}`, async (t) => {
+    const { client, bodies } = await standIn(t, { [CONSUME]: [DELIVERY, EMPTY] });
+    await new Promise((began) => client.worker("q", (message) => (began(), handler(message))));
+    await client.close({ graceMs: 0 });
+    assert.deepEqual([bodies(verb).length, bodies(verb === ACK ? NACK : ACK).length], [1, 0]);
+  });
+}
+
+test("a handler stops its own worker", async (t) => {
+  const { client, bodies } = await standIn(t, { [CONSUME]: [DELIVERY, EMPTY] });
+  client.worker("q", () => client.close({ graceMs: 60_000 }));
+  await eventually(() => bodies(ACK).length);
+});
+
+test("a batch that is partly sent is not excused", async (t) => {
+  const results = [{ success: true, message_id: "m" }, problem(503, "redis unavailable")];
+  const { client, bodies } = await standIn(t, { [CONSUME]: [DELIVERY, EMPTY], "/queue/produce/next": [{ results }] });
+  client.worker("q", () => client.sendAll("next", [{ body: 1 }, { body: 2 }]));
+  await eventually(() => bodies(NACK).length);
+  assert.equal(bodies(NACK)[0].excused, undefined);
+});
+
+test("a wait that outlasts its call is a timeout of the lock", async (t) => {
+  const answers = { "/lock": [() => new Promise(() => {})], "/unlock": [problem(409, "not held")] };
+  const { client } = await standIn(t, answers, { timeoutMs: 300 });
+  await assert.rejects(client.acquire("r", { waitMs: 100 }), LockTimeoutError);
 });

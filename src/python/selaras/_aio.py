@@ -14,6 +14,7 @@ import threading
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
 from contextlib import asynccontextmanager, suppress
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
+from weakref import WeakValueDictionary
 
 from ._cache import Cache, Entry
 from ._client import TICK_SECONDS, ClientOptions, Selaras, stop_signals
@@ -69,13 +70,12 @@ class _Calls:
 
     def __init__(self, transport: Transport) -> None:
         self._transport = transport
-        self._local = threading.local()
+        self._slots: WeakValueDictionary[object, asyncio.Semaphore] = WeakValueDictionary()
 
-    async def make(self, work: Callable[[], T]) -> T:
-        loop, began = asyncio.get_running_loop(), now()
-        if getattr(self._local, "loop", None) is not loop:
-            self._local.loop, self._local.slots = loop, asyncio.Semaphore(_CALLS_MAX)
-        async with self._local.slots:
+    async def make(self, work: Callable[[], T], destination: str = "") -> T:
+        """Each queue or topic has its own limit, so that a full one holds up no other call."""
+        began = now()
+        async with self._slots.setdefault((asyncio.get_running_loop(), destination), asyncio.Semaphore(_CALLS_MAX)):
             if now() - max(began, self._transport.last_decision) > self._transport.timeout:
                 raise UnavailableError("the call was not sent, since those before it get no answer or no room")
             return await _in_thread(work)
@@ -171,18 +171,18 @@ class AsyncSelaras:
     async def send(
         self, queue: str, body: Any, *, fence: Fence | None = None, **options: Unpack[MessageOptions]
     ) -> str:
-        return await self._make(lambda: self._client.send(queue, body, fence=fence, **options))
+        return await self._make(lambda: self._client.send(queue, body, fence=fence, **options), queue)
 
     async def send_all(self, queue: str, messages: Iterable[Any], *, fence: Fence | None = None) -> list[str]:
-        return await self._make(lambda: self._client.send_all(queue, messages, fence=fence))
+        return await self._make(lambda: self._client.send_all(queue, messages, fence=fence), queue)
 
     async def publish(
         self, topic: str, body: Any, *, fence: Fence | None = None, **options: Unpack[MessageOptions]
     ) -> str:
-        return await self._make(lambda: self._client.publish(topic, body, fence=fence, **options))
+        return await self._make(lambda: self._client.publish(topic, body, fence=fence, **options), topic)
 
     async def publish_all(self, topic: str, messages: Iterable[Any], *, fence: Fence | None = None) -> list[str]:
-        return await self._make(lambda: self._client.publish_all(topic, messages, fence=fence))
+        return await self._make(lambda: self._client.publish_all(topic, messages, fence=fence), topic)
 
     async def subscribe(
         self,

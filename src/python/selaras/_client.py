@@ -9,16 +9,15 @@ import ssl
 import threading
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, TypedDict
 
 from ._cache import Cache
 from ._consumer import Consumer
 from ._definitions import QueueDefinition, ScheduleDefinition
-from ._errors import LockLostError
 from ._lease import LEASE_MIN_SECONDS
-from ._lock import Lock, LockOptions, acquire, process_name
+from ._lock import Lock, LockBlock, LockOptions, acquire, process_name
 from ._messages import Message, MessageOptions, Outgoing, encode_properties, send_many, send_one
 from ._threads import now
 from ._transport import Call, Transport
@@ -70,17 +69,9 @@ class Selaras:
         """Returns a lock that you must release. Raises LockTimeoutError if others hold it throughout `wait`."""
         return acquire(self._transport, self._name, resource, **options)
 
-    @contextmanager
-    def lock(self, resource: str, **options: Unpack[LockOptions]) -> Iterator[Lock]:
+    def lock(self, resource: str, **options: Unpack[LockOptions]) -> LockBlock:
         """Holds a lock for a with block. The end of the block raises LockLostError if the lock was lost."""
-        lock = self.acquire(resource, **options)
-        try:
-            yield lock
-        except BaseException:
-            with suppress(LockLostError):
-                lock.release()
-            raise
-        lock.release()
+        return LockBlock(lambda: self.acquire(resource, **options))
 
     def send(self, queue: str, body: Any, *, fence: Fence | None = None, **options: Unpack[MessageOptions]) -> str:
         """Stores a message, and returns its id. It waits for room if the queue is full."""

@@ -9,6 +9,7 @@ from urllib.parse import quote, urlencode
 
 from ._errors import SelarasError, UnavailableError
 from ._lease import Lease
+from ._node import Unreadable
 from ._threads import Cancelled, Flag, log, now
 from ._transport import Call, Transport, backoff
 from ._values import given, millis, segment
@@ -43,7 +44,8 @@ class Consumer:
         try:
             answer = self._transport.send(call, _POLL_SECONDS, cancel)
         except SelarasError as failure:
-            if not failure.may_have_been_applied:
+            # The delivery of an unreadable message must count, so that it ends as a dead letter.
+            if not failure.may_have_been_applied or isinstance(failure, Unreadable):
                 self._unanswered = None
             raise
         self._unanswered = None

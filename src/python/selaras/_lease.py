@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import threading
 from collections.abc import Callable
+from contextlib import suppress
 
 from ._errors import LockLostError, ProblemError
 from ._threads import Cancelled, Flag, log, now, spawn
@@ -89,7 +90,11 @@ class Lease:
             if not self.is_held():
                 return
             sent, pause = now(), self._length / 30
+            # The renewal can hang where no timeout reaches, in the resolver or in the function for the token.
+            expiry = threading.Timer(self.left() + 0.001, self.is_held)
             try:
+                with suppress(RuntimeError):  # the process can start no more threads
+                    expiry.start()
                 self._transport.send(self._renewal, self.left(), self._ended)
                 self._sent = sent
             except Cancelled:
@@ -99,6 +104,8 @@ class Lease:
                     self.lose(str(failure))
                 else:
                     log.warning("%s could not be renewed: %s", self._what, failure)
+            finally:
+                expiry.cancel()
 
 
 class Leased:
@@ -106,16 +113,24 @@ class Leased:
 
     def __init__(self, lease: Lease) -> None:
         self._lease = lease
+        self._knows_of_loss = False
 
     @property
     def held(self) -> bool:
         """Whether the lease still lasts. It turns false before the lease ends in the cluster, and stays so."""
-        return self._lease.is_held()
+        is_held = self._lease.is_held()
+        self._knows_of_loss |= not is_held
+        return is_held
 
     def on_lost(self, listener: Callable[[], object]) -> None:
         """Calls the listener once, on any thread, if the lease is or gets lost. The listener must not block."""
+
+        def tell() -> None:
+            self._knows_of_loss = True
+            listener()
+
         if self._lease.is_ours():
             self._lease.is_held()
-            self._lease.lost.listen(listener)
+            self._lease.lost.listen(tell)
         else:
-            listener()
+            tell()

@@ -6,11 +6,12 @@ import os
 import re
 import socket
 import sys
+import threading
 import uuid
-from contextlib import suppress
+from collections.abc import Callable
 from typing import Any, TypedDict
 
-from ._errors import LockTimeoutError, ProblemError, SelarasError
+from ._errors import LockLostError, LockTimeoutError, ProblemError, SelarasError, UnavailableError
 from ._lease import LEASE_MIN_SECONDS, Lease, Leased
 from ._threads import Flag, log, now
 from ._transport import Call, Series, Transport
@@ -71,6 +72,32 @@ class Lock(HeldLock):
             raise loss
 
 
+class LockBlock:
+    """Acquires a lock for a with block. Each thread that enters it is another holder."""
+
+    def __init__(self, acquire: Callable[[], Lock]) -> None:
+        self._acquire = acquire
+        self._locks: dict[int, list[Lock]] = {}
+
+    def __enter__(self) -> Lock:
+        lock = self._acquire()
+        self._locks.setdefault(threading.get_ident(), []).append(lock)
+        return lock
+
+    def __exit__(self, kind: type[BaseException] | None, *failure: object) -> None:
+        thread = threading.get_ident()
+        if thread not in self._locks:  # a generator may end its block on another thread than the one that began it
+            (thread,) = self._locks
+        lock = self._locks[thread].pop()
+        if not self._locks[thread]:
+            del self._locks[thread]
+        try:
+            lock.release()
+        except LockLostError:
+            if kind is None:
+                raise
+
+
 def process_name(program: str | None) -> str:
     """Returns program@host:pid, by which operators know holders and consumers."""
     parts = (program or os.path.basename(sys.argv[0] if sys.argv else "") or "python", socket.gethostname())
@@ -108,6 +135,14 @@ def acquire(
             except LockTimeoutError:
                 if now() >= end:
                     raise
+            except UnavailableError as failure:
+                # A wait that was repeated at another node begins anew there, and so can outlast its call.
+                is_refused = _abandon(transport, series, {"resource_id": resource, **holder})
+                if now() < end:
+                    continue
+                if is_refused and left > 0:
+                    raise LockTimeoutError(f"the lock {resource!r} was not granted in time") from failure
+                raise
             except BaseException as failure:
                 if not isinstance(failure, ProblemError) or failure.may_have_been_applied:
                     _abandon(transport, series, {"resource_id": resource, **holder})
@@ -127,7 +162,13 @@ def _kind(resource: str, shared: bool, permits: int | None, count: int | None) -
     return f"/semaphore/{name}", given(permits=permits, count=count)
 
 
-def _abandon(transport: Transport, series: Series, holder: dict[str, str]) -> None:
-    """Releases a lock that may have been granted unseen. The next id of the series also ends its wait."""
-    with suppress(SelarasError):
+def _abandon(transport: Transport, series: Series, holder: dict[str, str]) -> bool:
+    """Releases a lock that may have been granted unseen. The next id of the series also ends its wait.
+
+    Returns True if the cluster says that the lock was not granted.
+    """
+    try:
         transport.send(Call("POST", "/unlock", holder), _CLEAN_UP_SECONDS, Flag(), series)
+    except SelarasError as failure:
+        return failure.title == "not held"
+    return False

@@ -10,9 +10,11 @@ import ssl
 from collections import deque
 from contextlib import suppress
 from dataclasses import dataclass
+from decimal import Decimal
 from typing import Any
 from urllib.parse import urlsplit
 
+from ._errors import SelarasError
 from ._threads import Cancelled, Flag, now, spawn
 
 _CONNECT_SECONDS = 2
@@ -36,6 +38,10 @@ class NoResponse(Exception):
         self.was_sent = was_sent
 
 
+class Unreadable(SelarasError):
+    """A node has answered with a value that Python cannot read."""
+
+
 class Node:
     """Safe for many threads. It has no mutex, since a fork could copy one that is locked."""
 
@@ -57,7 +63,9 @@ class Node:
         """Makes one attempt of a call. Raises NoResponse unless the node itself has answered."""
         response, text = self._exchange(method, path, data, headers, timeout, cancel)
         try:
-            body = json.loads(text)
+            body = json.loads(text, parse_int=_integer)
+        except RecursionError:
+            raise Unreadable("the response is nested too deeply for Python", may_have_been_applied=True) from None
         except ValueError:
             body = None
         if not isinstance(body, dict) or (response.status >= 300 and "title" not in body):
@@ -136,6 +144,11 @@ class Node:
             connection.close()
             raise NoResponse(failure, was_sent=False) from None
         return connection
+
+
+def _integer(digits: str) -> int:
+    """int() refuses a text of more than 4,300 digits."""
+    return int(digits) if len(digits) < 600 else int(Decimal(digits))
 
 
 def _read(response: http.client.HTTPResponse, end: float) -> bytes:

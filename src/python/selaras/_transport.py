@@ -19,6 +19,8 @@ from ._values import to_json
 
 _ATTEMPT_SECONDS = 3
 _UNWATCHED_WAIT_SECONDS = 5
+_REPEAT_MAX_SECONDS = 240
+"""The cluster remembers a request id for five minutes. A later repetition could take effect a second time."""
 
 
 class Series:
@@ -102,6 +104,10 @@ class Transport:
         attempts = _Attempts(call, len(self._nodes), timeout)
         index = self._current
         while True:
+            if not attempts.may_have_been_applied:
+                forgotten = now() + call.wait + _REPEAT_MAX_SECONDS
+            elif series and now() > forgotten:
+                raise attempts.error()
             node = self._nodes[index]
             try:
                 response = self._ask(node, call, path, data, attempts.time_for_next(end), cancel)
@@ -144,9 +150,13 @@ class Transport:
 
     def _headers(self) -> dict[str, str]:
         headers = {"Content-Type": "application/json"}
-        if token := (self._token() or "").strip():
+        try:
+            token = (self._token() or "").strip()
+        except Exception as failure:
+            raise NoResponse(f"no token: {failure!r}", was_sent=False) from failure
+        if token:
             if not (token.isascii() and token.isprintable()):
-                raise ValueError("the token must be one line of ASCII")
+                raise NoResponse("the token must be one line of ASCII", was_sent=False)
             headers["Authorization"] = f"Bearer {token}"
         return headers
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextvars
 import inspect
 import os
 import threading
@@ -11,7 +12,7 @@ from functools import partial
 from typing import Any, TypedDict
 
 from ._consumer import Consumer
-from ._errors import ProblemError, QueueFullError, UnavailableError
+from ._errors import ProblemError, QueueFullError, SelarasError, UnavailableError
 from ._lease import Lease
 from ._messages import Message
 from ._threads import Cancelled, Flag, log, now, spawn
@@ -21,6 +22,9 @@ from ._values import Duration, millis, seconds
 _POLL_MAX = 100
 _ERROR_MAX_CHARS = 1000
 _ABORT_SECONDS = 2
+
+_handled: contextvars.ContextVar[Lease | None] = contextvars.ContextVar("handled", default=None)
+"""In a handler: the lease of its message."""
 
 
 class WorkerOptions(TypedDict, total=False):
@@ -74,6 +78,12 @@ class Worker:
         if not self.running:
             return True
         self._begin_stop()
+        if _handled.get() in self._leases:  # a handler cannot wait for its own end
+            spawn("stop", partial(self._await_stop, limit))
+            return True
+        return self._await_stop(limit)
+
+    def _await_stop(self, limit: float) -> bool:
         is_clean = self._await_handlers(limit)
         if not is_clean:
             self._aborting.set()
@@ -188,7 +198,11 @@ class Worker:
             lease.end()
             return "nack", {"untried": True}
         try:
-            _refuse_unrun(self._handler(Message(lease, self._consumer.queue, delivery)))
+            message = Message(lease, self._consumer.queue, delivery)
+            _handled.set(lease)
+            _refuse_unrun(self._handler(message))
+            if message._knows_of_loss:
+                raise lease.loss()  # the handler may have returned early for that reason
             return "ack", {}
         except BaseException as failure:
             trace = not isinstance(failure, Reject | Retry)
@@ -222,6 +236,8 @@ def _nack(failure: BaseException, is_aborted: bool) -> dict[str, Any]:
     if isinstance(failure, Retry):
         return {**error, "delay_ms": failure.delay_ms}
     # Neither a stop nor a failure of the cluster is the fault of the message.
-    if is_aborted or any(isinstance(it, UnavailableError | QueueFullError) for it in (failure, failure.__cause__)):
+    # A batch that is partly stored is not excused, since each delivery would store that part again.
+    cause = failure if isinstance(failure, SelarasError) else failure.__cause__
+    if is_aborted or isinstance(cause, UnavailableError | QueueFullError):
         return {**error, "excused": True}
     return error

@@ -46,9 +46,11 @@ class Handler(BaseHTTPRequestHandler):
         if answer is HANG_UP:
             self.close_connection = True
             return
-        is_page = isinstance(answer, str)
-        text = (answer if is_page else json.dumps(answer)).encode()
-        self.send_response(502 if is_page else answer.get("status", 200))
+        if isinstance(answer, dict):
+            status, text = answer.get("status", 200), json.dumps(answer).encode()
+        else:  # the page of a proxy, or JSON that is written already
+            status, text = (502, answer.encode()) if isinstance(answer, str) else (200, answer)
+        self.send_response(status)
         self.send_header("Content-Length", str(len(text)))
         self.end_headers()
         self.wfile.write(text)

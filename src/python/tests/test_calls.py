@@ -1,3 +1,4 @@
+import asyncio
 import os
 import pickle
 from datetime import timedelta
@@ -120,3 +121,27 @@ def test_forked_child_shares_no_connection_series_or_lock(node, client):
     acquired, of_child, of_parent, _ = node.requests
     assert acquired.port == of_parent.port != of_child.port
     assert len({request_id.split("~")[1] for request_id in ids(node)}) == 2
+
+
+def test_failure_of_the_token_function_is_tried_again(node):
+    node.on(SEND, STORED)
+    divisors = iter([0, 1])
+    assert Selaras(node.address, token=lambda: str(1 / next(divisors))).send("q", 1) == "m"
+
+
+def test_id_is_not_repeated_after_the_cluster_may_have_forgotten_it(node, monkeypatch):
+    monkeypatch.setattr("selaras._transport._REPEAT_MAX_SECONDS", 0)
+    node.on(SEND, HANG_UP, STORED)
+    with pytest.raises(UnavailableError):
+        Selaras(node.address, timeout=3600).send("q", 1)
+
+
+def test_full_queue_holds_up_no_other_call_of_asyncio(node, async_client):
+    async def main():
+        sends = [asyncio.create_task(async_client.send("q", 1)) for _ in range(70)]
+        await asyncio.sleep(0)
+        await async_client.call("GET", "/status")
+        assert not any(send.done() for send in sends)
+
+    node.on(SEND, problem(429, "queue full"))
+    asyncio.run(main())

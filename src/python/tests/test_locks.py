@@ -7,7 +7,7 @@ import time
 import pytest
 from conftest import GRANT, HANG_UP, eventually, problem
 
-from selaras import LockLostError, LockTimeoutError
+from selaras import LockLostError, LockTimeoutError, Selaras
 
 
 def late(answer, seconds):
@@ -91,3 +91,23 @@ def test_loss_cancels_the_block_but_not_its_task(node, async_client):
         await asyncio.sleep(0.05)
 
     asyncio.run(main())
+
+
+def test_loss_is_told_while_the_renewal_hangs(node):
+    node.on("/lock", GRANT)
+    lost, end = threading.Event(), threading.Event()
+    client = Selaras(node.address, token=lambda: str(node.requests and end.wait(60)))
+    client.acquire("r", lease=1).on_lost(lost.set)
+    assert lost.wait(20)
+    end.set()
+
+
+def test_lock_is_no_decorator_since_a_coroutine_would_run_without_it(client):
+    assert not callable(client.lock("r"))
+
+
+def test_wait_that_outlasts_its_call_is_a_timeout_of_the_lock(node):
+    node.on("/lock", late(GRANT, 3))
+    node.on("/unlock", problem(409, "not held"))
+    with pytest.raises(LockTimeoutError):
+        Selaras(node.address, timeout=0.3).acquire("r", wait=0.1)

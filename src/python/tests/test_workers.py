@@ -1,4 +1,5 @@
 import asyncio
+import json
 import threading
 
 import pytest
@@ -75,3 +76,49 @@ def test_worker_ends_with_its_event_loop(node, async_client):
     node.on(CONSUME, DELIVERY, EMPTY)
     eventually(lambda: not worker.running)
     assert not node.bodies(ACK)
+
+
+@pytest.mark.parametrize("asks", [True, False])
+def test_return_after_a_stop_is_acknowledged_only_if_the_handler_did_not_know(node, client, asks):
+    messages = []
+
+    def handle(message):
+        messages.append(message)
+        eventually(lambda: not message.held if asks else message._lease.lost.is_set())
+
+    node.on(CONSUME, DELIVERY, EMPTY)
+    worker = client.worker("q", handle)
+    eventually(lambda: messages)
+    worker.stop(grace=0)
+    assert ([nack["excused"] for nack in node.bodies(NACK)], len(node.bodies(ACK))) == (
+        ([True], 0) if asks else ([], 1)
+    )
+
+
+def test_handler_stops_its_own_worker(node, async_client):
+    async def main():
+        worker = async_client.worker("q", lambda message: worker.stop(grace=60))
+        await asyncio.wait_for(async_client.run(), 20)
+
+    node.on(CONSUME, DELIVERY, EMPTY)
+    asyncio.run(main())
+    assert node.bodies(ACK)
+
+
+def test_partly_sent_batch_is_not_excused(node, client):
+    stored = {"success": True, "message_id": "m"}
+    node.on("/queue/produce/next", {"success": False, "results": [stored, problem(503, "redis unavailable")]})
+    node.on(CONSUME, DELIVERY, EMPTY)
+    client.worker("q", lambda message: client.send_all("next", [1, 2]))
+    eventually(lambda: node.bodies(NACK))
+    assert "excused" not in node.bodies(NACK)[0]
+
+
+@pytest.mark.parametrize(
+    ("text", "verb"), [("9" * 5000, ACK), ("[" * 500_000 + "]" * 500_000, None)], ids=["long", "deep"]
+)
+def test_extreme_message_is_not_given_back_uncounted(node, client, text, verb):
+    node.on(CONSUME, json.dumps(DELIVERY).replace('"message": 1', f'"message": {text}').encode(), EMPTY)
+    client.worker("q", id)
+    eventually(lambda: len(node.bodies(CONSUME)) > 1)
+    assert (bool(node.bodies(ACK)), node.bodies(NACK)) == (verb == ACK, [])
