@@ -139,10 +139,11 @@ export class Selaras {
 
   /** Starts a worker. A message is acknowledged when the promise of the handler is fulfilled. */
   worker<T = unknown>(queue: string, handler: Handler<T>, options: WorkerOptions = {}): Worker {
-    checkOptions(options, "concurrency", "leaseMs", "selector");
+    checkOptions(options, "concurrency", "leaseMs", "selector", "timeLimitMs");
+    const timeLimitMs = millis("timeLimitMs", options.timeLimitMs ?? Infinity, 1);
     const leaseMs = millis("leaseMs", options.leaseMs ?? 30_000, LEASE_MIN_MS);
     const consumer = new Consumer(this.#transport, queue, this.#name, leaseMs, options.selector);
-    const worker = new Worker(consumer, handler as Handler, options.concurrency ?? 1);
+    const worker = new Worker(consumer, handler as Handler, options.concurrency ?? 1, timeLimitMs);
     this.#workers.add(worker);
     void worker.ended.then(() => {
       if (!worker.failure) this.#workers.delete(worker);

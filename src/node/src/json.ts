@@ -3,6 +3,7 @@
 import { randomUUID } from "node:crypto";
 
 const MARK = `${randomUUID()}:`;
+const NO_JSON = [Map, Set, Promise, Error, ArrayBuffer];
 const MARKED = new RegExp(`"${MARK}([^"]+)"`, "g");
 
 /** Parses JSON. An integer that a number cannot hold becomes a bigint. */
@@ -26,14 +27,15 @@ function markLargeIntegers(text: string): string {
 /** Writes JSON, with a bigint as an integer. It refuses values that JSON.stringify would silently lose. */
 export function stringify(value: unknown): string {
   const text = JSON.stringify(value, function (this: Record<string, unknown>, key, it: unknown) {
-    // many programs give BigInt a toJSON, which has made a string of it by now
-    const original = typeof it === "string" ? this[key] : it;
+    const original = this[key]; // before toJSON, which Buffer has and many programs give to BigInt
     if (typeof original === "bigint") return MARK + original.toString();
     if (typeof it === "number" && !Number.isFinite(it)) throw new TypeError(`JSON cannot hold ${it}, in "${key}"`);
     // with an exponent, it comes back as a number
     if (Number.isInteger(it) && !Number.isSafeInteger(it)) return MARK + (it as number).toExponential();
-    if (it instanceof Map || it instanceof Set || it instanceof Promise) {
-      throw new TypeError(`JSON cannot hold a ${it.constructor.name}, in "${key}"`);
+    if (ArrayBuffer.isView(original) || NO_JSON.some((kind) => it instanceof kind)) {
+      throw new TypeError(
+        `JSON cannot hold a value of the class ${(original as object).constructor.name}, in "${key}"`,
+      );
     }
     return it;
   });

@@ -6,6 +6,7 @@ import { backoff, now, sleep, within } from "./time";
 import type { Logger } from "./values";
 
 const ATTEMPT_MS = 3000;
+const AFTER_WAIT_MS = 5000;
 const UNWATCHED_WAIT_MS = 5000;
 /** The cluster remembers a request id for five minutes. A later repetition could take effect a second time. */
 const REPEAT_MAX_MS = 240_000;
@@ -18,7 +19,7 @@ export interface Call {
   readonly body?: object;
   /** For how long the call may wait at a node. */
   readonly waitMs?: number;
-  /** The time for the call in addition to its wait; by default that of the client. */
+  /** The time for the call, unless it waits for longer; by default that of the client. */
   readonly timeoutMs?: number;
   /** Whether a repetition does no harm, so that the call needs no request id. */
   readonly isRepeatable?: boolean;
@@ -105,7 +106,7 @@ export class Transport {
 
   private async repeat(call: Call, body: string | undefined, series?: Series): Promise<unknown> {
     const timeoutMs = call.timeoutMs ?? this.timeoutMs;
-    const end = now() + (call.waitMs ?? 0) + timeoutMs;
+    const end = now() + Math.max(timeoutMs, (call.waitMs ?? 0) + Math.min(timeoutMs, AFTER_WAIT_MS));
     const attempts = new Attempts(call, this.nodes.length, timeoutMs);
     const waits = (call.waitMs ?? 0) > UNWATCHED_WAIT_MS;
     let request = encode(call, body, series);

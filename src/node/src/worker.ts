@@ -1,11 +1,11 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { setMaxListeners } from "node:events";
-import { inspect } from "node:util";
+import { inspect, types } from "node:util";
 import type { Consumer } from "./consumer";
 import { isRefusal, QueueFullError, Reject, Retry, SelarasError, UnavailableError } from "./errors";
 import type { Lease } from "./lease";
 import { type Delivery, type Message, messageOf } from "./messages";
-import { backoff, now, sleep, within } from "./time";
+import { after, backoff, now, sleep, within } from "./time";
 import { checkOptions, millis } from "./values";
 
 const POLL_MAX = 100;
@@ -23,6 +23,8 @@ export interface WorkerOptions {
   /** After this time, the messages of a program that has died or is blocked come again; 30 seconds by default. */
   leaseMs?: number;
   selector?: string;
+  /** After this time, the signal of a handler aborts and its lease is no longer extended; no limit by default. */
+  timeLimitMs?: number;
 }
 
 export interface StopOptions {
@@ -56,6 +58,7 @@ export class Worker {
     private readonly consumer: Consumer,
     private readonly handler: Handler,
     private readonly concurrency: number,
+    private readonly timeLimitMs: number,
   ) {
     if (typeof handler !== "function") throw new TypeError("the handler must be a function");
     if (!Number.isInteger(concurrency) || concurrency < 1) throw new RangeError("concurrency must be at least 1");
@@ -165,19 +168,25 @@ export class Worker {
     const hasBegun = await lease.begin(signal).catch(() => false);
     // Another handler of the same poll may have blocked the event loop beyond this lease.
     if (!hasBegun || signal.aborted || !lease.isHeld()) return ["nack", { untried: true }];
+    const reach = () => lease.lose("its handler has reached the time limit");
+    const limit = this.timeLimitMs < Infinity ? after(this.timeLimitMs, reach) : undefined;
     try {
       let hasSignal = false;
       const message = messageOf(this.consumer.queue, delivery, () => {
         hasSignal = true;
         return lease.signal;
       });
-      await handled.run(lease, this.handler, message);
+      const result = await handled.run(lease, this.handler, message);
+      if (types.isGeneratorObject(result))
+        throw new TypeError("the handler has returned a generator, which has not run");
       if (hasSignal) lease.signal.throwIfAborted(); // the handler may have returned early for that reason
       return ["ack", {}];
     } catch (failure) {
       const isMeant = failure instanceof Reject || failure instanceof Retry;
       this.warn(`has failed at the message ${delivery.message_id}: ${isMeant ? textOf(failure) : inspect(failure)}`);
       return ["nack", nackOf(failure, this.isAborting)];
+    } finally {
+      clearTimeout(limit);
     }
   }
 

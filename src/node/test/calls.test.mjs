@@ -80,6 +80,7 @@ test("a mistake is refused before any call", async (t) => {
     () => client.send("q", undefined),
     () => client.send("q", { n: NaN }),
     () => client.send("q", new Map()),
+    () => client.send("q", { file: Buffer.from("a") }),
     () => client.send("q", 1, { delay: 5 }),
     () => client.send("q", 1, { delayMs: "5" }),
     () => client.send("", 1),

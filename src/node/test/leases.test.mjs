@@ -115,3 +115,16 @@ test("a wait that outlasts its call is a timeout of the lock", async (t) => {
   const { client } = await standIn(t, answers, { timeoutMs: 300 });
   await assert.rejects(client.acquire("r", { waitMs: 100 }), LockTimeoutError);
 });
+
+for (const [handler, error] of [
+  [({ signal }) => once(signal, "abort"), /time limit/],
+  [async function* () {}, /generator/],
+]) {
+  test(`a handler fails for its ${error.source}, and that counts`, async (t) => {
+    const { client, bodies } = await standIn(t, { [CONSUME]: [DELIVERY, EMPTY] });
+    client.worker("q", handler, { timeLimitMs: 100 });
+    await eventually(() => bodies(NACK).length);
+    assert.match(bodies(NACK)[0].error, error);
+    assert.equal(bodies(NACK)[0].excused, undefined);
+  });
+}

@@ -11,7 +11,7 @@ import contextvars
 import inspect
 import sys
 import threading
-from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable, Sequence
 from contextlib import asynccontextmanager, suppress
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
 from weakref import WeakValueDictionary
@@ -35,8 +35,8 @@ T = TypeVar("T")
 _CALLS_MAX = 64
 
 
-async def _in_thread(work: Callable[[], T], undo: Callable[[T], object] | None = None) -> T:
-    """Runs work on a new thread. If the task is cancelled, so is the call, and a result that came anyway is undone."""
+def _in_thread(work: Callable[[], T], undo: Callable[[T], object] | None = None) -> Coroutine[Any, Any, T]:
+    """Starts work on a new thread. Cancelling the task cancels the call, and undoes a result that came anyway."""
     cancel = Flag()
     outcome: concurrent.futures.Future[T] = concurrent.futures.Future()
     outcome.set_running_or_notify_cancel()
@@ -50,6 +50,10 @@ async def _in_thread(work: Callable[[], T], undo: Callable[[T], object] | None =
             outcome.set_exception(failure)
 
     spawn("call", run)
+    return _await(outcome, cancel, undo)
+
+
+async def _await(outcome: concurrent.futures.Future[T], cancel: Flag, undo: Callable[[T], object] | None) -> T:
     try:
         return await asyncio.wrap_future(outcome)
     except asyncio.CancelledError:
@@ -88,9 +92,9 @@ class AsyncLock(HeldLock):
         super().__init__(lock._lease, lock.fence)
         self._lock = lock
 
-    async def release(self) -> None:
-        """Like Lock.release. The lock is released even if the task is cancelled meanwhile."""
-        await _in_thread(self._lock.release, undo=lambda _: None)
+    def release(self) -> Coroutine[Any, Any, None]:
+        """Like Lock.release. The lock is released even if the task is cancelled before or meanwhile."""
+        return _in_thread(self._lock.release, undo=lambda _: None)
 
 
 class AsyncWorker:

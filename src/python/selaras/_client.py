@@ -124,13 +124,15 @@ class Selaras:
         concurrency: int = 1,
         lease: Duration = 30,
         selector: str | None = None,
+        time_limit: Duration | None = None,
     ) -> Worker:
         """Starts a worker in the background. A message is acknowledged when the handler returns."""
         if inspect.iscoroutinefunction(handler):
             raise TypeError("a handler with async def needs AsyncSelaras")
         length = seconds("lease", lease, LEASE_MIN_SECONDS)
         consumer = Consumer(self._transport, queue, process_name(self._name), length, selector)
-        worker = Worker(consumer, handler, concurrency)
+        limit = None if time_limit is None else min(seconds("time_limit", time_limit, 0.001), threading.TIMEOUT_MAX)
+        worker = Worker(consumer, handler, concurrency, limit)
         self._workers -= {old for old in list(self._workers) if not old.running and not old.failure}
         self._workers.add(worker)
         return worker

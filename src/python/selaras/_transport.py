@@ -18,6 +18,7 @@ from ._threads import Cancelled, Flag, now, task_cancel
 from ._values import to_json
 
 _ATTEMPT_SECONDS = 3
+_AFTER_WAIT_SECONDS = 5
 _UNWATCHED_WAIT_SECONDS = 5
 _REPEAT_MAX_SECONDS = 240
 """The cluster remembers a request id for five minutes. A later repetition could take effect a second time."""
@@ -90,7 +91,7 @@ class Transport:
     def send(
         self, call: Call, timeout: float | None = None, cancel: Flag | None = None, series: Series | None = None
     ) -> dict[str, Any]:
-        """Returns the body of a successful response. The timeout counts in addition to the wait of the call."""
+        """Returns the body of a successful response. A call that waits may outlast the timeout."""
         timeout = self.timeout if timeout is None else timeout
         cancel = cancel or task_cancel.get() or Flag()
         if series or not call.needs_id:
@@ -99,7 +100,7 @@ class Transport:
             return self._repeat(call, timeout, cancel, lent)
 
     def _repeat(self, call: Call, timeout: float, cancel: Flag, series: Series | None) -> dict[str, Any]:
-        end = now() + call.wait + timeout
+        end = now() + max(timeout, call.wait + min(timeout, _AFTER_WAIT_SECONDS))
         path, data = call.encode(series.next_id() if series else None)
         attempts = _Attempts(call, len(self._nodes), timeout)
         index = self._current

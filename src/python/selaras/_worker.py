@@ -31,6 +31,7 @@ class WorkerOptions(TypedDict, total=False):
     concurrency: int
     lease: Duration
     selector: str | None
+    time_limit: Duration | None
 
 
 class Reject(Exception):
@@ -48,7 +49,9 @@ class Retry(Exception):
 class Worker:
     """Takes a message only when a handler is free for it, and runs each handler on a thread of its own."""
 
-    def __init__(self, consumer: Consumer, handler: Callable[[Message], object], concurrency: int) -> None:
+    def __init__(
+        self, consumer: Consumer, handler: Callable[[Message], object], concurrency: int, time_limit: float | None
+    ) -> None:
         if not callable(handler):
             raise TypeError(f"the handler must be a function, not {handler!r}")
         if not isinstance(concurrency, int) or concurrency < 1:
@@ -56,6 +59,7 @@ class Worker:
         self._consumer = consumer
         self._handler = handler
         self._concurrency = concurrency
+        self._time_limit = time_limit
         self._owner = os.getpid()
         self._changed = threading.Condition()
         self._leases: set[Lease] = set()
@@ -63,7 +67,7 @@ class Worker:
         self._is_active = False
         self._stopping, self._aborting, self._abandoned, self._ended = Flag(), Flag(), Flag(), Flag()
         self.failure: BaseException | None = None
-        """Why the worker has stopped by itself: the cluster has refused its first call."""
+        """Why the worker has stopped by itself: the cluster has refused its first call, or a handler has exited."""
         spawn("worker", self._run)
         spawn("heartbeat", self._beat)
 
@@ -197,7 +201,10 @@ class Worker:
         if not may_begin:
             lease.end()
             return "nack", {"untried": True}
+        limit = threading.Timer(self._time_limit or 0, lease.lose, ["its handler has reached the time limit"])
         try:
+            if self._time_limit:
+                limit.start()
             message = Message(lease, self._consumer.queue, delivery)
             _handled.set(lease)
             _refuse_unrun(self._handler(message))
@@ -207,8 +214,12 @@ class Worker:
         except BaseException as failure:
             trace = not isinstance(failure, Reject | Retry)
             log.warning("the message %s of %r has failed", delivery["message_id"], self._consumer.queue, exc_info=trace)
+            if isinstance(failure, SystemExit):
+                self.failure = failure
+                self._begin_stop()
             return "nack", _nack(failure, self._aborting.is_set())
         finally:
+            limit.cancel()
             lease.end()
 
 

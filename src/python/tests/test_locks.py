@@ -111,3 +111,13 @@ def test_wait_that_outlasts_its_call_is_a_timeout_of_the_lock(node):
     node.on("/unlock", problem(409, "not held"))
     with pytest.raises(LockTimeoutError):
         Selaras(node.address, timeout=0.3).acquire("r", wait=0.1)
+
+
+def test_release_that_is_cancelled_before_its_first_step_happens(node, async_client):
+    async def main():
+        lock = await async_client.acquire("r")
+        asyncio.create_task(lock.release()).cancel()
+
+    node.on("/lock", GRANT)
+    asyncio.run(main())
+    eventually(lambda: node.bodies("/unlock"))

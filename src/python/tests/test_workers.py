@@ -1,5 +1,6 @@
 import asyncio
 import json
+import sys
 import threading
 
 import pytest
@@ -122,3 +123,23 @@ def test_extreme_message_is_not_given_back_uncounted(node, client, text, verb):
     client.worker("q", id)
     eventually(lambda: len(node.bodies(CONSUME)) > 1)
     assert (bool(node.bodies(ACK)), node.bodies(NACK)) == (verb == ACK, [])
+
+
+def test_time_limit_cancels_a_handler_and_counts(node, async_client):
+    async def main():
+        async with async_client:
+            async_client.worker("q", lambda message: asyncio.sleep(60), time_limit=0.1)
+            await asyncio.to_thread(eventually, lambda: node.bodies(NACK))
+
+    node.on(CONSUME, DELIVERY, EMPTY)
+    asyncio.run(main())
+    assert "time limit" in node.bodies(NACK)[0]["error"]
+    assert "excused" not in node.bodies(NACK)[0]
+
+
+def test_exit_in_a_handler_ends_the_run(node, client):
+    node.on(CONSUME, DELIVERY, EMPTY)
+    client.worker("q", lambda message: sys.exit(3))
+    with pytest.raises(SystemExit, match="3"):
+        client.run()
+    assert node.bodies(NACK)
