@@ -221,8 +221,7 @@
  * a lease runs. A node that stops gives notice of all keys, and ends its registration only when
  * they are acknowledged or the leases have ended. A node that has started again knows nothing of
  * the leases that it gave before, so it acknowledges nothing until its process is as old as the
- * maximum silence. The messages between the nodes are the same with and without programs, so a
- * writer of release 0.3 waits for programs too.
+ * maximum silence. The messages between the nodes are the same with and without programs.
  *
  * <p><i>No older version after a newer one.</i> The reads of a program that keeps copies are
  * strict, whichever node gets them, so none is older than what the program saw before it began.

@@ -51,8 +51,8 @@ public final class CandidateOrder {
   }
 
   /**
-   * Returns whether another node's turn is before that of this node. A node of an older release
-   * never reports its applied index, and is assumed to have applied the whole log.
+   * Returns whether another node's turn is before that of this node. A node that has not reported
+   * its applied index is assumed to have applied the whole log.
    */
   private boolean isBefore(NodeId other, boolean isLate, long lastEntry) {
     boolean isOtherLate = isLate(lastEntry, applied.getOrDefault(other, lastEntry));

@@ -39,7 +39,7 @@ public sealed interface LeaderAnswer
         yield new Refused(Why.valueOf(why[0]), why[1]);
       }
       case "changed" -> new Changed(Arrays.stream(words[1].split(",")).map(Peer::parse).toList());
-      default -> new Busy("the leader is of an older release, which cannot change the members");
+      default -> new Busy("the leader gave an answer that this release does not know");
     };
   }
 }

@@ -10,8 +10,6 @@ import java.util.Optional;
  * dissertation, section 6.3. A program has as many of them as it has calls open, so a call that
  * waits for an hour keeps no other response in memory.
  *
- * <p>Nodes of release 0.3 take such an id for a plain one, and remember every response.
- *
  * @param series the id without its number, and with its owner if it has one
  * @param number from 1, with at most 15 digits, which the numbers of Lua hold exactly
  */

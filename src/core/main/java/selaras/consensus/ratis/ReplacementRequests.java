@@ -76,7 +76,7 @@ final class ReplacementRequests implements AutoCloseable {
     MembershipOutcome outcome = change(new MemberChange.Add(topology.me()));
     boolean isKnownElsewhere =
         outcome instanceof Refused refused && refused.why() == Why.ANOTHER_ADDRESS;
-    // not the first request, since a leader of an earlier release does not understand it
+    // not the first request, since a leader that has never reached this node needs its own address
     return isKnownElsewhere ? change(new MemberChange.Add(topology.me(), true)) : outcome;
   }
 

@@ -202,7 +202,7 @@ public class QueueAdminResource {
     return QueueAnswers.success(queue).with("purged", purged);
   }
 
-  /** Deletes one dead letter. A purge cannot take its id, which nodes of 0.3 would ignore. */
+  /** Deletes one dead letter. */
   @DELETE
   @Path("/dead/{queue}")
   @RequiresRole(Role.OPERATOR)

@@ -149,8 +149,8 @@ public final class RetryingLogAppender extends GrpcLogAppender {
 
   /**
    * Returns the time until the next heartbeat. Ratis derives the interval from the election
-   * timeout. Here heartbeats are at least as frequent as in the release with election timeouts from
-   * 200 ms, since nodes of that release follow this leader during a rolling upgrade.
+   * timeout. Here heartbeats are more frequent, so that a follower has missed several before it
+   * suspects the leader.
    */
   @Override
   public long getHeartbeatWaitTimeMs() {
