@@ -35,6 +35,7 @@ import selaras.backup.SnapshotRefusedException;
 import selaras.consensus.Backup;
 import selaras.failover.Failover;
 import selaras.store.redis.ClusterSettings;
+import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.RedisSettingsReader;
 import selaras.store.redis.RedisStore;
@@ -162,6 +163,18 @@ final class RedisBackupIT {
     assertThat(restore(file, true)).isTrue();
     assertThat(restore(file, false)).isTrue();
     assertThat(contents(to)).hasSize(17).isEqualTo(contents(from));
+  }
+
+  @Test
+  void libraryOfFunctions_isPassedOver() throws IOException {
+    addEachType(9);
+    try (RedisStore node = new RedisStore(settings(source), Runnable::run)) {
+      node.scripts().runAndWait(LuaScript.load("store/show"), List.of("fence"), List.of("", "", 1));
+    }
+    assertThat(from.functionList()).hasSize(1);
+
+    restore(save(settings(source)), true);
+    assertThat(contents(to)).isNotEmpty().isEqualTo(contents(from));
   }
 
   @Test
