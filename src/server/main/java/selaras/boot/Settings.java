@@ -40,7 +40,7 @@ import selaras.queue.policy.QueuePolicy;
 import selaras.queue.policy.RetryPolicy;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.RedisSettingsReader;
-import selaras.store.redis.SubscriptionSettings;
+import selaras.store.redis.pubsub.SubscriptionSettings;
 import selaras.topic.TopicLimits;
 import selaras.webhook.AllowedHosts;
 import selaras.webhook.RetryBackoff;

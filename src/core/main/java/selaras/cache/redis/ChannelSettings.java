@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import selaras.cache.Partitions;
 import selaras.input.Bound;
-import selaras.store.redis.SubscriptionSettings;
+import selaras.store.redis.pubsub.SubscriptionSettings;
 
 /**
  * The settings of the Redis channels between the caches of the nodes, and the time for which Redis

@@ -23,9 +23,9 @@ import selaras.cluster.NodeId;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
-import selaras.store.redis.RedisSubscription;
 import selaras.store.redis.ScriptCall;
-import selaras.store.redis.SubscriptionListener;
+import selaras.store.redis.pubsub.RedisSubscription;
+import selaras.store.redis.pubsub.SubscriptionListener;
 
 /**
  * The listener of the cache's subscription in Redis. It passes the messages of the nodes to {@link

@@ -19,9 +19,9 @@ import selaras.queue.policy.StandbyException;
 import selaras.queue.search.Searches;
 import selaras.queue.search.Searches.Offered;
 import selaras.selector.Selector;
-import selaras.store.redis.NamedArguments;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
+import selaras.store.redis.lua.NamedArguments;
 import selaras.temporary.TemporaryName;
 
 /**

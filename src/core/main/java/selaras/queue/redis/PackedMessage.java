@@ -25,8 +25,8 @@ import selaras.queue.property.MessageProperty;
 import selaras.queue.property.PropertyType;
 import selaras.queue.search.ReadyMessage;
 import selaras.queue.transaction.TransactedMessage;
-import selaras.store.redis.LuaScript;
 import selaras.store.redis.StoredText;
+import selaras.store.redis.lua.LuaLibrary;
 
 /**
  * The only class that knows how a message is packed for Redis. {@code message.lua} is its
@@ -267,7 +267,7 @@ final class PackedMessage {
     return new ReadyMessage(
         rank,
         Long.parseLong(sequence),
-        () -> sequence + ":" + LuaScript.sha1(extras.getBytes(UTF_8)).substring(0, DIGEST_DIGITS),
+        () -> sequence + ":" + LuaLibrary.sha1(extras.getBytes(UTF_8)).substring(0, DIGEST_DIGITS),
         parsed.terms().priority(),
         values);
   }

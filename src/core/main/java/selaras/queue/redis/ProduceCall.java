@@ -22,9 +22,9 @@ import selaras.queue.QueueDefinition;
 import selaras.store.RequestSupersededException;
 import selaras.store.redis.Fences;
 import selaras.store.redis.LuaScript;
-import selaras.store.redis.NamedArguments;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
+import selaras.store.redis.lua.NamedArguments;
 
 /** One produce call, which stores the messages for each partition with one script. */
 final class ProduceCall {

@@ -9,9 +9,9 @@ import selaras.queue.consumer.ReadyNotifications;
 import selaras.queue.consumer.Settlements;
 import selaras.queue.consumer.WakeTimer;
 import selaras.store.redis.RedisStore;
-import selaras.store.redis.RedisSubscription;
-import selaras.store.redis.SubscriptionListener;
-import selaras.store.redis.SubscriptionSettings;
+import selaras.store.redis.pubsub.RedisSubscription;
+import selaras.store.redis.pubsub.SubscriptionListener;
+import selaras.store.redis.pubsub.SubscriptionSettings;
 
 /**
  * Receives the notifications that the Lua scripts of the queue publish. Each queue has a channel

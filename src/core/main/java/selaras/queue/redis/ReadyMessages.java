@@ -8,8 +8,8 @@ import selaras.queue.Partition;
 import selaras.queue.QueueDefinition;
 import selaras.queue.search.ReadyMessage;
 import selaras.queue.search.Round;
-import selaras.store.redis.NamedArguments;
 import selaras.store.redis.ScriptCall;
+import selaras.store.redis.lua.NamedArguments;
 
 /** Lists the ready messages of a partition without their texts, as {@code listing.lua} does. */
 record ReadyMessages(PartitionScripts scripts, Partition partition, QueueDefinition definition)

@@ -26,8 +26,8 @@ import selaras.queue.QueueLimits;
 import selaras.queue.QueueStats;
 import selaras.selector.Selector;
 import selaras.store.StoreUnavailableException;
-import selaras.store.redis.NamedArguments;
 import selaras.store.redis.ScriptCall;
+import selaras.store.redis.lua.NamedArguments;
 
 /**
  * The operations for administrators of the queues on Redis. Each script works on one partition.

@@ -1,9 +1,7 @@
 package selaras.store.redis;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import selaras.store.redis.lua.LuaLibrary;
 
 /**
  * A Lua script, which Redis runs as a function of the {@link LuaLibrary}, or else by {@code EVAL}.
@@ -34,7 +32,7 @@ public record LuaScript(
 
   private static LuaScript of(String name, String source, boolean isExpendable) {
     String function = LuaLibrary.function(name, source.startsWith(ALLOW_OOM));
-    String digest = sha1(source.getBytes(StandardCharsets.UTF_8));
+    String digest = LuaLibrary.sha1(source.getBytes(StandardCharsets.UTF_8));
     return new LuaScript(name, source, digest, function, isExpendable);
   }
 
@@ -58,14 +56,5 @@ public record LuaScript(
    */
   public LuaScript expendable() {
     return new LuaScript(name, source, digest, function, true);
-  }
-
-  /** Returns the digest that {@code redis.sha1hex} returns in a script. */
-  public static String sha1(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-1", e);
-    }
   }
 }

@@ -15,6 +15,7 @@ import selaras.async.RepeatedTask;
 import selaras.store.MasterUsage;
 import selaras.store.StoreWarning;
 import selaras.store.StoreWarning.Setting;
+import selaras.store.redis.lua.OtherLibraries;
 
 /**
  * Checks the settings and the state of every master at an interval, so that it also notices a
@@ -47,8 +48,12 @@ final class RedisWatch implements AutoCloseable {
         CLEANING,
         CLEANING,
         "the deletion of old libraries in Redis",
-        () -> servers.masters().forEach(libraries::deleteUnused),
+        () -> servers.masters().forEach(this::deleteOldLibraries),
         timer);
+  }
+
+  private void deleteOldLibraries(RedisServer master) {
+    libraries.deleteUnused(master.address().toString(), it -> master.send(List.of(it)).getFirst());
   }
 
   List<StoreWarning> warnings() {

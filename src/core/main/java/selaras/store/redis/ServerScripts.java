@@ -16,6 +16,7 @@ import redis.clients.jedis.Protocol.Keyword;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisNoScriptException;
+import selaras.store.redis.lua.LuaLibrary;
 
 /**
  * Gets one server to run scripts: as functions of the {@link LuaLibrary}, which it loads when the

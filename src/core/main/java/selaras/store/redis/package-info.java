@@ -1,5 +1,5 @@
 /**
- * The Redis client: connections and health checks, Lua scripts, and subscriptions.
+ * The Redis client: connections, health checks, and calls of Lua scripts.
  *
  * <p>It uses the connections of Jedis, which is smaller than Lettuce and Redisson, and whose
  * timeouts hold. The routing is our own, since the cluster and sentinel clients of Jedis retry

@@ -29,8 +29,8 @@ import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueStats;
 import selaras.queue.Receipt;
-import selaras.store.redis.NamedArguments;
 import selaras.store.redis.RememberedAnswers;
+import selaras.store.redis.lua.NamedArguments;
 import selaras.testing.Eventually;
 
 class RedisQueueIT extends QueueOnOneNode {

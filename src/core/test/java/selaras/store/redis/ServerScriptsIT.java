@@ -10,16 +10,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.resps.LibraryInfo;
 import selaras.store.StoreUnavailableException;
+import selaras.store.redis.lua.LuaLibrary;
+import selaras.store.redis.lua.OtherLibraries;
 import selaras.testing.RealRedis;
 
 /** Scripts run as functions where Redis allows that, and by EVAL everywhere else. */
@@ -165,15 +167,13 @@ final class ServerScriptsIT {
     operator.functionLoad(code.formatted("selaras_0123456789ab"));
     operator.functionLoad(code.formatted("selaras_reports"));
     var others = new OtherLibraries();
-    var losses = new DataLossWatch(Optional.empty());
-    try (var connections = new ConnectionFactory(settings(redis.uri()), Runnable::run, losses);
-        RedisServer master = connections.server(new HostAndPort("127.0.0.1", redis.port()))) {
-      others.deleteUnused(master);
-      assertThat(libraries()).containsExactlyInAnyOrder(LuaLibrary.NAME, "selaras_reports");
+    Function<CommandArguments, Object> master = operator.getConnection()::executeCommand;
 
-      operator.functionLoad(code.formatted("selaras_0123456789ab"));
-      others.deleteUnused(master);
-      assertThat(libraries()).hasSize(3);
-    }
+    others.deleteUnused("master", master);
+    assertThat(libraries()).containsExactlyInAnyOrder(LuaLibrary.NAME, "selaras_reports");
+
+    operator.functionLoad(code.formatted("selaras_0123456789ab"));
+    others.deleteUnused("master", master);
+    assertThat(libraries()).hasSize(3);
   }
 }

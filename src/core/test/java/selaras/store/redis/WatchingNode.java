@@ -13,6 +13,7 @@ import selaras.store.StoreUnavailableException;
 import selaras.store.StoreWarning;
 import selaras.store.StoreWarning.Setting;
 import selaras.store.TripsFile;
+import selaras.store.redis.lua.LuaLibrary;
 import selaras.testing.Eventually;
 
 /** A node that raises numbers in Redis, and checks for lost data every 50 ms. */
@@ -21,7 +22,7 @@ final class WatchingNode implements AutoCloseable {
   private static final String SOURCE = "return redis.call('INCR', KEYS[1])";
   static final LuaScript RAISE =
       new LuaScript(
-          "raise", SOURCE, LuaScript.sha1(SOURCE.getBytes(StandardCharsets.UTF_8)), false);
+          "raise", SOURCE, LuaLibrary.sha1(SOURCE.getBytes(StandardCharsets.UTF_8)), false);
 
   final RedisStore store;
   private final ElasticExecutor answers = new ElasticExecutor("redis-answers");

@@ -1,4 +1,4 @@
-package selaras.store.redis;
+package selaras.store.redis.lua;
 
 import com.google.gson.JsonPrimitive;
 

@@ -1,9 +1,10 @@
-package selaras.store.redis;
+package selaras.store.redis.lua;
 
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.Protocol.Keyword;
@@ -18,26 +19,32 @@ import redis.clients.jedis.resps.LibraryInfo;
  *
  * <p>Not thread-safe.
  */
-final class OtherLibraries {
+public final class OtherLibraries {
   private static final System.Logger LOG = System.getLogger(OtherLibraries.class.getName());
 
   private final Set<String> deleted = new HashSet<>();
 
-  /** Does nothing at a master that refuses functions. */
-  void deleteUnused(RedisServer master) {
+  /**
+   * Does nothing at a master that refuses functions.
+   *
+   * @param master sends a command there, and returns its reply or error
+   */
+  public void deleteUnused(String address, Function<CommandArguments, Object> master) {
     var list =
         new CommandArguments(Command.FUNCTION)
             .add(Keyword.LIST)
             .add(Keyword.LIBRARYNAME)
             .add(LuaLibrary.PREFIX + "[0-9a-f]".repeat(12));
-    if (!(master.send(List.of(list)).getFirst() instanceof List<?> reply)) {
+    if (!(master.apply(list) instanceof List<?> reply)) {
       return;
     }
     for (LibraryInfo library : LibraryInfo.LIBRARY_INFO_LIST.build(reply)) {
       String name = library.getLibraryName();
-      if (!name.equals(LuaLibrary.NAME) && deleted.add(master.address() + " " + name)) {
-        master.send(List.of(new CommandArguments(Command.FUNCTION).add(Keyword.DELETE).add(name)));
-        LOG.log(Level.INFO, "Redis at {0}: deleted the library {1}", master.address(), name);
+      if (!name.equals(LuaLibrary.NAME) && deleted.add(address + " " + name)) {
+        var delete = new CommandArguments(Command.FUNCTION).add(Keyword.DELETE).add(name);
+        if (master.apply(delete) instanceof byte[]) {
+          LOG.log(Level.INFO, "Redis at {0}: deleted the library {1}", address, name);
+        }
       }
     }
   }

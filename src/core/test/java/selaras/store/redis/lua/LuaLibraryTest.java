@@ -1,4 +1,4 @@
-package selaras.store.redis;
+package selaras.store.redis.lua;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,10 +1,14 @@
-package selaras.store.redis;
+package selaras.store.redis.lua;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -14,7 +18,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * All Lua files of the server, as one library of Redis functions.
@@ -27,7 +30,7 @@ import java.util.stream.Collectors;
  * <p>The names of libraries and functions are global in Redis. They have a digest of the source, so
  * that nodes of different releases can share a server.
  */
-final class LuaLibrary {
+public final class LuaLibrary {
   /** The beginning of the name of the library in every release. */
   static final String PREFIX = "selaras_";
 
@@ -40,17 +43,14 @@ final class LuaLibrary {
   private static final Pattern PLACE = Pattern.compile("@?user_(?:function|script):(\\d+)");
   private static final Map<String, String> FILES = new ConcurrentHashMap<>();
 
-  static final Set<String> SCRIPTS =
-      read("scripts.txt")
-          .lines()
-          .filter(line -> !line.startsWith("#"))
-          .collect(Collectors.toCollection(TreeSet::new));
+  public static final List<String> SCRIPTS =
+      read("scripts.txt").lines().filter(line -> !line.startsWith("#")).sorted().toList();
 
   private static final Joined ALL = join(SCRIPTS);
-  static final String NAME = PREFIX + LuaScript.sha1(ALL.text().getBytes(UTF_8)).substring(0, 12);
+  public static final String NAME = PREFIX + sha1(ALL.text().getBytes(UTF_8)).substring(0, 12);
 
   /** A function without keys that does nothing, and so shows that a server has the library. */
-  static final String PROBE = NAME + "_probe";
+  public static final String PROBE = NAME + "_probe";
 
   /**
    * Files that were joined.
@@ -62,7 +62,7 @@ final class LuaLibrary {
   private LuaLibrary() {}
 
   /** Returns the argument of {@code FUNCTION LOAD}. */
-  static String source() {
+  public static String source() {
     StringBuilder source = new StringBuilder("#!lua name=" + NAME + "\n").append(ALL.text());
     for (String script : SCRIPTS) {
       String callback = "loaded['" + script + "']";
@@ -77,7 +77,7 @@ final class LuaLibrary {
         .formatted(function, callback, flags);
   }
 
-  static String function(String script, boolean isAllowedWhenFull) {
+  public static String function(String script, boolean isAllowedWhenFull) {
     return NAME
         + "_"
         + script.replace('/', '_').replace('-', '_')
@@ -85,10 +85,10 @@ final class LuaLibrary {
   }
 
   /** Returns the text of one script for {@code EVAL}, to be sent after one line for its flags. */
-  static String standalone(String script) {
+  public static String standalone(String script) {
     return isSelfContained(script)
         ? file(script)
-        : join(Set.of(script)).text() + "return loaded['" + script + "'](KEYS, ARGV)\n";
+        : join(List.of(script)).text() + "return loaded['" + script + "'](KEYS, ARGV)\n";
   }
 
   private static boolean isSelfContained(String script) {
@@ -100,7 +100,7 @@ final class LuaLibrary {
    *
    * @param standalone the script if it was sent by {@code EVAL}
    */
-  static String located(String error, Optional<String> standalone) {
+  public static String located(String error, Optional<String> standalone) {
     Matcher places = PLACE.matcher(error);
     if (!places.find()) {
       return error;
@@ -109,7 +109,7 @@ final class LuaLibrary {
         standalone
             .map(
                 it ->
-                    isSelfContained(it) ? new TreeMap<>(Map.of(1, it)) : join(Set.of(it)).starts())
+                    isSelfContained(it) ? new TreeMap<>(Map.of(1, it)) : join(List.of(it)).starts())
             .orElse(ALL.starts());
     return places.replaceAll(
         place -> {
@@ -120,7 +120,7 @@ final class LuaLibrary {
   }
 
   /** Returns these files and all that they require. */
-  static Set<String> withRequired(Set<String> names) {
+  private static Set<String> withRequired(List<String> names) {
     Set<String> all = new TreeSet<>();
     names.forEach(name -> addWithRequired(name, all));
     return all;
@@ -132,7 +132,7 @@ final class LuaLibrary {
     }
   }
 
-  private static Joined join(Set<String> scripts) {
+  private static Joined join(List<String> scripts) {
     StringBuilder text = new StringBuilder(file("require"));
     NavigableMap<Integer, String> starts = new TreeMap<>(Map.of(1, "require"));
     int lines = (int) file("require").lines().count();
@@ -150,6 +150,15 @@ final class LuaLibrary {
 
   private static String file(String name) {
     return FILES.computeIfAbsent(name, it -> LAYOUT.matcher(read(it + ".lua")).replaceAll(""));
+  }
+
+  /** Returns the digest that {@code redis.sha1hex} returns in a script. */
+  public static String sha1(byte[] bytes) {
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(bytes));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-1", e);
+    }
   }
 
   /** A missing file means a broken build, and throws at once. */

@@ -1,4 +1,4 @@
-package selaras.store.redis;
+package selaras.store.redis.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

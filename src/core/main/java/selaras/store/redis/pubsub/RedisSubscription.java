@@ -1,4 +1,4 @@
-package selaras.store.redis;
+package selaras.store.redis.pubsub;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -14,6 +14,7 @@ import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.exceptions.JedisException;
 import selaras.async.StopSignal;
 import selaras.store.StoreUnavailableException;
+import selaras.store.redis.RedisStore;
 
 /**
  * A subscription to Redis channels on one connection. Passes the messages to a listener in order.
