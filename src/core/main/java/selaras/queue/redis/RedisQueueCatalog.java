@@ -58,7 +58,6 @@ public final class RedisQueueCatalog implements QueueCatalog {
   private final long freshNanos;
   private final Capacity capacity;
   private final RedisScripts scripts;
-  private final PartitionScripts partitions;
   private final TemporaryCatalog temporaries;
   private final Map<String, Known> known = new ConcurrentHashMap<>();
   private final MemoryBudget memory;
@@ -84,7 +83,6 @@ public final class RedisQueueCatalog implements QueueCatalog {
     this.capacity = Capacity.ofCluster("queues", limits.queuesMax(), share);
     this.scripts = store.scripts();
     this.store = store;
-    this.partitions = partitions;
     this.temporaries = new TemporaryCatalog(store);
     this.deletions = new QueueDeletions(scripts, partitions, limits);
     this.limits = limits;
