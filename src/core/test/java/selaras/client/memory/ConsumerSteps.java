@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import selaras.access.Owner;
 import selaras.async.Futures;
 import selaras.client.memory.StoredMessage.State;
@@ -37,20 +36,27 @@ final class ConsumerSteps {
   record Settle(int pick, Verb verb, int ticks, String error) implements Step {
     @Override
     public void run(Trial trial) {
-      trial.lease(pick).ifPresent(lease -> settle(trial, lease));
+      trial.lease(pick).ifPresent(lease -> begin(trial, lease).run());
     }
 
-    void settle(Trial trial, Lease lease) {
+    /** Makes the call in Redis, and returns the comparison of its answer. */
+    Runnable begin(Trial trial, Lease lease) {
       LeaseCommand command = command(lease.receipt().toString(), trial.requestId());
-      Supplier<LeaseOutcome> call =
-          () -> Futures.await(trial.node().work.settle(trial.name(lease.queue()), command));
-      LeaseOutcome outcome = call.get();
+      var answer = trial.node().work.settle(trial.name(lease.queue()), command);
+      return () -> compare(trial, lease, command, Futures.await(answer));
+    }
+
+    private void compare(Trial trial, Lease lease, LeaseCommand command, LeaseOutcome outcome) {
       if (lease.message().state != State.LEASED) {
         trial.turns(lease.queue()).forget();
       }
       assertThat(outcome).isEqualTo(outcome(inModel(trial, lease)));
       if (command.requestId().isPresent()) {
-        trial.repeatable.add(() -> assertThat(call.get()).isEqualTo(outcome));
+        trial.repeatable.add(
+            () ->
+                assertThat(
+                        Futures.await(trial.node().work.settle(trial.name(lease.queue()), command)))
+                    .isEqualTo(outcome));
       }
     }
 

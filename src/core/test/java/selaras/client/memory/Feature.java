@@ -4,7 +4,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 
 /**
  * What a seed may use. Most seeds use only some features, since one that is always there hides the
@@ -47,20 +46,11 @@ enum Feature {
           List.of(BACK_AFTER, RETENTION),
           List.of(BACK_AFTER, DROP_OLDEST));
 
-  /** The pairs that meet known faults of the scripts. */
-  private static final List<List<Feature>> FAULTY =
-      Boolean.getBoolean("selaras.model.faulty")
-          ? List.of()
-          : List.of(
-              List.of(BYTE_LIMITS, BYTE_LIMITS),
-              List.of(TIMES_TO_LIVE, REDRIVES),
-              List.of(TIMES_TO_LIVE, DEAD_LETTER_QUEUE));
-
   static Set<Feature> draw(SplittableRandom random) {
     double share = List.of(0.25, 0.5, 0.75, 1.0).get(random.nextInt(4));
     Set<Feature> drawn = EnumSet.allOf(Feature.class);
     drawn.removeIf(any -> random.nextDouble() >= share);
-    for (List<Feature> pair : Stream.concat(EXCLUSIVE.stream(), FAULTY.stream()).toList()) {
+    for (List<Feature> pair : EXCLUSIVE) {
       if (drawn.containsAll(pair)) {
         drawn.remove(pair.get(random.nextInt(2)));
       }

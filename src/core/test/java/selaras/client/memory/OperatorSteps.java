@@ -174,9 +174,6 @@ final class OperatorSteps {
     public void run(Trial trial) {
       trial.catchUp();
       InMemoryQueue model = trial.model(queue);
-      if (!Boolean.getBoolean("selaras.model.faulty")) {
-        return;
-      }
       assertThat(trial.node().moves.redriveToOrigins(trial.name(queue)))
           .as("the messages that have moved")
           .isEqualTo(DeadLetterMoves.toOrigins(model, trial.queues::find, trial.now()));

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import selaras.access.Owner;
 import selaras.async.Futures;
 import selaras.client.memory.Trial.Lease;
+import selaras.queue.HiddenQueue;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.transaction.TransactedMessage;
@@ -27,10 +28,17 @@ final class ProducerSteps {
   record Send(int queue, List<Draft> drafts) implements Step {
     @Override
     public void run(Trial trial) {
+      begin(trial).run();
+    }
+
+    /** Makes the call in Redis, and returns the comparison of its answer. */
+    Runnable begin(Trial trial) {
       Produce command = command(trial, drafts);
-      Supplier<List<ProduceOutcome>> call =
-          () -> Futures.await(trial.node().work.produce(trial.name(queue), command));
-      List<ProduceOutcome> outcomes = call.get();
+      var answer = trial.node().work.produce(trial.name(queue), command);
+      return () -> compare(trial, command, Futures.await(answer));
+    }
+
+    private void compare(Trial trial, Produce command, List<ProduceOutcome> outcomes) {
       Reply reply = trial.ask("produce", queue, body(drafts));
       List<String> expected =
           reply.status() == 200
@@ -41,7 +49,10 @@ final class ProducerSteps {
       assertThat(outcomes.stream().map(ProducerSteps::shown).toList()).isEqualTo(expected);
       if (command.requestId().isPresent()
           && outcomes.stream().allMatch(ProduceOutcome.Produced.class::isInstance)) {
-        trial.repeatable.add(() -> assertThat(call.get()).isEqualTo(outcomes));
+        trial.repeatable.add(
+            () ->
+                assertThat(Futures.await(trial.node().work.produce(trial.name(queue), command)))
+                    .isEqualTo(outcomes));
       }
       if (drafts.stream().anyMatch(it -> !it.name().isEmpty())) {
         trial.turns(queue).forget();
@@ -108,7 +119,11 @@ final class ProducerSteps {
     }
   }
 
-  /** Sends messages and acknowledges deliveries, at once or as a prepared transaction. */
+  /**
+   * Sends messages and acknowledges deliveries, at once or as a prepared transaction.
+   *
+   * @param queue -1 for the topic
+   */
   record Transact(boolean prepares, int queue, List<Draft> drafts, List<Integer> picks)
       implements Step {
     @Override
@@ -150,7 +165,11 @@ final class ProducerSteps {
       var id = new TransactionId(Owner.NOBODY, word);
       List<TransactedMessage> messages =
           drafts.stream()
-              .map(it -> new TransactedMessage(trial.name(queue), it.forRedis()))
+              .map(
+                  it ->
+                      new TransactedMessage(
+                          queue < 0 ? HiddenQueue.of(trial.topic()) : trial.name(queue),
+                          it.forRedis()))
               .toList();
       List<TransactedReceipt> receipts =
           leases.stream()
@@ -165,7 +184,10 @@ final class ProducerSteps {
 
     private JsonObject work(Trial trial, List<Lease> leases) {
       List<JsonObject> messages = drafts.stream().map(Draft::forModel).toList();
-      messages.forEach(it -> it.addProperty("queue", trial.name(queue)));
+      messages.forEach(
+          it ->
+              it.addProperty(
+                  queue < 0 ? "topic" : "queue", queue < 0 ? trial.topic() : trial.name(queue)));
       List<JsonObject> receipts =
           leases.stream()
               .map(it -> Trial.json("queue", trial.name(it.queue()), "receipt", it.modelReceipt()))

@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import selaras.client.memory.ConsumerSteps.Settle;
 import selaras.client.memory.ConsumerSteps.Verb;
 import selaras.queue.Ordering;
 
@@ -63,8 +64,14 @@ final class RandomSteps {
     add(2, () -> new ConsumerSteps.Withdraw(pick(), oneIn(3)));
     add(7, () -> new ConsumerSteps.Pass(oneIn(6) ? 0 : between(1, 2), random.nextInt(2), oneIn(2)));
     add(3, () -> new ProducerSteps.Repeat(random.nextInt(12)));
+    if (!has(Feature.KEY_TURNS)) {
+      add(2, this::burst);
+    }
+    if (has(Feature.TOPICS) && has(Feature.TRANSACTIONS)) {
+      add(2, () -> new ProducerSteps.Transact(oneIn(2), -1, unnamed(1, 2, true), picks()));
+    }
     if (has(Feature.TOPICS)) {
-      add(5, () -> new ProducerSteps.Publish(drafts(1, 3).stream().map(this::forTopic).toList()));
+      add(5, () -> new ProducerSteps.Publish(unnamed(1, 3, true)));
       add(2, () -> subscribe(queue()));
       add(1, () -> new ProducerSteps.Unsubscribe(queue()));
     }
@@ -159,10 +166,20 @@ final class RandomSteps {
     steps.addAll(List.of(asking, new ConsumerSteps.Pass(0, (int) Trial.TICK - 6_000, false)));
   }
 
-  private Step settle() {
+  private Settle settle() {
     Verb verb = oneIn(4) ? Verb.ACK : oneOf(List.of(Verb.values()));
     int ticks = verb == Verb.EXTEND || has(Feature.DELAYS) ? random.nextInt(3) : 0;
     return new ConsumerSteps.Settle(pick(), verb, ticks, oneIn(3) ? "e" + index() : "");
+  }
+
+  /** Only calls of the same form share a script, and so keep their order. */
+  private Burst burst() {
+    List<Draft> alike =
+        Stream.generate(() -> unnamed(1, 1, false).getFirst())
+            .filter(it -> it.delay() == 0)
+            .limit(between(2, 4))
+            .toList();
+    return new Burst(queue(), alike, between(1, 2), new Settle(index(), settle().verb(), 1, ""));
   }
 
   private Step subscribe(int queue) {
@@ -178,7 +195,7 @@ final class RandomSteps {
     String name = name();
     return new Draft(
         ++messages,
-        uses(Feature.BYTE_LIMITS, 6),
+        uses(Feature.BYTE_LIMITS, 4),
         key,
         !key.isEmpty() && has(Feature.GROUPS) && !oneIn(5),
         has(Feature.SELECTORS) ? oneOf(List.of("red", "red", "blue", "")) : "",
@@ -193,18 +210,12 @@ final class RandomSteps {
     return new Draft(++messages, false, "", false, "", 4, 0, 0, "", "");
   }
 
-  private Draft forTopic(Draft it) {
-    return new Draft(
-        it.number(),
-        it.isLarge(),
-        it.key(),
-        it.isOfGroup(),
-        it.color(),
-        it.priority(),
-        it.delay(),
-        it.life(),
-        "",
-        "");
+  private List<Draft> unnamed(int min, int max, boolean mayBeLarge) {
+    return Stream.generate(this::draft)
+        .filter(
+            it -> it.name().isEmpty() && it.dedupId().isEmpty() && (mayBeLarge || !it.isLarge()))
+        .limit(between(min, max))
+        .toList();
   }
 
   private String name() {

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import selaras.access.Owner;
 import selaras.async.Futures;
 import selaras.client.memory.StoredMessage.State;
@@ -58,11 +60,16 @@ record Receive(
   }
 
   List<Delivery> deliveries(Trial trial) {
+    return begin(trial).get();
+  }
+
+  /** Makes the call in Redis. The result compares the deliveries, and returns them. */
+  Supplier<List<Delivery>> begin(Trial trial) {
     InMemoryQueue model = trial.model(queue);
     boolean isSingle = model.terms().hasSingleConsumer();
     if (isSingle && !selector.isEmpty()) {
       // a selector without a match does not ask for the turn
-      return new Receive(queue, max, lease, "", consumer, 1, 0, isRepeatable).deliveries(trial);
+      return new Receive(queue, max, lease, "", consumer, 1, 0, isRepeatable).begin(trial);
     }
     if (model.states().open().stream().anyMatch(it -> it.isChained && it.expires <= trial.now())) {
       trial.sweep(queue); // until the housekeeping comes, such a message may hold up its key
@@ -73,10 +80,15 @@ record Receive(
     model.endWhatIsDue(trial.now());
     List<StoredMessage> behind = lastHeldOfGroups(model);
     Consume command = command(trial, behind);
-    Optional<List<Delivery>> answer = inRedis(trial, command);
+    var answer = trial.node().work.consume(trial.name(queue), command);
+    return () -> finish(trial, command, behind, await(trial, answer));
+  }
+
+  private List<Delivery> finish(
+      Trial trial, Consume command, List<StoredMessage> behind, Optional<List<Delivery>> answer) {
     List<Delivery> got = answer.orElse(List.of());
     ConsumeRequest request = request(command, behind, got);
-    boolean hasTurn = model.claimTurn(request.consumer(), trial.now());
+    boolean hasTurn = trial.model(queue).claimTurn(request.consumer(), trial.now());
     assertThat(answer.isPresent()).as("it has the turn").isEqualTo(hasTurn || consumer.isEmpty());
     compare(trial, command, got, hasTurn ? inModel(trial, request, got) : List.of());
     return got;
@@ -127,9 +139,9 @@ record Receive(
   }
 
   /** Returns empty if the consumer has to stand by. */
-  private Optional<List<Delivery>> inRedis(Trial trial, Consume command) {
+  private Optional<List<Delivery>> await(Trial trial, CompletableFuture<List<Delivery>> answer) {
     try {
-      return Optional.of(Futures.await(trial.node().work.consume(trial.name(queue), command)));
+      return Optional.of(Futures.await(answer));
     } catch (StandbyException e) {
       return Optional.empty();
     } catch (QueueBusyException e) {
@@ -203,7 +215,8 @@ record Receive(
 
   /** A repetition gets the messages that it still holds, and none that another one could have. */
   private void repeat(Trial trial, Consume command, List<Delivery> got, List<Lease> leases) {
-    List<Delivery> again = inRedis(trial, command).orElseThrow();
+    List<Delivery> again =
+        await(trial, trial.node().work.consume(trial.name(queue), command)).orElseThrow();
     assertThat(again).allMatch(got::contains);
     for (int i = 0; i < got.size(); i++) {
       Lease it = leases.get(i);

@@ -23,13 +23,13 @@ final class StoredPartition {
   /** Returns the name and the entries of each hash, list and sorted set. Long texts are cut. */
   private static final String READ =
       """
-      local all = {}
+      local all, most = {}, tonumber(ARGV[2])
       for _, key in ipairs(redis.call('KEYS', ARGV[1] .. '*')) do
         local kind, entries = redis.call('TYPE', key).ok, {}
         if kind == 'hash' then
           entries = redis.call('HGETALL', key)
           for i = 2, #entries, 2 do
-            entries[i] = #entries[i] > 500 and string.sub(entries[i], 1, 500) .. ' ' .. #entries[i] or entries[i]
+            entries[i] = #entries[i] > most and string.sub(entries[i], 1, most) .. ' ' .. #entries[i] or entries[i]
           end
         elseif kind == 'zset' then
           entries = redis.call('ZRANGE', key, 0, -1, 'WITHSCORES')
@@ -45,6 +45,8 @@ final class StoredPartition {
       return all""";
 
   private static final Pattern TERMS = Pattern.compile("!(\\d),(\\d*)!.*", Pattern.DOTALL);
+  private static final int MAX_CHARS = 500;
+  private static final int OVERHEAD_BYTES = 100;
   private static final long PRIORITY_STEP = 1L << 42;
 
   private final Map<String, Map<String, String>> keys;
@@ -72,7 +74,8 @@ final class StoredPartition {
   /** Returns {@code before} if nothing has changed since that was read. */
   static StoredPartition read(Jedis redis, String queue, StoredPartition before) {
     Map<String, Map<String, String>> keys = new TreeMap<>();
-    for (Object key : (List<?>) redis.eval(READ, 0, "selaras:q:{" + queue + "/0}:")) {
+    for (Object key :
+        (List<?>) redis.eval(READ, 0, "selaras:q:{" + queue + "/0}:", "" + MAX_CHARS)) {
       Map<String, String> entries = new LinkedHashMap<>();
       for (var it = ((List<?>) ((List<?>) key).get(1)).iterator(); it.hasNext(); ) {
         entries.put((String) it.next(), (String) it.next());
@@ -166,7 +169,8 @@ final class StoredPartition {
     checkTerms();
     checkNames();
     checkLanes();
-    for (String index : List.of("meta", "due", "excused", "follows", "lanes:places")) {
+    checkBytes();
+    for (String index : List.of("meta", "due", "excused", "expiries", "follows", "lanes:places")) {
       require(key("body").keySet().containsAll(key(index).keySet()), index + " has no leftovers");
     }
     List<String> all = sequences();
@@ -198,6 +202,29 @@ final class StoredPartition {
     require(number(key("counts").get("batched")) == batched.size(), "batches are counted");
     long batchEnd = number(key("counts").get("batch_end"));
     require(batched.stream().allMatch(it -> leases.get(it) >= batchEnd), "no batch ends unseen");
+  }
+
+  private void checkBytes() {
+    long ofMessages = 0;
+    long ofDeadLetters = 0;
+    for (String sequence : sequences()) {
+      long bytes = OVERHEAD_BYTES + length(key("traces").getOrDefault(sequence, ""));
+      String letter = key("grave").get(sequence);
+      if (letter == null) {
+        ofMessages += bytes + length(key("body").get(sequence));
+      } else {
+        ofDeadLetters += bytes + length(letter) - letter.indexOf(letter.split(":", 6)[5]);
+      }
+    }
+    Map<String, String> counts = key("counts");
+    require(number(counts.get("bytes")) == ofMessages + ofDeadLetters, "bytes are counted");
+    require(number(counts.get("dead_bytes")) == ofDeadLetters, "dead letters' bytes are counted");
+    require(number(counts.get("counted")) == sequences().size(), "all messages are counted");
+  }
+
+  /** Returns the length that a text had before it was cut. */
+  private static long length(String text) {
+    return text.length() > MAX_CHARS ? number(text.substring(MAX_CHARS).trim()) : text.length();
   }
 
   private void checkChains() {

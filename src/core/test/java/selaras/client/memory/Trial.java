@@ -249,7 +249,7 @@ final class Trial {
             .toList();
     assertThat(stored[queue].facts().stream().map(it -> it.text(now())).toList())
         .as("the messages that Redis stores in queue %d", queue)
-        .isEqualTo(expected);
+        .containsExactlyElementsOf(expected);
     if (stored[queue] != before) {
       compareStatistics(queue);
     }
