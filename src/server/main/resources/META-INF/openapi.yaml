@@ -3755,6 +3755,7 @@ components:
                 type: string
                 enum: [master, replica, filling, sealed, down]
                 description: "filling: it receives a full copy; sealed: it follows no master and accepts no writes"
+              version: {type: string, description: "its program, such as Redis 7.0.15; missing while it is down"}
               position:
                 type: object
                 description: how far its data reach; missing while it is down

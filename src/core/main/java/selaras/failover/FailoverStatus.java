@@ -53,6 +53,7 @@ public record FailoverStatus(
    *
    * @param node the node that it belongs to
    * @param address its {@code host:port}
+   * @param version a text such as {@code Redis 7.0.15}; empty while it is down
    * @param position empty while it is down
    * @param hasVote whether it counts towards a majority; a server that is down keeps its vote
    * @param isAwaited whether queues wait for it
@@ -62,6 +63,7 @@ public record FailoverStatus(
       NodeId node,
       String address,
       Role role,
+      Optional<String> version,
       Optional<Position> position,
       boolean hasVote,
       boolean isAwaited,

@@ -76,6 +76,7 @@ class EventJournalTest {
             "own:1",
             FailoverStatus.Role.REPLICA,
             Optional.empty(),
+            Optional.empty(),
             true,
             false,
             Optional.empty());

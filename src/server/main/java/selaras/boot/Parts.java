@@ -388,7 +388,8 @@ final class Parts {
             this::members,
             () -> consensus.doAllRead(MasterRegister.LOG_VERSION));
     var access = new RedisServerAccess(settings.redis, raft.silence());
-    return Optional.of(new NodeFailover(self, raft.own(), raft.silence(), log, access));
+    return Optional.of(
+        new NodeFailover(self, raft.own(), raft.silence(), log, access, raftSettings.dir()));
   }
 
   /** Returns the check of callers' tokens. In the open mode it has no tokens and is never used. */

@@ -243,7 +243,7 @@ public final class RealRedis implements AutoCloseable {
    * system property {@code selaras.redis.server} replaces it with another one, for example to test
    * another version.
    */
-  private static Path binary() {
+  public static Path binary() {
     String other = System.getProperty("selaras.redis.server", "");
     if (!other.isEmpty()) {
       return Path.of(other);

@@ -19,13 +19,13 @@ import selaras.testing.Directories;
 
 /** The Redis of one machine, with the settings of {@code payara/redis.conf}. */
 final class RedisServer {
-  private static final String PROGRAM = System.getProperty("selaras.ledger.redis", "redis-server");
   private static final int TIMEOUT_MILLIS = 2_000;
 
   private final List<String> launcher;
   private final String host;
   private final int port;
   private final Path disk;
+  private String program = System.getProperty("selaras.ledger.redis", "redis-server");
   private volatile Process process;
 
   RedisServer(List<String> launcher, String host, int port, Path disk) {
@@ -41,6 +41,11 @@ final class RedisServer {
 
   String address() {
     return host + ":" + port;
+  }
+
+  /** Lets the server run another program from its next start on. */
+  void install(String other) {
+    program = other;
   }
 
   /** Starts the server unless it runs, and does not wait for it. */
@@ -59,7 +64,7 @@ final class RedisServer {
       return;
     }
     List<String> command = new ArrayList<>(launcher);
-    command.addAll(List.of("sh", "-c", "trap '' XFSZ; exec " + limiter + " \"$@\"", "sh", PROGRAM));
+    command.addAll(List.of("sh", "-c", "trap '' XFSZ; exec " + limiter + " \"$@\"", "sh", program));
     command.addAll(List.of("" + Path.of("payara/redis.conf").toAbsolutePath(), "--dir", "" + disk));
     command.addAll(List.of("--bind", host, "--port", "" + port, "--protected-mode", "no"));
     try {

@@ -64,15 +64,28 @@ final class Trial implements AutoCloseable {
     availability.reset();
     try {
       Strike strike = fault.strike(scene);
-      cluster.restore();
-      awaitWrites();
-      audit();
+      awaitHealth();
       report.add(fault, scene, strike, roles().epoch(), availability);
     } catch (AssertionError e) {
       throw new AssertionError("no recovery from " + fault + " in " + scene, e);
     } finally {
       report.find(ledger.takeViolations());
     }
+  }
+
+  List<Machine> machines() {
+    return cluster.machines();
+  }
+
+  /** Starts what does not run, and waits until all servers are filled and calls work. */
+  void awaitHealth() {
+    cluster.restore();
+    awaitService();
+  }
+
+  void awaitService() {
+    awaitWrites();
+    audit();
   }
 
   /** Waits until each message that is acknowledged by now has been delivered. */

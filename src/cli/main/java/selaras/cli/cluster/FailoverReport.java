@@ -26,6 +26,11 @@ record FailoverReport(JsonObject json) {
       return JsonFields.text(json, "role");
     }
 
+    /** Returns the program, or "" if the server is down or the node is of release 0.5. */
+    String version() {
+      return JsonFields.text(json, "version");
+    }
+
     boolean isDown() {
       return role().equals("down");
     }

@@ -157,7 +157,11 @@ final class ProductionChecks {
     statuses.stream()
         .flatMap(status -> FailoverReport.of(status).stream())
         .max(Comparator.comparingLong(FailoverReport::epoch))
-        .ifPresent(this::checkFailover);
+        .ifPresent(
+            failover -> {
+              checkFailover(failover);
+              checkRedisVersions(failover);
+            });
   }
 
   /** Leaves out why queues wait, which each node warns of and {@link #checkFailover} says once. */
@@ -186,6 +190,25 @@ final class ProductionChecks {
           CHANGE,
           "fail-over",
           failover.summary() + " (docs/troubleshooting.md#queues-wait-for-a-redis-server)");
+    }
+  }
+
+  private void checkRedisVersions(FailoverReport failover) {
+    List<FailoverReport.Server> known =
+        failover.servers().stream().filter(server -> !server.version().isEmpty()).toList();
+    List<String> versions = known.stream().map(FailoverReport.Server::version).distinct().toList();
+    if (versions.size() == 1) {
+      add(OK, "redis-versions", "All servers that answer run " + versions.get(0) + ".");
+    } else if (versions.size() > 1) {
+      add(
+          CHANGE,
+          "redis-versions",
+          "%s. An older server may not read the copy of a newer one. Finish the upgrade: %s"
+              .formatted(
+                  known.stream()
+                      .map(server -> server.node() + " has " + server.version())
+                      .collect(Collectors.joining(", ")),
+                  "docs/redis.md#upgrade-redis"));
     }
   }
 

@@ -1,6 +1,7 @@
 package selaras.failover.node;
 
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,7 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
   private final MasterLog log;
   private final ServerAccess access;
   private final Lookout lookout;
+  private final SavedData savedData;
   private final Relief relief;
   private final MajorityProof proof = new MajorityProof();
   private final Thread thread =
@@ -61,15 +63,22 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
   /**
    * @param own the address of this node's server
    * @param silence how long a master may be silent
+   * @param directory where data are saved before a recovery overwrites them
    */
   public NodeFailover(
-      NodeId self, String own, Duration silence, MasterLog log, ServerAccess access) {
+      NodeId self,
+      String own,
+      Duration silence,
+      MasterLog log,
+      ServerAccess access,
+      Path directory) {
     this.self = self;
     this.own = own;
     this.silence = silence;
     this.log = log;
     this.access = access;
     this.lookout = new Lookout(access, silence);
+    this.savedData = new SavedData(access, directory);
     this.relief = new Relief(silence);
   }
 
@@ -124,7 +133,7 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
         return false;
       }
       if (steerer == null) {
-        steerer = new Steerer(log, access, lookout, silence);
+        steerer = new Steerer(log, access, lookout, savedData, silence);
         lookout.probeSoon();
       }
       return steerer.step(now);
@@ -335,5 +344,6 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
     isClosed = true;
     thread.interrupt();
     lookout.close();
+    savedData.close();
   }
 }

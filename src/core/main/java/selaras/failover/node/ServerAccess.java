@@ -1,5 +1,8 @@
 package selaras.failover.node;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import selaras.failover.Position;
 import selaras.failover.rules.ServerState;
 import selaras.failover.rules.Sighting;
 import selaras.failover.rules.Step;
@@ -13,6 +16,11 @@ public interface ServerAccess {
 
   /** Opens the hold of a server, and closes every earlier one, whichever node has opened it. */
   Hold hold(String server);
+
+  /**
+   * Writes all keys of a sealed server that has this position. The time for each key is bounded.
+   */
+  void export(String server, Position position, OutputStream out) throws IOException;
 
   /** A connection that only reads. */
   interface Probe extends AutoCloseable {

@@ -18,16 +18,19 @@ final class Steerer implements AutoCloseable {
   private final MasterLog log;
   private final ServerAccess access;
   private final Lookout lookout;
+  private final SavedData savedData;
   private final Steering steering;
   private final Map<String, ServerAccess.Hold> holds = new HashMap<>();
 
   /** The latest failure of a step on each server, so that a repeated one is logged once. */
   private final Map<String, String> failures = new HashMap<>();
 
-  Steerer(MasterLog log, ServerAccess access, Lookout lookout, Duration silence) {
+  Steerer(
+      MasterLog log, ServerAccess access, Lookout lookout, SavedData savedData, Duration silence) {
     this.log = log;
     this.access = access;
     this.lookout = lookout;
+    this.savedData = savedData;
     this.steering = new Steering(silence);
   }
 
@@ -42,6 +45,7 @@ final class Steerer implements AutoCloseable {
         steering.logWasRead();
       }
       case Step.Write write -> Futures.await(log.write(write.next()));
+      case Step.Save save -> steering.done(save, savedData.save(save), lookout.now());
       case Step.OnServer step -> {
         Optional<ServerState> outcome = send(step);
         steering.done(step, outcome, lookout.now());
@@ -60,6 +64,9 @@ final class Steerer implements AutoCloseable {
       if (step instanceof Step.Hold) {
         release(server);
         holds.put(server, access.hold(server));
+      }
+      if (step instanceof Step.Restart) {
+        LOG.log(Level.WARNING, "Redis at {0} is ended, to load its disk at its next start", server);
       }
       ServerState state = holds.get(server).take(step);
       if (!(step instanceof Step.Hold)) {

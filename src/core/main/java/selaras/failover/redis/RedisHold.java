@@ -1,5 +1,6 @@
 package selaras.failover.redis;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import redis.clients.jedis.HostAndPort;
@@ -38,6 +39,8 @@ final class RedisHold implements ServerAccess.Hold {
           case Step.Seal seal -> seal();
           case Step.Promote promote -> promote(promote);
           case Step.Follow follow -> follow(follow);
+          case Step.ResumeDisk resume -> resumeDisk();
+          case Step.Restart restart -> List.of(List.of("SHUTDOWN", "NOSAVE"));
         });
     return new RedisProbe(connection, names).read().state();
   }
@@ -73,14 +76,31 @@ final class RedisHold implements ServerAccess.Hold {
             step.lineage()));
   }
 
-  /** The master lists a replica under the address that it announces. */
+  /**
+   * The master lists a replica under the address that it announces. Without {@code swapdb}, a
+   * replica empties its memory before it looks at the format of a copy. With it, a copy that it can
+   * read needs room beside the old data, so the setting is left alone where it is not needed.
+   */
   private List<List<String>> follow(Step.Follow step) {
     HostAndPort own = HostAndPort.from(step.server());
     HostAndPort master = names.resolve(step.master());
+    List<List<String>> commands = new ArrayList<>();
+    if (!step.isSureToRead()) {
+      commands.add(List.of("CONFIG", "SET", "repl-diskless-load", "swapdb"));
+    }
+    commands.add(List.of("CONFIG", "SET", "replica-announce-ip", own.getHost()));
+    commands.add(List.of("CONFIG", "SET", "replica-announce-port", "" + own.getPort()));
+    commands.add(List.of("REPLICAOF", master.getHost(), "" + master.getPort()));
+    return commands;
+  }
+
+  /** Redis begins a new append-only file only when the setting changes. */
+  private static List<List<String>> resumeDisk() {
     return List.of(
-        List.of("CONFIG", "SET", "replica-announce-ip", own.getHost()),
-        List.of("CONFIG", "SET", "replica-announce-port", "" + own.getPort()),
-        List.of("REPLICAOF", master.getHost(), "" + master.getPort()));
+        List.of("MULTI"),
+        List.of("CONFIG", "SET", "appendonly", "no"),
+        List.of("CONFIG", "SET", "appendonly", "yes"),
+        List.of("EXEC"));
   }
 
   @Override

@@ -1,15 +1,20 @@
 package selaras.failover.redis;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import selaras.failover.Position;
 import selaras.failover.node.ServerAccess;
 import selaras.failover.rules.ServerState;
 import selaras.failover.rules.ServerState.Link;
+import selaras.failover.rules.ServerState.Persistence;
+import selaras.failover.rules.ServerVersion;
+import selaras.failover.rules.ServerVersion.Product;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ServerInfo;
 
@@ -25,6 +30,10 @@ final class RedisProbe implements ServerAccess.Probe {
   static final String MARKER = RedisStore.POSITION_KEY + ":marker";
 
   private static final Pattern DIRTY = Pattern.compile(" flags=[a-zA-Z]*d");
+  private static final Pattern VERSION = Pattern.compile("(\\d{1,6})\\.(\\d{1,6})\\.(\\d{1,6})");
+
+  /** For so many whole seconds after the one of a slow sync, a disk counts as slow. */
+  private static final int SLOW_SYNC_SECONDS = 2;
 
   /** The settings with which a server syncs each change before it confirms it. */
   private static final List<Map.Entry<String, String>> SETTINGS =
@@ -42,7 +51,8 @@ final class RedisProbe implements ServerAccess.Probe {
           List.of("DBSIZE"),
           List.of("INFO", "server", "persistence", "stats", "replication"),
           List.of("CONFIG", "GET", "appendonly", "appendfsync", "no-appendfsync-on-rewrite"),
-          List.of("CLIENT", "INFO"));
+          List.of("CLIENT", "INFO"),
+          List.of("LATENCY", "LATEST"));
 
   private final ControlConnection connection;
   private final HostNames names;
@@ -59,7 +69,8 @@ final class RedisProbe implements ServerAccess.Probe {
   public ServerAccess.Reading read() {
     List<Object> replies = connection.send(QUESTIONS);
     ServerInfo info = ServerInfo.parse((String) replies.get(4));
-    Optional<String> wrongSetting = wrongSetting((List<?>) replies.get(5));
+    Map<Object, Object> settings = pairs((List<?>) replies.get(5));
+    Optional<String> wrongSetting = wrongSetting(settings);
     boolean isDirty = DIRTY.matcher((String) replies.get(6)).find();
     boolean isRewriting =
         !info.is("aof_rewrite_in_progress", "0") || !info.is("aof_rewrite_scheduled", "0");
@@ -75,24 +86,67 @@ final class RedisProbe implements ServerAccess.Probe {
     var state =
         new ServerState(
             info.text("run_id").orElseThrow(),
+            version(info),
             Objects.toString(stored.get(2), ""),
-            new Position(number(stored.get(0)), number(stored.get(1))),
+            position(stored),
             (Long) replies.get(3),
-            isOnDisk,
+            new ServerState.Disk(
+                isOnDisk ? Persistence.CURRENT : whyNotOnDisk(info, settings),
+                syncMillis(info, (List<?>) replies.get(7))),
             wrongSetting,
             replication(info, ServerInfo.linksIn((String) replies.get(4))));
     return new ServerAccess.Reading(state, info.number("server_time_usec") / 1000);
+  }
+
+  /** Redis turns its append-only file off before it loads a copy, and on only after a success. */
+  private static Persistence whyNotOnDisk(ServerInfo info, Map<Object, Object> settings) {
+    boolean isOff = info.is("aof_enabled", "0") && "yes".equals(settings.get("appendonly"));
+    boolean isLoading = info.is("loading", "1") || info.is("async_loading", "1");
+    return isOff && !isLoading ? Persistence.STOPPED : Persistence.BEHIND;
+  }
+
+  /** An event has its name, the second in which it last occurred, and its longest time in that. */
+  private static long syncMillis(ServerInfo info, List<?> events) {
+    long since = info.number("server_time_usec") / 1_000_000 - SLOW_SYNC_SECONDS;
+    return events.stream()
+        .map(event -> (List<?>) event)
+        .filter(
+            event -> event.getFirst().equals("aof-fsync-always") && (Long) event.get(1) >= since)
+        .mapToLong(event -> (Long) event.get(2))
+        .max()
+        .orElse(0);
+  }
+
+  /** Valkey also names the version of Redis from which it has come. */
+  private static ServerVersion version(ServerInfo info) {
+    Optional<String> valkey = info.text("valkey_version");
+    Matcher parts = VERSION.matcher(valkey.or(() -> info.text("redis_version")).orElse(""));
+    int[] numbers = new int[3];
+    if (parts.lookingAt()) {
+      Arrays.setAll(numbers, place -> Integer.parseInt(parts.group(place + 1)));
+    }
+    Product product = valkey.isPresent() ? Product.VALKEY : Product.REDIS;
+    return new ServerVersion(product, numbers[0], numbers[1], numbers[2]);
+  }
+
+  /** Reads the fields {@code epoch} and {@code counter} at the beginning of a reply. */
+  static Position position(List<?> fields) {
+    return new Position(number(fields.get(0)), number(fields.get(1)));
   }
 
   private static long number(Object field) {
     return field == null ? 0 : Long.parseLong((String) field);
   }
 
-  private static Optional<String> wrongSetting(List<?> pairs) {
+  private static Map<Object, Object> pairs(List<?> pairs) {
     Map<Object, Object> values = new HashMap<>();
     for (int i = 0; i < pairs.size(); i += 2) {
       values.put(pairs.get(i), pairs.get(i + 1));
     }
+    return values;
+  }
+
+  private static Optional<String> wrongSetting(Map<Object, Object> values) {
     return SETTINGS.stream()
         .filter(setting -> !setting.getValue().equals(values.get(setting.getKey())))
         .map(setting -> "its setting " + setting.getKey() + " must be " + setting.getValue())

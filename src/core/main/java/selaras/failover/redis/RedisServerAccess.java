@@ -1,7 +1,10 @@
 package selaras.failover.redis;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import redis.clients.jedis.JedisClientConfig;
+import selaras.failover.Position;
 import selaras.failover.node.ServerAccess;
 import selaras.store.redis.RedisSettings;
 
@@ -10,7 +13,11 @@ public final class RedisServerAccess implements ServerAccess {
   /** So many probes fit into the time for which a master may be silent. */
   private static final int PROBES_IN_SILENCE = 4;
 
+  /** A server serializes a large value as a whole before it answers. */
+  private static final Duration EXPORT_TIMEOUT = Duration.ofMinutes(1);
+
   private final JedisClientConfig config;
+  private final JedisClientConfig exportConfig;
   private final HostNames names = new HostNames();
 
   /**
@@ -19,6 +26,7 @@ public final class RedisServerAccess implements ServerAccess {
   public RedisServerAccess(RedisSettings settings, Duration silence) {
     Duration timeout = silence.dividedBy(PROBES_IN_SILENCE);
     this.config = settings.clientConfig(settings.login(), timeout, timeout);
+    this.exportConfig = settings.clientConfig(settings.login(), EXPORT_TIMEOUT, EXPORT_TIMEOUT);
   }
 
   @Override
@@ -29,6 +37,11 @@ public final class RedisServerAccess implements ServerAccess {
   @Override
   public Hold hold(String server) {
     return new RedisHold(connect(server), names);
+  }
+
+  @Override
+  public void export(String server, Position position, OutputStream out) throws IOException {
+    RedisExport.write(server, exportConfig, position, out);
   }
 
   /** The connection is made to the name, since TLS checks the certificate against it. */

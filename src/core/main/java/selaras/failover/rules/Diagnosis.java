@@ -17,6 +17,11 @@ import selaras.failover.Position;
 public final class Diagnosis {
   private static final String RECOVER = " To go on with what is left, run: selaras redis recover";
 
+  private static final String AFTERWARDS =
+      "Servers that are down must stay stopped until queues work again. Until they are filled,"
+          + " changes are on fewer disks. Before the data of a server are overwritten, the leader"
+          + " saves them to a file in its raft.dir.";
+
   private final Situation now;
   private final MasterRecord record;
   private final SortedMap<String, ServerState> states;
@@ -69,6 +74,10 @@ public final class Diagnosis {
   }
 
   private Optional<Waiting> waiting(boolean hasMaster, boolean hasLeader, boolean isRecent) {
+    if (hasMaster && hasLeader && !isRecent && isNotPromoted()) {
+      String detail = "The new master, %s, has not taken over yet. The leader's log says why.";
+      return Optional.of(waitingForMaster(detail));
+    }
     if (hasMaster && (record.isServing() || !isRecent) && lackingReplicas().isPresent()) {
       return lackingReplicas();
     }
@@ -82,9 +91,7 @@ public final class Diagnosis {
         && !states.get(record.master()).isOnDisk()) {
       String detail =
           "The new master, %s, has not written its append-only file yet. Its log says why.";
-      return Optional.of(
-          new Waiting(
-              detail.formatted(record.nameOf(record.master())), List.of(record.master()), false));
+      return Optional.of(waitingForMaster(detail));
     }
     if (hasMaster || now.likelyWinner().isPresent()) {
       return Optional.empty();
@@ -92,11 +99,24 @@ public final class Diagnosis {
     return Optional.of(record.isFounding() ? lackingFounders() : lackingVotes());
   }
 
+  private Waiting waitingForMaster(String detail) {
+    String master = record.master();
+    return new Waiting(detail.formatted(record.nameOf(master)), List.of(master), false);
+  }
+
+  private boolean isNotPromoted() {
+    return !record.isServing()
+        && states.containsKey(record.master())
+        && !now.hasMasterWrittenEpoch();
+  }
+
   /** A master that is only late with its answer counts as there. */
   private Optional<Waiting> lackingReplicas() {
     Collection<String> voters = record.isFounding() ? now.servers() : record.voters().keySet();
     List<String> lacking =
-        voters.stream().filter(it -> !it.equals(record.master()) && !isReplica(it)).toList();
+        voters.stream()
+            .filter(it -> !it.equals(record.master()) && !now.isWorkingReplica(it))
+            .toList();
     int majority = voters.size() / 2 + 1;
     if (voters.size() - lacking.size() >= majority) {
       return Optional.empty();
@@ -106,12 +126,6 @@ public final class Diagnosis {
             .formatted(majority, described(lacking, " or "));
     long answering = voters.stream().filter(states::containsKey).count();
     return Optional.of(new Waiting(detail, lacking, answering < majority));
-  }
-
-  private boolean isReplica(String server) {
-    return now.isFilled(server)
-        && states.get(server).follows(record.master())
-        && states.get(server).hasLink(ServerState.Link.UP);
   }
 
   private Waiting lackingFounders() {
@@ -125,7 +139,11 @@ public final class Diagnosis {
     }
     List<String> awaited =
         now.servers().stream()
-            .filter(it -> !states.containsKey(it) || states.get(it).wrongSetting().isPresent())
+            .filter(
+                it ->
+                    !states.containsKey(it)
+                        || states.get(it).wrongSetting().isPresent()
+                        || states.get(it).hasUnloadedDisk())
             .toList();
     String detail =
         awaited.isEmpty()
@@ -157,8 +175,10 @@ public final class Diagnosis {
         .collect(joining(between));
   }
 
+  /** A server with a wrong setting may have the latest data, perhaps only on its disk. */
   private Optional<String> possibleLoss() {
-    return Election.furthest(record, states)
+    return Election.furthest(now, states)
+        .filter(any -> states.values().stream().allMatch(it -> it.wrongSetting().isEmpty()))
         .map(
             best ->
                 "The cluster would go on with the data of %s, at the position %s. %s %s"
@@ -166,8 +186,7 @@ public final class Diagnosis {
                         record.nameOf(best),
                         states.get(best).position(),
                         lossAfter(best),
-                        "Servers that are down must stay stopped until queues work again. They then lose"
-                            + " their own data, and until they are filled, changes are on fewer disks."));
+                        AFTERWARDS));
   }
 
   private String lossAfter(String best) {
@@ -193,6 +212,7 @@ public final class Diagnosis {
         record.nodeOf(server).orElse(new NodeId("former-member")),
         server,
         state.map(it -> role(server, it, hasMaster)).orElse(Role.DOWN),
+        state.map(it -> it.version().toString()),
         state.map(ServerState::position),
         record.voters().containsKey(server) && now.whyNoVote(server).isEmpty(),
         isAwaited,
@@ -204,7 +224,7 @@ public final class Diagnosis {
       case ServerState.Master master -> Role.MASTER;
       case ServerState.Sealed sealed -> Role.SEALED;
       case ServerState.Replica replica ->
-          !hasMaster ? Role.SEALED : isReplica(server) ? Role.REPLICA : Role.FILLING;
+          !hasMaster ? Role.SEALED : now.isWorkingReplica(server) ? Role.REPLICA : Role.FILLING;
     };
   }
 
@@ -218,8 +238,25 @@ public final class Diagnosis {
     }
     return state
         .wrongSetting()
+        .or(() -> whyNotFilled(server, state))
         .or(() -> record.epoch() == 0 ? Optional.empty() : now.whyNoVote(server))
         .or(() -> replicaProblem(server, state));
+  }
+
+  private Optional<String> whyNotFilled(String server, ServerState state) {
+    if (record.isElecting() || now.masterFault().isPresent() || server.equals(record.master())) {
+      return Optional.empty();
+    }
+    if (now.cannotCopyMaster(server)) {
+      return Optional.of(
+          "it runs %s, and must be upgraded to read the copy of the master, which runs %s"
+              .formatted(state.version(), states.get(record.master()).version()));
+    }
+    return state.isSealed()
+            && state.isFromBeforeRecovery(record)
+            && !state.isForeignTo(record.reign())
+        ? Optional.of("the leader first saves its data from before the recovery; see its log")
+        : Optional.empty();
   }
 
   private Optional<String> replicaProblem(String server, ServerState state) {
@@ -229,7 +266,7 @@ public final class Diagnosis {
     if (!state.follows(record.master()) || state.hasLink(ServerState.Link.DOWN)) {
       return Optional.of("it has no link to the master");
     }
-    if (!isReplica(server)) {
+    if (!now.isWorkingReplica(server)) {
       return Optional.of("it is being filled");
     }
     return record.voters().containsKey(server) || record.isFounding()

@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -18,23 +17,27 @@ final class Election {
 
   private Election() {}
 
-  /**
-   * Returns the record that names the next master, or empty if none may be chosen yet.
-   *
-   * @param failed the masters of the epochs since the last one that served, that one included
-   */
+  /** Returns the record that names the next master, or empty if none may be chosen yet. */
   static Optional<MasterRecord> decide(
-      Situation now, SortedMap<String, ServerState> sealed, Set<String> failed) {
+      Situation now, SortedMap<String, ServerState> sealed, Preference preference) {
     MasterRecord record = now.record();
-    Optional<String> safe = winner(now, sealed, record::floorOf, failed);
+    Optional<String> safe = winner(now, sealed, record::floorOf, preference);
     if (safe.isPresent() || record.phase() != MasterRecord.Phase.RECOVERING) {
       return safe.map(master -> record.chosen(reign(record, master, sealed), record.voters()));
     }
-    var left = new TreeMap<String, Position>();
-    fit(record, sealed).forEach(server -> left.put(server, Position.NONE));
-    return furthest(record, sealed)
-        .filter(master -> !sealed.get(master).position().isBefore(record.agreed()))
-        .map(master -> record.chosen(reign(record, master, sealed), left));
+    return furthest(now, sealed)
+        .filter(master -> !sealed.get(master).position().isBefore(record.recovery()))
+        .map(master -> record.chosen(reign(record, master, sealed), left(now, master, sealed)));
+  }
+
+  /** Returns the voters after a recovery, which are the servers that the master can fill. */
+  private static SortedMap<String, Position> left(
+      Situation now, String master, SortedMap<String, ServerState> sealed) {
+    var voters = new TreeMap<String, Position>();
+    fit(now.record(), sealed)
+        .filter(now.readersOf(master)::contains)
+        .forEach(server -> voters.put(server, Position.NONE));
+    return voters;
   }
 
   /** A log that was begun anew takes the lineage of the data, and goes on above their epoch. */
@@ -53,15 +56,13 @@ final class Election {
   /**
    * Returns a server that is sure to have every acknowledged change, if these states show one.
    *
-   * <p>Any server that is not behind a majority of the votes may win. One with its data on disk can
-   * serve at once. A failed master may be cut off or about to stop, and after a restart it would
-   * have to send full copies. So would any server that is behind another.
+   * <p>Any server that is not behind a majority of the votes may win.
    */
   static Optional<String> winner(
       Situation now,
       SortedMap<String, ServerState> states,
       Function<String, Position> floors,
-      Set<String> failed) {
+      Preference preference) {
     MasterRecord record = now.record();
     if (record.isFounding()) {
       return founder(now, states);
@@ -79,12 +80,7 @@ final class Election {
     return votes.stream()
         .filter(server -> !states.get(server).position().isBefore(needed))
         .filter(server -> states.get(server).wrongSetting().isEmpty())
-        .max(
-            Comparator.<String, Boolean>comparing(now.memberServers()::contains)
-                .thenComparing(
-                    server -> now.stateOf(server).filter(ServerState::isOnDisk).isPresent())
-                .thenComparing(server -> !failed.contains(server))
-                .thenComparing(server -> states.get(server).position()));
+        .max(preference.among(now, states));
   }
 
   /** The first election needs all servers, since nothing is known about their data. */
@@ -93,7 +89,7 @@ final class Election {
         now.membersWithoutServer().isEmpty() && states.keySet().containsAll(now.memberServers());
     boolean areAllFit = states.values().stream().allMatch(state -> state.wrongSetting().isEmpty());
     return areAllThere && areAllFit && !isOrderUnknown(states)
-        ? furthest(now.record(), states)
+        ? furthest(now, states)
         : Optional.empty();
   }
 
@@ -103,9 +99,18 @@ final class Election {
         && states.values().stream().filter(state -> state.keys() > 0).count() > 1;
   }
 
-  /** Returns the server with the latest data among those that could be the master. */
-  static Optional<String> furthest(MasterRecord record, SortedMap<String, ServerState> states) {
-    return fit(record, states).max(Comparator.comparing(states::get, BY_DATA));
+  /**
+   * Returns the server with the latest data among those that could be the master. That is unknown
+   * while a server has not loaded its disk.
+   */
+  static Optional<String> furthest(Situation now, SortedMap<String, ServerState> states) {
+    if (states.values().stream().anyMatch(ServerState::hasUnloadedDisk)) {
+      return Optional.empty();
+    }
+    return fit(now.record(), states)
+        .max(
+            Comparator.<String, ServerState>comparing(states::get, BY_DATA)
+                .thenComparing(server -> now.readersOf(server).size()));
   }
 
   private static Stream<String> fit(MasterRecord record, SortedMap<String, ServerState> states) {
@@ -118,6 +123,9 @@ final class Election {
   static Optional<String> whyNoVote(MasterRecord record, Position floor, ServerState state) {
     if (state.isForeignTo(record.reign())) {
       return Optional.of("its data are of another cluster");
+    }
+    if (state.hasUnloadedDisk()) {
+      return Optional.of("a copy has failed, and it must restart to load the data on its disk");
     }
     if (state.position().equals(Position.NONE)) {
       return Optional.of("it has no data");

@@ -1,5 +1,7 @@
 package selaras.failover.rules;
 
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -10,7 +12,13 @@ import java.util.TreeMap;
  * another leader without this one knowing; a step that is sent on it then fails.
  */
 final class Holds {
+  private static final long REST = Duration.ofMillis(500).toNanos();
+
   private final SortedMap<String, Held> held = new TreeMap<>();
+  private final Map<String, Long> steeredAt = new HashMap<>();
+
+  /** How many steps have failed on each server since one has done its work. */
+  private final Map<String, Integer> failures = new HashMap<>();
 
   private static final class Held {
     final String run;
@@ -18,6 +26,8 @@ final class Holds {
 
     /** The state when the server was sealed by this hold; null if it has been steered since. */
     ServerState sealed;
+
+    long sealedAt;
 
     /** Whether that seal is of the election that is under way. */
     boolean isVote;
@@ -41,16 +51,52 @@ final class Holds {
   }
 
   /** Notes the outcome of a step, which is empty if the step has failed. */
-  void done(Step.OnServer step, Optional<ServerState> outcome) {
+  void done(Step.OnServer step, Optional<ServerState> outcome, long now) {
+    String server = step.server();
     if (outcome.isEmpty()) {
-      held.remove(step.server());
+      held.remove(server);
+      failures.merge(server, 1, Integer::sum);
+      steeredAt.put(server, now);
     } else if (step instanceof Step.Hold) {
-      held.put(step.server(), new Held(outcome.get().run()));
+      held.put(server, new Held(outcome.get().run()));
     } else {
-      Held hold = held.get(step.server());
-      hold.sealed = step instanceof Step.Seal ? outcome.get() : null;
-      hold.isVote = hold.sealed != null;
+      Held hold = held.get(server);
+      hold.isVote = step instanceof Step.Seal;
+      hold.sealed = hold.isVote ? outcome.get() : null;
+      hold.sealedAt = now;
+      if (!hold.isVote) {
+        failures.remove(server);
+        steeredAt.put(server, now);
+      }
     }
+  }
+
+  /** Returns when a step has last failed on a server, or has lifted its seal; -1 if never. */
+  long steeredAt(String server) {
+    return steeredAt.getOrDefault(server, -1L);
+  }
+
+  /** Returns whether a server on which steps keep failing has to let the others come first. */
+  boolean isResting(String server, long now) {
+    return failures.getOrDefault(server, 0) > 1 && now - steeredAt(server) < REST;
+  }
+
+  /**
+   * Forgets the seal of each server that an operator has changed since, so that it is read anew.
+   */
+  void forgetOutdatedSeals(Situation now) {
+    held.forEach(
+        (server, hold) ->
+            now.answerOf(server)
+                .filter(answer -> hold.sealed != null && answer.askedAt() > hold.sealedAt)
+                .filter(answer -> !isAsSealed(answer.state(), hold.sealed))
+                .ifPresent(any -> hold.sealed = null));
+  }
+
+  private static boolean isAsSealed(ServerState now, ServerState sealed) {
+    return now.replication().equals(sealed.replication())
+        && now.position().equals(sealed.position())
+        && now.wrongSetting().equals(sealed.wrongSetting());
   }
 
   /** Returns the state of a run of a server, if the latest step on its hold has sealed it. */

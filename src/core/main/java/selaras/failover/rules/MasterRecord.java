@@ -14,7 +14,8 @@ import selaras.failover.Position;
  * @param revision the number of times that the record has been written
  * @param servers the server of each node that has named one
  * @param voters each voter with its floor; empty until the first epoch serves
- * @param agreed while recovering, the position from which the operator has agreed to go on
+ * @param recovery while recovering, the position from which the operator has agreed to go on;
+ *     afterwards, the first position of the epoch that the recovery has begun
  * @param reason why the latest election began
  */
 public record MasterRecord(
@@ -23,7 +24,7 @@ public record MasterRecord(
     SortedMap<String, Position> voters,
     Phase phase,
     Reign reign,
-    Position agreed,
+    Position recovery,
     String reason) {
 
   /** The record of a log to which no node has written one. */
@@ -81,6 +82,11 @@ public record MasterRecord(
     return voters.isEmpty();
   }
 
+  /** Returns whether the latest epoch has served, which gives its voters floors in it. */
+  boolean hasEpochServed() {
+    return voters.values().stream().anyMatch(floor -> floor.epoch() == epoch());
+  }
+
   /** Returns whether both records are in the same phase of the same epoch. */
   public boolean isInStepWith(MasterRecord other) {
     return phase == other.phase && epoch() == other.epoch();
@@ -111,19 +117,18 @@ public record MasterRecord(
   public MasterRecord withServer(NodeId node, String address) {
     var all = new TreeMap<>(servers);
     all.put(node, address);
-    return new MasterRecord(revision + 1, all, voters, phase, reign, agreed, reason);
+    return new MasterRecord(revision + 1, all, voters, phase, reign, recovery, reason);
   }
 
   MasterRecord withoutServer(NodeId node) {
     var all = new TreeMap<>(servers);
     all.remove(node);
-    return new MasterRecord(revision + 1, all, voters, phase, reign, agreed, reason);
+    return new MasterRecord(revision + 1, all, voters, phase, reign, recovery, reason);
   }
 
   /** Ends the epoch, and begins an election. */
   public MasterRecord electing(String why) {
-    return new MasterRecord(
-        revision + 1, servers, voters, Phase.ELECTING, reign, Position.NONE, why);
+    return new MasterRecord(revision + 1, servers, voters, Phase.ELECTING, reign, recovery, why);
   }
 
   /** Ends the epoch, and begins an election that needs only one server with this position. */
@@ -133,12 +138,12 @@ public record MasterRecord(
   }
 
   MasterRecord chosen(Reign next, SortedMap<String, Position> nextVoters) {
-    return new MasterRecord(
-        revision + 1, servers, nextVoters, Phase.CHOSEN, next, Position.NONE, reason);
+    Position since = phase == Phase.RECOVERING ? new Position(next.epoch(), 0) : recovery;
+    return new MasterRecord(revision + 1, servers, nextVoters, Phase.CHOSEN, next, since, reason);
   }
 
   MasterRecord serving(SortedMap<String, Position> nextVoters) {
     return new MasterRecord(
-        revision + 1, servers, nextVoters, Phase.SERVING, reign, agreed, reason);
+        revision + 1, servers, nextVoters, Phase.SERVING, reign, recovery, reason);
   }
 }

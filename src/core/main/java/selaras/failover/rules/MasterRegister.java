@@ -145,7 +145,7 @@ public final class MasterRegister implements Replicated {
     out.writeUTF(record.master());
     out.writeUTF(record.reign().run());
     out.writeUTF(record.reign().lineage());
-    write(out, record.agreed());
+    write(out, record.recovery());
     out.writeUTF(record.reason());
   }
 

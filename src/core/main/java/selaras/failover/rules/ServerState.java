@@ -10,18 +10,44 @@ import selaras.failover.Position;
  * @param run identifies the process; a server draws a new one at each start
  * @param lineage identifies the cluster that its data are of; empty if no master has written one
  * @param keys the number of its keys
- * @param isOnDisk whether the server would have its position after a power failure; it has not
- *     between a full copy and the end of the first append-only file after it
  * @param wrongSetting a setting with which the server confirms changes that are not on its disk
  */
 public record ServerState(
     String run,
+    ServerVersion version,
     String lineage,
     Position position,
     long keys,
-    boolean isOnDisk,
+    Disk disk,
     Optional<String> wrongSetting,
     Replication replication) {
+
+  /**
+   * The disk of a server.
+   *
+   * @param syncMillis how long a sync has taken in the last seconds; 0 if all were fast
+   */
+  public record Disk(Persistence persistence, long syncMillis) {
+    private static final long SLOW_MILLIS = 50;
+
+    boolean isSlow() {
+      return syncMillis >= SLOW_MILLIS;
+    }
+
+    boolean hasStopped() {
+      return persistence == Persistence.STOPPED;
+    }
+  }
+
+  /** Whether the disk keeps up with the memory. */
+  public enum Persistence {
+    /** The server would have its position after a power failure. */
+    CURRENT,
+    /** It may not, as between a full copy and the end of the first append-only file after it. */
+    BEHIND,
+    /** A full copy has failed. The disk has the data from before it, and gets no more. */
+    STOPPED
+  }
 
   /** The place of a server among the others. */
   public sealed interface Replication {}
@@ -49,6 +75,26 @@ public record ServerState(
     UP
   }
 
+  public boolean isOnDisk() {
+    return disk.persistence() == Persistence.CURRENT;
+  }
+
+  /**
+   * Returns whether a failed copy has emptied the memory, so that only a restart shows the data.
+   */
+  boolean hasUnloadedDisk() {
+    return disk.hasStopped() && position.equals(Position.NONE);
+  }
+
+  /** Returns whether the server has data that a recovery has given up. */
+  boolean isFromBeforeRecovery(MasterRecord record) {
+    return keys > 0 && position.isBefore(record.recovery());
+  }
+
+  boolean isSealed() {
+    return replication instanceof Sealed;
+  }
+
   boolean follows(String master) {
     return replication instanceof Replica replica && replica.master().equals(master);
   }
@@ -59,7 +105,7 @@ public record ServerState(
 
   /** Returns whether the disk of the server has data of this epoch. */
   boolean hasStored(MasterRecord.Reign reign) {
-    return isOnDisk && position.epoch() == reign.epoch() && !isForeignTo(reign);
+    return isOnDisk() && position.epoch() == reign.epoch() && !isForeignTo(reign);
   }
 
   /** Returns whether the data are of another cluster. Such data are never overwritten. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -71,6 +70,50 @@ public record Situation(
     return servers.stream().filter(this::isFilled).count() > servers.size() / 2;
   }
 
+  /** Returns whether a server is filled, and gets the changes of the master. */
+  boolean isWorkingReplica(String server) {
+    return isFilled(server)
+        && stateOf(server)
+            .filter(state -> state.follows(record.master()) && state.hasLink(ServerState.Link.UP))
+            .isPresent();
+  }
+
+  /** Returns whether the master and its working replicas are a majority of the voters. */
+  boolean hasWorkingMajority() {
+    long replicas = record.voters().keySet().stream().filter(this::isWorkingReplica).count();
+    return replicas + 1 >= record.majority();
+  }
+
+  boolean hasMasterWrittenEpoch() {
+    return stateOf(record.master())
+        .filter(state -> state.position().epoch() == record.epoch())
+        .isPresent();
+  }
+
+  /** Returns the servers that are sure to read a full copy of this one, which is one of them. */
+  List<String> readersOf(String server) {
+    return stateOf(server).stream()
+        .flatMap(
+            source ->
+                states().entrySet().stream()
+                    .filter(other -> other.getValue().version().reads(source.version())))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  boolean canFillMajority(String server) {
+    return readersOf(server).stream().filter(record.voters()::containsKey).count()
+        >= record.majority();
+  }
+
+  /** Returns whether a copy has failed at a server whose version may not read the master's. */
+  boolean cannotCopyMaster(String server) {
+    return stateOf(server)
+        .filter(state -> state.disk().hasStopped() && !state.hasLink(ServerState.Link.UP))
+        .flatMap(own -> stateOf(record.master()).filter(it -> !own.version().reads(it.version())))
+        .isPresent();
+  }
+
   /** Returns the floors of these servers, raised to what they are seen to have on disk. */
   SortedMap<String, Position> floorsOf(Collection<String> servers) {
     var floors = new TreeMap<String, Position>();
@@ -126,19 +169,26 @@ public record Situation(
 
   /** Returns the server that would win if all that answer were sealed now. */
   Optional<String> likelyWinner() {
-    return Election.winner(this, states(), this::floorAtProbe, Set.of());
+    return Election.winner(this, states(), this::floorAtProbe, Preference.NEUTRAL);
+  }
+
+  /** Returns the server that would win if all but the master were sealed now. */
+  Optional<String> successor() {
+    SortedMap<String, ServerState> others = states();
+    others.remove(record.master());
+    return Election.winner(this, others, this::floorAtProbe, Preference.NEUTRAL);
   }
 
   /** Returns whether the other servers could elect a master and serve without the present one. */
   public boolean hasSuccessor() {
     SortedMap<String, ServerState> others = states();
     others.keySet().removeIf(server -> server.equals(record.master()) || !isFilled(server));
-    return Election.winner(this, others, this::floorAtProbe, Set.of()).isPresent();
+    return Election.winner(this, others, this::floorAtProbe, Preference.NEUTRAL).isPresent();
   }
 
   /** Returns the position from which a recovery would go on, if a server is fit for it. */
   public Optional<Position> furthestPosition() {
     SortedMap<String, ServerState> states = states();
-    return Election.furthest(record, states).map(server -> states.get(server).position());
+    return Election.furthest(this, states).map(server -> states.get(server).position());
   }
 }

@@ -1,17 +1,11 @@
 package selaras.failover.rules;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.function.Predicate;
 import selaras.cluster.NodeId;
 import selaras.failover.Position;
 
@@ -26,26 +20,24 @@ public final class Steering {
   private static final long QUIET = Duration.ofMillis(40).toNanos();
 
   private static final long DRAIN_MAX = Duration.ofMillis(500).toNanos();
+
+  /** For so long, an election also waits for the replicas that no majority needs. */
+  private static final long DRAIN_ALL_MAX = Duration.ofMillis(250).toNanos();
+
   private static final long FLOOR_INTERVAL = Duration.ofSeconds(1).toNanos();
-
-  /** How long a new epoch waits for new voters, and an epoch serves before it ends for them. */
-  private static final long JOIN_PATIENCE = Duration.ofSeconds(1).toNanos();
-
-  /** A node with a new disk leaves Raft for a moment, which should not change the voters. */
-  private static final long LEAVE_PATIENCE = Duration.ofSeconds(5).toNanos();
 
   private final long silence;
   private final Holds holds = new Holds();
+  private final VoterChanges voterChanges = new VoterChanges();
   private final Progress progress;
-  private final Map<String, Long> steeredAt = new HashMap<>();
+  private final Replicas replicas;
+  private final MasterReview review;
 
-  /** The masters of the epochs since the last one that served, that one included. */
-  private final Set<String> failedMasters = new HashSet<>();
+  /** How often each server was chosen in vain since a master has last served. */
+  private final Map<String, Integer> failedMasters = new HashMap<>();
 
   private MasterRecord seen;
   private long phaseSince;
-  private Set<String> memberServers = Set.of();
-  private long membersSince;
   private long floorsAt;
 
   /** Until this time, the silence of the master may only be that of this node's own network. */
@@ -57,6 +49,8 @@ public final class Steering {
   public Steering(Duration silence) {
     this.silence = silence.toNanos();
     this.progress = new Progress(this.silence / 2);
+    this.replicas = new Replicas(holds, progress, this.silence);
+    this.review = new MasterReview(progress, this.silence);
   }
 
   public Step next(Situation all) {
@@ -64,14 +58,16 @@ public final class Steering {
     Situation now = answeredAfter(all, phaseSince);
     if (now.record().isElecting()) {
       progress.update(now);
-      return elect(all, now).orElseGet(Step.Wait::new);
+      return elect(all, now).or(() -> reloadDisk(now)).orElseGet(Step.Wait::new);
     }
     progress.update(all);
+    review.update(now);
     return depose(now)
+        .or(() -> reloadDisk(now))
         .or(() -> promote(now))
         .or(() -> noteFloors(now))
-        .or(() -> gatherReplicas(now))
-        .or(() -> now.record().isServing() ? adjustVoters(now) : beginServing(now))
+        .or(() -> replicas.gather(now))
+        .or(() -> now.record().isServing() ? planChange(now) : beginServing(now))
         .orElseGet(Step.Wait::new);
   }
 
@@ -86,29 +82,36 @@ public final class Steering {
    * @param outcome the state of the server after the step; empty if the step has failed
    */
   public void done(Step.OnServer step, Optional<ServerState> outcome, long now) {
-    holds.done(step, outcome);
-    if (outcome.isEmpty() || step instanceof Step.Promote || step instanceof Step.Follow) {
-      steeredAt.put(step.server(), now);
-    }
+    holds.done(step, outcome, now);
+  }
+
+  /** Reports whether the file of a server's data is complete. If not, the step comes again. */
+  public void done(Step.Save step, boolean isSaved, long now) {
+    replicas.done(step, isSaved, now);
   }
 
   private void note(Situation now) {
     if (seen == null || !seen.isInStepWith(now.record())) {
-      phaseSince = now.now();
-      holds.discardVotes();
-      progress.reset();
+      beginPhase(now);
     }
     seen = now.record();
-    if (seen.isServing()) {
-      failedMasters.clear();
-    }
-    failedMasters.add(seen.master());
     if (now.servers().stream().allMatch(server -> hasFailed(now, server))) {
       isolatedUntil = now.now() + silence / 2;
     }
-    if (!memberServers.equals(now.memberServers())) {
-      memberServers = now.memberServers();
-      membersSince = now.now();
+    holds.forgetOutdatedSeals(now);
+    voterChanges.note(now);
+  }
+
+  private void beginPhase(Situation now) {
+    MasterRecord record = now.record();
+    phaseSince = now.now();
+    holds.discardVotes();
+    progress.reset();
+    review.beginPhase(phaseSince);
+    if (record.hasEpochServed()) {
+      failedMasters.clear();
+    } else if (record.isElecting()) {
+      failedMasters.merge(record.master(), 1, Integer::sum);
     }
   }
 
@@ -124,12 +127,8 @@ public final class Steering {
         .removeIf(
             entry ->
                 entry.getValue() instanceof Sighting.Answered answer
-                    && answer.askedAt() <= Math.max(time, steeredAt(entry.getKey())));
+                    && answer.askedAt() <= Math.max(time, holds.steeredAt(entry.getKey())));
     return new Situation(all.record(), all.members(), sightings, all.now());
-  }
-
-  private long steeredAt(String server) {
-    return steeredAt.getOrDefault(server, -1L);
   }
 
   /** Seals every server that answers, the former master first, and then counts the votes. */
@@ -141,11 +140,12 @@ public final class Steering {
     }
     SortedMap<String, ServerState> answering = answeredAfter(all, -1).states();
     SortedMap<String, ServerState> votes = holds.votes(answering);
+    var preference = new Preference(failedMasters, voterChanges.planned());
     return answering.keySet().stream()
-        .filter(server -> !votes.containsKey(server))
+        .filter(server -> !votes.containsKey(server) && !holds.isResting(server, now.now()))
         .max(Comparator.comparing(record.master()::equals))
         .map(server -> holds.guarded(new Step.Seal(server), answering.get(server).run()))
-        .or(() -> Election.decide(all, votes, failedMasters).map(Step.Write::new));
+        .or(() -> Election.decide(all, votes, preference).map(Step.Write::new));
   }
 
   /** The nodes send no new calls during an election. Those that are under way may end first. */
@@ -157,8 +157,17 @@ public final class Steering {
             .filter(
                 state ->
                     !progress.hasStoodStill(master, QUIET)
-                        || !MajorityProof.isStored(all, state.position()))
+                        || !MajorityProof.isStored(all, state.position())
+                        || awaitsReplica(all, state.position()))
             .isPresent();
+  }
+
+  /** A replica that is behind could not win, although it may be the best master. */
+  private boolean awaitsReplica(Situation all, Position position) {
+    return all.now() - phaseSince < DRAIN_ALL_MAX
+        && all.servers().stream()
+            .filter(all::isWorkingReplica)
+            .anyMatch(server -> all.stateOf(server).orElseThrow().position().isBefore(position));
   }
 
   private static boolean isMaster(ServerState state) {
@@ -176,40 +185,33 @@ public final class Steering {
       return Optional.empty();
     }
     return now.masterFault()
-        .or(() -> Optional.of("its replicas get nothing").filter(any -> isMasterCutOff(now)))
-        .or(() -> Optional.of("its data are not on disk").filter(any -> isMasterStuck(now)))
-        .filter(any -> !record.isServing() || canElect(now))
+        .or(() -> review.fault(now))
+        .filter(any -> !record.isServing() || now.likelyWinner().isPresent())
         .map(fault -> record.nameOf(record.master()) + " has failed: " + fault)
         .map(reason -> new Step.Write(record.electing(reason)));
   }
 
-  private static boolean canElect(Situation now) {
-    return now.likelyWinner().isPresent();
+  /** Restarts a server whose data are only on its disk, if no master is going to fill it. */
+  private Optional<Step> reloadDisk(Situation now) {
+    return now.states().entrySet().stream()
+        .filter(server -> server.getValue().hasUnloadedDisk())
+        .filter(server -> !holds.isResting(server.getKey(), now.now()))
+        .filter(server -> staysEmpty(now, server.getKey()))
+        .findFirst()
+        .map(server -> holds.guarded(new Step.Restart(server.getKey()), server.getValue().run()));
   }
 
-  /** Returns whether the master reaches no majority, while the others are one. */
-  private boolean isMasterCutOff(Situation now) {
-    MasterRecord record = now.record();
-    List<String> others =
-        record.voters().keySet().stream()
-            .filter(server -> !server.equals(record.master()) && now.stateOf(server).isPresent())
-            .toList();
-    long reached = others.stream().filter(server -> !progress.isCutOff(server, silence)).count();
-    return reached + 1 < record.majority() && others.size() >= record.majority();
-  }
-
-  /** Returns whether a chosen master is slow to write its first file, and another could serve. */
-  private boolean isMasterStuck(Situation now) {
-    return !now.record().isServing()
-        && now.now() - phaseSince > silence
-        && now.stateOf(now.record().master()).filter(state -> !state.isOnDisk()).isPresent()
-        && now.likelyWinner().flatMap(now::stateOf).filter(ServerState::isOnDisk).isPresent();
+  private boolean staysEmpty(Situation now, String server) {
+    return now.record().isElecting() || now.masterFault().isPresent()
+        ? now.likelyWinner().isEmpty()
+        : now.cannotCopyMaster(server) || review.fillsNobody(now);
   }
 
   private Optional<Step> promote(Situation now) {
     MasterRecord.Reign reign = now.record().reign();
     return now.stateOf(reign.master())
         .filter(state -> !now.record().isServing() && state.position().epoch() < reign.epoch())
+        .filter(any -> !holds.isResting(reign.master(), now.now()))
         .map(
             any ->
                 holds.guarded(
@@ -229,86 +231,25 @@ public final class Steering {
     return Optional.of(new Step.Write(record.serving(floors)));
   }
 
-  /** Lets the other servers follow, as soon as the master has written its epoch. */
-  private Optional<Step> gatherReplicas(Situation now) {
-    MasterRecord record = now.record();
-    boolean isReady =
-        now.masterFault().isEmpty()
-            && now.stateOf(record.master())
-                .filter(state -> state.position().epoch() == record.epoch())
-                .isPresent();
-    return now.states().entrySet().stream()
-        .filter(server -> isReady && needsMaster(now, server.getKey(), server.getValue()))
-        .flatMap(server -> follow(record, server.getKey(), server.getValue().run()).stream())
-        .findFirst();
-  }
-
-  /** A link that has gone silent is renewed, since TCP may take minutes to recover. */
-  private boolean needsMaster(Situation now, String server, ServerState state) {
-    boolean hasSilentLink =
-        progress.isCutOff(server, silence) && now.now() - steeredAt(server) > 2 * silence;
-    String master = now.record().master();
-    return !server.equals(master) && (!state.follows(master) || hasSilentLink);
-  }
-
-  private Optional<Step> follow(MasterRecord record, String server, String run) {
-    Optional<ServerState> sealed = holds.sealed(server, run);
-    if (sealed.isEmpty()) {
-      return Optional.of(holds.guarded(new Step.Seal(server), run));
-    }
-    return sealed
-        .filter(state -> state.position().epoch() <= record.epoch())
-        .filter(state -> !state.isForeignTo(record.reign()))
-        .map(any -> holds.guarded(new Step.Follow(server, record.master()), run));
-  }
-
-  /** The servers of the members become the voters if they can; otherwise the voters stay. */
   private Optional<Step> beginServing(Situation now) {
-    MasterRecord record = now.record();
-    if (!now.isFilled(record.master())) {
-      return Optional.empty();
-    }
-    Collection<String> voters =
-        wantedVoters(now, server -> record.isFounding() || isFollowing(now, server));
-    if (!voters.contains(record.master()) || !now.isMajorityFilled(voters)) {
-      voters = now.now() - phaseSince < JOIN_PATIENCE ? Set.of() : record.voters().keySet();
-    }
-    return now.isMajorityFilled(voters)
-        ? Optional.of(new Step.Write(record.serving(now.floorsOf(voters))))
-        : Optional.empty();
+    return voterChanges
+        .toServeWith(now, phaseSince)
+        .filter(any -> now.isFilled(now.record().master()))
+        .map(voters -> new Step.Write(now.record().serving(now.floorsOf(voters))));
   }
 
-  private static boolean isFollowing(Situation now, String server) {
-    String master = now.record().master();
-    return server.equals(master)
-        || now.stateOf(server).filter(it -> it.follows(master)).isPresent();
-  }
-
-  /** The voters stay as they are until the new ones are a majority of the members' servers. */
-  private static Set<String> wantedVoters(Situation now, Predicate<String> mayJoin) {
-    Set<String> voters = now.record().voters().keySet();
-    SortedSet<String> wanted = now.memberServers();
-    wanted.removeIf(server -> !voters.contains(server) && !mayJoin.test(server));
-    return wanted.size() > now.memberServers().size() / 2 ? wanted : voters;
-  }
-
-  /** Ends the epoch when the voters are to change, and forgets servers of former members. */
-  private Optional<Step> adjustVoters(Situation now) {
-    Set<String> voters = now.record().voters().keySet();
-    Set<String> wanted = wantedVoters(now, now::isFilled);
-    long settledFor = now.now() - Math.max(phaseSince, membersSince);
-    if (wanted.equals(voters)) {
-      return settledFor < LEAVE_PATIENCE ? Optional.empty() : forgetFormerMember(now);
-    }
-    boolean isDue = settledFor >= (wanted.containsAll(voters) ? JOIN_PATIENCE : LEAVE_PATIENCE);
-    return isDue && now.isMajorityFilled(wanted) && now.isMajorityFilled(voters) && canElect(now)
-        ? Optional.of(new Step.Write(now.record().electing("the servers that vote have changed")))
-        : Optional.empty();
+  /** Ends an epoch that serves if the next one will be better, and tidies up otherwise. */
+  private Optional<Step> planChange(Situation now) {
+    return review
+        .reasonToHandOver(now)
+        .or(() -> voterChanges.reasonToElect(now, phaseSince))
+        .<Step>map(reason -> new Step.Write(now.record().electing(reason)))
+        .or(() -> forgetFormerMember(now));
   }
 
   private Optional<Step> forgetFormerMember(Situation now) {
     return now.record().servers().keySet().stream()
-        .filter(node -> !now.members().contains(node))
+        .filter(node -> !now.members().contains(node) && voterChanges.areSettled(now, phaseSince))
         .findFirst()
         .map(node -> forget(now, node));
   }

@@ -1,5 +1,7 @@
 package selaras.failover.rules;
 
+import selaras.failover.Position;
+
 /** One thing that the leader does. */
 public sealed interface Step {
   /** There is nothing to do until the situation changes. */
@@ -10,6 +12,13 @@ public sealed interface Step {
 
   /** Writes the next revision of the record to the log. */
   record Write(MasterRecord next) implements Step {}
+
+  /**
+   * Begins to save the data of a sealed server to a file, or looks whether that has ended.
+   *
+   * @param recoveredEpoch the epoch that the recovery has begun
+   */
+  record Save(String server, Position position, long recoveredEpoch) implements Step {}
 
   /** A step that is sent to a server. Its outcome is the state of the server afterwards. */
   sealed interface OnServer extends Step {
@@ -25,6 +34,16 @@ public sealed interface Step {
   /** Makes the server a master, and writes the epoch unless its data have reached it. */
   record Promote(String server, long epoch, String lineage) implements OnServer {}
 
-  /** Makes the server a replica of the master. */
-  record Follow(String server, String master) implements OnServer {}
+  /**
+   * Makes the server a replica of the master.
+   *
+   * @param isSureToRead if false, the server must keep its data until it has read the master's copy
+   */
+  record Follow(String server, String master, boolean isSureToRead) implements OnServer {}
+
+  /** Has a replica write to its disk again, which it does by itself only after a full copy. */
+  record ResumeDisk(String server) implements OnServer {}
+
+  /** Ends the process, so that it is started again and loads its disk. The step has no outcome. */
+  record Restart(String server) implements OnServer {}
 }

@@ -44,8 +44,28 @@
  *   <li>The voters change only when a majority of the new ones has the new epoch on disk.
  * </ol>
  *
- * <p>A leader that reaches too few servers is replaced by a follower that reaches more ({@link
- * selaras.failover.rules.Relief}).
+ * <h2>Why a master serves again, and stays</h2>
+ *
+ * <ol>
+ *   <li>Among the servers that may win, one is chosen that the others can copy, and those that have
+ *       failed take turns ({@link selaras.failover.rules.Preference}).
+ *   <li>A server that may not read a copy keeps its data while it tries, and tries only until a
+ *       copy has failed ({@link selaras.failover.rules.Replicas}). One that has dropped its data is
+ *       restarted if no master fills it, since its disk still has them.
+ *   <li>A master that fills nobody, or is much slower than the others, is replaced if another could
+ *       win ({@link selaras.failover.rules.MasterReview}).
+ *   <li>A seal counts only while the probes agree with it, so a corrected setting is seen. A server
+ *       on which steps fail does not hold up the others ({@link selaras.failover.rules.Holds}).
+ *   <li>An epoch that ends for new voters is followed by one that has them ({@link
+ *       selaras.failover.rules.VoterChanges}).
+ *   <li>A change that no fault forces is repeated only after a growing pause ({@link
+ *       selaras.failover.rules.Backoff}).
+ *   <li>A leader that reaches too few servers is replaced by a follower that reaches more ({@link
+ *       selaras.failover.rules.Relief}).
+ * </ol>
+ *
+ * <p>A recovery gives changes up. The record keeps its epoch, and data from before it are saved to
+ * a file before their server gets a master.
  *
  * <p>Time decides only when an election begins. A leader notes the floors once a second, so a disk
  * that is set back only to a time after the latest note is not recognized.

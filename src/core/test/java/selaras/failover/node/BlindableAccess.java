@@ -1,5 +1,8 @@
 package selaras.failover.node;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import selaras.failover.Position;
 import selaras.failover.rules.Sighting;
 
 /** One node's access to the servers, whose probes a test can make fail. Thread-safe. */
@@ -37,5 +40,10 @@ final class BlindableAccess implements ServerAccess {
   @Override
   public Hold hold(String server) {
     return real.hold(server);
+  }
+
+  @Override
+  public void export(String server, Position position, OutputStream out) throws IOException {
+    real.export(server, position, out);
   }
 }

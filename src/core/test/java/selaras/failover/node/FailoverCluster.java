@@ -1,5 +1,7 @@
 package selaras.failover.node;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import selaras.async.ElasticExecutor;
 import selaras.cluster.Peer;
 import selaras.cluster.Topology;
@@ -47,7 +50,10 @@ final class FailoverCluster implements AutoCloseable {
     }
   }
 
+  private final Path home;
+
   FailoverCluster(Path dir) {
+    home = dir;
     int port = Ports.free(6);
     String nodes =
         IntStream.range(0, 3)
@@ -77,7 +83,7 @@ final class FailoverCluster implements AutoCloseable {
             () -> raft.members().stream().map(Peer::id).toList(),
             () -> raft.doAllRead(MasterRegister.LOG_VERSION));
     var access = new BlindableAccess(new RedisServerAccess(settings, form.silence()));
-    failover.set(new NodeFailover(topology.self(), form.own(), form.silence(), log, access));
+    failover.set(new NodeFailover(topology.self(), form.own(), form.silence(), log, access, dir));
     raft.start();
     failover.get().start();
     var store = new RedisStore(settings, callbacks, Optional.of(failover.get()));
@@ -122,6 +128,12 @@ final class FailoverCluster implements AutoCloseable {
         "a node leads",
         BOUND,
         () -> machines.stream().filter(it -> it.raft().leaderMillis().isPresent()).findFirst());
+  }
+
+  List<Path> filesEndingIn(String ending) throws IOException {
+    try (Stream<Path> files = Files.walk(home, 2)) {
+      return files.filter(file -> file.toString().endsWith(ending)).toList();
+    }
   }
 
   List<Machine> othersThan(Machine machine) {

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static selaras.failover.node.FailoverCluster.BOUND;
 
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +23,7 @@ import selaras.failover.FailoverStatus;
 import selaras.failover.node.FailoverCluster.Machine;
 import selaras.store.StoreUnavailableException;
 import selaras.testing.Eventually;
+import selaras.testing.RealRedis;
 
 final class NodeFailoverIT {
   private static FailoverCluster cluster;
@@ -190,5 +195,34 @@ final class NodeFailoverIT {
     second.redis().start();
     cluster.awaitHealth();
     assertThat(get("recovered")).isEqualTo("later");
+  }
+
+  @Test
+  void recover_fromAServerThatIsBehind_savesWhatTheOthersHadBeforeItFillsThem() throws Exception {
+    String large = "x".repeat(200_000) + UUID.randomUUID();
+    third.redis().kill();
+    third.store().call(redis -> redis.setex("given-up", 3_600, large));
+    master.redis().kill();
+    second.redis().kill();
+    third.redis().start();
+    Eventually.holds(
+        "it recovers", BOUND, () -> third.failover().recover(awaitWaiting().epoch()).join());
+    Eventually.holds(
+        "it serves", BOUND, () -> third.status().state() == FailoverStatus.State.SERVING);
+    String ending = "before-epoch-" + third.status().epoch() + ".resp";
+    master.redis().start();
+    second.redis().start();
+    cluster.awaitHealth();
+    assertThat(get("given-up")).isNull();
+
+    List<Path> files = cluster.filesEndingIn(ending);
+    assertThat(files).hasSizeGreaterThanOrEqualTo(2);
+    try (RealRedis spare = RealRedis.inMemory();
+        var pipe = new Socket(InetAddress.getLoopbackAddress(), spare.port());
+        Jedis direct = new Jedis(spare.uri())) {
+      Files.copy(files.getFirst(), pipe.getOutputStream());
+      Eventually.holds("the file is loaded", () -> large.equals(direct.get("given-up")));
+      assertThat(direct.ttl("given-up")).isBetween(3_000L, 3_600L);
+    }
   }
 }

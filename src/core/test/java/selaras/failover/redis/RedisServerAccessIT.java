@@ -3,6 +3,7 @@ package selaras.failover.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +69,7 @@ final class RedisServerAccessIT {
         ServerAccess.Probe probe = access.probe(two);
         Jedis direct = new Jedis(second.uri())) {
       master.take(new Step.Promote(one, 1, "ours"));
-      replica.take(new Step.Follow(two, one));
+      replica.take(new Step.Follow(two, one, true));
       Eventually.holds("it is filled", () -> hasStored(probe.read().state(), 1));
       Eventually.holds("the master lists it", () -> lists(master.take(new Step.Hold(one))));
 
@@ -82,13 +83,51 @@ final class RedisServerAccessIT {
       replica.take(new Step.Promote(two, 1, "ours"));
       direct.set("own", "history");
       master.take(new Step.Promote(one, 2, "ours"));
-      replica.take(new Step.Follow(two, one));
+      replica.take(new Step.Follow(two, one, true));
       Eventually.holds("it has the copy", () -> direct.info().contains("master_link_status:up"));
       ServerState state = probe.read().state();
       assertThat(state.position().epoch()).isEqualTo(2);
       assertThat(state.isOnDisk()).isFalse();
       direct.configSet("appendonly", "no"); // ends the process that rewrites
     }
+  }
+
+  @Test
+  void follow_masterWhoseCopyMayBeUnreadable_keepsTheDataAndResumesTheDisk() throws IOException {
+    try (ServerAccess.Hold replica = hold(two);
+        ServerAccess.Probe probe = access.probe(two);
+        var newer = new MasterOfTheFuture()) {
+      replica.take(new Step.Promote(two, 3, "ours"));
+      replica.take(new Step.Follow(two, newer.address(), false));
+      Eventually.holds("the copy fails", () -> isStopped(probe.read().state()));
+      assertThat(replica.take(new Step.Seal(two)).position()).isEqualTo(new Position(3, 0));
+
+      replica.take(new Step.ResumeDisk(two));
+      Eventually.holds("it is on disk", () -> hasStored(probe.read().state(), 3));
+    }
+  }
+
+  @Test
+  void restart_afterACopyHasEmptiedTheMemory_bringsTheDataBack() throws IOException {
+    try (ServerAccess.Hold replica = hold(two);
+        ServerAccess.Probe probe = access.probe(two);
+        var newer = new MasterOfTheFuture()) {
+      replica.take(new Step.Promote(two, 3, "ours"));
+      replica.take(new Step.Follow(two, newer.address(), true));
+      Eventually.holds("the copy fails", () -> isStopped(probe.read().state()));
+      assertThat(probe.read().state().position()).isEqualTo(Position.NONE);
+      assertThatThrownBy(() -> replica.take(new Step.Restart(two)))
+          .isInstanceOf(ServerAccess.UnreachableException.class);
+    }
+    Eventually.holds("it has ended", () -> !second.isAlive());
+    second.start();
+    try (ServerAccess.Probe probe = access.probe(two)) {
+      assertThat(hasStored(probe.read().state(), 3)).isTrue();
+    }
+  }
+
+  private static boolean isStopped(ServerState state) {
+    return state.disk().persistence() == ServerState.Persistence.STOPPED;
   }
 
   private static boolean hasStored(ServerState state, long epoch) {

@@ -3,9 +3,13 @@ package selaras.failover.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static selaras.failover.rules.Situations.MEMBERS;
 import static selaras.failover.rules.Situations.SERVING;
+import static selaras.failover.rules.Situations.afterFailedCopy;
 import static selaras.failover.rules.Situations.master;
+import static selaras.failover.rules.Situations.misconfigured;
 import static selaras.failover.rules.Situations.replica;
 import static selaras.failover.rules.Situations.sealed;
+import static selaras.failover.rules.Situations.upgraded;
+import static selaras.failover.rules.Situations.withoutPosition;
 
 import java.util.Map;
 import java.util.TreeMap;
@@ -83,6 +87,29 @@ final class DiagnosisTest {
         Diagnosis.of(new Situation(SERVING.serving(floors), MEMBERS, sightings, 2), true, false);
     assertThat(status.state()).isEqualTo(State.SERVING);
     assertThat(status.servers()).allMatch(server -> server.hasVote() && server.problem().isEmpty());
+  }
+
+  @Test
+  void of_serverCannotReadTheMaster_namesBothVersions() {
+    var states = Map.of("a", upgraded(master(100, 1)), "b", afterFailedCopy(sealed(7, 100)));
+    FailoverStatus status = of(SERVING, states);
+    assertThat(status.detail().orElseThrow())
+        .contains("it runs Redis 7.0.15, and must be upgraded", "which runs Valkey 9.1.0");
+    assertThat(status.possibleLoss()).isEmpty();
+  }
+
+  @Test
+  void of_disksHaveMoreThanTheMemory_offersNoRecovery() {
+    FailoverStatus status =
+        of(SERVING, Map.of("b", afterFailedCopy(withoutPosition(0)), "c", withoutPosition(0)));
+    assertThat(status.detail().orElseThrow()).contains("restart to load the data on its disk");
+    assertThat(status.possibleLoss()).isEmpty();
+  }
+
+  @Test
+  void of_serverWithAWrongSettingIsLeft_offersNoRecoveryThatSkipsIt() {
+    var states = Map.of("b", misconfigured(sealed(7, 100)), "c", sealed(7, 60));
+    assertThat(of(SERVING, states).possibleLoss()).isEmpty();
   }
 
   @Test

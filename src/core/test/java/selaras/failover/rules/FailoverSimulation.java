@@ -5,29 +5,40 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import selaras.cluster.NodeId;
 import selaras.failover.Position;
+import selaras.failover.rules.SimulatedServer.Ailment;
 
 /**
  * A seeded run of nodes, Redis servers and a log under faults. It throws a {@link LossException} as
- * soon as a reply, or a majority of the disks, lacks what an earlier reply has shown. At the end
- * all faults end, and the cluster must serve again.
+ * soon as a reply, or a majority of the disks, lacks what an earlier reply has shown. It throws an
+ * {@link OutageException} if, without faults, a master does not serve within a bound or does not
+ * stay.
  */
 final class FailoverSimulation {
   private static final long TICK = Duration.ofMillis(25).toNanos();
   private static final int TICKS = 1_200;
-  private static final int HEALING_TICKS = 2_000;
+  private static final int SERVICE_SECONDS = 15;
+
+  /** Planned changes that faults have foiled are repeated after a pause. */
+  private static final int HEALTH_SECONDS = 120;
+
+  /** Longer than any rule waits before it ends an epoch for the first time. */
+  private static final int STAY_SECONDS = 12;
 
   static final class LossException extends RuntimeException {}
 
   static final class OutageException extends RuntimeException {
-    OutageException(MasterRecord record) {
-      super("the cluster does not serve again: " + record);
+    OutageException(String expected, MasterRecord record) {
+      super("it is not so that " + expected + ": " + record);
     }
   }
 
@@ -37,15 +48,20 @@ final class FailoverSimulation {
   final List<SimulatedServer> servers = new ArrayList<>();
   final List<SimulatedNode> nodes = new ArrayList<>();
   final Random random;
+  final int size;
   List<NodeId> members;
   SimulatedNode leader;
+  boolean isHealing;
+  boolean hasCallers = true;
+
+  /** How often a leader has restarted a server. */
+  int restarts;
 
   /** The tick until which a part, or the connection between two parts, stands still. */
   private final Map<Object, Integer> stalls = new HashMap<>();
 
   private final List<Runnable> lateCommands = new ArrayList<>();
   private final SimulatedFaults faults;
-  private boolean isHealing;
   private int tick;
   private long now;
   private int writes;
@@ -54,14 +70,13 @@ final class FailoverSimulation {
   FailoverSimulation(long seed, Flaw flaw) {
     this.flaw = flaw;
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
-    int size = seed % 2 == 0 ? 3 : 5;
-    MasterRecord record = MasterRecord.EMPTY;
-    for (int n = 0; n < 5; n++) {
-      servers.add(new SimulatedServer("redis-" + n));
-      record = record.withServer(nodeOf(n), "redis-" + n);
+    this.size = seed % 2 == 0 ? 3 : 5;
+    for (int n = 0; n <= 5; n++) {
+      String address = "redis-" + n;
+      servers.add(new SimulatedServer(address, ailment -> !runs(List.of(ailment, address))));
     }
-    log.add(record);
-    members = IntStream.range(0, size).mapToObj(FailoverSimulation::nodeOf).toList();
+    log.add(MasterRecord.EMPTY);
+    setMembers(IntStream.range(0, size).boxed().toList());
     IntStream.range(0, 3).forEach(n -> nodes.add(new SimulatedNode(this)));
     leader = nodes.getFirst();
     faults = new SimulatedFaults(this);
@@ -71,24 +86,134 @@ final class FailoverSimulation {
     return new NodeId("node-" + number);
   }
 
-  /** Runs the simulation, and returns the number of epochs. */
-  long run() {
+  static int ticks(int seconds) {
+    return (int) (Duration.ofSeconds(seconds).toNanos() / TICK);
+  }
+
+  /** Runs the cluster under random faults. */
+  void strike() {
     while (tick < TICKS) {
       if (!committed().isFounding() || chance(0.2)) {
         faults.strike();
       }
       step();
     }
+  }
+
+  /** Ends all faults. A master must then serve within a bound, fill all it can, and stay. */
+  void heal() {
     isHealing = true;
     stalls.clear();
-    int before = replies;
-    while (replies < before + 20) {
-      if (tick > TICKS + HEALING_TICKS) {
-        throw new OutageException(committed());
-      }
+    while (!lateCommands.isEmpty()) {
       step();
     }
-    return committed().epoch();
+    pass(1);
+    if (needsUpgrade()) {
+      servers.forEach(server -> server.upgrade(Situations.NEW));
+    }
+    awaitHealth();
+    long epoch = committed().epoch();
+    pass(STAY_SECONDS);
+    require(committed().epoch() == epoch && isHealthy(), "the master stays");
+  }
+
+  /** Runs a cluster without faults through an act. */
+  void endure(OrdinaryAct act) {
+    isHealing = true;
+    awaitHealth();
+    long epoch = committed().epoch();
+    act.perform(this);
+    awaitService();
+    await(SERVICE_SECONDS, this::isHealthy, "all servers work");
+    pass(STAY_SECONDS);
+    require(
+        committed().epoch() <= epoch + act.changesMax && isHealthy(),
+        "the master of the epoch %d changes %d times at most".formatted(epoch, act.changesMax));
+  }
+
+  /** Returns whether no server that is sure to have all changes can be copied by a majority. */
+  private boolean needsUpgrade() {
+    List<SimulatedServer> all = committed().isFounding() ? memberServers() : voters();
+    int majority = all.size() / 2 + 1;
+    List<Position> votes =
+        all.stream()
+            .filter(server -> committed().isFounding() || !hasForgotten(server, server.memory))
+            .map(server -> server.memory.position())
+            .sorted()
+            .toList();
+    Position needed =
+        committed().isFounding() || votes.size() < majority
+            ? votes.stream().max(Position::compareTo).orElse(Position.NONE)
+            : votes.get(majority - 1);
+    return all.stream()
+        .filter(server -> !server.memory.position().isBefore(needed))
+        .noneMatch(source -> all.stream().filter(it -> it.canRead(source)).count() >= majority);
+  }
+
+  void awaitService() {
+    pass(1);
+    int before = replies;
+    await(SERVICE_SECONDS, () -> replies >= before + 20, "the cluster serves");
+  }
+
+  void awaitHealth() {
+    awaitService();
+    await(HEALTH_SECONDS, this::isHealthy, "all servers work");
+  }
+
+  /**
+   * A server that cannot read the master's copy waits for its upgrade, and may hold up a change.
+   */
+  private boolean isHealthy() {
+    if (!committed().isServing()) {
+      return false;
+    }
+    List<SimulatedServer> fillable =
+        memberServers().stream().filter(server -> server.canRead(master())).toList();
+    boolean areFilled =
+        fillable.stream()
+            .allMatch(
+                server ->
+                    server.isUp
+                        && server.disk.position().epoch() == committed().epoch()
+                        && (server.isMaster || (server.link != null && server.hasAppendOnlyFile)));
+    Set<SimulatedServer> wanted = new HashSet<>(memberServers());
+    wanted.removeIf(
+        server -> !voters().contains(server) && server.link == null && !server.isMaster);
+    boolean mustChange =
+        wanted.size() > members.size() / 2
+            && wanted.stream().filter(it -> it.link != null || it.isMaster).count()
+                > wanted.size() / 2;
+    return areFilled && (!mustChange || wanted.equals(Set.copyOf(voters())));
+  }
+
+  private List<SimulatedServer> memberServers() {
+    return members.stream().map(committed().servers()::get).map(this::server).toList();
+  }
+
+  private void await(int seconds, BooleanSupplier condition, String expected) {
+    for (int left = ticks(seconds); !condition.getAsBoolean(); left--) {
+      require(left > 0, expected + " within " + seconds + " s");
+      step();
+    }
+  }
+
+  void require(boolean holds, String expected) {
+    if (!holds) {
+      throw new OutageException(expected, committed());
+    }
+  }
+
+  void pass(int seconds) {
+    for (int left = ticks(seconds); left > 0; left--) {
+      step();
+    }
+  }
+
+  void withoutCalls(Runnable time) {
+    hasCallers = false;
+    time.run();
+    hasCallers = true;
   }
 
   private void step() {
@@ -121,20 +246,27 @@ final class FailoverSimulation {
   }
 
   private void step(SimulatedServer server) {
-    if (!runs(server)) {
+    if (!runs(server) || isLate(server)) {
       return;
     }
     if (!server.isUp) {
       server.start(flaw == Flaw.STARTS_AS_MASTER);
-    } else if (!server.hasAppendOnlyFile && runs(List.of("disk", server)) && chance(0.2)) {
+    } else if (!server.hasAppendOnlyFile
+        && !server.hasStoppedDisk
+        && runs(List.of("disk", server))
+        && chance(0.2)) {
       server.finishRewrite();
     }
     SimulatedServer source = server.followed;
     if (source != null && runs(source) && runs(List.of(server, source))) {
       for (int left = random.nextInt(4); left > 0; left--) {
-        server.replicate(chance(0.1));
+        server.replicate(!isHealing && chance(0.1));
       }
     }
+  }
+
+  private boolean isLate(SimulatedServer server) {
+    return server.has.test(Ailment.SLUGGISH) && chance(0.9);
   }
 
   private void step(SimulatedNode node) {
@@ -145,7 +277,7 @@ final class FailoverSimulation {
       node.applied = log.size() - 1;
     }
     if (runs(List.of("probes", node))) {
-      servers.stream().filter(any -> chance(0.8)).forEach(node::probe);
+      servers.stream().filter(it -> chance(0.8) && !isLate(it)).forEach(node::probe);
       node.updateProof();
     }
     if (node == leader || !runs(List.of("leads", node))) {
@@ -171,6 +303,10 @@ final class FailoverSimulation {
     stalls.put(what, tick + ticks);
   }
 
+  void afflict(SimulatedServer server, Ailment ailment, int ticks) {
+    stall(List.of(ailment, server.address), ticks);
+  }
+
   private boolean runs(Object what) {
     return stalls.getOrDefault(what, 0) <= tick;
   }
@@ -181,6 +317,31 @@ final class FailoverSimulation {
 
   SimulatedServer server(String address) {
     return servers.stream().filter(it -> it.address.equals(address)).findFirst().orElseThrow();
+  }
+
+  SimulatedServer master() {
+    return server(committed().master());
+  }
+
+  List<SimulatedServer> replicas() {
+    return voters().stream().filter(server -> server != master()).toList();
+  }
+
+  SimulatedServer anyReplica() {
+    return replicas().get(random.nextInt(replicas().size()));
+  }
+
+  private List<SimulatedServer> voters() {
+    return committed().voters().keySet().stream().map(this::server).toList();
+  }
+
+  void setMembers(List<Integer> numbers) {
+    for (int number : numbers) {
+      if (!committed().servers().containsKey(nodeOf(number))) {
+        log.add(committed().withServer(nodeOf(number), servers.get(number).address));
+      }
+    }
+    members = numbers.stream().map(FailoverSimulation::nodeOf).toList();
   }
 
   MasterRecord committed() {
@@ -259,7 +420,14 @@ final class FailoverSimulation {
           default -> real;
         };
     return new ServerState(
-        state.run(), "", seen, 0, state.isOnDisk(), state.wrongSetting(), state.replication());
+        state.run(),
+        state.version(),
+        "",
+        seen,
+        0,
+        state.disk(),
+        state.wrongSetting(),
+        state.replication());
   }
 
   /** Passes a reply on to a caller, who thereby learns of all writes in these data. */

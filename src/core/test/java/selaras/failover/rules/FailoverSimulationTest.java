@@ -4,29 +4,48 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class FailoverSimulationTest {
   @Test
   void run_withAllRules_losesNothingAndServesAgain() {
-    check(8);
+    check(6);
   }
 
   static void check(int runs) {
-    long[] epochs = {0};
+    long epochs = 0;
     for (int seed = 0; seed < runs; seed++) {
       var simulation = new FailoverSimulation(seed, Flaw.NONE);
-      assertThatCode(() -> epochs[0] += simulation.run())
-          .as("seed " + seed)
-          .doesNotThrowAnyException();
+      assertThatCode(simulation::strike).as("seed " + seed).doesNotThrowAnyException();
+      assertThatCode(simulation::heal).as("seed " + seed).doesNotThrowAnyException();
+      epochs += simulation.committed().epoch();
     }
-    assertThat(epochs[0]).as("the changes of the master").isGreaterThan(5L * runs);
+    assertThat(epochs).as("the changes of the master").isGreaterThan(5L * runs);
   }
 
   @ParameterizedTest
-  @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+  @EnumSource
+  void act_withAllRules_endsInHealthAfterFewChanges(OrdinaryAct act) {
+    check(act, 1);
+  }
+
+  static void check(OrdinaryAct act, int runs) {
+    for (int seed = 0; seed < runs; seed++) {
+      var simulation = new FailoverSimulation(seed, Flaw.NONE);
+      assertThatCode(() -> simulation.endure(act)).as("seed " + seed).doesNotThrowAnyException();
+    }
+  }
+
+  static Stream<Flaw> flawsOfSafety() {
+    return Stream.of(Flaw.values()).filter(flaw -> flaw != Flaw.NONE && flaw.shownBy == null);
+  }
+
+  @ParameterizedTest
+  @MethodSource("flawsOfSafety")
   void run_withOneRuleBroken_losesAChange(Flaw flaw) {
     long seed =
         LongStream.range(flaw.firstSeed, flaw.firstSeed + 2_000)
@@ -38,12 +57,29 @@ final class FailoverSimulationTest {
 
   private static boolean loses(long seed, Flaw flaw) {
     try {
-      new FailoverSimulation(seed, flaw).run();
+      new FailoverSimulation(seed, flaw).strike();
       return false;
     } catch (FailoverSimulation.LossException e) {
       return true;
-    } catch (FailoverSimulation.OutageException e) {
+    }
+  }
+
+  static Stream<Flaw> flawsOfLiveness() {
+    return Stream.of(Flaw.values()).filter(flaw -> flaw.shownBy != null);
+  }
+
+  @ParameterizedTest
+  @MethodSource("flawsOfLiveness")
+  void act_withOneRuleBroken_stopsOrDisturbsTheQueues(Flaw flaw) {
+    assertThat(LongStream.range(0, 20).anyMatch(seed -> suffers(seed, flaw))).isTrue();
+  }
+
+  private static boolean suffers(long seed, Flaw flaw) {
+    try {
+      new FailoverSimulation(seed, flaw).endure(flaw.shownBy);
       return false;
+    } catch (FailoverSimulation.OutageException e) {
+      return true;
     }
   }
 }

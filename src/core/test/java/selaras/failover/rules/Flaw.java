@@ -30,10 +30,31 @@ enum Flaw {
   /** The log accepts a record that was made from an outdated one. */
   OUTDATED_WRITES(15),
   /** New voters need no data. */
-  VOTERS_NOT_FILLED;
+  VOTERS_NOT_FILLED,
+  /** All servers seem to have the same version. */
+  VERSIONS_UNSEEN(OrdinaryAct.CUT_POWER_WITH_ONE_NEWER),
+  /** A replica empties its memory for a copy that it may not read. */
+  DATA_DROPPED(OrdinaryAct.CUT_POWER_AND_START_THE_NEWER_FIRST),
+  /** A server whose data are only on its disk is left so. */
+  DISKS_NOT_LOADED(OrdinaryAct.LOSE_MASTER_AFTER_FAILED_COPIES),
+  /** A leader forgets for which voters it has ended an epoch. */
+  PLAN_FORGOTTEN(OrdinaryAct.ADD_SLUGGISH_MEMBER),
+  /** A wrong setting seems to last until a server's seal is lifted. */
+  SEALS_NOT_RENEWED(OrdinaryAct.CORRECT_SETTING_DURING_ELECTION),
+  /** All disks seem to be fast. */
+  SYNCS_UNSEEN(OrdinaryAct.SLOW_DOWN_DISK_OF_MASTER),
+  /** The disks of the replicas seem to be fast. */
+  SYNCS_OF_REPLICAS_UNSEEN(OrdinaryAct.SLOW_DOWN_ALL_DISKS),
+  /** A leader forgets that it has just changed the master. */
+  CHANGES_FORGOTTEN(OrdinaryAct.OVERLOAD_DISK_OF_EACH_MASTER),
+  /** A leader does not see that replicas connect again and again. */
+  LINKS_UNSEEN(OrdinaryAct.RESTART_REPLICAS_OF_MASTER_THAT_CANNOT_COPY);
 
   /** Where the search for a loss begins. It saves time for the flaws that few seeds show. */
   final long firstSeed;
+
+  /** The act after which queues stop or flap; null for a flaw that loses changes. */
+  final OrdinaryAct shownBy;
 
   Flaw() {
     this(0);
@@ -41,5 +62,11 @@ enum Flaw {
 
   Flaw(long firstSeed) {
     this.firstSeed = firstSeed;
+    this.shownBy = null;
+  }
+
+  Flaw(OrdinaryAct shownBy) {
+    this.firstSeed = 0;
+    this.shownBy = shownBy;
   }
 }

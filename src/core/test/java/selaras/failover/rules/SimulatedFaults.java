@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
-import selaras.cluster.NodeId;
+import selaras.failover.rules.SimulatedServer.Ailment;
 
 /** The faults of a simulation. Each run has a random part of them, so that rare mixes occur. */
 final class SimulatedFaults {
@@ -30,6 +30,9 @@ final class SimulatedFaults {
                 () -> world.stall(List.of(anyNode(), anyServer()), 2 * duration()),
                 () -> world.stall(List.of(anyServer(), master()), 2 * duration()),
                 () -> anyServer().unlink(),
+                () -> world.afflict(anyServer(), any(List.of(Ailment.values())), 2 * duration()),
+                () -> world.afflict(master(), any(List.of(Ailment.values())), 4 * duration()),
+                () -> upgrade(anyServer()),
                 this::partition,
                 this::cutPower,
                 this::cutPowerAndLoseDisk,
@@ -106,6 +109,13 @@ final class SimulatedFaults {
     world.stall(server, world.chance(0.3) ? 0 : duration());
   }
 
+  private void upgrade(SimulatedServer server) {
+    List<ServerVersion> all = SimulatedServer.VERSIONS;
+    if (world.chance(0.3)) {
+      server.upgrade(any(all.subList(all.indexOf(server.version), all.size())));
+    }
+  }
+
   private void cutPower() {
     world.servers.forEach(this::crash);
   }
@@ -136,15 +146,7 @@ final class SimulatedFaults {
   private void changeMembers() {
     List<Integer> numbers = new ArrayList<>(IntStream.range(0, 5).boxed().toList());
     Collections.shuffle(numbers, world.random);
-    List<NodeId> members = new ArrayList<>();
-    for (int number : numbers.subList(0, 3 + world.random.nextInt(3))) {
-      NodeId node = FailoverSimulation.nodeOf(number);
-      members.add(node);
-      if (!world.committed().servers().containsKey(node)) {
-        world.log.add(world.committed().withServer(node, world.servers.get(number).address));
-      }
-    }
-    world.members = members;
+    world.setMembers(numbers.subList(0, 3 + world.random.nextInt(3)));
   }
 
   private int duration() {

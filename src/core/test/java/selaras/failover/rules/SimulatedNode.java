@@ -24,6 +24,8 @@ final class SimulatedNode {
   private final Map<String, Integer> holds = new HashMap<>();
   private final MajorityProof proof = new MajorityProof();
   private Steering steering = new Steering(SILENCE);
+  private final Map<String, ServerState> sealedWithWrongSetting = new HashMap<>();
+  private MasterRecord steered = MasterRecord.EMPTY;
   private Step decided;
   private RoundTrip trip;
 
@@ -75,7 +77,9 @@ final class SimulatedNode {
   /** Decides on a step, or takes the one that was decided. Returns the step if it is still due. */
   Optional<Step> steer() {
     if (decided == null) {
-      decided = steering.next(situation(world.asSteeringSees(record())));
+      forgetAtNewPhase();
+      MasterRecord record = world.asSteeringSees(record());
+      decided = steering.next(new Situation(record, world.members, flawed(), world.now()));
     } else {
       take(decided);
       decided = null;
@@ -84,6 +88,46 @@ final class SimulatedNode {
       decided = null;
     }
     return Optional.ofNullable(decided);
+  }
+
+  private void forgetAtNewPhase() {
+    boolean forgets = world.flaw == Flaw.PLAN_FORGOTTEN || world.flaw == Flaw.CHANGES_FORGOTTEN;
+    if (forgets && !record().isInStepWith(steered)) {
+      resign();
+    }
+    steered = record();
+  }
+
+  private Map<String, Sighting> flawed() {
+    Map<String, Sighting> seen = new HashMap<>(sightings);
+    seen.replaceAll(
+        (server, sighting) ->
+            sighting instanceof Sighting.Answered it
+                ? new Sighting.Answered(
+                    flawed(it.state()), it.floor(), it.askedAt(), it.answeredAt(), 0)
+                : sighting);
+    return seen;
+  }
+
+  private ServerState flawed(ServerState real) {
+    Flaw flaw = world.flaw;
+    boolean isMaster = real.replication() instanceof ServerState.Master;
+    if (flaw == Flaw.SEALS_NOT_RENEWED && real.isSealed() && real.wrongSetting().isPresent()) {
+      sealedWithWrongSetting.put(real.run(), real);
+    }
+    boolean hidesSyncs =
+        flaw == Flaw.SYNCS_UNSEEN || (flaw == Flaw.SYNCS_OF_REPLICAS_UNSEEN && !isMaster);
+    return new ServerState(
+        real.run(),
+        flaw == Flaw.VERSIONS_UNSEEN ? Situations.OLD : real.version(),
+        real.lineage(),
+        real.position(),
+        real.keys(),
+        hidesSyncs ? new ServerState.Disk(real.disk().persistence(), 0) : real.disk(),
+        sealedWithWrongSetting.getOrDefault(real.run(), real).wrongSetting(),
+        flaw == Flaw.LINKS_UNSEEN && real.replication() instanceof ServerState.Master master
+            ? new ServerState.Master(0, master.replicas(), master.copying())
+            : real.replication());
   }
 
   private void take(Step step) {
@@ -96,6 +140,7 @@ final class SimulatedNode {
         steering.logWasRead();
       }
       case Step.Write write -> world.send(() -> world.write(write.next()), () -> {});
+      case Step.Save save -> throw new IllegalStateException("nobody has asked for a recovery");
       case Step.OnServer command -> send(command);
     }
   }
@@ -120,6 +165,10 @@ final class SimulatedNode {
     if (!server.isUp || (server.hold != hold && !staysOpen)) {
       return;
     }
+    boolean givesRole = !(step instanceof Step.Hold || step instanceof Step.Seal);
+    if (givesRole && server.has.test(SimulatedServer.Ailment.REFUSES_ROLES)) {
+      return;
+    }
     switch (step) {
       case Step.Hold taken -> {}
       case Step.Seal seal -> {
@@ -127,10 +176,21 @@ final class SimulatedNode {
           server.follow(null);
         }
       }
-      case Step.Follow follow -> server.follow(world.server(follow.master()));
+      case Step.Follow follow -> {
+        server.keepsData |= !follow.isSureToRead() && world.flaw != Flaw.DATA_DROPPED;
+        server.follow(world.server(follow.master()));
+      }
+      case Step.ResumeDisk resume -> server.hasStoppedDisk = false;
+      case Step.Restart restart -> {
+        if (world.flaw != Flaw.DISKS_NOT_LOADED) {
+          world.restarts++;
+          server.crash();
+        }
+        return;
+      }
       case Step.Promote promote -> {
         server.promote();
-        if (world.chance(0.1)) {
+        if (!world.isHealing && world.chance(0.1)) {
           return; // the connection breaks between the two commands
         }
         if (server.memory.position().epoch() < promote.epoch()) {
@@ -138,12 +198,12 @@ final class SimulatedNode {
         }
       }
     }
-    reply.add(world.asVoteIsSeen(world.stateOf(server)));
+    reply.add(flawed(world.asVoteIsSeen(world.stateOf(server))));
   }
 
   /** Takes one step of a round trip, or begins the next one. */
   void call() {
-    if (trip == null && record().isServing()) {
+    if (trip == null && record().isServing() && world.hasCallers) {
       trip = new RoundTrip(record(), proof.trustedLinks(record().epoch()));
     } else if (trip != null && !trip.goOn()) {
       trip = null;

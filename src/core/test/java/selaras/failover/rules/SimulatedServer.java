@@ -6,7 +6,9 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Predicate;
 import selaras.failover.Position;
+import selaras.failover.rules.ServerState.Persistence;
 
 /** A model of Redis with {@code appendfsync always}: its data, its disk and its replication. */
 final class SimulatedServer {
@@ -39,7 +41,25 @@ final class SimulatedServer {
     }
   }
 
+  /** What can be wrong with a server that runs. */
+  enum Ailment {
+    WRONG_SETTING,
+    SLOW_DISK,
+    /** It answers and copies late. */
+    SLUGGISH,
+    /** It has too little memory to fork. */
+    CANNOT_SEND_COPIES,
+    /** It can be sealed, but every other step fails. */
+    REFUSES_ROLES
+  }
+
+  /** The versions, each of which reads the copies of those before it and of no others. */
+  static final List<ServerVersion> VERSIONS =
+      List.of(
+          Situations.OLD, new ServerVersion(ServerVersion.Product.REDIS, 7, 2, 4), Situations.NEW);
+
   final String address;
+  final Predicate<Ailment> has;
   final List<Link> replicas = new ArrayList<>();
   final List<Data> earlierDisks = new ArrayList<>();
   boolean isUp = true;
@@ -48,6 +68,13 @@ final class SimulatedServer {
   Data memory = Data.EMPTY;
   Data disk = Data.EMPTY;
   boolean hasAppendOnlyFile = true;
+  ServerVersion version = Situations.OLD;
+
+  /** Whether a copy has failed, after which no append-only file is begun. */
+  boolean hasStoppedDisk;
+
+  /** Whether it keeps its memory until it has read a copy. */
+  boolean keepsData;
 
   /** The server that it follows; null if it is sealed or the master. */
   SimulatedServer followed;
@@ -66,7 +93,8 @@ final class SimulatedServer {
 
   private boolean canContinueStream;
 
-  SimulatedServer(String address) {
+  SimulatedServer(String address, Predicate<Ailment> has) {
+    this.has = has;
     this.address = address;
   }
 
@@ -97,6 +125,7 @@ final class SimulatedServer {
       follow(null);
       dropReplicas();
       isMaster = true;
+      hasStoppedDisk = false;
     }
   }
 
@@ -118,8 +147,13 @@ final class SimulatedServer {
           && (followed.isMaster || (followed.link != null && !followed.link.isCopying))) {
         connect(backlogIsTooShort);
       }
+    } else if (link.isCopying && link.source.has.test(Ailment.CANNOT_SEND_COPIES)) {
+      unlink();
+    } else if (link.isCopying && !canRead(link.source)) {
+      failCopy();
     } else if (link.isCopying) {
       dropReplicas();
+      hasStoppedDisk = false;
       link.isCopying = false;
       hasAppendOnlyFile = false;
       apply(link.source.memory);
@@ -128,6 +162,26 @@ final class SimulatedServer {
       apply(link.stream.remove());
       link.confirmed = memory;
     }
+  }
+
+  boolean canRead(SimulatedServer source) {
+    return VERSIONS.indexOf(version) >= VERSIONS.indexOf(source.version);
+  }
+
+  void failCopy() {
+    unlink();
+    hasAppendOnlyFile = false;
+    hasStoppedDisk = true;
+    if (!keepsData) {
+      dropReplicas();
+      memory = Data.EMPTY;
+      canContinueStream = false;
+    }
+  }
+
+  void upgrade(ServerVersion newer) {
+    crash();
+    version = newer;
   }
 
   private void connect(boolean backlogIsTooShort) {
@@ -159,6 +213,8 @@ final class SimulatedServer {
     isUp = true;
     isMaster &= mayBeMaster;
     run++;
+    hasStoppedDisk = false;
+    keepsData = false;
     links = 0;
     memory = disk;
     hasAppendOnlyFile = true;
@@ -166,13 +222,19 @@ final class SimulatedServer {
   }
 
   ServerState state(Position shown, boolean seemsOnDisk) {
+    boolean isWrong = has.test(Ailment.WRONG_SETTING);
+    Persistence persistence =
+        (hasAppendOnlyFile && !isWrong) || seemsOnDisk
+            ? Persistence.CURRENT
+            : hasStoppedDisk ? Persistence.STOPPED : Persistence.BEHIND;
     return new ServerState(
         address + "/" + run,
+        version,
         "",
         shown,
         0,
-        hasAppendOnlyFile || seemsOnDisk,
-        Optional.empty(),
+        new ServerState.Disk(persistence, has.test(Ailment.SLOW_DISK) ? 200 : 0),
+        Optional.of("its setting is wrong").filter(any -> isWrong),
         role());
   }
 

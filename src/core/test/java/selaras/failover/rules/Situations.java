@@ -8,9 +8,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import selaras.cluster.NodeId;
 import selaras.failover.Position;
+import selaras.failover.rules.ServerState.Persistence;
+import selaras.failover.rules.ServerVersion.Product;
 
 /** Makes situations of three nodes {@code a}, {@code b} and {@code c} with servers of that name. */
 final class Situations {
+  static final ServerVersion OLD = new ServerVersion(Product.REDIS, 7, 0, 15);
+  static final ServerVersion NEW = new ServerVersion(Product.VALKEY, 9, 1, 0);
   static final List<NodeId> MEMBERS = Stream.of("a", "b", "c").map(NodeId::new).toList();
 
   /** All nodes have named their servers, and none has been the master. */
@@ -60,29 +64,49 @@ final class Situations {
   }
 
   static ServerState withoutPosition(long keys) {
-    return new ServerState(
-        "run", "", Position.NONE, keys, true, Optional.empty(), new ServerState.Sealed());
+    return state("", Position.NONE, keys, new ServerState.Sealed());
   }
 
   static ServerState foreign(long counter) {
-    var position = new Position(7, counter);
-    return new ServerState(
-        "run", "theirs", position, 1, true, Optional.empty(), new ServerState.Sealed());
+    return state("theirs", new Position(7, counter), 1, new ServerState.Sealed());
   }
 
   static ServerState inMemory(ServerState state) {
+    return changed(state, state.version(), Persistence.BEHIND, Optional.empty());
+  }
+
+  static ServerState afterFailedCopy(ServerState state) {
+    return changed(state, state.version(), Persistence.STOPPED, Optional.empty());
+  }
+
+  static ServerState upgraded(ServerState state) {
+    return changed(state, NEW, state.disk().persistence(), Optional.empty());
+  }
+
+  static ServerState misconfigured(ServerState state) {
+    return changed(state, state.version(), Persistence.BEHIND, Optional.of("its setting is wrong"));
+  }
+
+  private static ServerState changed(
+      ServerState state, ServerVersion version, Persistence persistence, Optional<String> setting) {
     return new ServerState(
-        "run", "ours", state.position(), 1, false, Optional.empty(), state.replication());
+        state.run(),
+        version,
+        state.lineage(),
+        state.position(),
+        state.keys(),
+        new ServerState.Disk(persistence, 0),
+        setting,
+        state.replication());
   }
 
   private static ServerState state(long epoch, long counter, ServerState.Replication role) {
-    return new ServerState(
-        "run",
-        epoch == 0 ? "" : "ours",
-        new Position(epoch, counter),
-        1,
-        true,
-        Optional.empty(),
-        role);
+    return state(epoch == 0 ? "" : "ours", new Position(epoch, counter), 1, role);
+  }
+
+  private static ServerState state(
+      String lineage, Position position, long keys, ServerState.Replication role) {
+    var disk = new ServerState.Disk(Persistence.CURRENT, 0);
+    return new ServerState("run", OLD, lineage, position, keys, disk, Optional.empty(), role);
   }
 }

@@ -3,11 +3,14 @@ package selaras.failover.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static selaras.failover.rules.Situations.REGISTERED;
 import static selaras.failover.rules.Situations.SERVING;
+import static selaras.failover.rules.Situations.afterFailedCopy;
 import static selaras.failover.rules.Situations.foreign;
 import static selaras.failover.rules.Situations.inMemory;
 import static selaras.failover.rules.Situations.master;
+import static selaras.failover.rules.Situations.misconfigured;
 import static selaras.failover.rules.Situations.replica;
 import static selaras.failover.rules.Situations.sealed;
+import static selaras.failover.rules.Situations.upgraded;
 import static selaras.failover.rules.Situations.withoutPosition;
 
 import java.time.Duration;
@@ -51,7 +54,7 @@ final class SteeringTest {
   @Test
   void next_serverWithDataOfALaterEpoch_isSealedButGetsNoMaster() {
     steer(SERVING, Map.of("a", master(100, 1, "b"), "b", replica(7, 100), "c", sealed(9, 1)));
-    assertThat(steps).contains(new Step.Seal("c")).doesNotContain(new Step.Follow("c", "a"));
+    assertThat(steps).contains(new Step.Seal("c")).doesNotContain(new Step.Follow("c", "a", true));
   }
 
   @Test
@@ -88,7 +91,7 @@ final class SteeringTest {
   void next_oneReplicaGetsNothing_renewsItsLinkAndKeepsTheMaster() {
     var states = Map.of("a", master(200, 2, "b", "c"), "b", replica(7, 200), "c", replica(7, 100));
     assertThat(steer(SERVING, states)).isEmpty();
-    assertThat(steps).contains(new Step.Follow("c", "a")).doesNotContain(new Step.Seal("b"));
+    assertThat(steps).contains(new Step.Follow("c", "a", true)).doesNotContain(new Step.Seal("b"));
   }
 
   @Test
@@ -143,7 +146,7 @@ final class SteeringTest {
     assertThat(steer(SERVING.electing("test"), Map.of("b", sealed(7, 100), "c", foreign(999))))
         .isEmpty();
     steer(SERVING, Map.of("a", master(100, 1, "b"), "b", replica(7, 100), "c", foreign(999)));
-    assertThat(steps).doesNotContain(new Step.Follow("c", "a"));
+    assertThat(steps).doesNotContain(new Step.Follow("c", "a", true));
   }
 
   @Test
@@ -164,6 +167,68 @@ final class SteeringTest {
     var states =
         Map.of("a", inMemory(master(100, 2, "b", "c")), "b", replica(7, 100), "c", replica(7, 100));
     assertThat(steer(chosen, states).orElseThrow().reason()).contains("not on disk");
+  }
+
+  @Test
+  void next_firstElectionAmongEqualServers_choosesTheOldestVersion() {
+    var all = Map.of("a", upgraded(sealed(0, 1)), "b", upgraded(sealed(0, 1)), "c", sealed(0, 1));
+    assertThat(steer(REGISTERED, all).orElseThrow().master()).isEqualTo("c");
+  }
+
+  @Test
+  void next_settingOfAllFoundersIsCorrected_choosesAMaster() {
+    ServerState wrong = misconfigured(sealed(0, 1));
+    assertThat(steer(REGISTERED, Map.of("a", wrong, "b", wrong, "c", wrong))).isEmpty();
+    assertThat(steer(REGISTERED, Map.of("a", sealed(0, 1), "b", sealed(0, 1), "c", sealed(0, 1))))
+        .isPresent();
+  }
+
+  @Test
+  void next_replicaHasFailedToCopyANewerMaster_sealsItForGood() {
+    ServerState failed = afterFailedCopy(sealed(7, 100));
+    var states =
+        Map.of("a", upgraded(master(100, 1, "b")), "b", upgraded(replica(7, 100)), "c", failed);
+    assertThat(steer(SERVING, states)).isEmpty();
+    assertThat(steps).containsOnly(new Step.Wait());
+  }
+
+  @Test
+  void next_newerMasterLeavesOneUnfilled_handsOverToAnOlderReplica() {
+    ServerState failed = afterFailedCopy(sealed(7, 100));
+    var states = Map.of("a", upgraded(master(100, 1, "b")), "b", replica(7, 100), "c", failed);
+    assertThat(steer(SERVING, states).orElseThrow().reason()).contains("has a version that");
+  }
+
+  @Test
+  void next_replicaGoesOnWithoutItsDisk_resumesTheDisk() {
+    ServerState failed = afterFailedCopy(replica(7, 100));
+    steer(SERVING, Map.of("a", master(100, 2, "b", "c"), "b", replica(7, 100), "c", failed));
+    assertThat(steps).contains(new Step.ResumeDisk("c"));
+  }
+
+  @Test
+  void next_recoveryBesideAnUnloadedDisk_restartsThatServerInstead() {
+    var states = Map.of("a", withoutPosition(0), "b", afterFailedCopy(withoutPosition(0)));
+    assertThat(steer(SERVING.recovering(Position.NONE), states)).isEmpty();
+    assertThat(steps).contains(new Step.Restart("b"));
+  }
+
+  @Test
+  void next_serverWithDataFromBeforeARecovery_followsOnlyWhenTheyAreSaved() {
+    MasterRecord recovered =
+        SERVING.recovering(Position.NONE).chosen(SERVING.reign(), SERVING.voters());
+    MasterRecord later =
+        recovered
+            .electing("test")
+            .chosen(SERVING.reign(), SERVING.voters())
+            .serving(SERVING.voters());
+    var states = Map.of("a", master(100, 1, "b"), "b", replica(7, 100), "c", sealed(6, 500));
+    var save = new Step.Save("c", new Position(6, 500), 7);
+    assertThat(steer(later, states)).isEmpty();
+    assertThat(steps).contains(save).doesNotContain(new Step.Follow("c", "a", true));
+    steering.done(save, true, now);
+    steer(later, states);
+    assertThat(steps).contains(new Step.Follow("c", "a", true));
   }
 
   @Test

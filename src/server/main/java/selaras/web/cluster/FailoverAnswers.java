@@ -24,6 +24,7 @@ final class FailoverAnswers {
         .with("node", server.node().value())
         .with("address", server.address())
         .with("role", word(server.role()))
+        .with("version", server.version().orElse(null))
         .with(
             "position",
             server

@@ -1,0 +1,39 @@
+package selaras.failover.rules;
+
+import java.time.Duration;
+
+/** Spaces out the attempts at a planned change of the master, since calls pause at each. */
+final class Backoff {
+  private static final int FACTOR = 4;
+  private static final long PAUSE_MAX = Duration.ofHours(1).toNanos();
+
+  private final long firstPause;
+  private int attempts;
+  private long pause;
+  private long attemptedAt;
+
+  Backoff(Duration firstPause) {
+    this.firstPause = firstPause.toNanos();
+  }
+
+  /** Returns whether an attempt is due, and counts it if so. */
+  boolean tryNow(long now) {
+    if (attempts > 0 && now - attemptedAt < pause) {
+      return false;
+    }
+    if (now - attemptedAt > 2 * PAUSE_MAX) {
+      reset();
+    }
+    pause = attempts++ == 0 ? firstPause : Math.min(FACTOR * pause, PAUSE_MAX);
+    attemptedAt = now;
+    return true;
+  }
+
+  int attempts() {
+    return attempts;
+  }
+
+  void reset() {
+    attempts = 0;
+  }
+}

@@ -1,0 +1,112 @@
+package selaras.failover.rules;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds what is wrong with a master that answers, and whether another one would do better. */
+final class MasterReview {
+  /** So many links for each server, without a majority that works, show that the copies fail. */
+  private static final int FRUITLESS_LINKS = 3;
+
+  private final Progress progress;
+  private final long silence;
+  private final SlowDisks slowDisks = new SlowDisks();
+  private final Backoff changesForVersion = new Backoff(Duration.ofSeconds(4));
+  private long phaseSince;
+
+  /** The links that the master had when a majority last worked, or when it was first seen. */
+  private Optional<Long> linksBefore = Optional.empty();
+
+  private long lackingSince;
+
+  MasterReview(Progress progress, long silence) {
+    this.progress = progress;
+    this.silence = silence;
+  }
+
+  void beginPhase(long now) {
+    phaseSince = now;
+    linksBefore = Optional.empty();
+    slowDisks.reset(now);
+  }
+
+  void update(Situation now) {
+    if (linksBefore.isEmpty() || (now.hasWorkingMajority() && links(now).isPresent())) {
+      linksBefore = links(now);
+      lackingSince = now.now();
+    }
+  }
+
+  private static Optional<Long> links(Situation now) {
+    return now.stateOf(now.record().master()).map(ServerState::replication).orElse(null)
+            instanceof ServerState.Master master
+        ? Optional.of(master.links())
+        : Optional.empty();
+  }
+
+  /** Returns why the master cannot serve, as a phrase. */
+  Optional<String> fault(Situation now) {
+    if (isCutOff(now)) {
+      return Optional.of("its replicas get nothing");
+    }
+    if (!now.hasWorkingMajority() && isTooNew(now)) {
+      return Optional.of("the others cannot read its copy");
+    }
+    if (fillsNobody(now) && now.successor().isPresent()) {
+      return Optional.of("its copies fill nobody");
+    }
+    return now.record().isServing() || now.now() - phaseSince <= silence
+        ? Optional.empty()
+        : faultOfChosen(now);
+  }
+
+  private static Optional<String> faultOfChosen(Situation now) {
+    ServerState state = now.stateOf(now.record().master()).orElse(null);
+    if (state == null) {
+      return Optional.empty();
+    }
+    if (!now.hasMasterWrittenEpoch()) {
+      return now.successor().map(any -> "it does not take over");
+    }
+    return now.likelyWinner()
+        .flatMap(now::stateOf)
+        .filter(other -> other.isOnDisk() && !state.isOnDisk())
+        .map(any -> "its data are not on disk");
+  }
+
+  /** Returns whether the master reaches no majority, while those that follow it are one. */
+  private boolean isCutOff(Situation now) {
+    MasterRecord record = now.record();
+    List<String> others =
+        record.voters().keySet().stream()
+            .filter(it -> now.stateOf(it).filter(own -> own.follows(record.master())).isPresent())
+            .toList();
+    long reached = others.stream().filter(server -> !progress.isCutOff(server, silence)).count();
+    return reached + 1 < record.majority() && others.size() >= record.majority();
+  }
+
+  /** Returns whether the replicas connect again and again, and still no majority works. */
+  boolean fillsNobody(Situation now) {
+    long added = linksBefore.flatMap(before -> links(now).map(all -> all - before)).orElse(0L);
+    return added >= (long) FRUITLESS_LINKS * now.servers().size()
+        && now.now() - lackingSince > silence;
+  }
+
+  /** Returns whether a server has failed to copy the master, and more could copy another one. */
+  private static boolean isTooNew(Situation now) {
+    return now.servers().stream().anyMatch(now::cannotCopyMaster)
+        && now.successor()
+            .filter(it -> now.readersOf(it).size() > now.readersOf(now.record().master()).size())
+            .isPresent();
+  }
+
+  /** Takes each situation of a serving master, and returns why it is to hand over now. */
+  Optional<String> reasonToHandOver(Situation now) {
+    if (isTooNew(now) && changesForVersion.tryNow(now.now())) {
+      String master = now.record().nameOf(now.record().master());
+      return Optional.of(master + " has a version that not all servers can copy");
+    }
+    return slowDisks.reasonToElect(now);
+  }
+}

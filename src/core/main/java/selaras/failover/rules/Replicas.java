@@ -1,0 +1,83 @@
+package selaras.failover.rules;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Names the steps that make the other servers working replicas of the master. */
+final class Replicas {
+  private final Holds holds;
+  private final Progress progress;
+  private final long silence;
+
+  /** The latest complete saving of each server's data. */
+  private final Map<String, Step.Save> saved = new HashMap<>();
+
+  /** Until when the saving of each server's data is left alone. */
+  private final Map<String, Long> savingUntil = new HashMap<>();
+
+  Replicas(Holds holds, Progress progress, long silence) {
+    this.holds = holds;
+    this.progress = progress;
+    this.silence = silence;
+  }
+
+  void done(Step.Save step, boolean isSaved, long now) {
+    if (isSaved) {
+      saved.put(step.server(), step);
+    } else {
+      savingUntil.put(step.server(), now + silence / 20);
+    }
+  }
+
+  /** Lets the other servers follow, as soon as the master has written its epoch. */
+  Optional<Step> gather(Situation now) {
+    MasterRecord record = now.record();
+    if (now.masterFault().isPresent() || !now.hasMasterWrittenEpoch()) {
+      return Optional.empty();
+    }
+    return now.states().entrySet().stream()
+        .filter(server -> !server.getKey().equals(record.master()))
+        .filter(server -> !holds.isResting(server.getKey(), now.now()))
+        .flatMap(server -> steer(now, server.getKey(), server.getValue()).stream())
+        .findFirst();
+  }
+
+  private Optional<Step> steer(Situation now, String server, ServerState state) {
+    boolean follows = state.follows(now.record().master());
+    if (follows && state.hasLink(ServerState.Link.UP) && state.disk().hasStopped()) {
+      return Optional.of(holds.guarded(new Step.ResumeDisk(server), state.run()));
+    }
+    if (now.cannotCopyMaster(server)) {
+      return state.isSealed()
+          ? Optional.empty()
+          : Optional.of(holds.guarded(new Step.Seal(server), state.run()));
+    }
+    return follows && !hasSilentLink(now, server) ? Optional.empty() : follow(now, server, state);
+  }
+
+  /** Such a link is renewed, since TCP may take minutes to recover. */
+  private boolean hasSilentLink(Situation now, String server) {
+    return progress.isCutOff(server, silence) && now.now() - holds.steeredAt(server) > 2 * silence;
+  }
+
+  private Optional<Step> follow(Situation now, String server, ServerState state) {
+    MasterRecord record = now.record();
+    ServerState sealed = holds.sealed(server, state.run()).orElse(null);
+    if (sealed == null) {
+      return Optional.of(holds.guarded(new Step.Seal(server), state.run()));
+    }
+    if (sealed.position().epoch() > record.epoch() || sealed.isForeignTo(record.reign())) {
+      return Optional.empty();
+    }
+    var save = new Step.Save(server, sealed.position(), record.recovery().epoch());
+    if (sealed.isFromBeforeRecovery(record) && !save.equals(saved.get(server))) {
+      return now.now() < savingUntil.getOrDefault(server, 0L)
+          ? Optional.empty()
+          : Optional.of(save);
+    }
+    boolean isSureToRead = now.readersOf(record.master()).contains(server);
+    return Optional.of(
+        holds.guarded(new Step.Follow(server, record.master(), isSureToRead), state.run()));
+  }
+}

@@ -1,0 +1,149 @@
+package selaras.failover.rules;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import selaras.failover.rules.SimulatedServer.Ailment;
+
+/**
+ * What an operator or a machine does to a healthy cluster. Afterwards the cluster must be healthy
+ * again, and the master must not have changed more often than the act explains.
+ */
+enum OrdinaryAct {
+  CUT_POWER_WITH_ONE_NEWER(1) {
+    @Override
+    void perform(FailoverSimulation world) {
+      upgrade(world, world.anyReplica());
+      world.withoutCalls(() -> world.pass(1));
+      world.servers.forEach(SimulatedServer::crash);
+    }
+  },
+
+  /** Only the newer server may win until the former master returns. */
+  CUT_POWER_AND_START_THE_NEWER_FIRST(3) {
+    @Override
+    void perform(FailoverSimulation world) {
+      SimulatedServer newer = world.anyReplica();
+      upgrade(world, newer);
+      List<SimulatedServer> behind =
+          world.replicas().stream().filter(it -> it != newer).limit(world.size / 2).toList();
+      behind.forEach(server -> world.stall(server, FailoverSimulation.ticks(1)));
+      world.pass(1);
+      world.servers.forEach(SimulatedServer::crash);
+      world.servers.stream()
+          .filter(server -> server != newer && !behind.contains(server))
+          .forEach(server -> world.stall(server, FailoverSimulation.ticks(10)));
+      world.pass(10);
+      world.require(world.restarts == 0, "no server has dropped its data");
+    }
+  },
+
+  /** A leader of an earlier release has let the replicas try to read a newer master. */
+  LOSE_MASTER_AFTER_FAILED_COPIES(1) {
+    @Override
+    void perform(FailoverSimulation world) {
+      world.replicas().forEach(SimulatedServer::failCopy);
+      world.master().crash();
+      world.master().disk = SimulatedServer.Data.EMPTY;
+    }
+  },
+
+  UPGRADE_ONE_AFTER_THE_OTHER(5) {
+    @Override
+    void perform(FailoverSimulation world) {
+      for (SimulatedServer server : world.servers.subList(0, world.size)) {
+        if (server == world.master()) {
+          world.write(world.committed().electing("a node stops"));
+          world.awaitService();
+        }
+        upgrade(world, server);
+      }
+    }
+  },
+
+  ADD_SLUGGISH_MEMBER(1) {
+    @Override
+    void perform(FailoverSimulation world) {
+      world.afflict(world.servers.get(world.size), Ailment.SLUGGISH, FOR_EVER);
+      world.setMembers(IntStream.rangeClosed(0, world.size).boxed().toList());
+    }
+  },
+
+  REMOVE_MEMBER_OF_MASTER(1) {
+    @Override
+    void perform(FailoverSimulation world) {
+      int leaving = world.servers.indexOf(world.master());
+      world.setMembers(IntStream.range(0, world.size).filter(it -> it != leaving).boxed().toList());
+    }
+  },
+
+  CORRECT_SETTING_DURING_ELECTION(1) {
+    @Override
+    void perform(FailoverSimulation world) {
+      int ticks = FailoverSimulation.ticks(4);
+      world.servers.forEach(server -> world.afflict(server, Ailment.WRONG_SETTING, ticks));
+      world.write(world.committed().electing("a setting is wrong"));
+      world.pass(4);
+    }
+  },
+
+  SLOW_DOWN_DISK_OF_MASTER(1) {
+    @Override
+    void perform(FailoverSimulation world) {
+      SimulatedServer slow = world.master();
+      world.afflict(slow, Ailment.SLOW_DISK, FOR_EVER);
+      world.pass(12);
+      world.require(world.master() != slow, "the slow master has handed over");
+    }
+  },
+
+  SLOW_DOWN_ALL_DISKS(0) {
+    @Override
+    void perform(FailoverSimulation world) {
+      world.servers.forEach(server -> world.afflict(server, Ailment.SLOW_DISK, FOR_EVER));
+    }
+  },
+
+  OVERLOAD_DISK_OF_EACH_MASTER(2) {
+    @Override
+    void perform(FailoverSimulation world) {
+      for (int second = 0; second < 45; second++) {
+        world.afflict(world.master(), Ailment.SLOW_DISK, FailoverSimulation.ticks(2));
+        world.pass(1);
+      }
+    }
+  },
+
+  RESTART_REPLICAS_OF_MASTER_THAT_CANNOT_COPY(1) {
+    @Override
+    void perform(FailoverSimulation world) {
+      world.afflict(world.master(), Ailment.CANNOT_SEND_COPIES, FOR_EVER);
+      world.replicas().forEach(SimulatedServer::crash);
+    }
+  },
+
+  CUT_POWER_WITH_ONE_THAT_CANNOT_BE_STEERED(2) {
+    @Override
+    void perform(FailoverSimulation world) {
+      SimulatedServer stubborn = world.anyReplica();
+      world.afflict(stubborn, Ailment.REFUSES_ROLES, FOR_EVER);
+      world.servers.forEach(SimulatedServer::crash);
+      world.awaitService();
+      world.afflict(stubborn, Ailment.REFUSES_ROLES, 0);
+    }
+  };
+
+  private static final int FOR_EVER = 1_000_000;
+
+  final int changesMax;
+
+  OrdinaryAct(int changesMax) {
+    this.changesMax = changesMax;
+  }
+
+  abstract void perform(FailoverSimulation world);
+
+  private static void upgrade(FailoverSimulation world, SimulatedServer server) {
+    server.upgrade(Situations.NEW);
+    world.awaitHealth();
+  }
+}
