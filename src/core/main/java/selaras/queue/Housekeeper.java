@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import selaras.async.RepeatedTask;
+import selaras.store.Polling;
 import selaras.store.StoreUnavailableException;
 
 /**
@@ -95,7 +96,7 @@ public final class Housekeeper implements AutoCloseable {
   private boolean drain(Partition partition) {
     try {
       int rounds = 0;
-      while (maintenance.giveBack(partition) > 0 && rounds < ROUNDS_PER_SWEEP) {
+      while (Polling.get(() -> maintenance.giveBack(partition)) > 0 && rounds < ROUNDS_PER_SWEEP) {
         rounds++;
       }
       return true;

@@ -10,10 +10,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import selaras.async.RepeatedTask;
+import selaras.store.Polling;
 
 /**
  * Runs a {@link Forwarder} for each topic that this node owns, when a notification says that there
@@ -49,9 +51,9 @@ public final class Forwarders implements AutoCloseable {
   }
 
   private void sweep() {
-    owned = log.names().stream().filter(isOwnedHere).collect(Collectors.toUnmodifiableSet());
+    owned = Polling.get(log::names).stream().filter(isOwnedHere).collect(Collectors.toUnmodifiableSet());
     tasks.keySet().retainAll(owned);
-    owned.forEach(this::wake);
+    owned.forEach(topic -> tasks.computeIfAbsent(topic, Task::new).poll());
   }
 
   /** Has the messages of a topic forwarded, if this node owns it. Returns at once. */
@@ -73,6 +75,7 @@ public final class Forwarders implements AutoCloseable {
     /** The calls of {@link #wake} that no round has answered yet. Above zero, one is under way. */
     private final AtomicInteger wishes = new AtomicInteger();
 
+    private final AtomicBoolean expectsMessages = new AtomicBoolean();
     private Future<?> retry;
     private boolean isFailing;
 
@@ -82,6 +85,11 @@ public final class Forwarders implements AutoCloseable {
     }
 
     void wake() {
+      expectsMessages.set(true);
+      poll();
+    }
+
+    void poll() {
       if (wishes.getAndIncrement() == 0) {
         schedule(this, Duration.ZERO);
       }
@@ -100,7 +108,9 @@ public final class Forwarders implements AutoCloseable {
     /** Returns whether there is more to do at once. After a failure, the next sweep continues. */
     private boolean round() {
       try {
-        boolean isMore = forwarder.round();
+        boolean isMore =
+            expectsMessages.getAndSet(false) ? forwarder.round() : Polling.get(forwarder::round);
+        expectsMessages.compareAndSet(false, isMore);
         isFailing = false;
         boolean isCurrent = tasks.get(topic) == this;
         if (!isMore && isCurrent) {

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import selaras.async.RepeatedTask;
 import selaras.lifecycle.NodeState;
 import selaras.queue.consumer.LongPolls;
+import selaras.store.Polling;
 
 /**
  * Runs a sender for each queue that has a webhook and is owned by this node. At an interval it
@@ -77,7 +78,7 @@ public final class WebhookDispatcher implements AutoCloseable {
 
   private void checkWebhooks() {
     updateSenders(
-        webhooks.all().stream()
+        Polling.get(webhooks::all).stream()
             .filter(webhook -> isOwnedHere.test(webhook.queue()) && hosts.allows(webhook.url()))
             .toList());
   }

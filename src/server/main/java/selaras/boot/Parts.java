@@ -308,7 +308,7 @@ final class Parts {
 
   private final ScheduleStore scheduleStore =
       new RedisScheduleStore(
-          store.scripts(), Capacity.ofCluster("schedules", settings.schedulesMax, share));
+          store, Capacity.ofCluster("schedules", settings.schedulesMax, share));
 
   private final ScheduleOutlet scheduleOutlet =
       new RedisScheduleOutlet(workQueue, partitionCalls, queueControls);

@@ -20,6 +20,7 @@ import selaras.async.Futures;
 import selaras.cache.Change;
 import selaras.cache.Invalidations;
 import selaras.cluster.NodeId;
+import selaras.store.Polling;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
@@ -179,8 +180,9 @@ public final class InvalidationListener implements SubscriptionListener, AutoClo
   public Optional<String> heartbeat() {
     long[] heard = invalidations.heard();
     announce();
+    // the confirmed registration has just shown that the master is up to date
     long[] made =
-        store.scripts().runAll(sequenceCalls).stream()
+        Polling.get(() -> store.scripts().runAll(sequenceCalls)).stream()
             .flatMap(numbers -> ((List<?>) Futures.await(numbers)).stream())
             .mapToLong(Long.class::cast)
             .toArray();

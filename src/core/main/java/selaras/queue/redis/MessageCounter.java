@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import selaras.async.RepeatedTask;
 import selaras.queue.MessageCountLimit;
 import selaras.queue.Partition;
+import selaras.store.Polling;
 import selaras.store.redis.RedisStore;
 
 /**
@@ -47,7 +48,7 @@ public final class MessageCounter {
   /** Starts to count, unless the number of messages is not limited. */
   public void start(Duration interval, ScheduledExecutorService timer) {
     if (messageLimit.isLimited()) {
-      RepeatedTask.every(interval, "the count of all messages", this::count, timer);
+      RepeatedTask.every(interval, "the count of all messages", () -> Polling.run(this::count), timer);
     }
   }
 
@@ -58,10 +59,11 @@ public final class MessageCounter {
             owned.get().stream(),
             temporary.keySet().stream().map(queue -> new Partition(queue, 0)).filter(isOwnedHere))
         .forEach(it -> mine.put(it.toString(), Long.toString(messages(it))));
-    if (!mine.isEmpty()) {
+    Map<String, String> depths = new HashMap<>(store.call(redis -> redis.hgetAll(DEPTHS)));
+    if (!depths.entrySet().containsAll(mine.entrySet())) {
       store.call(redis -> redis.hset(DEPTHS, mine));
+      depths.putAll(mine);
     }
-    Map<String, String> depths = store.call(redis -> redis.hgetAll(DEPTHS));
     Map<String, String> creators = new HashMap<>(temporary);
     creators.putAll(store.call(redis -> redis.hgetAll(RedisQueueCatalog.CREATORS)));
     Set<String> queues = new HashSet<>(temporary.keySet());

@@ -34,6 +34,7 @@ import selaras.queue.move.DeadLetterHistory;
 import selaras.queue.move.MoveTask;
 import selaras.queue.move.MoveTask.Status;
 import selaras.queue.move.MoveTasks;
+import selaras.store.Polling;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ScriptCall;
 
@@ -95,7 +96,7 @@ public final class RedisMessageMoves implements MoveTasks {
     RepeatedTask.every(
         interval,
         "the move of dead letters",
-        () -> owned.get().forEach(this::moveAllDeadLetters),
+        () -> Polling.run(() -> owned.get().forEach(this::moveAllDeadLetters)),
         timer);
     RepeatedTask.every(
         interval,
@@ -243,7 +244,7 @@ public final class RedisMessageMoves implements MoveTasks {
    *     partition it owns
    */
   void continueTasks(Predicate<Partition> mine) {
-    store.call(redis -> redis.hgetAll(TASKS)).values().stream()
+    Polling.get(() -> store.call(redis -> redis.hgetAll(TASKS))).values().stream()
         .map(RedisMessageMoves::parse)
         .filter(task -> task.isRunning() && mine.test(new Partition(task.source(), 0)))
         .forEach(this::proceed);

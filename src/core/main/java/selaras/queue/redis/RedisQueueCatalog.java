@@ -19,6 +19,7 @@ import selaras.queue.QueueCatalog;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.policy.MemoryBudget;
+import selaras.store.Polling;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
 import selaras.store.redis.RedisStore;
@@ -174,11 +175,11 @@ public final class RedisQueueCatalog implements QueueCatalog {
 
   private CompletableFuture<?> entry(String queue) {
     if (!TemporaryName.QUEUE.matches(queue)) {
-      return run(QueueScripts.DEFINITION, KEYS, queue);
+      return Polling.exempt(() -> run(QueueScripts.DEFINITION, KEYS, queue));
     }
     String entry =
         CatalogEntry.placement(limits.defaults().placed(1, limits.defaults().ordering()));
-    return temporaries.exists(queue).thenApply(exists -> exists ? entry : "");
+    return Polling.exempt(() -> temporaries.exists(queue)).thenApply(exists -> exists ? entry : "");
   }
 
   /** Reads the definition as it is now. */

@@ -15,6 +15,7 @@ import selaras.async.RepeatedTask;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
 import selaras.queue.unused.ImplicitNames;
+import selaras.store.Polling;
 import selaras.store.redis.RedisStore;
 
 /**
@@ -100,11 +101,9 @@ public final class RedisUnusedQueues implements ImplicitNames {
 
   /** Puts the retired queues back that are in use, and forgets those whose time is over. */
   void checkRetired() {
+    List<String> keys = List.of(RedisQueueCatalog.RETIRED);
     List<?> all =
-        (List<?>)
-            store
-                .scripts()
-                .runAndWait(QueueScripts.RETIRED, List.of(RedisQueueCatalog.RETIRED), List.of());
+        (List<?>) Polling.get(() -> store.scripts().runAndWait(QueueScripts.RETIRED, keys, List.of()));
     Duration kept = Collections.max(List.of(RETIRED_FOR, catalog.defaults().dedupWindow()));
     List<String> over = new ArrayList<>();
     for (int i = 0; i < all.size(); i += 2) {

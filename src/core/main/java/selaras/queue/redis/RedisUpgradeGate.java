@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import selaras.cluster.NodeId;
 import selaras.queue.LiveNodes;
+import selaras.store.Polling;
 import selaras.store.UpgradeGate;
 import selaras.store.UpgradeLevel;
 import selaras.store.redis.LuaScript;
@@ -69,7 +70,7 @@ public final class RedisUpgradeGate implements UpgradeGate, LiveNodes {
     nodes.announce();
     RedisLiveNodes.Heartbeats latest = nodes.latest();
     for (UpgradeLevel level : UpgradeLevel.values()) {
-      decide(level, latest);
+      Polling.run(() -> decide(level, latest));
     }
     checkedAt = System.nanoTime();
   }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import selaras.async.Futures;
 import selaras.async.RepeatedTask;
+import selaras.store.Polling;
 
 /**
  * A periodic task that finishes commits whose callers have gone, so that no transaction stays half
@@ -33,7 +34,7 @@ public final class TransactionKeeper {
   }
 
   public void start(ScheduledExecutorService timer) {
-    RepeatedTask.every(COMMIT, "the completion of transactions", this::sweep, timer);
+    RepeatedTask.every(COMMIT, "the completion of transactions", () -> Polling.run(this::sweep), timer);
   }
 
   /**

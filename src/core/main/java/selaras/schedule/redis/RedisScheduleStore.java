@@ -14,8 +14,11 @@ import selaras.async.Futures;
 import selaras.schedule.Schedule;
 import selaras.schedule.ScheduleState;
 import selaras.schedule.ScheduleStore;
+import selaras.schedule.Timetable;
+import selaras.store.Polling;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
+import selaras.store.redis.RedisStore;
 import selaras.store.redis.ScriptCall;
 
 /**
@@ -36,13 +39,18 @@ public final class RedisScheduleStore implements ScheduleStore {
           .map(part -> "selaras:q:{schedules}:" + part)
           .toList();
 
+  /** The key that exists while a schedule is not paused. */
+  private static final String RUNNING = KEYS.get(3);
+
   private static final Gson GSON = new Gson();
 
+  private final RedisStore store;
   private final RedisScripts scripts;
   private final Capacity capacity;
 
-  public RedisScheduleStore(RedisScripts scripts, Capacity capacity) {
-    this.scripts = scripts;
+  public RedisScheduleStore(RedisStore store, Capacity capacity) {
+    this.store = store;
+    this.scripts = store.scripts();
     this.capacity = capacity;
   }
 
@@ -58,6 +66,9 @@ public final class RedisScheduleStore implements ScheduleStore {
 
   @Override
   public Due due(Duration overdue, int max) {
+    if (!Polling.get(() -> store.call(redis -> redis.exists(RUNNING)))) {
+      return new Due(new Reading(0, List.of()), Timetable.NEVER);
+    }
     List<?> reply = (List<?>) run(DUE, List.of(overdue.toMillis(), max));
     return new Due(reading(reply.get(1)), (Long) reply.get(0));
   }

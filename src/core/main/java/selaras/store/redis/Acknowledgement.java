@@ -27,4 +27,10 @@ interface Acknowledgement {
    */
   List<Object> send(
       List<CommandArguments> commands, Function<List<CommandArguments>, List<Object>> exchange);
+
+  /** Does the same for commands that all are {@linkplain selaras.store.Polling polls}. */
+  default List<Object> poll(
+      List<CommandArguments> commands, Function<List<CommandArguments>, List<Object>> exchange) {
+    return send(commands, exchange);
+  }
 }

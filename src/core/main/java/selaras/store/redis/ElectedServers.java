@@ -33,17 +33,28 @@ final class ElectedServers implements Servers {
   private final class Epoch implements Acknowledgement {
     private final long number;
     private final Acknowledgement majority;
+    private final PolledReplies polled;
     private final AtomicReference<Long> firstRefusalAt = new AtomicReference<>();
 
     Epoch(MasterRecord serving) {
       this.number = serving.epoch();
       this.majority = new MajorityAcknowledgement(elected, serving, connections.timeout());
+      this.polled = new PolledReplies(majority);
     }
 
     @Override
     public List<Object> send(
         List<CommandArguments> commands, Function<List<CommandArguments>, List<Object>> exchange) {
-      List<Object> replies = majority.send(commands, exchange);
+      return orFromSuccessor(commands, majority.send(commands, exchange));
+    }
+
+    @Override
+    public List<Object> poll(
+        List<CommandArguments> commands, Function<List<CommandArguments>, List<Object>> exchange) {
+      return orFromSuccessor(commands, polled.send(commands, exchange));
+    }
+
+    private List<Object> orFromSuccessor(List<CommandArguments> commands, List<Object> replies) {
       if (replies.stream().noneMatch(Epoch::isRefusal)) {
         return replies;
       }

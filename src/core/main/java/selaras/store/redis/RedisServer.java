@@ -1,7 +1,10 @@
 package selaras.store.redis;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -16,6 +19,8 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
+import selaras.store.Polling;
+import selaras.store.redis.RoundTrip.Poll;
 import selaras.store.redis.RoundTrip.Sending;
 
 /**
@@ -100,8 +105,24 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
   }
 
   @Override
+  Object run(Sending what, Duration maxWait) throws TimeoutException {
+    return super.run(Polling.isActive() && !(what instanceof Poll) ? new Poll(what) : what, maxWait);
+  }
+
+  @Override
+  List<CompletableFuture<Object>> begin(List<? extends Sending> all, Duration maxWait) {
+    return super.begin(Polling.isActive() ? all.stream().map(Poll::new).toList() : all, maxWait);
+  }
+
+  @Override
   List<Object> runBatch(List<Sending> all) {
-    return RoundTrip.make(all, this::send);
+    boolean arePolls = all.getFirst() instanceof Poll && all.stream().allMatch(Poll.class::isInstance);
+    return RoundTrip.make(all, arePolls ? this::poll : this::send);
+  }
+
+  private List<Object> poll(List<CommandArguments> commands) {
+    return withConnection(
+        connection -> acknowledgement.poll(commands, all -> replies(connection, all)));
   }
 
   /** Sends the commands in one round trip. Returns the reply to each, which may be an error. */

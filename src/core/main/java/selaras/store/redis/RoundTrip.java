@@ -23,11 +23,19 @@ final class RoundTrip {
   private static final int CALLS_MAX = 32;
 
   /** A command or a call to be sent. */
-  sealed interface Sending permits Plain, ScriptCall {
+  sealed interface Sending permits Plain, Poll, ScriptCall {
     CommandArguments command();
   }
 
   record Plain(CommandArguments command) implements Sending {}
+
+  /** A command or a call of a {@linkplain selaras.store.Polling polling} task. */
+  record Poll(Sending what) implements Sending {
+    @Override
+    public CommandArguments command() {
+      return what.command();
+    }
+  }
 
   /** What calls that share a script have in common. */
   private record Common(String digest, List<String> keys, List<?> args, int ownArgs) {
@@ -108,7 +116,7 @@ final class RoundTrip {
     List<Part> parts = new ArrayList<>();
     Map<Common, SharedPart> open = new HashMap<>();
     for (int place = 0; place < all.size(); place++) {
-      Sending sending = all.get(place);
+      Sending sending = all.get(place) instanceof Poll poll ? poll.what() : all.get(place);
       if (sending instanceof ScriptCall call && call.sharesScript()) {
         Common common = Common.of(call);
         SharedPart part = open.get(common);

@@ -11,6 +11,7 @@ import selaras.access.Owner;
 import selaras.async.RepeatedTask;
 import selaras.queue.redis.TemporaryCatalog;
 import selaras.queue.redis.TopicQueues;
+import selaras.store.Polling;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 import selaras.temporary.Temporaries;
@@ -119,7 +120,7 @@ public final class RedisTemporaries implements Temporaries {
     boolean isMore = true;
     for (int round = 0; isMore && round < ROUNDS_PER_SWEEP; round++) {
       List<?> args = List.of(lingerMillis, SWEPT_AT_ONCE, outage.toMillis());
-      List<?> reply = (List<?>) catalog.run(SWEEP, args);
+      List<?> reply = (List<?>) Polling.get(() -> catalog.run(SWEEP, args));
       List<String> expired = remove(reply.get(0));
       List<String> finished = remove(reply.get(1));
       if (!finished.isEmpty()) {

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import selaras.failover.FailoverStatus;
 import selaras.failover.node.FailoverCluster.Machine;
+import selaras.store.Polling;
 import selaras.store.StoreUnavailableException;
+import selaras.store.redis.RedisStore;
 import selaras.testing.Eventually;
 import selaras.testing.RealRedis;
 
@@ -105,6 +107,31 @@ final class NodeFailoverIT {
           .isInstanceOfSatisfying(
               StoreUnavailableException.class, e -> assertThat(e.mayHaveHappened()).isTrue());
       assertThatThrownBy(() -> get("unconfirmed")).isInstanceOf(StoreUnavailableException.class);
+    } finally {
+      second.redis().resume();
+      third.redis().resume();
+    }
+  }
+
+  private boolean poll(String key) {
+    return Polling.get(() -> third.store().call(redis -> redis.exists(key)));
+  }
+
+  @Test
+  void poll_withTheSameAnswer_writesNothingButNewsNeedAMajority() {
+    assertThat(poll("polled")).isFalse();
+    try (Jedis direct = new Jedis(master.redis().uri())) {
+      String counter = direct.hget(RedisStore.POSITION_KEY, "counter");
+      assertThat(poll("polled")).isFalse();
+      assertThat(direct.hget(RedisStore.POSITION_KEY, "counter")).isEqualTo(counter);
+    }
+    second.redis().pause();
+    third.redis().pause();
+    try {
+      assertThatThrownBy(() -> set("polled", "new")).isInstanceOf(StoreUnavailableException.class);
+      for (int attempt = 0; attempt < 2; attempt++) {
+        assertThatThrownBy(() -> poll("polled")).isInstanceOf(StoreUnavailableException.class);
+      }
     } finally {
       second.redis().resume();
       third.redis().resume();

@@ -55,7 +55,7 @@ class SchedulesIT extends QueueOnOneNode {
   void assemble() {
     store =
         new RedisScheduleStore(
-            queues.store.scripts(), Capacity.ofCluster("schedules", 4, new PrincipalShare(50)));
+            queues.store, Capacity.ofCluster("schedules", 4, new PrincipalShare(50)));
     outlet = new RedisScheduleOutlet(queues.work, queues.calls, queues.controls);
     schedules = new Schedules(store, outlet, new CronTimetables());
     schedules.list("", 10).forEach(it -> schedules.delete(it.name()));

@@ -111,7 +111,7 @@ final class RedisBackedNode implements AutoCloseable {
     controls = new RedisQueueControls(store.scripts(), catalog, calls);
     var declared =
         new RedisScheduleStore(
-            store.scripts(), Capacity.ofCluster("schedules", 10, PrincipalShare.WHOLE));
+            store, Capacity.ofCluster("schedules", 10, PrincipalShare.WHOLE));
     var outlet = new RedisScheduleOutlet(work, calls, controls);
     schedules = new Schedules(declared, outlet, new CronTimetables());
     scheduler = new Scheduler(declared, outlet, new CronTimetables(), schedules);
