@@ -6,25 +6,25 @@ enum Flaw {
   /** A reply is passed on although the replicas have not confirmed it. */
   NO_MAJORITY,
   /** The master's count of its replicas is always trusted. */
-  COUNT_TRUSTED,
+  COUNT_TRUSTED(1),
   /** A replica seems to have on disk what it has in memory. */
-  CONFIRMS_FROM_MEMORY(7),
+  CONFIRMS_FROM_MEMORY(8),
   /** A server that was the master starts as one again. */
-  STARTS_AS_MASTER(5),
+  STARTS_AS_MASTER(22),
   /** Round trips do not raise the position. */
-  POSITION_STANDS,
+  POSITION_STANDS(2),
   /** Positions are read from servers that still follow their master. */
-  NOT_SEALED,
+  NOT_SEALED(50),
   /** An election sees the epochs of the servers, but not their counters. */
   ANY_POSITION_WINS,
   /** An election sees the counters of the servers, as if their data had no epochs. */
   NO_EPOCHS,
   /** An empty server votes. */
-  EMPTY_VOTES(6),
+  EMPTY_VOTES(32),
   /** A server with an old disk votes. */
   NO_FLOORS,
   /** A new hold leaves the earlier ones open. */
-  HOLDS_STAY_OPEN(263),
+  HOLDS_STAY_OPEN(291),
   /** A leader steers without reading the log after it has taken a hold. */
   LOG_NOT_READ(63),
   /** The log accepts a record that was made from an outdated one. */
