@@ -164,6 +164,15 @@ final class SupervisorTest {
   }
 
   @Test
+  void redis_withoutAMaster_saysSoOnceAndReportsNoError() throws Exception {
+    start();
+    Path log = data.resolve("log");
+    Eventually.holds("it waits", PATIENCE, () -> Files.readString(log).contains("Waiting for"));
+    stop();
+    assertThat(log).content().containsOnlyOnce("Waiting for").doesNotContain("Error condition");
+  }
+
+  @Test
   void redis_withFilesFromOtherEditors_hasTheirSettings() throws IOException {
     configureRedis("\uFEFF# mine\rmaxmemory 10mb\r\n");
     Path password = Files.writeString(data.resolve("password"), "\uFEFF" + PASSWORD + "\r\n");
