@@ -1,6 +1,7 @@
 package selaras.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -167,7 +168,7 @@ final class SupervisorTest {
   void redis_withoutAMaster_saysSoOnceAndReportsNoError() throws Exception {
     start();
     Path log = data.resolve("log");
-    Eventually.holds("it waits", PATIENCE, () -> Files.readString(log).contains("Waiting for"));
+    Eventually.holds("it waits", PATIENCE, () -> contentOf(log.toFile()).contains("Waiting for"));
     stop();
     assertThat(log).content().containsOnlyOnce("Waiting for").doesNotContain("Error condition");
   }

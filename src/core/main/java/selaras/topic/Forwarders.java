@@ -51,7 +51,10 @@ public final class Forwarders implements AutoCloseable {
   }
 
   private void sweep() {
-    owned = Polling.get(log::names).stream().filter(isOwnedHere).collect(Collectors.toUnmodifiableSet());
+    owned =
+        Polling.get(log::names).stream()
+            .filter(isOwnedHere)
+            .collect(Collectors.toUnmodifiableSet());
     tasks.keySet().retainAll(owned);
     owned.forEach(topic -> tasks.computeIfAbsent(topic, Task::new).poll());
   }

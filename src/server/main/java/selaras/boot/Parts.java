@@ -307,8 +307,7 @@ final class Parts {
   @Produces @Singleton final Timetables timetables = new CronTimetables();
 
   private final ScheduleStore scheduleStore =
-      new RedisScheduleStore(
-          store, Capacity.ofCluster("schedules", settings.schedulesMax, share));
+      new RedisScheduleStore(store, Capacity.ofCluster("schedules", settings.schedulesMax, share));
 
   private final ScheduleOutlet scheduleOutlet =
       new RedisScheduleOutlet(workQueue, partitionCalls, queueControls);

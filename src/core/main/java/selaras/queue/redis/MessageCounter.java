@@ -48,7 +48,8 @@ public final class MessageCounter {
   /** Starts to count, unless the number of messages is not limited. */
   public void start(Duration interval, ScheduledExecutorService timer) {
     if (messageLimit.isLimited()) {
-      RepeatedTask.every(interval, "the count of all messages", () -> Polling.run(this::count), timer);
+      RepeatedTask.every(
+          interval, "the count of all messages", () -> Polling.run(this::count), timer);
     }
   }
 

@@ -103,7 +103,8 @@ public final class RedisUnusedQueues implements ImplicitNames {
   void checkRetired() {
     List<String> keys = List.of(RedisQueueCatalog.RETIRED);
     List<?> all =
-        (List<?>) Polling.get(() -> store.scripts().runAndWait(QueueScripts.RETIRED, keys, List.of()));
+        (List<?>)
+            Polling.get(() -> store.scripts().runAndWait(QueueScripts.RETIRED, keys, List.of()));
     Duration kept = Collections.max(List.of(RETIRED_FOR, catalog.defaults().dedupWindow()));
     List<String> over = new ArrayList<>();
     for (int i = 0; i < all.size(); i += 2) {

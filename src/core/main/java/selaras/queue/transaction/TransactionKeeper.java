@@ -34,7 +34,8 @@ public final class TransactionKeeper {
   }
 
   public void start(ScheduledExecutorService timer) {
-    RepeatedTask.every(COMMIT, "the completion of transactions", () -> Polling.run(this::sweep), timer);
+    RepeatedTask.every(
+        COMMIT, "the completion of transactions", () -> Polling.run(this::sweep), timer);
   }
 
   /**

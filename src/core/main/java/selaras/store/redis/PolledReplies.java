@@ -100,7 +100,9 @@ final class PolledReplies {
     }
   }
 
-  /** Each part begins with its kind and its length, so that different values give different bytes. */
+  /**
+   * Each part begins with its kind and its length, so that different values give different bytes.
+   */
   private static void add(MessageDigest digest, Object value) {
     if (value instanceof List<?> parts) {
       digest.update(head('*', parts.size()));
@@ -113,6 +115,9 @@ final class PolledReplies {
   }
 
   private static byte[] head(char kind, int length) {
-    return ByteBuffer.allocate(Character.BYTES + Integer.BYTES).putChar(kind).putInt(length).array();
+    return ByteBuffer.allocate(Character.BYTES + Integer.BYTES)
+        .putChar(kind)
+        .putInt(length)
+        .array();
   }
 }

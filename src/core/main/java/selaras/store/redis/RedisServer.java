@@ -106,7 +106,8 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
 
   @Override
   Object run(Sending what, Duration maxWait) throws TimeoutException {
-    return super.run(Polling.isActive() && !(what instanceof Poll) ? new Poll(what) : what, maxWait);
+    return super.run(
+        Polling.isActive() && !(what instanceof Poll) ? new Poll(what) : what, maxWait);
   }
 
   @Override
@@ -116,7 +117,8 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
 
   @Override
   List<Object> runBatch(List<Sending> all) {
-    boolean arePolls = all.getFirst() instanceof Poll && all.stream().allMatch(Poll.class::isInstance);
+    boolean arePolls =
+        all.getFirst() instanceof Poll && all.stream().allMatch(Poll.class::isInstance);
     return RoundTrip.make(all, arePolls ? this::poll : this::send);
   }
 

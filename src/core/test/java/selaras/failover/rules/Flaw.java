@@ -26,11 +26,11 @@ enum Flaw {
   /** A new hold leaves the earlier ones open. */
   HOLDS_STAY_OPEN(291),
   /** A leader steers without reading the log after it has taken a hold. */
-  LOG_NOT_READ(63),
+  LOG_NOT_READ(191),
   /** The log accepts a record that was made from an outdated one. */
-  OUTDATED_WRITES(15),
+  OUTDATED_WRITES(19),
   /** New voters need no data. */
-  VOTERS_NOT_FILLED,
+  VOTERS_NOT_FILLED(21),
   /** All servers seem to have the same version. */
   VERSIONS_UNSEEN(OrdinaryAct.CUT_POWER_WITH_ONE_NEWER),
   /** A replica empties its memory for a copy that it may not read. */

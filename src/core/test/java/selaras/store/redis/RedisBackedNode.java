@@ -110,8 +110,7 @@ final class RedisBackedNode implements AutoCloseable {
     var calls = new PartitionCalls(catalog, work, LIMITS);
     controls = new RedisQueueControls(store.scripts(), catalog, calls);
     var declared =
-        new RedisScheduleStore(
-            store, Capacity.ofCluster("schedules", 10, PrincipalShare.WHOLE));
+        new RedisScheduleStore(store, Capacity.ofCluster("schedules", 10, PrincipalShare.WHOLE));
     var outlet = new RedisScheduleOutlet(work, calls, controls);
     schedules = new Schedules(declared, outlet, new CronTimetables());
     scheduler = new Scheduler(declared, outlet, new CronTimetables(), schedules);
