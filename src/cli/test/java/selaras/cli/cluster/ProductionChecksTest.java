@@ -64,6 +64,15 @@ final class ProductionChecksTest {
   }
 
   @Test
+  void ownServers_showTheirVersions_andNeedAChangeIfTheyDiffer() {
+    String same = FakeNode.SERVING.replace("role:", "version: 'Redis 7.0.15', role:");
+    assertThat(findings(withOwnServers(same)))
+        .contains("ok All servers that answer run Redis 7.0.15.");
+    assertThat(findings(withOwnServers(same.replaceFirst("Redis 7.0.15", "Valkey 9.1.0"))))
+        .anyMatch(it -> it.startsWith("change node-1 has Valkey 9.1.0, node-2 has Redis 7.0.15"));
+  }
+
+  @Test
   void ownServers_ofWhichOneIsMissing_needAChange() {
     assertThat(findings(withOwnServers(FakeNode.SERVING.replaceFirst("replica", "down"))))
         .anyMatch(it -> it.startsWith("change Queues work, but the Redis of node-1 is down"));
