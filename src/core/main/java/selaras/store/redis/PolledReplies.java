@@ -73,7 +73,7 @@ final class PolledReplies {
   }
 
   private static boolean mayBeLost(CommandArguments command) {
-    return READS.contains(command.getCommand()) || ScriptCall.isExpendable(command);
+    return READS.contains(command.getCommand()) || ScriptCommand.isExpendable(command);
   }
 
   private Map<BigInteger, BigInteger> news(List<CommandArguments> commands, List<Object> replies) {

@@ -124,7 +124,11 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
 
   private List<Object> poll(List<CommandArguments> commands) {
     return withConnection(
-        connection -> acknowledgement.poll(commands, all -> replies(connection, all)));
+        connection ->
+            scripts.send(
+                commands,
+                all -> exchange(connection, all),
+                all -> acknowledgement.poll(all, polls -> replies(connection, polls))));
   }
 
   /** Sends the commands in one round trip. Returns the reply to each, which may be an error. */
