@@ -202,7 +202,8 @@ public final class Steering {
   }
 
   private boolean staysEmpty(Situation now, String server) {
-    return now.record().isElecting() || now.masterFault().isPresent()
+    boolean lacksMaster = now.record().isElecting() || now.masterFault().isPresent();
+    return lacksMaster
         ? now.likelyWinner().isEmpty()
         : now.cannotCopyMaster(server) || review.fillsNobody(now);
   }
