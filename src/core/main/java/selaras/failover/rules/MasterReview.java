@@ -12,7 +12,7 @@ final class MasterReview {
   private final Progress progress;
   private final long silence;
   private final SlowDisks slowDisks = new SlowDisks();
-  private final Backoff changesForVersion = new Backoff(Duration.ofSeconds(4));
+  private final Attempts changesForVersion = new Attempts(Duration.ofSeconds(4));
   private long phaseSince;
 
   /** The links that the master had when a majority last worked, or when it was first seen. */

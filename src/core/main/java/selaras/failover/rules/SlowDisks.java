@@ -16,7 +16,7 @@ final class SlowDisks {
   private static final long FAST_FOR = Duration.ofSeconds(4).toNanos();
   private static final int FASTER_BY = 3;
 
-  private final Backoff changes = new Backoff(Duration.ofSeconds(15));
+  private final Attempts changes = new Attempts(Duration.ofSeconds(15));
 
   /** Since when each replica has been much faster than the master. */
   private final Map<String, Long> fastSince = new HashMap<>();

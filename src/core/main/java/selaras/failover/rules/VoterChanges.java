@@ -19,7 +19,7 @@ final class VoterChanges {
 
   private static final int PATIENT_ATTEMPTS = 8;
 
-  private final Backoff retries = new Backoff(Duration.ofSeconds(4));
+  private final Attempts retries = new Attempts(Duration.ofSeconds(4));
   private Set<String> memberServers = Set.of();
   private long membersSince;
 
@@ -87,7 +87,7 @@ final class VoterChanges {
     }
     long patience =
         !planned.isEmpty() && wanted.contains(record.master())
-            ? PLANNED_PATIENCE * Math.clamp(retries.attempts(), 1, PATIENT_ATTEMPTS)
+            ? PLANNED_PATIENCE * Math.clamp(retries.count(), 1, PATIENT_ATTEMPTS)
             : JOIN_PATIENCE;
     return Optional.of(record.voters().keySet())
         .filter(voters -> now.now() - phaseSince >= patience && now.isMajorityFilled(voters));

@@ -59,7 +59,7 @@
  *   <li>An epoch that ends for new voters is followed by one that has them ({@link
  *       selaras.failover.rules.VoterChanges}).
  *   <li>A change that no fault forces is repeated only after a growing pause ({@link
- *       selaras.failover.rules.Backoff}).
+ *       selaras.failover.rules.Attempts}).
  *   <li>A leader that reaches too few servers is replaced by a follower that reaches more ({@link
  *       selaras.failover.rules.Relief}).
  * </ol>

@@ -3,7 +3,7 @@ package selaras.failover.rules;
 import java.time.Duration;
 
 /** Spaces out the attempts at a planned change of the master, since calls pause at each. */
-final class Backoff {
+final class Attempts {
   private static final int FACTOR = 4;
   private static final long PAUSE_MAX = Duration.ofHours(1).toNanos();
 
@@ -12,7 +12,7 @@ final class Backoff {
   private long pause;
   private long attemptedAt;
 
-  Backoff(Duration firstPause) {
+  Attempts(Duration firstPause) {
     this.firstPause = firstPause.toNanos();
   }
 
@@ -29,7 +29,7 @@ final class Backoff {
     return true;
   }
 
-  int attempts() {
+  int count() {
     return attempts;
   }
 
