@@ -50,7 +50,7 @@ end
 
 local function add_letters(p, size, count)
   if count ~= 0 then
-    redis.call('HINCRBY', p.COUNTS, 'dead_bytes', size)
+    redis.call('HINCRBY', p.COUNTS, 'dead_bytes', integer(size))
     redis.call('HINCRBY', p.COUNTS, 'dead_counted', count)
   end
 end
@@ -72,8 +72,8 @@ end
 
 -- Takes messages or dead letters out of the count, before they are removed.
 function bytes.subtract(p, seqs, sizes, are_letters)
-  local sequence, counted_to, counted_bytes, counted, recount =
-    unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'counted_to', 'bytes', 'counted', 'recount'))
+  local sequence, counted_to, counted_bytes, counted, recount, mean_size =
+    unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'counted_to', 'bytes', 'counted', 'recount', 'size'))
   local is_tracked, all, size, count = counted_to and counted_to == sequence, 0, 0, 0
   for i, seq in ipairs(seqs) do
     all = all + sizes[i]
@@ -81,7 +81,9 @@ function bytes.subtract(p, seqs, sizes, are_letters)
       size, count = size + sizes[i], count + 1
     end
   end
-  if recount or not is_tracked then
+  -- The sums still hold what release 0.5 has removed. It has then changed the mean, which is the better guess.
+  local is_mean_of_sums = is_tracked and not recount and counted ~= '0' and mean_size == mean(counted_bytes, counted)
+  if not is_mean_of_sums then
     local usage = bytes.usage(p)
     if usage.count > #seqs and usage.size then
       redis.call('HSET', p.COUNTS, 'size', mean(usage.bytes - all, usage.count - #seqs))
@@ -91,7 +93,7 @@ function bytes.subtract(p, seqs, sizes, are_letters)
     return
   end
   counted_bytes, counted = counted_bytes - size, counted - count
-  if counted > 0 and not recount then
+  if counted > 0 and is_mean_of_sums then
     redis.call('HSET', p.COUNTS, 'bytes', integer(counted_bytes), 'counted', integer(counted),
       'size', mean(counted_bytes, counted))
   else
@@ -133,7 +135,7 @@ local function count_page(p, last, of_letters, cursor, wanted)
       size, count = size + sizes[i], count + 1
     end
   end
-  redis.call('HINCRBY', p.COUNTS, 'bytes', size)
+  redis.call('HINCRBY', p.COUNTS, 'bytes', integer(size))
   redis.call('HINCRBY', p.COUNTS, 'counted', count)
   if of_letters then
     add_letters(p, size, count)
@@ -186,7 +188,8 @@ function bytes.subtract_all(p, before, of_messages, of_letters)
   if before.is_exact and tonumber(dead) == before.letters then
     local size = (of_messages and 0 or before.bytes - dead_bytes) + (of_letters and 0 or dead_bytes)
     local count = (of_messages and 0 or before.messages) + (of_letters and 0 or before.letters)
-    redis.call('HSET', p.COUNTS, 'bytes', size, 'counted', count, 'size', count > 0 and mean(size, count) or OVERHEAD,
+    redis.call('HSET', p.COUNTS, 'bytes', integer(size), 'counted', integer(count),
+      'size', count > 0 and mean(size, count) or OVERHEAD,
       'dead_bytes', of_letters and '0' or dead_bytes, 'dead_counted', of_letters and '0' or dead)
   else
     redis.call('HDEL', p.COUNTS, 'counted_to')

@@ -131,6 +131,9 @@ if open[served + 1] then
     local call = open[i]
     if all_bytes >= BYTES_AT_ONCE then
       out[call] = {'later', 0, 0}
+    elseif delivered > 0 and request.turns == 'single' and not request.consumer and request.lease_ms > 0 then
+      states.await_free_lease(p) -- a consumer without a name gets messages only while none is leased
+      out[call] = {'standby', 0, 0}
     else
       local outcome, passed, messages = deliver(tokens[i], allowed - delivered)
       out[call] = recall.answer(outcome, passed, messages)

@@ -26,7 +26,9 @@ local work = retry.release_due(p, at_most, max_deliveries, counts) + expiry.remo
 if (key_limits ~= '' or has_lanes) and require('pace/filing').catch_up(p, key_limits) then
   work = work + 1
 end
-if (is_sampled or recount or counted_to ~= sequence) and require('queue/bytes').recount(p) then
+-- A send by release 0.5 makes a recount void, so one begins anew only with a sample.
+local is_recount_due = is_sampled or sequence and not counted_to or recount and counted_to == sequence
+if is_recount_due and require('queue/bytes').recount(p) then
   work = work + 1
 end
 return work + (retention_ms and expiry.remove_older(p, p.now - retention_ms, at_most) or 0)

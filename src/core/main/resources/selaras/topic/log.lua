@@ -34,7 +34,7 @@ function log.mean_size(count, size, added, bytes)
   return math.max(message.OVERHEAD, size and (count * size + bytes) / (count + added) or bytes / added)
 end
 
--- Takes entries out of the field size, before they are removed from LOG.
+-- Takes entries out of the field size, before they are removed from LOG. Returns their bytes.
 function log.subtract(p, entries)
   local count, bytes = redis.call('XLEN', p.LOG), 0
   for _, entry in ipairs(entries) do
@@ -43,6 +43,7 @@ function log.subtract(p, entries)
   if entries[1] and #entries < count then
     redis.call('HSET', p.COUNTS, 'size', log.mean_size(count, redis.call('HGET', p.COUNTS, 'size'), -#entries, -bytes))
   end
+  return bytes
 end
 
 -- Returns how many messages are surely within a number of bytes, but at least one.
@@ -94,14 +95,14 @@ function log.end_subscription(p, it)
   log.write_position(p, it)
 end
 
--- Removes the messages up to a sequence. A subscription passes only so many at a time that all are read for their
--- sizes; beyond that, the rest is taken to have the mean size.
+-- Removes the messages up to a sequence. If they are too many to be read for their sizes in one call, the rest is taken
+-- to have the mean size.
 local function remove_up_to(p, seq)
-  local PAGES, PAGE, PAGE_BYTES = 16, 1000, 4000000
-  local page = log.fitting(p, PAGE, PAGE_BYTES)
-  for _ = 1, PAGES do
+  local PAGE, PAGE_BYTES = 1000, 4000000
+  local page, entries_left, bytes_left = log.fitting(p, PAGE, PAGE_BYTES), 16 * PAGE, 8 * PAGE_BYTES
+  while entries_left > 0 and bytes_left > 0 do
     local entries = redis.call('XRANGE', p.LOG, '-', seq .. '-0', 'COUNT', page)
-    log.subtract(p, entries)
+    entries_left, bytes_left = entries_left - page, bytes_left - log.subtract(p, entries)
     if #entries < page then
       break
     end

@@ -242,7 +242,7 @@ final class ProduceCall {
             .with("by_key", definition.ordering() == Ordering.KEY)
             .with("only_if_used", limits.isOnlyIfUsed())
             .with("answer_ms", Long.toString(request.rememberMillis()))
-            .withIf(hasDedupIds && dedupMillis > 0, "dedup_ms", dedupMillis)
+            .with("dedup_ms", hasDedupIds && dedupMillis > 0 ? Long.toString(dedupMillis) : "")
             .with("has_delays", hasDelays);
     List<String> keys = new ArrayList<>(answerKeys);
     if (hasDedupIds) {

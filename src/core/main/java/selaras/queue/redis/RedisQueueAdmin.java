@@ -193,7 +193,7 @@ public final class RedisQueueAdmin implements QueueAdmin {
     which
         .with("bytes_max", limits.batchBytes())
         .with("by_key", definition.ordering() == Ordering.KEY)
-        .with("answer_ms", limits.rememberFor().toMillis());
+        .with("answer_ms", Long.toString(limits.rememberFor().toMillis()));
     List<String> keys = PartitionKeys.of(partition, "redrive", answerId);
     var call = new ScriptCall(QueueScripts.REDRIVE, keys, List.of(which.text()));
     List<?> words = (List<?>) Futures.await(partitions.run(partition, call));

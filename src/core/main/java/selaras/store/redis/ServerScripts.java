@@ -31,6 +31,9 @@ final class ServerScripts {
   /** The time after which a server that has refused the library is asked again. */
   private static final Duration REFUSAL = Duration.ofSeconds(30);
 
+  /** The same for a server that is loading, busy or a replica. */
+  private static final Duration TROUBLE = Duration.ofSeconds(1);
+
   private static final String NOT_FOUND = "ERR Function not found";
   private static final Pattern NO_FUNCTION =
       Pattern.compile(NOT_FOUND + "|(NOPERM|ERR unknown command).*(?i:fcall)");
@@ -149,6 +152,12 @@ final class ServerScripts {
   }
 
   private void note(Object reply) {
+    if (reply instanceof JedisDataException e
+        && FailureTranslator.isTransient(e)
+        && !beginsWith(NO_WRITES, e)) {
+      askAgainAt = System.nanoTime() + TROUBLE.toNanos();
+      return;
+    }
     hasLibrary = reply instanceof Long;
     if (!hasLibrary) {
       askAgainAt = System.nanoTime() + REFUSAL.toNanos();

@@ -163,8 +163,23 @@ final class CountedBytesIT extends QueueOnOneNode {
     operator.rpush(key("fresh"), sequence);
     queues.ack(orders, queues.take(orders));
     queues.produce(orders, message(1));
+    operator.hdel(key("counts"), "newer"); // ten seconds later
     sweep();
     assertExact();
+  }
+
+  @Test
+  void nodeOfRelease05HasRemovedLargeMessages_itsMeanIsKept() {
+    define(0);
+    Paces.produce(queues, orders, 10, i -> message(1));
+    String mean = operator.hget(key("counts"), "size");
+    Paces.produce(queues, orders, 10, i -> Sent.colored(text(800), "", ""));
+    operator.rpop(key("fresh"), 10).forEach(it -> operator.hdel(key("body"), it));
+    operator.hset(key("counts"), "size", mean + ".000000");
+
+    queues.ack(orders, queues.take(orders));
+
+    assertThat(operator.hget(key("counts"), "size")).isEqualTo(mean);
   }
 
   @Test

@@ -17,8 +17,6 @@ import selaras.store.StoreUnavailableException;
 
 class PartitionScriptsTest {
 
-  private final PartitionScripts partitions = new PartitionScripts(null, 1);
-
   private static final RuntimeException BUSY = new QueueBusyException("busy");
   private static final RuntimeException DOWN = new StoreUnavailableException("down", false, null);
   private static final int NONE = -1;

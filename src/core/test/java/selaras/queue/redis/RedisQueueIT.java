@@ -325,22 +325,38 @@ class RedisQueueIT extends QueueOnOneNode {
     assertThat(firstCallOfNode(asBatch)).containsExactly(deliveries.get(1));
   }
 
+  @Test
+  void singleActiveConsumer_twoCallsWithoutANameInOneScript_onlyTheFirstGetsAMessage() {
+    queues.produce(orders, "0");
+    queues.produce(orders, "1");
+    Partition partition = new Partition(orders, 0);
+    List<String> keys = new ArrayList<>(PartitionKeys.of(partition, "consume", "a"));
+    keys.add(PartitionKeys.answer(partition, "consume", "b"));
+    List<?> args = List.of(consuming(1).with("turns", "single").text(), "aa", "bb");
+
+    List<?> answers = (List<?>) queues.store.scripts().runAndWait(QueueScripts.CONSUME, keys, args);
+
+    assertThat(answers.stream().map(it -> "" + ((List<?>) it).getFirst()))
+        .containsExactly("done", "standby");
+  }
+
+  private static NamedArguments consuming(int max) {
+    return new NamedArguments()
+        .with("lease_ms", 30_000)
+        .with("max", max)
+        .with("bytes_max", 1000)
+        .with("max_on_return", 3)
+        .with("in_flight_max", 20)
+        .with("answer_ms", 10_000);
+  }
+
   private List<Delivery> firstCallOfNode(boolean asBatch) {
     Partition partition = new Partition(orders, 0);
     List<String> keys = new ArrayList<>(PartitionKeys.of(partition));
     keys.add(
         RememberedAnswers.referenceOfNode(
             PartitionKeys.answer(partition, "consume", "n:"), new NumberedId("n:", 1)));
-    var named =
-        new NamedArguments()
-            .with("lease_ms", 30_000)
-            .with("max", 2)
-            .with("bytes_max", 1000)
-            .with("max_on_return", 3)
-            .with("in_flight_max", 20)
-            .with("answer_ms", 10_000)
-            .with("may_batch", asBatch);
-    List<?> args = List.of(named.text(), "aa");
+    List<?> args = List.of(consuming(2).with("may_batch", asBatch).text(), "aa");
     List<?> answers = (List<?>) queues.store.scripts().runAndWait(QueueScripts.CONSUME, keys, args);
     List<?> answer = (List<?>) answers.getFirst();
     return PackedMessage.parse(partition, answer.subList(3, answer.size()));

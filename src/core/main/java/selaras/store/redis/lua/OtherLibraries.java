@@ -13,7 +13,7 @@ import redis.clients.jedis.resps.LibraryInfo;
 /**
  * Deletes the libraries of functions that other releases have left in Redis.
  *
- * <p>A deletion does no harm, since a node that still runs the library loads it again at its next
+ * <p>A deletion loses nothing, since a node that still runs the library loads it again at its next
  * call. A library that has come back in this way is in use, and this node leaves it alone from then
  * on. The nodes that take the place of its users delete it.
  *
