@@ -2,7 +2,7 @@ package selaras.failover.rules;
 
 import java.time.Duration;
 
-/** Spaces out the attempts at a planned change of the master, since calls pause at each. */
+/** Spaces out attempts that disturb the calls, such as planned changes of the master. */
 final class Attempts {
   private static final int FACTOR = 4;
   private static final long PAUSE_MAX = Duration.ofHours(1).toNanos();

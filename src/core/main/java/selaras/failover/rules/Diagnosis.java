@@ -18,7 +18,7 @@ public final class Diagnosis {
   private static final String RECOVER = " To go on with what is left, run: selaras redis recover";
 
   private static final String AFTERWARDS =
-      "Servers that are down must stay stopped until queues work again. Until they are filled,"
+      "Stop the servers that do not answer before you go on, and until queues work again. Until they are filled,"
           + " changes are on fewer disks. Before the data of a server are overwritten, the leader"
           + " saves them to a file in its raft.dir.";
 

@@ -101,9 +101,19 @@ final class MasterReview {
             .isPresent();
   }
 
+  /** The master votes too, and its working replicas catch up before they are sealed. */
+  private static boolean hasOlderReplicaForAll(Situation now) {
+    MasterRecord record = now.record();
+    return now.servers().stream().anyMatch(now::cannotCopyMaster)
+        && now.likelyWinner().isPresent()
+        && now.memberServers().stream()
+            .filter(server -> record.voters().containsKey(server) && now.isWorkingReplica(server))
+            .anyMatch(it -> now.readersOf(it).size() > now.readersOf(record.master()).size());
+  }
+
   /** Takes each situation of a serving master, and returns why it is to hand over now. */
   Optional<String> reasonToHandOver(Situation now) {
-    if (isTooNew(now) && changesForVersion.tryNow(now.now())) {
+    if (hasOlderReplicaForAll(now) && changesForVersion.tryNow(now.now())) {
       String master = now.record().nameOf(now.record().master());
       return Optional.of(master + " has a version that not all servers can copy");
     }

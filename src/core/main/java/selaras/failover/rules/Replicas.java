@@ -1,11 +1,14 @@
 package selaras.failover.rules;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** Names the steps that make the other servers working replicas of the master. */
 final class Replicas {
+  private static final Duration FIRST_RETRY_PAUSE = Duration.ofSeconds(8);
+
   private final Holds holds;
   private final Progress progress;
   private final long silence;
@@ -15,6 +18,9 @@ final class Replicas {
 
   /** Until when the saving of each server's data is left alone. */
   private final Map<String, Long> savingUntil = new HashMap<>();
+
+  private final Map<String, Attempts> retries = new HashMap<>();
+  private final Map<String, Long> retryingUntil = new HashMap<>();
 
   Replicas(Holds holds, Progress progress, long silence) {
     this.holds = holds;
@@ -48,12 +54,23 @@ final class Replicas {
     if (follows && state.hasLink(ServerState.Link.UP) && state.disk().hasStopped()) {
       return Optional.of(holds.guarded(new Step.ResumeDisk(server), state.run()));
     }
-    if (now.cannotCopyMaster(server)) {
+    if (now.isWorkingReplica(server)) {
+      retries.remove(server);
+    }
+    if (now.cannotCopyMaster(server) && !mayRetry(server, now.now())) {
       return state.isSealed()
           ? Optional.empty()
           : Optional.of(holds.guarded(new Step.Seal(server), state.run()));
     }
     return follows && !hasSilentLink(now, server) ? Optional.empty() : follow(now, server, state);
+  }
+
+  /** A copy also fails when its link breaks, so the server tries again briefly now and then. */
+  private boolean mayRetry(String server, long now) {
+    if (retries.computeIfAbsent(server, any -> new Attempts(FIRST_RETRY_PAUSE)).tryNow(now)) {
+      retryingUntil.put(server, now + silence);
+    }
+    return now < retryingUntil.get(server);
   }
 
   /** Such a link is renewed, since TCP may take minutes to recover. */

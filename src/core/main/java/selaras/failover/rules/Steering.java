@@ -36,6 +36,9 @@ public final class Steering {
   /** How often each server was chosen in vain since a master has last served. */
   private final Map<String, Integer> failedMasters = new HashMap<>();
 
+  /** The run in which each server was told to restart, until it is seen to have data. */
+  private final Map<String, String> restartedRuns = new HashMap<>();
+
   private MasterRecord seen;
   private long phaseSince;
   private long floorsAt;
@@ -98,6 +101,9 @@ public final class Steering {
     if (now.servers().stream().allMatch(server -> hasFailed(now, server))) {
       isolatedUntil = now.now() + silence / 2;
     }
+    restartedRuns
+        .keySet()
+        .removeIf(it -> now.stateOf(it).filter(own -> own.position().epoch() > 0).isPresent());
     holds.forgetOutdatedSeals(now);
     voterChanges.note(now);
   }
@@ -196,16 +202,23 @@ public final class Steering {
     return now.states().entrySet().stream()
         .filter(server -> server.getValue().hasUnloadedDisk())
         .filter(server -> !holds.isResting(server.getKey(), now.now()))
-        .filter(server -> staysEmpty(now, server.getKey()))
+        .filter(server -> staysEmpty(now, server.getKey(), server.getValue().run()))
         .findFirst()
-        .map(server -> holds.guarded(new Step.Restart(server.getKey()), server.getValue().run()));
+        .map(server -> restart(server.getKey(), server.getValue().run()));
   }
 
-  private boolean staysEmpty(Situation now, String server) {
+  private Step restart(String server, String run) {
+    restartedRuns.put(server, run);
+    return holds.guarded(new Step.Restart(server), run);
+  }
+
+  /** If a restart has shown an empty disk, another one would only lead to the next failed copy. */
+  private boolean staysEmpty(Situation now, String server, String run) {
     boolean lacksMaster = now.record().isElecting() || now.masterFault().isPresent();
     return lacksMaster
         ? now.likelyWinner().isEmpty()
-        : now.cannotCopyMaster(server) || review.fillsNobody(now);
+        : restartedRuns.getOrDefault(server, run).equals(run)
+            && (now.cannotCopyMaster(server) || review.fillsNobody(now));
   }
 
   private Optional<Step> promote(Situation now) {

@@ -49,9 +49,9 @@
  * <ol>
  *   <li>Among the servers that may win, one is chosen that the others can copy, and those that have
  *       failed take turns ({@link selaras.failover.rules.Preference}).
- *   <li>A server that may not read a copy keeps its data while it tries, and tries only until a
- *       copy has failed ({@link selaras.failover.rules.Replicas}). One that has dropped its data is
- *       restarted if no master fills it, since its disk still has them.
+ *   <li>A server that may not read a copy keeps its data while it tries, and tries only seldom once
+ *       a copy has failed ({@link selaras.failover.rules.Replicas}). One that has dropped its data
+ *       is restarted if no master fills it, since its disk still has them.
  *   <li>A master that fills nobody, or is much slower than the others, is replaced if another could
  *       win ({@link selaras.failover.rules.MasterReview}).
  *   <li>A seal counts only while the probes agree with it, so a corrected setting is seen. A server

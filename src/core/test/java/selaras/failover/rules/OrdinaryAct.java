@@ -60,6 +60,18 @@ enum OrdinaryAct {
     }
   },
 
+  EMPTY_DISK_OF_THE_LAST_OLD_SERVER(1) {
+    @Override
+    void perform(FailoverSimulation world) {
+      SimulatedServer old = world.master();
+      world.replicas().forEach(server -> upgrade(world, server));
+      old.crash();
+      old.disk = SimulatedServer.Data.EMPTY;
+      world.pass(20);
+      world.require(world.restarts <= 1, "an empty disk is loaded once at most");
+    }
+  },
+
   ADD_SLUGGISH_MEMBER(1) {
     @Override
     void perform(FailoverSimulation world) {

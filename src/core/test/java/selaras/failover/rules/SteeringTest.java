@@ -184,12 +184,24 @@ final class SteeringTest {
   }
 
   @Test
-  void next_replicaHasFailedToCopyANewerMaster_sealsItForGood() {
+  void next_replicaHasFailedToCopyANewerMaster_letsItTryAgainSeldom() {
     ServerState failed = afterFailedCopy(sealed(7, 100));
     var states =
         Map.of("a", upgraded(master(100, 1, "b")), "b", upgraded(replica(7, 100)), "c", failed);
-    assertThat(steer(SERVING, states)).isEmpty();
+    assertThat(steer(SERVING, states, 30)).isEmpty();
+    assertThat(steps).contains(new Step.Follow("c", "a", false));
+    steps.clear();
+    steer(SERVING, states, 45);
     assertThat(steps).containsOnly(new Step.Wait());
+    steer(SERVING, states, 20);
+    assertThat(steps).contains(new Step.Follow("c", "a", false));
+  }
+
+  @Test
+  void next_olderServerWithoutAVoteCannotCopy_handsOverToAnOlderReplica() {
+    ServerState failed = afterFailedCopy(sealed(7, 60));
+    var states = Map.of("a", upgraded(master(100, 1, "b")), "b", replica(7, 100), "c", failed);
+    assertThat(steer(SERVING, states).orElseThrow().reason()).contains("has a version that");
   }
 
   @Test
