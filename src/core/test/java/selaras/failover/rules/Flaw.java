@@ -24,7 +24,7 @@ enum Flaw {
   /** A server with an old disk votes. */
   NO_FLOORS,
   /** A new hold leaves the earlier ones open. */
-  HOLDS_STAY_OPEN(291),
+  HOLDS_STAY_OPEN(314),
   /** A leader steers without reading the log after it has taken a hold. */
   LOG_NOT_READ(191),
   /** The log accepts a record that was made from an outdated one. */
