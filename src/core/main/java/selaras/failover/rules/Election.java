@@ -110,7 +110,7 @@ final class Election {
     return fit(now.record(), states)
         .max(
             Comparator.<String, ServerState>comparing(states::get, BY_DATA)
-                .thenComparing(server -> now.readersOf(server).size()));
+                .thenComparingInt(server -> now.readersOf(server).size()));
   }
 
   private static Stream<String> fit(MasterRecord record, SortedMap<String, ServerState> states) {

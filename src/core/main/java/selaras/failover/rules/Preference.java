@@ -28,12 +28,12 @@ record Preference(Map<String, Integer> failures, Set<String> planned) {
     return Comparator.<String, Boolean>comparing(
             server -> planned.contains(server) && failuresOf(server) == 0)
         .thenComparing(server -> now.canFillMajority(server) && failuresOf(server) < FAILURES_MAX)
-        .thenComparing(server -> -failuresOf(server))
+        .thenComparingInt(server -> -failuresOf(server))
         .thenComparing(now.memberServers()::contains)
         .thenComparing(server -> now.stateOf(server).filter(ServerState::isOnDisk).isPresent())
         .thenComparing(
             server -> !(planned.isEmpty() && isSameRun(former, server, states.get(server))))
-        .thenComparing(server -> now.readersOf(server).size())
+        .thenComparingInt(server -> now.readersOf(server).size())
         .thenComparing(server -> !states.get(server).disk().isSlow())
         .thenComparing(server -> !server.equals(former.master()))
         .thenComparing(server -> states.get(server).position());
