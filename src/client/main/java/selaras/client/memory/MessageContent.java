@@ -22,7 +22,7 @@ final class MessageContent {
   private static final int FREE_PROPERTY_BYTES = 64 << 10;
 
   /** About what Redis needs for a message besides its text and its properties. */
-  private static final int OVERHEAD_BYTES = 133;
+  private static final long OVERHEAD_BYTES = 133;
 
   private static final String ORIGIN = "selaras_origin";
   private static final List<String> HISTORY =

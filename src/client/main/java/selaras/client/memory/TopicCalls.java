@@ -20,10 +20,10 @@ final class TopicCalls {
   private static final int MOST_SUBSCRIPTIONS = 1_000;
 
   /** The subscriptions by topic and queue. */
-  private final Map<String, Map<String, Subscription>> topics = new HashMap<>();
+  private final Map<String, Map<String, SubscribedQueue>> topics = new HashMap<>();
 
   /** The subscriptions, also ended ones, whose queues have not taken all copies. */
-  private final Set<Subscription> behind = new LinkedHashSet<>();
+  private final Set<SubscribedQueue> behind = new LinkedHashSet<>();
 
   /** For each topic a queue that checks and deduplicates its messages, and keeps none. */
   private final Map<String, InMemoryQueue> entrances = new HashMap<>();
@@ -45,7 +45,7 @@ final class TopicCalls {
     String topic = call.segment(1, "topic");
     if (call.path().size() > 4) {
       JsonObject body = new JsonObject();
-      Subscription its = topics.getOrDefault(topic, Map.of()).get(call.segment(3, "queue"));
+      SubscribedQueue its = topics.getOrDefault(topic, Map.of()).get(call.segment(3, "queue"));
       body.addProperty("copied", its == null || its.backlog() == 0);
       return Reply.success(body);
     }
@@ -68,7 +68,7 @@ final class TopicCalls {
 
   void remove(String topic) {
     Optional.ofNullable(topics.remove(topic))
-        .ifPresent(its -> its.values().forEach(Subscription::end));
+        .ifPresent(its -> its.values().forEach(SubscribedQueue::end));
     entrances.remove(topic);
   }
 
@@ -88,7 +88,7 @@ final class TopicCalls {
     JsonObject answer = entrance.store(message, () -> {}, now);
     entrance.purge(true, false, now);
     if (!answer.has("duplicate")) {
-      for (Subscription subscription : topics.getOrDefault(topic, Map.of()).values()) {
+      for (SubscribedQueue subscription : topics.getOrDefault(topic, Map.of()).values()) {
         if (subscription.offer(message, now)) {
           behind.add(subscription);
         }
@@ -104,7 +104,7 @@ final class TopicCalls {
   /** Stores the copies for which the queues have room. Returns whether there were any. */
   boolean forward(long now) {
     boolean hasForwarded = false;
-    for (Subscription subscription : behind) {
+    for (SubscribedQueue subscription : behind) {
       hasForwarded |= subscription.forward(queues.named(subscription.queue()), now);
     }
     behind.removeIf(subscription -> subscription.backlog() == 0);
@@ -114,7 +114,7 @@ final class TopicCalls {
   private void unsubscribe(String topic, String queue) {
     Optional.ofNullable(topics.get(topic))
         .map(its -> its.remove(queue))
-        .ifPresent(Subscription::end);
+        .ifPresent(SubscribedQueue::end);
   }
 
   private Reply subscription(String topic, CallArguments call) {
@@ -127,12 +127,13 @@ final class TopicCalls {
     if (whenFull.filter(it -> !it.equals("wait") && !it.equals("drop_oldest")).isPresent()) {
       throw Refusal.badMember("when_full", "must be one of [wait, drop_oldest]");
     }
-    Subscription subscription = subscribe(topic, queue, call.members().get("filter").getAsString());
+    SubscribedQueue subscription =
+        subscribe(topic, queue, call.members().get("filter").getAsString());
     whenFull.ifPresent(it -> subscription.setDropsOldest(it.equals("drop_oldest")));
     return Reply.success();
   }
 
-  Subscription subscribe(String topic, String queue, String text) {
+  SubscribedQueue subscribe(String topic, String queue, String text) {
     if (queues.hasEnded(queue)) {
       throw new Refusal(404, "not found", queue + " has ended");
     }
@@ -146,7 +147,8 @@ final class TopicCalls {
           "filter", "is longer than " + Selector.MAX_FILTER_CHARS + " characters");
     }
     Selector filter = CallArguments.selector("filter", text.isBlank() ? "TRUE" : text);
-    Map<String, Subscription> subscriptions = topics.computeIfAbsent(topic, any -> new TreeMap<>());
+    Map<String, SubscribedQueue> subscriptions =
+        topics.computeIfAbsent(topic, any -> new TreeMap<>());
     if (subscriptions.size() >= MOST_SUBSCRIPTIONS && !subscriptions.containsKey(queue)) {
       throw new Refusal(
           429,
@@ -154,12 +156,12 @@ final class TopicCalls {
           "at most " + MOST_SUBSCRIPTIONS + " subscriptions of one topic");
     }
     queues.named(queue);
-    Subscription subscription = subscriptions.computeIfAbsent(queue, Subscription::new);
+    SubscribedQueue subscription = subscriptions.computeIfAbsent(queue, SubscribedQueue::new);
     subscription.setFilter(text, filter);
     return subscription;
   }
 
-  private static Reply describe(Collection<Subscription> all) {
+  private static Reply describe(Collection<SubscribedQueue> all) {
     JsonArray subscriptions = new JsonArray();
     all.forEach(it -> subscriptions.add(it.json()));
     JsonObject body = new JsonObject();

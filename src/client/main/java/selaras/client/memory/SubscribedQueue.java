@@ -6,7 +6,7 @@ import java.util.Deque;
 import selaras.selector.Selector;
 
 /** The subscription of a queue to a topic, with the copies that wait for room. Not thread-safe. */
-final class Subscription {
+final class SubscribedQueue {
   private record Copy(MessageContent content, long published) {}
 
   private final String queue;
@@ -16,7 +16,7 @@ final class Subscription {
   private boolean dropsOldest;
   private boolean hasEnded;
 
-  Subscription(String queue) {
+  SubscribedQueue(String queue) {
     this.queue = queue;
   }
 
