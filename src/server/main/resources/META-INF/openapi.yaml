@@ -3255,6 +3255,8 @@ components:
         redriven: {type: integer}
         message_id: {type: string, description: the new id of the one that was asked for}
         dead: {type: integer, format: int64, description: dead letters left}
+        left: {type: integer, format: int64, description: "with the origin: the messages that this queue still has"}
+        reasons: {type: array, items: {type: string}, description: "with the origin: why these have stayed, in words"}
     Purged:
       type: object
       required: [success, queue, purged]

@@ -83,8 +83,8 @@ final class MovingIT {
     List<String> numbers = cli.fill(from, 250);
 
     Outcome saved = cli.run("queue", "save", from, file());
-    assertThat(saved.ok()).startsWith("copied 250 messages");
-    assertThat(saved.err()).contains("1 leased");
+    assertThat(saved.out()).startsWith("copied 250 messages");
+    assertThat(saved.failure(1)).contains("1 leased");
     assertThat(cli.texts(from)).isEqualTo(numbers);
     assertThat(cli.run("queue", "save", from, file()).failure(2)).contains("exists already");
 
@@ -92,6 +92,80 @@ final class MovingIT {
     cli.run("queue", "load", to, file()).ok();
     assertThat(cli.texts(to))
         .isEqualTo(Collections.nCopies(2, numbers).stream().flatMap(List::stream).toList());
+  }
+
+  /** The client changes from HTTP to the link after some calls. */
+  @Test
+  void saveAndMove_withACount_takeExactlySoMany() {
+    List<String> numbers = cli.fill(from, 3_000);
+    cli.run("queue", "define", to).ok();
+
+    assertThat(cli.run("queue", "save", from, file(), "--remove", "--count", "1000").ok())
+        .startsWith("moved 1000 messages");
+    assertThat(cli.run("queue", "move", from, to, "--count", "1050").ok())
+        .startsWith("moved 1050 messages");
+
+    assertThat(Path.of(file())).content().hasLineCount(1_000);
+    assertThat(cli.texts(to)).isEqualTo(numbers.subList(1_000, 2_050));
+    assertThat(cli.texts(from)).isEqualTo(numbers.subList(2_050, 3_000));
+  }
+
+  @Test
+  void move_ofAQueueWithARate_failsAndSaysWhatIsLeft() {
+    for (int n = 0; n < 4; n++) {
+      cli.run("queue", "send", from, "m" + n, "--property", "n:int=" + n).ok();
+    }
+    cli.run("queue", "define", to).ok();
+    api.post(1, "/queue/pace/" + from, "{\"rate\":1,\"rate_window_ms\":3600000}").ok();
+
+    assertThat(cli.run("queue", "move", from, to, "--selector", "n > 0", "--count", "3").failure(1))
+        .contains("2 ready");
+    assertThat(cli.run("queue", "move", from, to).failure(1)).contains("3 ready");
+    cli.run("queue", "move", from, to, "--selector", "n > 9").ok();
+  }
+
+  @Test
+  void moveAndLoad_ofAMessageWithAName_sayWhatItHasReplaced() {
+    api.post(1, "/queue/produce/" + from, "{\"message\":\"old\",\"name\":\"n\"}").ok();
+    api.post(1, "/queue/produce/" + to, "{\"message\":\"new\",\"name\":\"n\"}").ok();
+    cli.run("queue", "save", from, file()).ok();
+
+    assertThat(cli.run("queue", "move", from, to).err()).contains("1 message replaced");
+    assertThat(cli.run("queue", "load", to, file()).err()).contains("1 message replaced");
+  }
+
+  @Test
+  void deadLetter_thatMoves_hasNoTimeToLive() {
+    api.post(1, "/queue/produce/" + from, "{\"message\":1,\"ttl_ms\":3600000}").ok();
+    rejectNext();
+
+    cli.run("queue", "move", from, from, "--dead").ok();
+
+    assertThat(cli.peek(from)).singleElement().matches(it -> !it.has("expires_at"));
+  }
+
+  @Test
+  void redriveToOrigin_movesAllOfAKey_andFailsIfItLeavesSome() {
+    cli.run("queue", "define", to, "--ordering", "key").ok();
+    cli.run("queue", "define", from, "--dead-letter-queue", to).ok();
+    cli.pipe("1\n2\n3\n", "queue", "send", from, "--key", "a").ok();
+    for (int n = 0; n < 3; n++) {
+      rejectNext();
+    }
+    Eventually.holds("moved", () -> api.get(1, "/queue/stats/" + to).number("waiting") == 2);
+    cli.run("queue", "send", to, "no dead letter").ok();
+
+    assertThat(cli.run("queue", "redrive", from).err()).contains(to + " --to-origin");
+    Outcome redriven = cli.run("queue", "redrive", to, "--to-origin");
+
+    assertThat(redriven.out()).startsWith("redrove 3 dead letters");
+    assertThat(redriven.failure(1)).contains("still has 1 message: 1 without an origin");
+    assertThat(cli.texts(from)).containsExactly("1", "2", "3");
+  }
+
+  private void rejectNext() {
+    String receipt = api.get(1, "/queue/consume/" + from).string("receipt");
+    api.post(1, "/queue/nack/" + from, "{\"receipt\":\"" + receipt + "\",\"dead\":true}").ok();
   }
 
   @Test

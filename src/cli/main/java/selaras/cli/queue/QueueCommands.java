@@ -1,7 +1,11 @@
 package selaras.cli.queue;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -185,7 +189,7 @@ public final class QueueCommands {
   }
 
   @Command(description = "Moves dead letters back to the end of their queue.")
-  void redrive(
+  int redrive(
       @Parameters(paramLabel = QUEUE) String queue,
       @Option(names = "--id", paramLabel = "ID", description = "Moves only this dead letter.")
           String id,
@@ -193,12 +197,10 @@ public final class QueueCommands {
               names = "--to-origin",
               description = "Moves the dead letters of other queues from here back to those.")
           boolean toOrigin) {
-    existing(cluster, queue);
+    String deadLetterQueue = JsonFields.text(existing(cluster, queue), "dead_letter_queue");
+    JsonObject stats = cluster.get(path("stats", queue));
     // a limit, because messages that fail again would keep this loop going
-    long dead =
-        id == null
-            ? JsonFields.number(cluster.get(path("stats", queue)), toOrigin ? "depth" : "dead")
-            : 1;
+    long dead = id != null ? 1 : toOrigin ? messagesIn(stats) : JsonFields.number(stats, "dead");
     long moved = 0;
     JsonObject answer;
     do {
@@ -212,6 +214,34 @@ public final class QueueCommands {
     } while (moved < dead && JsonFields.number(answer, "redriven") > 0);
     answer.addProperty("redriven", moved);
     terminal.result(answer, "redrove " + Counts.of(moved, "dead letter"));
+    if (!toOrigin && id == null && !deadLetterQueue.isEmpty()) {
+      terminal.note(
+          "The dead letters of %s move to %s; see: selaras queue redrive %2$s --to-origin"
+              .formatted(queue, deadLetterQueue));
+    }
+    return toOrigin && moved < dead ? noteLeft(queue, answer) : ExitStatus.OK;
+  }
+
+  private static long messagesIn(JsonObject stats) {
+    return Stream.of("depth", "in_flight", "delayed", "waiting")
+        .mapToLong(member -> JsonFields.number(stats, member))
+        .sum();
+  }
+
+  /** Says what a redrive to the origins has left, and returns the exit status. */
+  private int noteLeft(String queue, JsonObject answer) {
+    long left = messagesIn(cluster.get(path("stats", queue)));
+    if (left == 0) {
+      return ExitStatus.OK;
+    }
+    String why =
+        answer.get("reasons") instanceof JsonArray reasons && !reasons.isEmpty()
+            ? reasons.asList().stream()
+                .map(JsonElement::getAsString)
+                .collect(Collectors.joining("; "))
+            : "held back in this queue, or without an origin that has room";
+    terminal.note("%s still has %s: %s".formatted(queue, Counts.of(left, "message"), why));
+    return ExitStatus.FAILED;
   }
 
   /** What a purge deletes instead of the messages. */

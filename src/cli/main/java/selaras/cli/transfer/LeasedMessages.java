@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import selaras.cli.connection.ClusterCalls;
 import selaras.cli.queue.QueueCommands;
 import selaras.cli.terminal.CommandFailure;
@@ -69,12 +70,11 @@ final class LeasedMessages implements MessageSupply {
   @Override
   public int remove(List<JsonObject> batch) {
     Answer answer = settle("ack", JsonFields.of("receipts", receipts(batch)));
-    return answer.status() == 409
-        ? 0
-        : (int)
-            JsonFields.objects(ClusterCalls.successful(answer), "results").stream()
-                .filter(result -> result.get("success").getAsBoolean())
-                .count();
+    if (answer.status() == 409) {
+      return 0;
+    }
+    ClusterCalls.successful(answer);
+    return (int) IntStream.range(0, batch.size()).filter(i -> answer.part(i).isSuccess()).count();
   }
 
   @Override

@@ -19,6 +19,7 @@ import selaras.selector.Selector;
 final class ListedMessages implements MessageSupply {
   enum State {
     READY,
+    IN_FLIGHT,
     DELAYED,
     WAITING,
     DEAD
@@ -65,6 +66,15 @@ final class ListedMessages implements MessageSupply {
     return chosen;
   }
 
+  /** Reads all that are left, and returns their number. */
+  long count() {
+    long count = 0;
+    for (int read; (read = next(BatchCommit.MAX_MESSAGES).size()) > 0; ) {
+      count += read;
+    }
+    return count;
+  }
+
   private String nextPage(int max) {
     State state = states.element();
     return switch (state) {
@@ -72,7 +82,7 @@ final class ListedMessages implements MessageSupply {
           QueueCommands.path("peek", queue) + ClusterCalls.query("max", max, "cursor", cursor);
       case DEAD ->
           QueueCommands.path("dead", queue) + ClusterCalls.query("max", max, "after", cursor);
-      case DELAYED, WAITING ->
+      case IN_FLIGHT, DELAYED, WAITING ->
           "/queues/"
               + ClusterCalls.lastSegment(queue)
               + "/messages"

@@ -40,6 +40,7 @@ public final class LoadCommand implements Callable<Integer> {
   private final Terminal terminal;
   private final ClusterCalls cluster;
   private final CRC32C checksum = new CRC32C();
+  private final ReplacedMessages replaced;
   private long read;
   private long loaded;
   private long expired;
@@ -53,6 +54,7 @@ public final class LoadCommand implements Callable<Integer> {
   public LoadCommand(Terminal terminal, ClusterCalls cluster) {
     this.terminal = terminal;
     this.cluster = cluster;
+    this.replaced = new ReplacedMessages(cluster);
   }
 
   @Override
@@ -72,6 +74,7 @@ public final class LoadCommand implements Callable<Integer> {
         }
       }
       report(total - read);
+      replaced.report(terminal, queue);
       if (read >= total) {
         progress.delete();
       }
@@ -128,6 +131,7 @@ public final class LoadCommand implements Callable<Integer> {
       message.ifPresent(any -> lineNumbers.add(lines.lineNumber()));
     }
     try {
+      replaced.expect(queue, messages);
       progress.advance(present -> step(present, before, messages));
     } catch (RuntimeException e) {
       terminal.note(

@@ -3,7 +3,6 @@ package selaras.cli.transfer;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -12,6 +11,7 @@ import selaras.cli.queue.QueueCommands;
 import selaras.cli.queue.SelectorOption;
 import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.Counts;
+import selaras.cli.terminal.ExitStatus;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
 import selaras.cli.transfer.ListedMessages.State;
@@ -53,38 +53,53 @@ final class MessageChoice {
   }
 
   /**
-   * Says which messages the command could not reach.
+   * Says which of the chosen messages the command has left, and returns its exit status.
    *
    * @param hasRemoved false after a copy, which lacks only leased and dead messages
    */
-  void noteLeft(Terminal terminal, ClusterCalls cluster, String queue, boolean hasRemoved) {
-    if (dead || count != Long.MAX_VALUE) {
-      return;
+  int finish(Terminal terminal, ClusterCalls cluster, String queue, long done, boolean hasRemoved) {
+    if (dead || done >= count) {
+      return ExitStatus.OK;
     }
     JsonObject stats = cluster.get(QueueCommands.path("stats", queue));
     List<String> left = new ArrayList<>();
-    BiConsumer<String, String> add =
-        (member, state) -> {
-          if (JsonFields.number(stats, member) > 0) {
-            left.add(JsonFields.number(stats, member) + " " + state);
-          }
-        };
-    if (hasRemoved && selector.checked().isEmpty()) {
-      add.accept("depth", "ready");
+    for (Left kind : hasRemoved ? List.of(Left.values()) : List.of(Left.LEASED)) {
+      long number = JsonFields.number(stats, kind.statistic);
+      if (number > 0 && !selector.checked().isBlank()) {
+        Predicate<JsonObject> matches = ListedMessages.matching(selector.checked());
+        number = new ListedMessages(cluster, queue, matches, kind.state).count();
+      }
+      if (number > 0) {
+        left.add(number + " " + kind.reason);
+      }
     }
-    add.accept("in_flight", "leased");
-    if (hasRemoved) {
-      add.accept("delayed", "delayed");
-      add.accept("waiting", "behind another with their key");
+    int status = left.isEmpty() ? ExitStatus.OK : ExitStatus.FAILED;
+    if (JsonFields.number(stats, "dead") > 0) {
+      left.add(JsonFields.number(stats, "dead") + " dead, which only --dead takes");
     }
-    add.accept("dead", "dead");
     if (!left.isEmpty()) {
       terminal.note(
-          "These messages of "
-              + queue
-              + " were not taken: "
-              + String.join(", ", left)
-              + ". See docs/moving.md#what-is-not-taken");
+          "These messages of %s were not taken: %s. See docs/moving.md#what-is-not-taken"
+              .formatted(queue, String.join("; ", left)));
+    }
+    return status;
+  }
+
+  /** The states in which a command can leave messages. */
+  private enum Left {
+    READY(State.READY, "depth", "ready, but new or held back by a limit or a hold"),
+    LEASED(State.IN_FLIGHT, "in_flight", "leased"),
+    DELAYED(State.DELAYED, "delayed", "delayed, and due soon"),
+    WAITING(State.WAITING, "waiting", "behind another with their key");
+
+    final State state;
+    final String statistic;
+    final String reason;
+
+    Left(State state, String statistic, String reason) {
+      this.state = state;
+      this.statistic = statistic;
+      this.reason = reason;
     }
   }
 }

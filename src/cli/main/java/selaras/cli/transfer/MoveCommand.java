@@ -22,7 +22,9 @@ public final class MoveCommand implements Callable<Integer> {
   private final Terminal terminal;
   private final ClusterCalls cluster;
   private final BatchCommit commit;
+  private final ReplacedMessages replaced;
   private long moved;
+  private long expired;
 
   @Parameters(index = "0", paramLabel = "FROM")
   String from;
@@ -36,6 +38,7 @@ public final class MoveCommand implements Callable<Integer> {
     this.terminal = terminal;
     this.cluster = cluster;
     this.commit = new BatchCommit(cluster);
+    this.replaced = new ReplacedMessages(cluster);
   }
 
   @Override
@@ -52,9 +55,15 @@ public final class MoveCommand implements Callable<Integer> {
       terminal.note("moved " + choice.counted(moved) + "; run the command again to continue");
       throw e;
     }
-    terminal.result(JsonFields.of("moved", moved), "moved " + choice.counted(moved) + " to " + to);
-    choice.noteLeft(terminal, cluster, from, true);
-    return stop.exitStatus();
+    terminal.result(
+        JsonFields.of("moved", moved, "expired", expired),
+        "moved "
+            + choice.counted(moved)
+            + " to "
+            + to
+            + (expired == 0 ? "" : "; " + expired + " had expired"));
+    replaced.report(terminal, to);
+    return stop.isMade() ? stop.exitStatus() : choice.finish(terminal, cluster, from, moved, true);
   }
 
   private void moveAll(MessageSupply supply, StopRequest stop) {
@@ -71,6 +80,7 @@ public final class MoveCommand implements Callable<Integer> {
       if (batch.isEmpty()) {
         return;
       }
+      replaced.expect(to, batch);
       moved += batch.get(0).has("receipt") ? moveLeased(batch, supply) : moveListed(batch, supply);
       progress.show(() -> "moved " + choice.counted(moved));
     }
@@ -82,6 +92,7 @@ public final class MoveCommand implements Callable<Integer> {
     boolean isCommitted = false;
     try {
       isCommitted = commit.run(copies, from, batch);
+      expired += isCommitted ? batch.size() - copies.size() : 0;
       return isCommitted ? copies.size() : 0;
     } finally {
       if (!isCommitted) {
@@ -102,6 +113,7 @@ public final class MoveCommand implements Callable<Integer> {
           "warning: %s had left %s meanwhile, and reached %s too"
               .formatted(choice.counted(missed), from, to));
     }
+    expired += batch.size() - copies.size();
     return copies.size();
   }
 

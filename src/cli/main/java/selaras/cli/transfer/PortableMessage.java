@@ -57,8 +57,8 @@ public final class PortableMessage {
   }
 
   /**
-   * Returns a message as a transaction takes it, or empty if it has expired. A dead letter does not
-   * expire where it is, so it is never dropped on its way.
+   * Returns a message as a transaction takes it, or empty if it has expired. A dead letter loses
+   * its time to live.
    */
   public static Optional<JsonObject> forQueue(String queue, JsonObject message) {
     JsonObject sent = only(message, SENT::contains);
@@ -70,11 +70,11 @@ public final class PortableMessage {
     if (delay > 0) {
       sent.addProperty("delay_ms", delay);
     }
-    if (message.has("expires_at")) {
+    if (message.has("expires_at") && !isDead(message)) {
       long left = JsonFields.number(message, "expires_at") - System.currentTimeMillis();
       if (left > 0) {
         sent.addProperty("ttl_ms", Math.min(left, MAX_TTL_MILLIS));
-      } else if (!isDead(message)) {
+      } else {
         return Optional.empty();
       }
     }

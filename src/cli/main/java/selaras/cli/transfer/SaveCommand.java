@@ -58,8 +58,9 @@ public final class SaveCommand implements Callable<Integer> {
     terminal.result(
         JsonFields.of("saved", saved, "file", file),
         (removes ? "moved " : "copied ") + choice.counted(saved) + " to " + file);
-    choice.noteLeft(terminal, cluster, queue, removes);
-    return stop.exitStatus();
+    return stop.isMade()
+        ? stop.exitStatus()
+        : choice.finish(terminal, cluster, queue, saved, removes);
   }
 
   /** A copy cannot be continued, so its file appears whole or not at all. Returns which. */

@@ -25,6 +25,7 @@ import selaras.queue.PeekedPage;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueDefinition;
+import selaras.queue.move.LeftMessages;
 import selaras.queue.move.MoveTasks;
 import selaras.selector.Selector;
 import selaras.web.http.Body;
@@ -174,8 +175,12 @@ public class QueueAdminResource {
       if (messageId.isPresent()) {
         throw Problem.badMember("message_id", "does not go with the origin");
       }
+      int moved = moves.redriveToOrigins(queue);
+      LeftMessages left = LeftMessages.of(queue, moved > 0, admin, catalog);
       return QueueAnswers.success(queue)
-          .with("redriven", moves.redriveToOrigins(queue))
+          .with("redriven", moved)
+          .with("left", left.count())
+          .with("reasons", left.reasons())
           .with("dead", admin.stats(queue).dead());
     }
     List<String> ids = admin.redrive(queue, messageId, body.requestId());
