@@ -28,6 +28,7 @@ final class ArtemisBroker {
   private final Path directory;
   private final ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(url);
   private final AtomicReference<Runnable> insteadOfCommit = new AtomicReference<>();
+  private volatile boolean isSilent;
   private EmbeddedActiveMQ server;
 
   ArtemisBroker(Path directory) throws Exception {
@@ -48,7 +49,7 @@ final class ArtemisBroker {
           if (action != null) {
             action.run();
           }
-          return action == null;
+          return action == null && !isSilent;
         };
     server.getActiveMQServer().getRemotingService().addIncomingInterceptor(commits);
   }
@@ -60,6 +61,19 @@ final class ArtemisBroker {
   /** Drops the next commit of any client, and runs an action in its place. */
   void insteadOfNextCommit(Runnable action) {
     insteadOfCommit.set(action);
+  }
+
+  /** While it is silent, the broker answers nothing, and keeps its connections open. */
+  void setSilent(boolean isSilent) {
+    this.isSilent = isSilent;
+  }
+
+  void pause(String queue) {
+    server.getActiveMQServer().locateQueue(queue).pause();
+  }
+
+  boolean hasConsumer(String queue) {
+    return server.getActiveMQServer().locateQueue(queue).getConsumerCount() > 0;
   }
 
   JMSContext transacted() {

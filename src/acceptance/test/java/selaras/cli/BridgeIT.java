@@ -214,6 +214,29 @@ final class BridgeIT {
   }
 
   @Test
+  void frozenBroker_isNotTakenForDrained() throws Exception {
+    send(0, 1);
+    artemis.pause(queue);
+    Process bridge = bridge(false, queue);
+    Eventually.holds(this::output, TIMEOUT, () -> artemis.hasConsumer(queue));
+    artemis.setSilent(true);
+    try {
+      awaitEnd(bridge, 69);
+    } finally {
+      artemis.setSilent(false);
+    }
+    assertThat(output()).contains("has not answered");
+  }
+
+  @Test
+  void pausedQueue_isNotTakenForDrained() throws Exception {
+    send(0, 1);
+    artemis.pause(queue);
+    awaitEnd(bridge(true, queue), 69);
+    assertThat(output()).contains("messages that it does not deliver");
+  }
+
+  @Test
   void messageThatIsTooLarge_isNamed_andStays() throws Exception {
     cli.run("queue", "define", queue, "--message-max-bytes", "10").ok();
     send(0, 1);

@@ -74,7 +74,8 @@ public final class BridgeCommand implements Callable<Integer> {
   @Option(
       names = "--idle",
       paramLabel = "TIME",
-      description = "Without --follow: the silence after which a queue counts as empty (3s).")
+      description =
+          "Without --follow: the silence after which the broker is asked whether a queue is empty (3s).")
   Duration idle = Duration.ofSeconds(3);
 
   public BridgeCommand(Terminal terminal, ClusterCalls cluster) {

@@ -5,16 +5,23 @@ import com.google.gson.JsonParser;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
 import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.ObjectMessage;
+import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.StreamMessage;
 import jakarta.jms.TextMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.transfer.BatchCommit;
@@ -39,7 +46,15 @@ final class ForeignQueue implements AutoCloseable {
   private static final long NEXT_MILLIS = 10;
   private static final Duration MAX_GATHERING = Duration.ofMillis(200);
 
+  /** How long the broker may take to answer a question, or to close. */
+  static final Duration MAX_SILENCE = Duration.ofSeconds(10);
+
+  /** How long it may take for a batch, which can have a large message. */
+  private static final Duration MAX_TRANSFER = Duration.ofSeconds(20);
+
   private final Connection connection;
+  private final Queue queue;
+  private final String selector;
   private final Session session;
   private final MessageConsumer consumer;
 
@@ -56,9 +71,11 @@ final class ForeignQueue implements AutoCloseable {
    */
   ForeignQueue(ForeignProvider provider, String name, String selector) throws JMSException {
     this.connection = provider.connect();
+    this.selector = selector;
     try {
       this.session = connection.createSession(true, Session.SESSION_TRANSACTED);
-      this.consumer = session.createConsumer(provider.queue(session, name), selector);
+      this.queue = provider.queue(session, name);
+      this.consumer = session.createConsumer(queue, selector);
       connection.start();
     } catch (JMSException | RuntimeException e) {
       close();
@@ -68,6 +85,10 @@ final class ForeignQueue implements AutoCloseable {
 
   /** Returns the messages that are there, or none after a short wait. */
   List<Received> receive(int max) throws JMSException {
+    return bounded(MAX_TRANSFER, () -> gather(max));
+  }
+
+  private List<Received> gather(int max) throws JMSException {
     List<Received> batch = new ArrayList<>();
     Message message = consumer.receive(FIRST_MILLIS);
     long end = System.nanoTime() + MAX_GATHERING.toNanos();
@@ -118,12 +139,60 @@ final class ForeignQueue implements AutoCloseable {
     session.commit();
   }
 
+  /**
+   * Asks the broker whether messages wait. A receive cannot tell, since a frozen broker is as
+   * silent as an empty queue. If this user may not browse, the refusal at least shows that the
+   * broker runs.
+   */
+  boolean hasWaitingMessages() throws JMSException {
+    return bounded(
+        MAX_SILENCE,
+        () -> {
+          Session browsing = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+          try {
+            return browsing.createBrowser(queue, selector).getEnumeration().hasMoreElements();
+          } catch (JMSSecurityException e) {
+            return false;
+          } finally {
+            browsing.close();
+          }
+        });
+  }
+
   @Override
   public void close() {
     try {
-      connection.close();
+      bounded(
+          MAX_SILENCE,
+          () -> {
+            connection.close();
+            return null;
+          });
     } catch (JMSException e) {
       // the broker rolls back when the connection is gone
+    }
+  }
+
+  /** Some providers wait for a frozen broker for ever, even in a receive with a timeout. */
+  private static <T> T bounded(Duration max, Callable<T> call) throws JMSException {
+    FutureTask<T> task = new FutureTask<>(call);
+    Thread thread = new Thread(task, "selaras-bridge-call");
+    thread.setDaemon(true);
+    thread.start();
+    try {
+      return task.get(max.toSeconds(), TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      throw new JMSException("it has not answered for " + max.toSeconds() + " s");
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RuntimeException unchecked) {
+        throw unchecked;
+      }
+      throw e.getCause() instanceof JMSException cause
+          ? cause
+          : new JMSException("" + e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CommandFailure("interrupted");
     }
   }
 }

@@ -1,6 +1,7 @@
 package selaras.cli.bridge;
 
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
 import jakarta.jms.MessageEOFException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -81,15 +82,15 @@ final class JavaxAdapter implements InvocationHandler {
         : value;
   }
 
-  /** The end of a stream is the only exception that the bridge tells from the others. */
+  /** The bridge tells only the end of a stream and a refused right from the other exceptions. */
   private Throwable newException(Throwable thrown) throws ClassNotFoundException {
-    if (!oldType(JMSException.class).isInstance(thrown)) {
-      return thrown;
+    if (oldType(MessageEOFException.class).isInstance(thrown)) {
+      return new MessageEOFException(thrown.getMessage()).initCause(thrown);
+    } else if (oldType(JMSSecurityException.class).isInstance(thrown)) {
+      return new JMSSecurityException(thrown.getMessage()).initCause(thrown);
+    } else if (oldType(JMSException.class).isInstance(thrown)) {
+      return new JMSException(thrown.getMessage()).initCause(thrown);
     }
-    JMSException same =
-        oldType(MessageEOFException.class).isInstance(thrown)
-            ? new MessageEOFException(thrown.getMessage())
-            : new JMSException(thrown.getMessage());
-    return same.initCause(thrown);
+    return thrown;
   }
 }

@@ -87,6 +87,12 @@ final class QueueBridge {
     long lastMessage = System.nanoTime();
     while (!setup.isEnding().getAsBoolean()) {
       List<Received> batch = queue.receive(batchMax);
+      if (batch.isEmpty() && !ids.hasCommitted() && isIdleSince(lastMessage)) {
+        batch = lastMessages(queue);
+        if (batch.isEmpty()) {
+          return;
+        }
+      }
       if (!batch.isEmpty()) {
         if (!store(batch)) {
           return;
@@ -96,13 +102,32 @@ final class QueueBridge {
         lastMessage = System.nanoTime();
       } else if (ids.hasCommitted()) {
         store(List.of()); // so that a later run takes a message that is sent again under its id
-      } else if (System.nanoTime() - lastMessage
-          >= setup.idle().orElse(Durations.FOREVER).toNanos()) {
-        return;
       }
       if (!trouble.isEmpty()) {
         setup.terminal().note(source + " moves again");
         trouble = "";
+      }
+    }
+  }
+
+  private boolean isIdleSince(long lastMessage) {
+    return System.nanoTime() - lastMessage >= setup.idle().orElse(Durations.FOREVER).toNanos();
+  }
+
+  /**
+   * Returns none only if the broker says that the queue is empty. The receive after that answer
+   * gets what a broker that was frozen has sent meanwhile.
+   */
+  private List<Received> lastMessages(ForeignQueue queue) throws JMSException {
+    long begun = System.nanoTime();
+    while (true) {
+      boolean isLate = System.nanoTime() - begun > ForeignQueue.MAX_SILENCE.toNanos();
+      boolean hasWaiting = queue.hasWaitingMessages();
+      List<Received> batch = queue.receive(batchMax);
+      if (!batch.isEmpty() || !hasWaiting || setup.isEnding().getAsBoolean()) {
+        return batch;
+      } else if (isLate) {
+        throw new JMSException("it has messages that it does not deliver; is the queue paused?");
       }
     }
   }
