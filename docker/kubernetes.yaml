@@ -69,8 +69,6 @@ spec:
   serviceName: selaras-nodes
   # a new cluster begins when all of its nodes run
   podManagementPolicy: Parallel
-  # in an update, the Redis of a new pod has this long to catch up before the next pod stops
-  minReadySeconds: 20
   selector:
     matchLabels: {app: selaras}
   template:
@@ -120,9 +118,10 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # While Redis is away, this stays up: locks go on, and calls of queues and the cache get a 503 with its reason.
+          # An update or a drain goes on to the next pod only when the Redis of this one is filled. While Redis has no
+          # master, this stays up: locks go on, and calls of queues and the cache get a 503 with its reason.
           readinessProbe:
-            httpGet: {path: /health/locks, port: http}
+            httpGet: {path: "/health/locks?with=own-redis", port: http}
             periodSeconds: 2
             timeoutSeconds: 2
           resources:
@@ -147,4 +146,5 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources:
+          # at least four times maxmemory, and 1 GB for the node
           requests: {storage: 5Gi}

@@ -116,6 +116,17 @@ tests:
           - {labels: '{alertname="SelarasRedisLacksReplicas"}', value: 1}
           - {labels: '{alertname="SelarasRedisAtRisk"}', value: 1}
 
+  - name: a small disk of Redis is one alert
+    interval: 15s
+    input_series:
+      - {series: 'selaras_raft_is_leader{instance="node-1:8001"}', values: 1x60}
+      - {series: 'selaras_redis_warnings{instance="node-1:8001",setting="disk-space"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="SelarasRedisDiskTooSmall"}', value: 1}
+
   - name: a loss in Redis that all nodes show is one alert, at once and until the warning ends
     interval: 15s
     input_series:

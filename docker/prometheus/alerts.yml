@@ -227,8 +227,16 @@ groups:
           summary: "the Redis of {{ $labels.instance }} has fewer replicas than redis.wait_replicas or min-replicas-to-write demands"
           description: Queue and cache answer 503; locks keep working. Start the missing replicas. See docs/redis.md#fail-over.
 
+      - alert: SelarasRedisDiskTooSmall
+        expr: selaras_redis_warnings{setting="disk-space"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the Redis of {{ $labels.instance }} is short of room on its disk"
+          description: After a restart it may have no room for a copy of its data. Enlarge the disk before you restart a server; selaras doctor says by how much. See docs/redis.md#memory-and-disk.
+
       - alert: SelarasRedisAtRisk
-        expr: selaras_redis_warnings{setting!~"maxmemory-policy|data-loss"} > 0
+        expr: selaras_redis_warnings{setting!~"maxmemory-policy|data-loss|disk-space"} > 0
         for: 1m
         labels: {severity: warning}
         annotations:

@@ -2405,6 +2405,13 @@ paths:
       summary: Check whether the node can serve lock calls
       description: For anybody. Unlike `/health/ready`, this check stays up while Redis is away.
       security: [{}]
+      parameters:
+        - name: with
+          in: query
+          description: >-
+            The check is then also down while the Redis beside this node is being filled or has no vote, unless there
+            has been no master for 30 seconds
+          schema: {type: string, enum: [own-redis]}
       responses:
         "200":
           description: The node can serve lock calls
@@ -2576,6 +2583,39 @@ paths:
                   node_id: {type: string, description: the node that responds}
                   leader: {type: string, description: missing until this node has heard from the new leader}
               example: {success: true, node_id: node-2, leader: node-1}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /cluster/redis/unportable:
+    get:
+      tags: [cluster]
+      operationId: findUnportableMessages
+      summary: Find the messages of topics that a newer Redis cannot read
+      description: >-
+        For the role reader. Only releases before 0.6 have stored such messages. One call searches a part of the
+        topics, so repeat it with after until the response has no next.
+      parameters:
+        - {name: after, in: query, description: the member next of the previous response, schema: {type: string}}
+      responses:
+        "200":
+          description: What this part of the search has found
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, topics]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  topics:
+                    type: array
+                    items:
+                      type: object
+                      required: [topic, count]
+                      properties:
+                        topic: {type: string}
+                        count: {type: integer, format: int64}
+                  next: {type: string, description: missing if the search is complete}
+              example: {success: true, topics: [{topic: orders, count: 1}]}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
@@ -3728,6 +3768,7 @@ components:
             raft_tls: {type: string, enum: ["off", allow, prefer, require]}
             share_percent: {type: integer}
             raft_file_system: {type: string, description: "the type of the file system of raft.dir, such as ext4"}
+            overcommit_memory: {type: integer, description: the setting vm.overcommit_memory of Linux}
             certificates_end_in_ms: {type: integer, format: int64, description: until the first of the node's certificates ends}
         uptime_ms: {type: integer, format: int64}
         version: {type: string}

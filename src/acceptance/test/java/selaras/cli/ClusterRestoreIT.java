@@ -63,6 +63,14 @@ final class ClusterRestoreIT {
       cli.run("topic", "publish", "news", "again").ok();
       Eventually.holds("the copy", () -> cli.texts("readers").equals(List.of("again")));
       cli.run("wait-ready").ok();
+      api.get(1, "/health/locks?with=own-redis").ok();
+      Eventually.holds(
+          "the restore is among the events",
+          () -> {
+            String events = cli.run("events").ok();
+            return events.contains("node-2 has restored the locks from")
+                && events.contains("the queues and topics were restored from");
+          });
     }
   }
 

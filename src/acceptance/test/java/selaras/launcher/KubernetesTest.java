@@ -78,8 +78,10 @@ final class KubernetesTest {
     for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
       String path = (String) at(container, probe, "httpGet").get("path");
       assertThat(path).startsWith("/health/");
-      assertThat(api).contains("\n  " + path + ":\n");
+      assertThat(api).contains("\n  " + path.replaceFirst("\\?.*", "") + ":\n");
     }
+    assertThat(at(container, "readinessProbe", "httpGet"))
+        .containsEntry("path", "/health/locks?with=own-redis");
   }
 
   @Test

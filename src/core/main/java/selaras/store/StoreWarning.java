@@ -15,6 +15,7 @@ public record StoreWarning(Setting setting, String server, String detail, boolea
     MEMORY("maxmemory"),
     PERSISTENCE("appendonly"),
     DISK("dir"),
+    DISK_SPACE("disk-space"),
     REPLICAS("replicaof"),
     MIN_REPLICAS("min-replicas-to-write"),
     WAIT_REPLICAS("redis.wait_replicas"),

@@ -16,6 +16,8 @@ final class HistoryTasks {
   static void start(Parts parts, ScheduledExecutorService timer) {
     parts.queueHistory.start(parts.housekeeper::owned, parts.queueAdmin, timer);
     note(parts, parts.topology.self() + " has started, version " + Version.TEXT);
+    parts.consensus.whenRestored(
+        file -> note(parts, parts.topology.self() + " has restored the locks from " + file));
     var changes = new ClusterChanges(parts.topology.self(), text -> note(parts, text));
     RepeatedTask.every(LOOK_EVERY, "the journal of events", () -> look(parts, changes), timer);
   }
@@ -28,7 +30,7 @@ final class HistoryTasks {
     }
   }
 
-  private static void note(Parts parts, String text) {
+  static void note(Parts parts, String text) {
     parts.eventJournal.note(ClusterEvent.Kind.CLUSTER, text);
   }
 }

@@ -17,6 +17,7 @@ import selaras.lock.ReplicatedLocks;
 import selaras.lock.table.LockCodec;
 import selaras.lock.table.LockCommand;
 import selaras.queue.Partition;
+import selaras.store.redis.disk.OwnDiskWatch;
 import selaras.web.cluster.Version;
 import selaras.web.definitions.DefinitionsApplier;
 
@@ -92,6 +93,8 @@ public class Node implements ServletContextListener {
     parts.seriesStarter.start();
     parts.lockMirror.start(parts.settings.mirrorInterval);
     parts.store.startChecks();
+    parts.ownDisk.ifPresent(OwnDiskWatch::start);
+    parts.ownDisk.ifPresent(disk -> parts.store.includeWarnings(disk::warnings));
     if (restore.isEmpty() && parts.settings.definitions.isEmpty()) {
       startUsersOfRedis();
       serve();
@@ -219,6 +222,7 @@ public class Node implements ServletContextListener {
     parts.seriesStarter.close();
     parts.leaseExpirer.close();
     parts.ownRedis.ifPresent(NodeFailover::close);
+    parts.ownDisk.ifPresent(OwnDiskWatch::close);
     parts.consensus.close();
     parts.callbacks.close();
     parts.store.close();

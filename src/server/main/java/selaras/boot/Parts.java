@@ -85,11 +85,14 @@ import selaras.store.TripsFile;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisMode;
 import selaras.store.redis.RedisStore;
+import selaras.store.redis.disk.OwnDiskWatch;
 import selaras.temporary.redis.RedisNamedSubscriptions;
 import selaras.temporary.redis.RedisTemporaries;
 import selaras.topic.Forwarders;
+import selaras.topic.UnportableMessages;
 import selaras.topic.redis.RedisTopicLog;
 import selaras.topic.redis.RedisTopics;
+import selaras.topic.redis.UnportableValues;
 import selaras.web.grizzly.GrizzlyThreads;
 import selaras.web.sns.SnsCopyRule;
 import selaras.webhook.AllowedHosts;
@@ -182,6 +185,12 @@ final class Parts {
           redisCallbacks,
           ownRedis,
           Optional.of(new TripsFile(self, raftSettings.dir())));
+
+  /** Empty with a Redis of others. */
+  final Optional<OwnDiskWatch> ownDisk =
+      settings.redis.form() instanceof RedisMode.Raft raft
+          ? Optional.of(new OwnDiskWatch(settings.redis, raft.own()))
+          : Optional.empty();
 
   private final Fences fences = new Fences(settings.fenceMemory, store);
 
@@ -331,6 +340,10 @@ final class Parts {
           new RedisTopicLog(store, topicQueues),
           SnsCopyRule.factory(queueCatalog),
           topic -> partitionOwners.isOwnedHere(HiddenQueue.partitionOf(topic)));
+
+  @Produces @Singleton
+  final UnportableMessages unportableMessages =
+      new UnportableValues(store, new RedisTopicLog(store, topicQueues));
 
   // temporaries
 

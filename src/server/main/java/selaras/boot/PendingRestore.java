@@ -32,7 +32,12 @@ final class PendingRestore {
             .map(Peer::id)
             .min(Comparator.comparing(NodeId::value))
             .orElseThrow();
-    this.restore = new RedisRestore(parts.store, file, writer.equals(parts.topology.self()));
+    this.restore =
+        new RedisRestore(
+            parts.store,
+            file,
+            writer.equals(parts.topology.self()),
+            text -> HistoryTasks.note(parts, text));
     this.marks = marks;
     this.decided = file.decided();
   }

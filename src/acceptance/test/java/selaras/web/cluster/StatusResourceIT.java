@@ -40,6 +40,21 @@ class StatusResourceIT {
   }
 
   @Test
+  void redisOfOthers_doesNotHoldUpAnUpdate() {
+    assertThat(api.get(1, "/health/locks?with=own-redis").ok().text()).contains("own-redis");
+    assertThat(api.get(1, "/health/locks?with=other").problem(400).string("member"))
+        .isEqualTo("with");
+  }
+
+  @Test
+  void unportableMessages_areSearchedFromACursor() {
+    String path = "/cluster/redis/unportable";
+
+    assertThat(api.get(1, path + "?after=0:a").ok().json().getJsonArray("topics")).isEmpty();
+    assertThat(api.get(1, path + "?after=a").problem(400).string("member")).isEqualTo("after");
+  }
+
+  @Test
   void redisOfOthers_hasNoFailover_andNothingToRecover() {
     String path = "/cluster/redis/recover";
 

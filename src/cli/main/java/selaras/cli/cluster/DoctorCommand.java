@@ -2,12 +2,14 @@ package selaras.cli.cluster;
 
 import com.google.gson.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import selaras.cli.connection.ConnectionOptions;
+import selaras.cli.connection.NodeCalls;
 import selaras.cli.terminal.ExitStatus;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
@@ -39,7 +41,10 @@ public final class DoctorCommand implements Callable<Integer> {
         node -> node.problem().ifPresent(problem -> problems.put(node.name(), problem)));
     List<JsonObject> statuses =
         members.stream().map(NodeReport::status).filter(status -> status.size() > 0).toList();
-    List<JsonObject> findings = new ProductionChecks(members.size(), problems, statuses).findings();
+    List<JsonObject> findings =
+        new ArrayList<>(new ProductionChecks(members.size(), problems, statuses).findings());
+    findings.addAll(
+        findings.size() - 1, RedisSetupChecks.findings(statuses, readersOfRedis(members, timeout)));
     new TextTable(terminal)
         .column("RESULT", "result")
         .column("CHECK", "check")
@@ -49,5 +54,13 @@ public final class DoctorCommand implements Callable<Integer> {
         findings.stream()
             .noneMatch(it -> JsonFields.text(it, "result").equals(ProductionChecks.CHANGE));
     return isFit ? ExitStatus.OK : ExitStatus.FAILED;
+  }
+
+  private List<RedisSetupChecks.Reader> readersOfRedis(List<NodeReport> members, Duration timeout) {
+    NodeCalls calls = new NodeCalls(connection, timeout);
+    return members.stream()
+        .filter(node -> node.status().size() > 0 && node.problem().isEmpty())
+        .<RedisSetupChecks.Reader>map(node -> path -> calls.get(node.address, path))
+        .toList();
   }
 }

@@ -13,6 +13,7 @@ import selaras.store.StoreUnavailableException;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ScriptCall;
+import selaras.topic.redis.UnportableValues;
 
 /** Writes chunks into Redis, several in one round trip. */
 final class ChunkLoader implements KeyChunk.Sink {
@@ -70,7 +71,8 @@ final class ChunkLoader implements KeyChunk.Sink {
     for (KeyChunk it : ofSlot) {
       args.addAll(
           List.of(it.type().name(), it.expiresAt(), it.offset(), it.size(), it.words().size()));
-      args.addAll(it.words());
+      boolean isStream = it.type() == KeyChunk.Type.STREAM;
+      it.words().forEach(word -> args.add(isStream ? UnportableValues.portable(word) : word));
     }
     return new ScriptCall(RESTORE, ofSlot.stream().map(KeyChunk::key).toList(), args);
   }

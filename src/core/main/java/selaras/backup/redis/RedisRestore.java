@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import selaras.backup.BackupScope;
 import selaras.backup.RestoreFile;
 import selaras.store.redis.LuaScript;
@@ -26,6 +27,7 @@ public final class RedisRestore {
   private final RedisStore store;
   private final RestoreFile file;
   private final boolean isWriter;
+  private final Consumer<String> events;
   private final String begun;
   private final String ended;
 
@@ -33,8 +35,11 @@ public final class RedisRestore {
    * Verifies the file.
    *
    * @param isWriter whether this node writes the keys; true on exactly one node
+   * @param events is told in a sentence what the writer has done
    */
-  public RedisRestore(RedisStore store, RestoreFile file, boolean isWriter) throws IOException {
+  public RedisRestore(RedisStore store, RestoreFile file, boolean isWriter, Consumer<String> events)
+      throws IOException {
+    this.events = events;
     this.store = store;
     this.file = file;
     this.isWriter = isWriter;
@@ -64,12 +69,14 @@ public final class RedisRestore {
       advance(state, begun);
       fill();
       advance(begun, ended);
+      events.accept("the queues and topics were restored from " + file.path());
     } else {
       LOG.log(
           Level.WARNING,
           "Redis keeps its queues and topics; those in {0} are not restored. To get them, empty Redis and make a new restore file",
           file.path());
       advance(state, ended);
+      events.accept("Redis has kept its queues and topics in the restore from " + file.path());
     }
     return true;
   }

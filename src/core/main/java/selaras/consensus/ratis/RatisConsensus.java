@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -56,6 +58,7 @@ public final class RatisConsensus
   private final RatisSettings settings;
   private final Replicated replicated;
   private final ElasticExecutor callbacks;
+  private final CompletableFuture<Path> restored = new CompletableFuture<>();
   private final Thread beginning =
       Thread.ofPlatform().daemon().name("consensus-beginning").unstarted(this::begin);
 
@@ -117,6 +120,11 @@ public final class RatisConsensus
     }
   }
 
+  /** Tells the listener the restore file, if this run of the node begins its state with one. */
+  public void whenRestored(Consumer<Path> listener) {
+    restored.thenAccept(listener);
+  }
+
   /** Runs on a thread of its own until this node is a member. */
   private void begin() {
     Founding founding = new Founding(topology, settings, disk, this::waitFor);
@@ -160,6 +168,7 @@ public final class RatisConsensus
     } else {
       waitFor("this node catches up with the others before it becomes a member");
     }
+    made.machine.restored.thenAccept(restored::complete);
     made.start();
     raft = made;
   }

@@ -53,6 +53,9 @@ class RatisStateMachine extends BaseStateMachine {
   private final Optional<Path> restoreFile;
   private DivisionInfo node;
 
+  /** Is completed with the restore file if this run has begun the state with it. */
+  final CompletableFuture<Path> restored = new CompletableFuture<>();
+
   /** The index of the latest snapshot, or -1. */
   private long snapshotIndex = -1;
 
@@ -86,6 +89,7 @@ class RatisStateMachine extends BaseStateMachine {
     if (isNew && restoreFile.isPresent()) {
       LOG.log(Level.INFO, "begins with the backup " + restoreFile.get());
       saveInitialState(Restore.beginning(restoreFile.get(), machine), raftStorage);
+      restored.complete(restoreFile.get());
     }
     loadLatestSnapshot();
     if (!log.isEmpty()) {

@@ -59,6 +59,11 @@ public final class TopicQueues {
     return Futures.await(scripts.runWithRetries(new ScriptCall(script, keys, args)));
   }
 
+  /** Returns the key of a topic that has this name in a partition of a queue. */
+  public static String key(String topic, String name) {
+    return PartitionKeys.part(HiddenQueue.partitionOf(topic), name);
+  }
+
   /** Parses a message of a topic as the scripts show it. */
   public static Delivery parse(String topic, String shown) {
     return PackedMessage.parse(HiddenQueue.partitionOf(topic), shown);

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
@@ -90,6 +91,11 @@ public final class RedisStore implements Store, AutoCloseable {
     if (!(settings.form() instanceof RedisMode.Raft)) {
       losses.start(servers, scripts, settings.refresh());
     }
+  }
+
+  /** Lists and logs these warnings with the store's own. The supplier must not block. */
+  public void includeWarnings(Supplier<List<StoreWarning>> more) {
+    watch.include(more);
   }
 
   @Override

@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -36,6 +38,7 @@ final class RedisWatch implements AutoCloseable {
   private final ScheduledExecutorService timer = RepeatedTask.timer("redis-watch");
   private volatile List<StoreWarning> warnings = List.of();
   private volatile List<MasterUsage> usage = List.of();
+  private volatile Supplier<List<StoreWarning>> others = List::of;
 
   RedisWatch(Servers servers, RedisSettings settings) {
     this.servers = servers;
@@ -56,6 +59,10 @@ final class RedisWatch implements AutoCloseable {
     libraries.deleteUnused(master.address().toString(), it -> master.send(List.of(it)).getFirst());
   }
 
+  void include(Supplier<List<StoreWarning>> more) {
+    others = more;
+  }
+
   List<StoreWarning> warnings() {
     return warnings;
   }
@@ -67,6 +74,7 @@ final class RedisWatch implements AutoCloseable {
   private void check() {
     List<MasterUsage> figures = new ArrayList<>();
     List<StoreWarning> found = new ArrayList<>(servers.warnings());
+    found.addAll(others.get());
     servers.masters().forEach(master -> found.addAll(check(master, figures)));
     usage = List.copyOf(figures);
     found.sort(Comparator.comparing(StoreWarning::setting).thenComparing(StoreWarning::server));
@@ -88,7 +96,8 @@ final class RedisWatch implements AutoCloseable {
 
   /** The other warnings are known without an answer of the master. */
   private static boolean isOfMaster(StoreWarning warning) {
-    return warning.setting() != Setting.OWN_SERVERS && warning.setting() != Setting.CLOCK;
+    return !Set.of(Setting.OWN_SERVERS, Setting.CLOCK, Setting.DISK_SPACE)
+        .contains(warning.setting());
   }
 
   private static ServerInfo info(RedisServer master) {

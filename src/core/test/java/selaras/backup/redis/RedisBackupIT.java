@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -51,6 +52,7 @@ final class RedisBackupIT {
   private final RealRedis target = RealRedis.inMemory();
   private final Jedis from = new Jedis(source.uri());
   private final Jedis to = new Jedis(target.uri());
+  private final List<String> events = new ArrayList<>();
 
   @TempDir Path directory;
 
@@ -103,7 +105,7 @@ final class RedisBackupIT {
 
   private boolean restore(RestoreFile file, boolean isWriter) throws IOException {
     try (var store = new RedisStore(settings(target), Runnable::run)) {
-      return new RedisRestore(store, file, isWriter).attempt();
+      return new RedisRestore(store, file, isWriter, events::add).attempt();
     }
   }
 
@@ -163,6 +165,20 @@ final class RedisBackupIT {
     assertThat(restore(file, true)).isTrue();
     assertThat(restore(file, false)).isTrue();
     assertThat(contents(to)).hasSize(17).isEqualTo(contents(from));
+    assertThat(events).containsExactly("the queues and topics were restored from " + file.path());
+  }
+
+  @Test
+  void messageOfATopic_thatAnotherRedisCouldNotRead_isLengthened() throws IOException {
+    String rest = ":0::9:" + "x".repeat(16_371);
+    from.xadd("selaras:q:topic", new StreamEntryID(7, 0), Map.of("m", "7" + rest));
+    from.xadd("selaras:q:topic", new StreamEntryID(10, 0), Map.of("m", "10" + rest));
+
+    restore(save(settings(source)), true);
+
+    assertThat(to.xrange("selaras:q:topic", "-", "+"))
+        .map(entry -> entry.getFields().get("m"))
+        .containsExactly("7:0" + rest.substring(1), "10" + rest);
   }
 
   @Test
@@ -211,6 +227,7 @@ final class RedisBackupIT {
     to.zadd(BackupScope.QUEUES, 0, "newer");
     assertThat(restore(save(settings(source)), true)).isTrue();
     assertThat(contents(to)).containsOnlyKeys(BackupScope.QUEUES);
+    assertThat(events).singleElement().asString().startsWith("Redis has kept its queues");
   }
 
   @Test
@@ -321,7 +338,8 @@ final class RedisBackupIT {
       IntStream.range(0, 3)
           .forEach(i -> cluster.at(i, redis -> redis.configSet("repl-diskless-sync-delay", "0")));
       addEachType(1_500);
-      assertThat(new RedisRestore(store, save(settings(source)), true).attempt()).isTrue();
+      assertThat(new RedisRestore(store, save(settings(source)), true, events::add).attempt())
+          .isTrue();
 
       restore(save(ClusterSettings.of(cluster)), true);
       assertThat(contents(to)).isEqualTo(contents(from));

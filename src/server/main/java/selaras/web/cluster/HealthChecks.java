@@ -12,8 +12,11 @@ import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Liveness;
 import org.eclipse.microprofile.health.Readiness;
 import selaras.cluster.NodeId;
+import selaras.cluster.Topology;
 import selaras.consensus.Consensus;
 import selaras.consensus.ConsensusView;
+import selaras.failover.Failover;
+import selaras.failover.FailoverStatus;
 import selaras.lifecycle.NodeState;
 import selaras.store.Store;
 import selaras.store.StoreWarning;
@@ -35,6 +38,9 @@ public class HealthChecks {
   @Inject private Instance<Consensus> consensus;
   @Inject private Instance<Store> store;
   @Inject private Instance<UpgradeGate> upgrade;
+  @Inject private Instance<Failover> failover;
+  @Inject private Instance<Topology> topology;
+  private final OwnRedisReadiness ownRedis = new OwnRedisReadiness(System::nanoTime);
 
   /**
    * Returns the check that is down if the Raft server has stopped while the process still runs, so
@@ -99,5 +105,20 @@ public class HealthChecks {
           .withData("form", store.get().setup().form())
           .build();
     };
+  }
+
+  /**
+   * Returns the check that is down while the Redis beside this node is being filled. The server
+   * does not know this check, since the node serves every call meanwhile.
+   */
+  HealthCheckResponse ownRedis() {
+    return HealthCheckResponse.named("own-redis")
+        .status(state.isRunning() && failover.get().status().map(this::isReady).orElse(true))
+        .build();
+  }
+
+  private boolean isReady(FailoverStatus status) {
+    boolean isFilled = OwnRedisReadiness.isFilled(status, topology.get().self());
+    return ownRedis.isReady(status.state(), isFilled);
   }
 }

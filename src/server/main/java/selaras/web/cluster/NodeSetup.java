@@ -1,5 +1,6 @@
 package selaras.web.cluster;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ public final class NodeSetup {
         .with("raft_tls", protection.raftTls())
         .with("share_percent", protection.sharePercent())
         .with("raft_file_system", fileSystem())
+        .with("overcommit_memory", overcommitMemory())
         .with(
             "certificates_end_in_ms",
             certificateEnds.stream()
@@ -41,6 +43,15 @@ public final class NodeSetup {
                 .min(Comparator.naturalOrder())
                 .map(end -> Duration.between(Instant.now(), end).toMillis())
                 .orElse(null));
+  }
+
+  /** Returns the setting {@code vm.overcommit_memory} of Linux, or null on another system. */
+  private static Integer overcommitMemory() {
+    try (BufferedReader in = Files.newBufferedReader(Path.of("/proc/sys/vm/overcommit_memory"))) {
+      return Integer.valueOf(in.readLine());
+    } catch (IOException | NumberFormatException e) {
+      return null;
+    }
   }
 
   /** Returns the type of the file system, or null while the directory does not exist. */

@@ -1,0 +1,119 @@
+package selaras.store.redis.disk;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.exceptions.JedisException;
+import selaras.async.RepeatedTask;
+import selaras.store.StoreWarning;
+import selaras.store.redis.RedisSettings;
+import selaras.store.redis.ServerInfo;
+
+/**
+ * Warns while the disk of this node's server is too small. The node must see the directory of the
+ * server under the same name, as it does in one service or container.
+ *
+ * <p>Thread-safe. A server that does not answer, or has no append-only file during a full copy, is
+ * judged by its latest figures, since a full disk may be the cause.
+ */
+public final class OwnDiskWatch implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(OwnDiskWatch.class.getName());
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  private final String own;
+  private final JedisClientConfig config;
+  private final ScheduledExecutorService timer = RepeatedTask.timer("redis-disk");
+  private volatile List<StoreWarning> warnings = List.of();
+
+  // only the timer uses these
+  private Jedis connection;
+  private Figures latest;
+
+  private record Figures(Path files, long fileBytes, long dataBytes, long maxBytes) {}
+
+  /**
+   * @param own the address of this node's server
+   */
+  public OwnDiskWatch(RedisSettings settings, String own) {
+    this.own = own;
+    this.config = settings.clientConfig(settings.login(), settings.timeout(), settings.timeout());
+  }
+
+  public void start() {
+    RepeatedTask.every(Duration.ZERO, INTERVAL, "the check of Redis's disk", this::check, timer);
+  }
+
+  public List<StoreWarning> warnings() {
+    return warnings;
+  }
+
+  void check() {
+    try {
+      readFigures();
+    } catch (JedisException e) {
+      LOG.log(Level.DEBUG, "Redis at " + own + " has not told the size of its data", e);
+      disconnect();
+    }
+    warnings =
+        Optional.ofNullable(latest)
+            .flatMap(OwnDiskWatch::room)
+            .flatMap(DiskRoom::shortage)
+            .map(detail -> new StoreWarning(StoreWarning.Setting.DISK_SPACE, own, detail, false))
+            .stream()
+            .toList();
+  }
+
+  private void readFigures() {
+    if (connection == null) {
+      connection = new Jedis(HostAndPort.from(own), config);
+    }
+    Map<String, String> names = connection.configGet("dir", "appenddirname");
+    ServerInfo info = ServerInfo.parse(connection.info());
+    if (info.is("aof_enabled", "1") && info.is("loading", "0")) {
+      latest =
+          new Figures(
+              Path.of(names.get("dir"), names.get("appenddirname")),
+              info.number("aof_current_size"),
+              info.number("used_memory")
+                  - info.number("used_memory_startup")
+                  - info.number("mem_total_replication_buffers"),
+              info.number("maxmemory"));
+    }
+  }
+
+  private static Optional<DiskRoom> room(Figures it) {
+    try {
+      long free = Files.getFileStore(it.files()).getUsableSpace();
+      return Optional.of(new DiskRoom(free, it.fileBytes(), it.dataBytes(), it.maxBytes()));
+    } catch (IOException e) {
+      LOG.log(Level.DEBUG, "this node does not see the directory of its Redis", e);
+      return Optional.empty();
+    }
+  }
+
+  private void disconnect() {
+    try {
+      if (connection != null) {
+        connection.close();
+      }
+    } catch (JedisException e) {
+      LOG.log(Level.DEBUG, "a connection to Redis was not closed", e);
+    }
+    connection = null;
+  }
+
+  @Override
+  public void close() {
+    timer.execute(this::disconnect);
+    timer.shutdown();
+  }
+}
