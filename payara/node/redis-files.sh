@@ -11,8 +11,9 @@ prepare_redis_files() {
   rm -f "$1"/temp-[0-9]*.rdb "$1"/temp-rewriteaof-*.aof "$logs"/temp-*.incr "$logs"/temp-*.manifest
   for manifest in "$logs"/*.manifest; do
     [ -f "$manifest" ] || continue
-    # an old full copy, which a server with append-only files never loads
-    rm -f "$1/dump.rdb"
+    if [ -e "$1/dump.rdb" ] && rm "$1/dump.rdb"; then
+      say "$1/dump.rdb was deleted, since Redis never loads it and needs the room"
+    fi
     repair_log "$manifest" "$1/before-repair"
   done
 }

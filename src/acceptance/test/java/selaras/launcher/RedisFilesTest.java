@@ -122,7 +122,7 @@ final class RedisFilesTest {
       Files.writeString(file, "x");
     }
 
-    assertThat(prepare("")).isEmpty();
+    assertThat(prepare("")).contains("dump.rdb was deleted");
 
     assertThat(needless).noneMatch(Files::exists);
     assertThat(List.of(base, earlier, last)).allMatch(Files::exists);
