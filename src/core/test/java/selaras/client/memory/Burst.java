@@ -21,9 +21,16 @@ record Burst(int queue, List<Draft> drafts, int max, Settle settle) implements S
       return; // the turn is checked once for a script
     }
     int known = trial.leases.size();
-    together(drafts, any -> new Receive(queue, max, 1, "", "", 1, 0, false).begin(trial)::get);
+    together(drafts, any -> receive(trial));
     List<Lease> settled = trial.leases.stream().skip(known).skip(settle.pick() % 2).toList();
     together(settled, it -> settle.begin(trial, it));
+  }
+
+  private Runnable receive(Trial trial) {
+    var comparison = new Receive(queue, max, 1, "", "", 1, 0, false).begin(trial);
+    return () -> {
+      var unused = comparison.get();
+    };
   }
 
   /** Begins a call for each item, and then compares their answers with those of the model. */
