@@ -12,7 +12,7 @@ FROM ${REDIS_IMAGE} AS redis
 
 FROM ${MAVEN_IMAGE} AS poms
 COPY src /src
-RUN find /src -type f ! -name pom.xml -delete && find /src -type d -empty -delete
+RUN find /src -type f ! -name pom.xml ! -name module-info.java -delete && find /src -type d -empty -delete
 
 FROM ${MAVEN_IMAGE} AS build
 WORKDIR /build
