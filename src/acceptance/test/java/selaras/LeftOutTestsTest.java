@@ -1,6 +1,7 @@
 package selaras;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -29,7 +30,7 @@ final class LeftOutTestsTest {
 
     @Test
     void neverRuns() {
-      throw new AssertionError();
+      fail("the test has run");
     }
   }
 
@@ -41,7 +42,7 @@ final class LeftOutTestsTest {
 
     @Test
     void neverRuns() {
-      throw new AssertionError();
+      fail("the test has run");
     }
   }
 
