@@ -41,7 +41,7 @@ final class OwnResponses {
           entry("definitions", List.of("yaml", "changes")),
           entry("role", List.of("role")),
           entry("status", List.of("node_id")),
-          entry("cluster", List.of("members", "node_id", "possible_loss")));
+          entry("cluster", List.of("members", "node_id", "possible_loss", "topics")));
 
   private OwnResponses() {}
 
