@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,7 +39,7 @@ import selaras.testing.TestCluster;
  * <p>A new cache entry has a higher version than those that are gone from its partition, and other
  * tests have left some: all versions may be higher by the same number.
  */
-@Isolated
+@Tag("faults")
 class RecordedCallsIT {
   /** Only JAX-RS chooses between several types. */
   private static final String ONLY_JAX_RS = "application/json, text/plain";
