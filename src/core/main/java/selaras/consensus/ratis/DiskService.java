@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,10 @@ final class DiskService implements AutoCloseable {
   /** The question is empty, and the answer is the text of a record. */
   private static final MethodDescriptor<String, String> RECORD = method("record");
 
-  /** The question is empty, and the answer is the newest version of the log that the node reads. */
+  /**
+   * The question is empty, and the answer is the newest version of the log that the node reads.
+   * Nodes of release 0.5 ask it before they write an entry of a new version.
+   */
   private static final MethodDescriptor<String, String> READS = method("reads");
 
   /** Release 0.4 reads version 2, which has numbered ids. Version 3 has the master of Redis. */
@@ -100,39 +102,25 @@ final class DiskService implements AutoCloseable {
         });
   }
 
-  /** Returns the records of the nodes that respond within a second. */
+  /**
+   * Returns the records of the nodes that respond within a second. Each question uses a new
+   * connection, since gRPC waits ever longer before it connects again.
+   */
   static Map<NodeId, DiskRecord> ask(List<Peer> nodes, Optional<RatisTls> tls)
-      throws InterruptedException {
-    return ask(nodes, tls, RECORD, DiskService::record);
-  }
-
-  /** Returns whether all nodes say within a second that they read this version of the log. */
-  static boolean allRead(int version, List<Peer> nodes, Optional<RatisTls> tls)
-      throws InterruptedException {
-    Collection<Integer> versions = ask(nodes, tls, READS, DiskService::version).values();
-    return versions.stream().filter(theirs -> theirs >= version).count() == nodes.size();
-  }
-
-  /** Each question uses a new connection, since gRPC waits ever longer before it connects again. */
-  private static <T> Map<NodeId, T> ask(
-      List<Peer> nodes,
-      Optional<RatisTls> tls,
-      MethodDescriptor<String, String> method,
-      AnswerReader<T> reader)
       throws InterruptedException {
     Map<Peer, ManagedChannel> channels = new HashMap<>();
     Map<Peer, ListenableFuture<String>> asked = new HashMap<>();
-    Map<NodeId, T> answers = new HashMap<>();
+    Map<NodeId, DiskRecord> answers = new HashMap<>();
     try {
       for (Peer node : nodes) {
         channels.put(node, connect(node, tls));
         CallOptions options =
             CallOptions.DEFAULT.withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS);
         asked.put(
-            node, ClientCalls.futureUnaryCall(channels.get(node).newCall(method, options), ""));
+            node, ClientCalls.futureUnaryCall(channels.get(node).newCall(RECORD, options), ""));
       }
       for (Peer node : nodes) {
-        reader.read(asked.get(node)).ifPresent(answer -> answers.put(node.id(), answer));
+        record(asked.get(node)).ifPresent(answer -> answers.put(node.id(), answer));
       }
     } finally {
       channels.values().forEach(ManagedChannel::shutdownNow);
@@ -153,19 +141,6 @@ final class DiskService implements AutoCloseable {
     } catch (ExecutionException | IllegalArgumentException silentOrOfAnotherFormat) {
       return Optional.empty();
     }
-  }
-
-  private static Optional<Integer> version(ListenableFuture<String> answer)
-      throws InterruptedException {
-    try {
-      return Optional.of(Integer.parseInt(answer.get()));
-    } catch (ExecutionException | NumberFormatException silent) {
-      return Optional.empty();
-    }
-  }
-
-  private interface AnswerReader<T> {
-    Optional<T> read(ListenableFuture<String> answer) throws InterruptedException;
   }
 
   private static final class Text implements MethodDescriptor.Marshaller<String> {

@@ -250,21 +250,6 @@ public final class RatisConsensus
     return started == null ? topology.peers() : started.members();
   }
 
-  /**
-   * Asks the members whether they read this version of the log. One that is down could come back
-   * with an older release, so it counts as no. Blocks for a second at most.
-   */
-  public boolean doAllRead(int logVersion) {
-    List<Peer> others =
-        members().stream().filter(member -> !member.id().equals(topology.self())).toList();
-    try {
-      return DiskService.allRead(logVersion, others, settings.tls());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
-  }
-
   @Override
   public CompletableFuture<Boolean> isChanging() {
     RaftNode started = raft;

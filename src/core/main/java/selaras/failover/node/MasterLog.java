@@ -2,7 +2,6 @@ package selaras.failover.node;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import selaras.cluster.NodeId;
 import selaras.consensus.Consensus;
@@ -14,14 +13,12 @@ import selaras.failover.rules.MasterRegister;
  * The Raft log, as far as the choice of the master needs it. Thread-safe.
  *
  * @param members returns the members of Raft
- * @param areAllUpgraded asks the members whether they can read the record; may block
  */
 public record MasterLog(
     Consensus consensus,
     LeadershipOffers offers,
     MasterRegister register,
-    Supplier<List<NodeId>> members,
-    BooleanSupplier areAllUpgraded) {
+    Supplier<List<NodeId>> members) {
 
   MasterRecord record() {
     return register.record();

@@ -201,9 +201,7 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
       return;
     }
     nextRegistrationAt = now.now() + IDLE_NANOS;
-    if (latest.revision() > 0 || log.areAllUpgraded().getAsBoolean()) {
-      Futures.await(log.write(latest.withServer(self, own)));
-    }
+    Futures.await(log.write(latest.withServer(self, own)));
   }
 
   private Optional<NodeId> rival(Situation now) {

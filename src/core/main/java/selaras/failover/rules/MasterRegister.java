@@ -23,13 +23,10 @@ import selaras.failover.Position;
  *
  * <p>The command and the snapshot begin with {@link #TAG}, with which no command or snapshot of the
  * other machine begins. Until a record is written, the snapshot is that of the other machine alone,
- * so release 0.4 can read it. A log that is restored from a backup begins without a record, since
- * the servers may have gone through more epochs since.
+ * as in release 0.4. A log that is restored from a backup begins without a record, since the
+ * servers may have gone through more epochs since.
  */
 public final class MasterRegister implements Replicated {
-  /** The version of the log from which nodes read these commands. */
-  public static final int LOG_VERSION = 3;
-
   private static final int TAG = 0x7f;
   private static final int FORMAT = 1;
 
