@@ -27,6 +27,12 @@ class RedisLossIT {
     for (int node : TestCluster.NODES) {
       String id = calls.lock(node, name, "client").ok().string("lock_id");
       calls.unlock(node, id).ok();
+      Eventually.holds(
+          "node " + node + " no longer waits for another master",
+          () -> {
+            Answer refusal = calls.produce(node, name, "lost").problem(503);
+            return refusal.took().compareTo(MAX_RESPONSE_TIME) < 0;
+          });
       refused(calls.produce(node, name, "lost"));
       refused(calls.consume(node, name));
       refused(calls.put(node, name, "lost"));
