@@ -39,7 +39,7 @@ import selaras.testing.TestCluster;
  * Tests the ways to deliver messages to consumers that wait for them: long polling, event streams
  * and webhooks.
  */
-@Tag("faults")
+@Tag("release")
 class QueuePushIT {
   private static final int WAITERS = 2_000;
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code selaras queue receive} as a process. */
-@Tag("faults")
+@Tag("release")
 final class ReceiveCommandIT {
   @TempDir Path directory;
 

@@ -35,7 +35,7 @@ final class RatisTlsIT extends ThreeServers {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("release")
   void rollingRestarts_fromPlainTextToANewAuthority_alwaysAgree() throws Exception {
     Certificate first = Certificate.in(Files.createDirectory(dir.resolve("first")));
     Certificate next = Certificate.in(Files.createDirectory(dir.resolve("next")));

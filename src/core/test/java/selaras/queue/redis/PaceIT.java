@@ -364,7 +364,7 @@ class PaceIT extends QueueOnOneNode {
 
   /** Commands are counted, since each takes logarithmic time at most. */
   @Test
-  @Tag("faults")
+  @Tag("release")
   void freeKey_beside100000ThrottledOnes_costsAsMuchAsInAnEmptyQueue() {
     int keys = 100_000;
     define(ofKeys(budget(1), 0, true));
