@@ -21,6 +21,7 @@ import selaras.testing.Answer;
 import selaras.testing.Api;
 import selaras.testing.Browser;
 import selaras.testing.Eventually;
+import selaras.testing.SingleNode;
 import selaras.testing.TestCluster;
 
 /**
@@ -94,18 +95,20 @@ final class ConsoleIT {
   }
 
   @Test
-  void redisEvicts_isShownWhileItLasts() {
-    try (Jedis operator = new Jedis(cluster.redisUri())) {
+  void redisOfOthersEvicts_isShownWhileItLasts() {
+    String origin = "http://127.0.0.1:" + SingleNode.httpPort();
+    browser.open(origin + "/console/");
+    try (Jedis operator = new Jedis(SingleNode.redis().uri())) {
       operator.configSet("maxmemory-policy", "volatile-lru");
       try {
         browser.await("#warnings li", "maxmemory-policy is volatile-lru");
-        assertThat(cluster.log(here)).anyMatch(line -> line.contains("volatile-lru"));
+        assertThat(SingleNode.log()).contains("volatile-lru");
       } finally {
         operator.configSet("maxmemory-policy", "noeviction");
       }
     }
     browser.awaitNo("#warnings li", "maxmemory-policy");
-    browserLoggedNoErrors();
+    assertThat(browser.complaints(origin)).isEmpty();
   }
 
   @Test
@@ -408,7 +411,7 @@ final class ConsoleIT {
     try (Jedis operator = new Jedis(cluster.redisUri())) {
       operator.configSet("maxmemory", "900mb");
       try {
-        browser.await("#masters li", "MB of 900 MB. It has 0 working replicas.");
+        browser.await("#masters li", "MB of 900 MB. It has 2 working replicas.");
       } finally {
         operator.configSet("maxmemory", "0");
       }

@@ -40,6 +40,7 @@ public final class SingleNode {
                   Map.entry("console.watchers.max", "" + WATCHERS),
                   Map.entry("metrics.queues.max", "" + QUEUES_SHOWN),
                   Map.entry("metrics.queues.max_age_ms", "100"),
+                  Map.entry("queue.history.interval_ms", "1000"),
                   Map.entry("queue.webhook.hosts", "hooks.example.com"),
                   Map.entry("redis.timeout_ms", "" + REDIS_TIMEOUT.toMillis())));
       Runtime.getRuntime().addShutdownHook(new Thread(SingleNode::end));
@@ -66,6 +67,11 @@ public final class SingleNode {
   /** Returns a client for the node, which has number 1. */
   public static Api api() {
     return node().api();
+  }
+
+  /** Returns the whole log of the node. */
+  public static String log() {
+    return node().log();
   }
 
   public static RealRedis redis() {

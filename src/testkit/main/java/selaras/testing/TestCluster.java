@@ -481,7 +481,6 @@ public final class TestCluster implements AutoCloseable {
     environment.put("API_TLS_REQUIRED", "true"); // all tests call from this machine
     environment.put("API_TLS_RELOAD_MS", "200");
     environment.put("LOCK_EVENTS_FOLLOWERS_MAX", "" + FOLLOWERS);
-    environment.put("QUEUE_HISTORY_INTERVAL_MS", "1000");
     environment.put("QUEUE_WEBHOOK_HOSTS", "127.0.0.1,hooks.example.com");
     if (links != null) {
       NODES.forEach(node -> environment.put("CLUSTER_NODES_" + node, links.nodesSeenBy(node)));

@@ -6,18 +6,18 @@ import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
+import selaras.testing.SingleNode;
 
 /** A node writes the history of its queues and the events of the cluster by itself. */
-@Isolated
+@Tag("faults")
 final class HistoryIT {
   private static final Duration BOUND = Duration.ofSeconds(30);
 
-  private final Api api = TestCluster.shared().api();
+  private final Api api = SingleNode.api();
   private final String queue = "night-" + UUID.randomUUID();
 
   private List<JsonObject> entries(String path, String member) {
