@@ -148,7 +148,7 @@ public class ClusterResource {
 
   /** Returns the leader that this node knows, or null. */
   private String leader() {
-    return consensus.view().leader().map(NodeId::value).orElse(UpgradeLevel.EARLIEST_NEIGHBOUR);
+    return consensus.view().leader().map(NodeId::value).orElse(null);
   }
 
   /** Returns all locks and sessions as a file, and with {@code scope=all} the keys of Redis too. */
