@@ -376,7 +376,7 @@ function states.release_next(p, seq, key)
     redis.call('HDEL', p.NEXT, seq)
     local after, due = string.match(waiting, '^(%d+):(%d+)$')
     local held_until = redis.call('HGET', p.DUE, seq)
-    if held_until and tonumber(held_until) > tonumber(due) then
+    if held_until and tonumber(held_until) > math.max(due, redis.call('HGET', p.DUE, after) or 0) then
       redis.call('HSET', p.DUE, after, held_until)
     end
     local has_followed = p:has('FOLLOWS') and redis.call('ZREM', p.FOLLOWS, after) == 1

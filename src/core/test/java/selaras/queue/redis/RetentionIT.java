@@ -150,6 +150,20 @@ class RetentionIT extends QueueOnOneNode {
   }
 
   @Test
+  void delay_ofTheMessageBefore_doesNotShortenALaterRetention() {
+    queues.produce(orders, message("first", "k", MINUTE));
+    queues.produce(orders, message("retried", "k", Duration.ZERO));
+    pass(MINUTE.multipliedBy(2));
+    var both = new Consume(2, Optional.of(MINUTE), false, Optional.empty()).inOrder(2, 0);
+    List<Delivery> taken = queues.queue.consume(orders, both);
+    queues.extend(orders, taken.get(1), DELAY);
+    queues.ack(orders, taken.get(0));
+    pass(DELAY.plus(MINUTE));
+
+    assertThat(queues.takeBodies(orders)).containsExactly("retried");
+  }
+
+  @Test
   void oldMessage_behindOneThatIsSpared_isRemoved() {
     queues.produce(orders, message("late", "", DELAY));
     queues.produce(orders, "old");
