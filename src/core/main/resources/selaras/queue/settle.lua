@@ -14,7 +14,7 @@ local texts = require 'queue/texts'
 local p = require('queue/partition').open(args)
 
 local function extend(seq, meta, call)
-  local lease_end, had_ended = p.now + args.leases_ms[call], redis.call('ZSCORE', p.AGAIN, seq)
+  local lease_end, had_ended = p.now + args.leases_ms[call], not redis.call('ZSCORE', p.LEASED, seq)
   if had_ended and p:has('LANES') and require('pace/lanes').free_at(p, meta.key) == math.huge then
     return 'not latest' -- another message of its key has taken the slot
   end

@@ -169,12 +169,14 @@ class PaceIT extends QueueOnOneNode {
     assertThat(queues.admin.stats(orders).depth()).isOne();
   }
 
-  @Test
-  void keyInFlightMax_revivesAnEndedLeaseOnlyIfASlotIsFree() {
-    define(ofKeys(Optional.empty(), 2, false));
+  @ParameterizedTest
+  @EnumSource(Ordering.class)
+  void keyInFlightMax_revivesAnEndedLeaseOnlyIfASlotIsFree(Ordering ordering) {
+    queues.define(orders, Paces.paced(1, ordering, ofKeys(Optional.empty(), 2, false)));
     produce("a1", "a2");
-    Delivery slow = queues.consume(orders, 2, Duration.ofMillis(1)).getLast();
-    define(ofKeys(Optional.empty(), 1, false));
+    var both = new Consume(2, Optional.of(Duration.ofMillis(1)), false, Optional.empty());
+    Delivery slow = queues.queue.consume(orders, both.inOrder(2, 0)).getLast();
+    queues.define(orders, Paces.paced(1, ordering, ofKeys(Optional.empty(), 1, false)));
     Delivery other =
         Eventually.found(
             "the leases end",
