@@ -12,7 +12,7 @@ import selaras.testing.OwnNode;
 class WrongSettingsIT {
   /** The error of a conversion would only show the value. */
   @ParameterizedTest
-  @CsvSource({"cache.capacity,many", "api.value.max_bytes,5MB", "queue.deliveries.max,0"})
+  @CsvSource({"cache.capacity,many", "api.value.max_bytes,5XB", "queue.deliveries.max,0"})
   void node_withAWrongNumber_namesTheKey(String key, String value) {
     assertThatThrownBy(() -> new OwnNode(Map.of(key, value)).close())
         .isInstanceOf(IllegalStateException.class)
