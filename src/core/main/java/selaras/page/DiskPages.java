@@ -1,0 +1,117 @@
+package selaras.page;
+
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.READ;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The pages in a directory of this machine, one file for each. A file gets its name only when it is
+ * complete and synced. The directory is made for the first page.
+ */
+public final class DiskPages implements PageFolder {
+  private static final String UNFINISHED = ".unfinished";
+
+  private final Path directory;
+  private final LongSupplier reserveBytes;
+  private boolean isPrepared;
+
+  /**
+   * @param reserveBytes how much of the disk the pages leave free, for Raft and Redis
+   */
+  public DiskPages(Path directory, LongSupplier reserveBytes) {
+    this.directory = directory.toAbsolutePath();
+    this.reserveBytes = reserveBytes;
+  }
+
+  @Override
+  public void write(PageFile page) throws IOException {
+    prepare();
+    requireRoom(page.bytes().length);
+    Path unfinished = Files.createTempFile(directory, page.name().text(), UNFINISHED);
+    try {
+      try (var out = new FileOutputStream(unfinished.toFile())) {
+        out.write(page.bytes());
+        out.getFD().sync();
+      }
+      Files.move(unfinished, fileOf(page.name()), ATOMIC_MOVE);
+      sync(directory);
+    } finally {
+      Files.deleteIfExists(unfinished);
+    }
+  }
+
+  /** Makes the directory, and removes what a crash has left in it. */
+  private synchronized void prepare() throws IOException {
+    if (isPrepared && Files.isDirectory(directory)) {
+      return;
+    }
+    Files.createDirectories(directory);
+    sync(directory.getParent());
+    try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(directory, "*" + UNFINISHED)) {
+      for (Path leftover : leftovers) {
+        Files.deleteIfExists(leftover);
+      }
+    }
+    isPrepared = true;
+  }
+
+  private void requireRoom(int bytes) throws IOException {
+    long free = directory.toFile().getUsableSpace();
+    long reserve = reserveBytes.getAsLong();
+    if (free - bytes < reserve) {
+      throw new IOException(
+          "the disk has %d MB free, and pages leave %d MB to Raft and Redis"
+              .formatted(free >> 20, reserve >> 20));
+    }
+  }
+
+  private static void sync(Path directory) throws IOException {
+    try (FileChannel entries = FileChannel.open(directory, READ)) {
+      entries.force(true);
+    }
+  }
+
+  @Override
+  public Optional<PageFile> read(PageName name) throws IOException {
+    try {
+      return Optional.of(PageFile.checked(name, Files.readAllBytes(fileOf(name))));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public Set<PageName> names() throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .flatMap(file -> PageName.ofFile(file.getFileName().toString()).stream())
+          .collect(Collectors.toSet());
+    } catch (NoSuchFileException e) {
+      return Set.of();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  @Override
+  public void delete(PageName name) throws IOException {
+    Files.deleteIfExists(fileOf(name));
+  }
+
+  private Path fileOf(PageName name) {
+    return directory.resolve(name.fileName());
+  }
+}

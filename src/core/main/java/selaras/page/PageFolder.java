@@ -1,0 +1,13 @@
+package selaras.page;
+
+import java.io.IOException;
+import java.util.Set;
+
+/** A store that this node tidies up: its own disk, or a bucket. */
+public interface PageFolder extends PageStore {
+  /** Returns the names of all pages, also of damaged ones. Other files are left out. */
+  Set<PageName> names() throws IOException;
+
+  /** Deletes a page, if it is there. */
+  void delete(PageName name) throws IOException;
+}

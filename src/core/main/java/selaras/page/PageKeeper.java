@@ -1,0 +1,177 @@
+package selaras.page;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Makes a folder agree with the catalog, in rounds: it fetches the pages that the folder lacks,
+ * checks some of the others, and deletes those that nobody has needed for a while. One thread runs
+ * the rounds, and any may ask for the status.
+ */
+public final class PageKeeper {
+  private static final System.Logger LOG = System.getLogger(PageKeeper.class.getName());
+
+  /** A round ends its repairs after this time, so that a long repair does not keep deletions off. */
+  private static final Duration MAX_REPAIR_TIME = Duration.ofSeconds(30);
+
+  /**
+   * What the latest round has found.
+   *
+   * @param needed the number of pages in the catalog
+   * @param lacking of how many of these the folder has no sound copy
+   * @param reason why the latest one of those could not be fetched; empty if none has failed
+   * @param foreign how many pages in the folder were written for another catalog
+   */
+  public record Status(int needed, int lacking, String reason, int foreign) {}
+
+  /**
+   * @param keepUnneeded how long a page stays after it was first seen not to be in the catalog
+   * @param checksPerRound how many pages a round reads only to see whether they are damaged
+   */
+  public record Rules(Duration keepUnneeded, int checksPerRound) {}
+
+  private final NeededPages catalog;
+  private final PageFolder folder;
+  private final PageStore source;
+  private final Rules rules;
+  private final LongSupplier nanos;
+  private final Map<PageName, Long> unneededSince = new HashMap<>();
+  private final Deque<PageName> unchecked = new ArrayDeque<>();
+  private final Set<PageName> damaged = new HashSet<>();
+
+  /** The pages that the folder lacks, of which those that have failed longest ago come first. */
+  private final Set<PageName> lacking = new LinkedHashSet<>();
+
+  private String reason = "";
+  private volatile Optional<Status> status = Optional.empty();
+
+  /**
+   * @param source has the pages that the folder lacks, if any place has
+   */
+  public PageKeeper(
+      NeededPages catalog, PageFolder folder, PageStore source, Rules rules, LongSupplier nanos) {
+    this.catalog = catalog;
+    this.folder = folder;
+    this.source = source;
+    this.rules = rules;
+    this.nanos = nanos;
+  }
+
+  /** Returns empty until a round has compared the folder with the catalog. */
+  public Optional<Status> status() {
+    return status;
+  }
+
+  public void round() {
+    long roundBegan = nanos.getAsLong();
+    try {
+      Optional<String> id = catalog.catalogId();
+      Set<PageName> present = folder.names();
+      Set<PageName> needed = id.isEmpty() && present.isEmpty() ? Set.of() : catalog.names();
+      Set<PageName> unneeded = without(present, needed);
+      Set<PageName> ours =
+          unneeded.stream()
+              .filter(it -> id.equals(Optional.of(it.catalogId())))
+              .collect(Collectors.toSet());
+      int foreign = unneeded.size() - ours.size();
+      // an answer of another Redis between the two questions must not count
+      deleteOld(ours.isEmpty() || id.equals(catalog.catalogId()) ? ours : Set.of(), roundBegan);
+      checkSome(without(present, unneeded));
+      noteLacking(needed, present);
+      if (status.isEmpty()) {
+        status = Optional.of(new Status(needed.size(), lacking.size(), reason, foreign));
+      }
+      repair();
+      status = Optional.of(new Status(needed.size(), lacking.size(), reason, foreign));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
+  }
+
+  private static Set<PageName> without(Set<PageName> all, Set<PageName> some) {
+    return all.stream().filter(it -> !some.contains(it)).collect(Collectors.toSet());
+  }
+
+  /**
+   * Only what was old when the catalog was read is deleted. A page that a late call has entered
+   * since then is younger.
+   */
+  private void deleteOld(Set<PageName> unneeded, long roundBegan) throws IOException {
+    unneededSince.keySet().retainAll(unneeded);
+    Set<PageName> old = new HashSet<>();
+    for (PageName name : unneeded) {
+      long since = unneededSince.computeIfAbsent(name, any -> nanos.getAsLong());
+      if (roundBegan - since >= rules.keepUnneeded().toNanos()) {
+        old.add(name);
+      }
+    }
+    if (!old.isEmpty() && !catalog.isBackupRunning()) {
+      for (PageName name : old) {
+        folder.delete(name);
+      }
+    }
+  }
+
+  private void checkSome(Set<PageName> pages) {
+    damaged.retainAll(pages);
+    if (unchecked.isEmpty() && rules.checksPerRound() > 0) {
+      unchecked.addAll(pages);
+    }
+    for (int checks = 0; checks < rules.checksPerRound() && !unchecked.isEmpty(); ) {
+      PageName name = unchecked.remove();
+      if (pages.contains(name)) {
+        checks++;
+        check(name);
+      }
+    }
+  }
+
+  private void check(PageName name) {
+    try {
+      if (folder.read(name).isPresent()) {
+        damaged.remove(name);
+      }
+    } catch (IOException e) {
+      if (damaged.add(name)) {
+        LOG.log(Level.WARNING, "the copy of page {0} has to be replaced: {1}", name, e.toString());
+      }
+    }
+  }
+
+  private void noteLacking(Set<PageName> needed, Set<PageName> present) {
+    Set<PageName> now = without(needed, without(present, damaged));
+    lacking.retainAll(now);
+    lacking.addAll(now);
+  }
+
+  private void repair() {
+    long start = nanos.getAsLong();
+    reason = "";
+    for (PageName name : List.copyOf(lacking)) {
+      if (nanos.getAsLong() - start > MAX_REPAIR_TIME.toNanos() || Thread.currentThread().isInterrupted()) {
+        return;
+      }
+      lacking.remove(name);
+      try {
+        folder.write(source.read(name).orElseThrow(() -> new IOException("there is no copy")));
+        damaged.remove(name);
+      } catch (IOException e) {
+        lacking.add(name);
+        reason = "page " + name + ": " + e.getMessage();
+      }
+    }
+  }
+}

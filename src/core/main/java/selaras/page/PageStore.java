@@ -1,0 +1,20 @@
+package selaras.page;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/** A place that keeps pages. Thread-safe. Each call blocks, for a bounded time. */
+public interface PageStore {
+  /**
+   * Returns when the page survives a crash. A repeated call is harmless, and replaces a damaged
+   * copy. After a failure, the page is there either whole or not at all.
+   */
+  void write(PageFile page) throws IOException;
+
+  /**
+   * Returns the page, or empty if the store is sure that it has none with this name.
+   *
+   * @throws IOException if the page is damaged, or the store cannot tell
+   */
+  Optional<PageFile> read(PageName name) throws IOException;
+}

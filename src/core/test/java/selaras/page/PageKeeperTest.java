@@ -1,0 +1,183 @@
+package selaras.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import selaras.page.PageKeeper.Status;
+
+final class PageKeeperTest implements NeededPages {
+  private static final String CATALOG = "0123abcd";
+  private static final Duration KEPT = Duration.ofMinutes(5);
+
+  private final Set<PageName> needed = new HashSet<>();
+  private Optional<String> id = Optional.of(CATALOG);
+  private Runnable whileListing = () -> {};
+  private boolean isBackupRunning;
+  private long nanos;
+  private ThreeDisks disks;
+  private MajorityPages all;
+  private PageKeeper keeper;
+
+  @BeforeEach
+  void emptyDisks(@TempDir Path root) {
+    disks = new ThreeDisks(root);
+    all = disks.seenBy(0, Runnable::run);
+    keeper = new PageKeeper(this, disks.disk(0), all, new PageKeeper.Rules(KEPT, 2), () -> nanos);
+  }
+
+  @Override
+  public Optional<String> catalogId() {
+    return id;
+  }
+
+  @Override
+  public Set<PageName> names() {
+    Set<PageName> names = Set.copyOf(needed);
+    whileListing.run();
+    return names;
+  }
+
+  @Override
+  public boolean isBackupRunning() {
+    return isBackupRunning;
+  }
+
+  private PageName written() throws IOException {
+    PageFile page = PageStoreContract.page(CATALOG, "a");
+    all.write(page);
+    return page.name();
+  }
+
+  private PageName entered() throws IOException {
+    PageName name = written();
+    needed.add(name);
+    return name;
+  }
+
+  private Set<PageName> afterRoundIn(Duration time) throws IOException {
+    nanos += time.toNanos();
+    keeper.round();
+    return disks.disk(0).names();
+  }
+
+  @Test
+  void round_onAnEmptiedDisk_fetchesAllPages() throws IOException {
+    for (PageName name : List.of(entered(), entered(), entered())) {
+      disks.disk(0).delete(name);
+    }
+    assertThat(keeper.status()).isEmpty();
+
+    assertThat(afterRoundIn(Duration.ZERO)).isEqualTo(needed);
+    assertThat(keeper.status()).contains(new Status(3, 0, "", 0));
+  }
+
+  @Test
+  void rounds_findAndReplaceEachDamagedCopy() throws IOException {
+    for (PageName name : List.of(entered(), entered(), entered())) {
+      Files.write(disks.file(0, name), new byte[100]);
+    }
+
+    keeper.round();
+    keeper.round();
+
+    for (PageName name : needed) {
+      assertThat(disks.disk(0).read(name)).isPresent();
+    }
+  }
+
+  @Test
+  void round_withoutAnySoundCopy_saysSoUntilOneReturns() throws IOException {
+    PageName name = entered();
+    Files.write(disks.file(0, name), new byte[100]);
+    disks.down.addAll(List.of(1, 2));
+
+    keeper.round();
+    assertThat(keeper.status().orElseThrow().lacking()).isOne();
+    assertThat(keeper.status().orElseThrow().reason()).contains(name.text(), "n1: it is down");
+
+    disks.down.remove(2);
+    keeper.round();
+    assertThat(keeper.status()).contains(new Status(1, 0, "", 0));
+  }
+
+  @Test
+  void page_thatIsNotInTheCatalog_isDeletedOnlyAfterItsTime() throws IOException {
+    PageName kept = entered();
+    PageName orphan = written();
+
+    assertThat(afterRoundIn(KEPT)).contains(orphan);
+    assertThat(afterRoundIn(KEPT.minusSeconds(1))).contains(orphan);
+    assertThat(afterRoundIn(Duration.ofSeconds(1))).containsExactly(kept);
+  }
+
+  @Test
+  void page_thatWasEnteredMeanwhile_getsItsWholeTimeAgain() throws IOException {
+    PageName name = written();
+    keeper.round();
+    needed.add(name);
+    afterRoundIn(KEPT);
+    needed.clear();
+
+    assertThat(afterRoundIn(KEPT)).contains(name);
+  }
+
+  @Test
+  void page_enteredWhileARoundIsPaused_stays() throws IOException {
+    PageName name = written();
+    keeper.round();
+    whileListing =
+        () -> {
+          needed.add(name);
+          nanos += KEPT.toNanos();
+        };
+
+    assertThat(afterRoundIn(Duration.ZERO)).contains(name);
+  }
+
+  @Test
+  void deletion_waitsForABackup() throws IOException {
+    PageName name = written();
+    keeper.round();
+    isBackupRunning = true;
+    assertThat(afterRoundIn(KEPT)).contains(name);
+
+    isBackupRunning = false;
+    assertThat(afterRoundIn(Duration.ZERO)).isEmpty();
+  }
+
+  @Test
+  void pages_withAnotherOrAnEmptiedRedis_stayAndAreCounted() throws IOException {
+    PageName name = written();
+    for (Optional<String> other : List.of(Optional.of("ffffffff"), Optional.<String>empty())) {
+      id = other;
+      keeper.round();
+
+      assertThat(afterRoundIn(KEPT)).contains(name);
+      assertThat(keeper.status()).contains(new Status(0, 0, "", 1));
+    }
+  }
+
+  @Test
+  void round_thatCannotReadTheCatalog_deletesNothing() throws IOException {
+    PageName name = written();
+    keeper.round();
+    whileListing =
+        () -> {
+          throw new IllegalStateException("Redis is down");
+        };
+
+    assertThatThrownBy(() -> afterRoundIn(KEPT)).hasMessage("Redis is down");
+    assertThat(disks.disk(0).names()).contains(name);
+  }
+}
