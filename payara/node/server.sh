@@ -76,7 +76,7 @@ run_server() {
   write_preboot >"$DATA/server/preboot.asadmin"
   choose_server_options
   for option in ${JAVA_OPTS:-}; do SERVER_OPTIONS+=("$option"); done
-  export NODE_PORT RAFT_DIR=${RAFT_DIR:-$DATA/raft}
+  export NODE_PORT RAFT_DIR=${RAFT_DIR:-$DATA/raft} PAGES_DIR=${PAGES_DIR:-$DATA/pages}
   unset SELARAS_TOKEN                           # the token of an operator, which no node needs
   cd "$SERVER"
   exec "$JAVA" "${SERVER_OPTIONS[@]}" "-Dselaras.node=$DATA" "-Djava.io.tmpdir=$DATA/tmp" \

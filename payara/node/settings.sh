@@ -162,7 +162,7 @@ resolve_path() {
   case $VALUE in '' | /* | file:* | *://* | \$\{*) return 0 ;; esac
   case $1 in
     # a wrong guess would start the node without its state
-    RAFT_DIR) [ -d "${SERVER:-}/$VALUE" ] || fail "$3 must be an absolute path: $VALUE" ;;
+    RAFT_DIR | PAGES_DIR) [ -d "${SERVER:-}/$VALUE" ] || fail "$3 must be an absolute path: $VALUE" ;;
     SELARAS_DATA) [ -d "$VALUE" ] || fail "$3 must be an absolute path: $VALUE" ;;
     *_FILE | *_TLS_KEY | *_TLS_CERTIFICATE | *_TLS_AUTHORITY | *_TLS_*STORE | *_PUBLICKEY_LOCATION)
       case $VALUE in \~/*) VALUE=${HOME:-}/${VALUE#*/} && return 0 ;; esac

@@ -36,9 +36,11 @@ final class PackageRuleTest {
     "selaras.failover.rules",
     "selaras.lock",
     "selaras.lock.table",
+    "selaras.page",
     "selaras.queue",
     "selaras.queue.consumer",
     "selaras.queue.pace",
+    "selaras.queue.paging",
     "selaras.history",
     "selaras.queue.inspection",
     "selaras.queue.limit",
@@ -57,6 +59,7 @@ final class PackageRuleTest {
     "selaras..ratis..",
     "selaras..grizzly..",
     "selaras..jersey..",
+    "selaras.page.s3..",
     "selaras.webhook.http..",
     "selaras.schedule.cron..",
     "selaras.access.jwt..",
@@ -183,6 +186,11 @@ final class PackageRuleTest {
   @Test
   void cronUtils_isKnownInOnePackage() {
     isKnownOnlyIn("selaras.schedule.cron", "com.cronutils..");
+  }
+
+  @Test
+  void s3Client_isKnownInOnePackage() {
+    isKnownOnlyIn("selaras.page.s3", "com.github.davidmoten..");
   }
 
   @Test

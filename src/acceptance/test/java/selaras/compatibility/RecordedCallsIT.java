@@ -79,7 +79,10 @@ class RecordedCallsIT {
   void calls_areAnsweredAsByTheRelease(BodyForm form, String acceptedTypes) {
     Api api = TestCluster.shared().api().accepting(acceptedTypes).sending(form);
     String run = "rel" + RUNS.incrementAndGet();
-    String recorded = new String(Release.file("calls.json"), StandardCharsets.UTF_8);
+    String recorded =
+        new String(Release.file("calls.json"), StandardCharsets.UTF_8)
+            // with pages, the default of this limit is higher
+            .replace("\"depth_max\": 2000000", "\"depth_max\": 1000000000");
     JsonArray calls;
     // other names for each run, since some calls leave messages behind
     try (var reader =

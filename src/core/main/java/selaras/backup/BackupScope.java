@@ -1,5 +1,6 @@
 package selaras.backup;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -14,6 +15,9 @@ public final class BackupScope {
 
   /** The key that tells the nodes how far a restore has come. */
   public static final String RESTORE = "selaras:restore";
+
+  /** The key that exists while a backup runs, so that no page is deleted. */
+  public static final String RUNNING = "selaras:backup";
 
   /** The names in the summary, in their order. */
   static final List<String> COUNTED = List.of("queues", "topics", "messages", "dead");
@@ -30,13 +34,34 @@ public final class BackupScope {
               "q:members|q:upgraded:.*|libraries", // the heartbeats and releases of these nodes
               "locks", // the mirror, which the leader writes again
               "\\{c(\\d+|ache)}.*", // cached values, which would be old but pass for fresh
-              "restore"),
+              "restore|backup"),
           Pattern.DOTALL);
 
   private BackupScope() {}
 
   public static boolean includes(String key) {
     return key.startsWith(PREFIX) && !LEFT_OUT.matcher(key.substring(PREFIX.length())).matches();
+  }
+
+  /** Returns whether the members of a chunk are the names of pages. */
+  static boolean namesPages(KeyChunk chunk) {
+    return chunk.type() == KeyChunk.Type.SORTED_SET && isOfPartition(chunk, "pages");
+  }
+
+  /** Returns the number of a partition's messages in pages, if this chunk has that count. */
+  static long pagedMessagesIn(KeyChunk chunk) {
+    boolean hasCounts = chunk.type() == KeyChunk.Type.HASH && isOfPartition(chunk, "counts");
+    for (int i = 0; hasCounts && i < chunk.words().size(); i += 2) {
+      if (new String(chunk.words().get(i), StandardCharsets.US_ASCII).equals("paged")) {
+        return Long.parseLong(new String(chunk.words().get(i + 1), StandardCharsets.US_ASCII));
+      }
+    }
+    return 0;
+  }
+
+  private static boolean isOfPartition(KeyChunk chunk, String name) {
+    String key = chunk.key();
+    return key.startsWith(PREFIX + "q:{") && key.substring(key.indexOf('}') + 1).equals(":" + name);
   }
 
   /** Returns what the elements of a chunk are, if the summary counts them. */

@@ -38,7 +38,9 @@ public final class BackupWriter implements KeyChunk.Sink {
     byte[] frame = chunk.encode();
     out.writeInt(frame.length);
     out.write(frame);
-    counts.merge("keys", chunk.offset() == 0 ? 1L : 0L, Long::sum);
+    counts.merge(
+        "keys", chunk.offset() == 0 && chunk.type() != KeyChunk.Type.PAGE ? 1L : 0L, Long::sum);
+    counts.merge("messages", BackupScope.pagedMessagesIn(chunk), Long::sum);
     BackupScope.countedAs(chunk)
         .ifPresent(name -> counts.merge(name, (long) chunk.size(), Long::sum));
   }

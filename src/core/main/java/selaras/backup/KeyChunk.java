@@ -32,7 +32,9 @@ public record KeyChunk(
     /** A field and its value. */
     HASH,
     /** The number of the following words, an id, and fields with their values. */
-    STREAM
+    STREAM,
+    /** No key, but a page by its name: its file. */
+    PAGE
   }
 
   /** Takes chunks. Those of one key come in their order. */

@@ -7,6 +7,10 @@
  * Large keys travel as a series of {@link selaras.backup.KeyChunk}s, which bounds the memory of the
  * node and the time of each step of a restore.
  *
+ * <p>The {@linkplain selaras.page pages} that the keys name follow them, each as a chunk of its
+ * own. A release without pages fails at the first of these, and so restores no messages without
+ * texts.
+ *
  * <p>A file has these parts, of which the command line knows all but the content of a frame:
  *
  * <pre>

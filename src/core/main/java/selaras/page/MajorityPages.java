@@ -52,7 +52,8 @@ public final class MajorityPages implements PageStore {
   public void write(PageFile page) throws IOException {
     Map<NodeId, PageStore> disks = members.get();
     BlockingQueue<Optional<String>> outcomes = new LinkedBlockingQueue<>();
-    disks.forEach((id, disk) -> threads.execute(() -> outcomes.add(failureOfWrite(id, disk, page))));
+    disks.forEach(
+        (id, disk) -> threads.execute(() -> outcomes.add(failureOfWrite(id, disk, page))));
     int majority = disks.size() / 2 + 1;
     long deadline = System.nanoTime() + MAX_WAIT.toNanos();
     List<String> failures = new ArrayList<>();

@@ -24,7 +24,9 @@ import java.util.stream.Collectors;
 public final class PageKeeper {
   private static final System.Logger LOG = System.getLogger(PageKeeper.class.getName());
 
-  /** A round ends its repairs after this time, so that a long repair does not keep deletions off. */
+  /**
+   * A round ends its repairs after this time, so that a long repair does not keep deletions off.
+   */
   private static final Duration MAX_REPAIR_TIME = Duration.ofSeconds(30);
 
   /**
@@ -159,9 +161,11 @@ public final class PageKeeper {
 
   private void repair() {
     long start = nanos.getAsLong();
+    boolean isKnown = !reason.isEmpty();
     reason = "";
     for (PageName name : List.copyOf(lacking)) {
-      if (nanos.getAsLong() - start > MAX_REPAIR_TIME.toNanos() || Thread.currentThread().isInterrupted()) {
+      if (nanos.getAsLong() - start > MAX_REPAIR_TIME.toNanos()
+          || Thread.currentThread().isInterrupted()) {
         return;
       }
       lacking.remove(name);
@@ -170,6 +174,11 @@ public final class PageKeeper {
         damaged.remove(name);
       } catch (IOException e) {
         lacking.add(name);
+        LOG.log(
+            isKnown || !reason.isEmpty() ? Level.DEBUG : Level.WARNING,
+            "page {0} cannot be copied: {1}",
+            name,
+            e.getMessage());
         reason = "page " + name + ": " + e.getMessage();
       }
     }

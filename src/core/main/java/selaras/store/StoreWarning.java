@@ -22,6 +22,9 @@ public record StoreWarning(Setting setting, String server, String detail, boolea
     OWN_SERVERS("redis.own.address"),
     CLOCK("clock"),
     DATA_LOSS("data-loss"),
+    UNREADABLE_PAGES("unreadable-pages"),
+    UNWRITABLE_PAGES("unwritable-pages"),
+    FOREIGN_PAGES("foreign-pages"),
     INFO("INFO");
 
     private final String text;

@@ -63,9 +63,12 @@ local looked, bytes, out = 0, 0, {}
 while seqs[looked + 1] and #out < args.max and bytes < args.bytes_max do
   looked = looked + 1
   local seq = seqs[looked]
-  local letter, extras = not args.only_ready and texts.letter(p, seq), texts.extras(p, seq)
-  local packed = letter and letter.packed or (not args.only_ready or is_still_ready(seq, extras)) and texts.get(p, seq)
-  if packed then
+  local letter = not args.only_ready and texts.letter(p, seq)
+  local packed, extras, paged_bytes = letter and letter.packed, letter and letter.extras, 0
+  if not letter then
+    packed, extras, paged_bytes = texts.to_show(p, seq)
+  end
+  if packed and (not args.only_ready or is_still_ready(seq, extras)) then
     local meta, lease_end = leases.find(p, seq, batched)
     local state, ends = letter and 'dead' or args.only_ready and 'ready', nil
     if not state then
@@ -78,7 +81,7 @@ while seqs[looked + 1] and #out < args.max and bytes < args.bytes_max do
       (state == 'in_flight' or state == 'in_transaction') and leases.holder_in(meta.token) or '',
       past.reason or state == 'ready' and obstacle_of(message.key(packed)) or ''
     }
-    bytes = bytes + message.payload_bytes(packed, extras)
+    bytes = bytes + message.payload_bytes(packed, extras) + paged_bytes
   end
 end
 return {looked, bytes, out}

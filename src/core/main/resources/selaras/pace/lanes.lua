@@ -59,7 +59,7 @@ function lanes.key_of(p, seq, place)
   if place then
     return lanes.unpack_place(place), 0
   end
-  local packed = texts.get(p, seq)
+  local packed = texts.head(p, seq)
   return message.key(packed), #(packed or '')
 end
 

@@ -22,22 +22,24 @@ end
 -- Returns a table with the numbers of messages and of letters, their sum as count, their bytes, and whether these are
 -- exact. Since every writer needs them too, it also has the fields sequence, size and lanes of COUNTS.
 function bytes.usage(p)
-  local messages, letters = require('queue/texts').count(p), redis.call('ZCARD', p.DEAD)
-  local sequence, size, lanes, counted_bytes, counted, counted_to, recount =
-    unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'size', 'lanes', 'bytes', 'counted', 'counted_to', 'recount'))
+  local messages, letters = require('queue/texts').count_residents(p), redis.call('ZCARD', p.DEAD)
+  local sequence, size, lanes, counted_bytes, counted, counted_to, recount, paged = unpack(
+    redis.call('HMGET', p.COUNTS, 'sequence', 'size', 'lanes', 'bytes', 'counted', 'counted_to', 'recount', 'paged'))
+  messages = messages + (paged or 0)
   local count, is_tracked = messages + letters, counted_to and counted_to == sequence
   counted_bytes, counted = tonumber(counted_bytes), tonumber(counted)
   local is_exact = is_tracked and not recount and counted == count and (count > 0 or counted_bytes == 0)
   return {
     messages = messages, letters = letters, count = count, bytes = is_exact and counted_bytes or count * (size or 0),
     is_exact = is_exact, is_tracked = is_tracked, counted_bytes = counted_bytes, counted = counted, recount = recount,
-    sequence = sequence, size = size, lanes = lanes
+    sequence = sequence, size = size, lanes = lanes, paged = paged
   }
 end
 
-local function start_at_zero(p, sequence)
-  redis.call('HSET', p.COUNTS, 'bytes', '0', 'counted', '0', 'dead_bytes', '0', 'dead_counted', '0',
-    'counted_to', sequence, 'mixed', '1')
+-- The catalog of pages has exact sums of its own, so a recount begins with those.
+local function start_at_zero(p, sequence, paged)
+  redis.call('HSET', p.COUNTS, 'bytes', paged and redis.call('HGET', p.COUNTS, 'paged_bytes') or '0',
+    'counted', paged or '0', 'dead_bytes', '0', 'dead_counted', '0', 'counted_to', sequence, 'mixed', '1')
   redis.call('HDEL', p.COUNTS, 'recount')
   redis.call('UNLINK', p.COUNTED)
 end
@@ -46,6 +48,13 @@ end
 local function is_counted(p, seq, recount)
   return not recount or tonumber(seq) > tonumber(string.match(recount, '^%d+'))
     or redis.call('SISMEMBER', p.COUNTED, seq) == 1
+end
+
+-- Tells a running recount that it has counted these messages already, since they were paged when it began.
+function bytes.leave_page(p, seqs)
+  if redis.call('HEXISTS', p.COUNTS, 'recount') == 1 then
+    require('store/call-with-all')('SADD', p.COUNTED, seqs)
+  end
 end
 
 -- whose  '' for the sums of all, or 'dead_' for those of the dead letters
@@ -151,7 +160,7 @@ function bytes.recount(p)
   local had_begun = last ~= nil
   if not had_begun then
     last, part, cursor = usage.sequence, 'messages', '0'
-    start_at_zero(p, last)
+    start_at_zero(p, last, usage.paged)
   end
   local page = math.ceil(math.min(100, RECOUNT_BYTES / 4 / (usage.size or OVERHEAD)))
   local messages_left, bytes_left = RECOUNT_MESSAGES + 2 * page, RECOUNT_BYTES
@@ -191,6 +200,28 @@ function bytes.subtract_all(p, before, of_messages, of_letters)
     redis.call('HDEL', p.COUNTS, 'counted_to')
     bytes.recount(p)
   end
+end
+
+-- Returns about how much memory a partition takes, which counts against its share of Redis. The order of plain paged
+-- messages counts only half: it is all that bounds a backlog on disks, and a share is far from all of Redis.
+function bytes.in_memory(p, usage)
+  local IN_LIST, IN_HASH, IN_SORTED_SET = 5, 60, 100
+  if not usage.paged then
+    return usage.bytes
+  end
+  local paged_bytes, index_bytes = unpack(redis.call('HMGET', p.COUNTS, 'paged_bytes', 'index_bytes'))
+  local sorted = redis.call('ZCARD', p.AGAIN) + redis.call('ZCARD', p.DELAYED) + redis.call('ZCARD', p.EXPIRIES)
+    + redis.call('ZCARD', p.LINED)
+  local hashed = redis.call('HLEN', p.NEXT) + redis.call('HLEN', p.TAILS) + redis.call('HLEN', p.NAMED)
+    + redis.call('HLEN', p.PLACES)
+  return usage.bytes - paged_bytes + math.floor((usage.paged * IN_LIST + (index_bytes or 0)) / 2)
+    + sorted * IN_SORTED_SET + hashed * IN_HASH
+end
+
+-- Returns the bytes that count against the limit in bytes.
+-- limits  see queue/append
+function bytes.limited(p, usage, limits)
+  return limits.is_share and bytes.in_memory(p, usage) or usage.bytes
 end
 
 -- Returns for how many more messages there is room. While the bytes are below their limit, only the depth counts.

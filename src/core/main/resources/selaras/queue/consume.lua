@@ -4,7 +4,8 @@
 --         or with one of these outcomes, which are not remembered:
 --         'too many in flight' if there are messages but the maximum number is leased; 'later' if the calls before it
 --         have received so much that this call has to be made again; 'call again' if it has met only messages that
---         expire, wait or are gone, but there may be others; 'standby' or 'unconfirmed' (queue/turns); 'superseded'.
+--         expire, wait or are gone, but there may be others; 'standby' or 'unconfirmed' (queue/turns); 'superseded';
+--         'paged' and the messages that the node has to bring in before it calls again (pages.locate).
 --         Then come the number of selected messages that are gone, and 1 if the script has made dead letters.
 --         If there are messages, their token follows; three texts with spaces, of their sequences, the numbers of their
 --         deliveries and the ms of their first deliveries, of which the last two may have one value for all; and then

@@ -15,10 +15,15 @@ return function(p, args, plan)
 
   local function note_outcome(messages)
     if messages[1] then
+      if ready.paged then
+        p:announce() -- the call has got fewer messages than are ready
+      end
       return 'done'
     elseif may_lease < 1 and args.max > 0 and ready.has_more() then
       states.note_lease_wanted(p)
       return 'too many in flight'
+    elseif ready.paged then
+      return 'paged ' .. ready.paged
     end
     return (ready.has_passed_many or ready.has_selected) and 'call again' or 'done'
   end

@@ -31,7 +31,7 @@ end
 -- it is; younger ones behind it may have to go.
 function expiry.remove_older(p, time, at_most)
   local function remove_if_old(seq)
-    local is_old = seq and (message.produced(texts.get(p, seq)) or 0) < time
+    local is_old = seq and (message.produced(texts.head(p, seq)) or 0) < time
     if is_old then
       states.remove(p, {seq}, 'expired')
     end

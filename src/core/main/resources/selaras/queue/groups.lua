@@ -105,7 +105,7 @@ return function(p, args, ready)
 
   local function take_match(follower)
     local seq, leader = follower.seq, follower.leader
-    local key = ready.admits(leader) and message.key(texts.get(p, seq))
+    local key = ready.admits(leader) and not ready.stops_at(seq) and message.key(texts.get(p, seq))
     if not key then
       return nil
     end

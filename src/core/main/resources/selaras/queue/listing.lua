@@ -10,9 +10,9 @@ local listing = {
 
 -- Adds a message to a list, and returns the size of its extras.
 function listing.add(p, list, seq, score)
-  local extras, last = texts.extras(p, seq) or '', #list
-  list[last + 1], list[last + 2], list[last + 3] = seq, score, extras
-  return #extras
+  local last, extras, paged_bytes = #list, texts.extras_or_reference(p, seq)
+  list[last + 1], list[last + 2], list[last + 3] = seq, score, extras or ''
+  return #list[last + 3] + paged_bytes
 end
 
 -- Returns a page, and its last score if more messages follow. It never ends between two messages with one score.
@@ -56,6 +56,27 @@ function listing.waiting_behind(p, leader, most)
     seqs[#seqs + 1] = seq
   end
   return seqs
+end
+
+-- Returns the sequence and the score of at most so many ready messages after a score, in the order of their delivery.
+function listing.ready_after(p, score, most)
+  local fresh = listing.fresh_after(p, tonumber(score) or -math.huge, most)
+  local again = redis.call('ZRANGEBYSCORE', p.AGAIN, '(' .. score, '+inf', 'WITHSCORES', 'LIMIT', 0, most)
+  local f, a, sorted = 1, 1, {}
+  while #sorted < 2 * most and (fresh[f] or again[a]) do
+    local last = #sorted
+    if again[a] and (not fresh[f] or tonumber(again[a + 1]) < tonumber(fresh[f])) then
+      sorted[last + 1], sorted[last + 2], a = again[a], again[a + 1], a + 2
+    else
+      sorted[last + 1], sorted[last + 2], f = fresh[f], fresh[f], f + 1
+    end
+  end
+  return sorted
+end
+
+-- Returns whether the searches of an epoch leave the messages in FRESH (queue/search).
+function listing.is_in_place(epoch)
+  return epoch and string.sub(epoch, 1, 1) == '='
 end
 
 return listing

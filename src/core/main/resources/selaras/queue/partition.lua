@@ -40,6 +40,8 @@ local ENDINGS = {
   -- pace/lanes
   LANES = 'lanes', LINED = 'lanes:ready', PLACES = 'lanes:places', BUSY = 'lanes:leased', TURNS = 'lanes:turns',
   WAKES = 'lanes:wakes', SOUGHT = 'lanes:sought', CLOCKS = 'lanes:clocks', IDLE = 'lanes:idle',
+  -- pages/pages
+  PAGES = 'pages', PAGE_INDEX = 'pages:index', PAGE_OUT = 'pages:out', PAGES_THIN = 'pages:thin',
   -- topic/log
   LOG = 'body', SUBSCRIPTIONS = 'meta', CURRENT = 'tails', POSITIONS = 'next'
 }

@@ -3,6 +3,9 @@
 --
 -- New messages are found by their sequences. The others are found in RETURNS, a list with a time to live: a random
 -- text, the epoch, and then each sequence that has become ready since. Whoever removes it starts all searches anew.
+--
+-- The messages that a search passes move from FRESH to AGAIN, where any of them can be taken. That takes over ten times
+-- the memory, which a paged backlog does not have. So its searches leave them in place, in an epoch that begins with =.
 -- Returns the epoch, sequence and index for the next round; 1 if the search starts anew, with a page from the
 --         beginning; 1 if more messages have become ready; the number of messages in AGAIN; the list of those that
 --         have become ready; the page; and the score up to which the page is complete, or '' if no message follows;
@@ -17,21 +20,26 @@ local listing = require 'queue/listing'
 local p = require('queue/partition').open(args)
 local after, sequence, index = args.after, args.sequence, args.index
 local AT_ONCE = 1000
+local SORTED_MAX = 20000
 local EPOCH_MS = 600000 -- so that a message is found in the end even if Redis has lost its latest writes
 
 require('queue/retry').release_due(p, args.due_max, args.max_deliveries)
-local last_text, has_lanes = unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'lanes'))
+local last_text, has_lanes, is_paged = unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'lanes', 'paged'))
 if has_lanes then
   require('pace/filing').catch_up(p)
 end
 
-local moved = redis.call('LRANGE', p.FRESH, 0, AT_ONCE - 1)
+local epoch = redis.call('LINDEX', p.RETURNS, 0)
+local was_in_place = listing.is_in_place(epoch)
+local is_in_place = was_in_place or is_paged and not has_lanes and redis.call('ZCARD', p.AGAIN) >= SORTED_MAX
+
+local moved = is_in_place and {} or redis.call('LRANGE', p.FRESH, 0, AT_ONCE - 1)
 require('queue/states').move_to_sorted(p, moved)
 local first_fresh = moved[AT_ONCE] and tonumber(redis.call('LINDEX', p.FRESH, 0))
 
-local epoch = redis.call('LINDEX', p.RETURNS, 0)
-if not epoch then
-  epoch = args.new_epoch
+if not epoch or is_in_place and not was_in_place then
+  redis.call('UNLINK', p.RETURNS)
+  epoch = (is_in_place and '=' or '') .. args.new_epoch
   redis.call('RPUSH', p.RETURNS, epoch)
   redis.call('PEXPIRE', p.RETURNS, EPOCH_MS)
 end
@@ -47,11 +55,12 @@ end
 local arrived, bytes = {}, 0
 
 -- Lists those of the messages that are ready, and returns how many of the messages it has looked at.
-local function list_arrived(seqs)
+local function list_arrived(seqs, is_fresh)
   for i, score in ipairs(seqs[1] and redis.call('ZMSCORE', p.AGAIN, unpack(seqs)) or {}) do
     if bytes >= listing.BYTES then
       return i - 1
     end
+    score = score or is_fresh[seqs[i]] and seqs[i]
     bytes = bytes + (score and listing.add(p, arrived, seqs[i], score) or 0)
   end
   return #seqs
@@ -65,16 +74,21 @@ end
 for seq = sequence + 1, newest do
   new[#new + 1] = string.format('%.0f', seq)
 end
-sequence = sequence + list_arrived(new)
+local is_fresh = {}
+for _, seq in ipairs(is_in_place and new[1] and listing.fresh_after(p, sequence, #new) or {}) do
+  is_fresh[seq] = true
+end
+sequence = sequence + list_arrived(new, is_fresh)
 if index < length then
-  index = index + list_arrived(redis.call('LRANGE', p.RETURNS, index, index + AT_ONCE - 1))
+  index = index + list_arrived(redis.call('LRANGE', p.RETURNS, index, index + AT_ONCE - 1), {})
 end
 
 local page, complete_to = {}, nil
 if after then
   local before = first_fresh and string.format('(%.0f', first_fresh) or '+inf'
   local wanted = args.max + listing.TIES
-  local sorted = redis.call('ZRANGEBYSCORE', p.AGAIN, '(' .. after, before, 'WITHSCORES', 'LIMIT', 0, wanted)
+  local sorted = is_in_place and listing.ready_after(p, after, wanted)
+    or redis.call('ZRANGEBYSCORE', p.AGAIN, '(' .. after, before, 'WITHSCORES', 'LIMIT', 0, wanted)
   page, complete_to = listing.page(p, sorted, args.max)
   complete_to = complete_to or first_fresh and string.format('%.0f', first_fresh - 1)
 end

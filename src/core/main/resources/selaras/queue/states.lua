@@ -62,7 +62,7 @@ end
 -- Lets the time to live of a message apply again, which it does not during a lease. Returns the offset of its priority.
 local function resume_expiry(p, seq)
   note_if_plain(p)
-  local offset, expires = message.options(p:has('HAS_OPTIONS') and texts.extras(p, seq))
+  local offset, expires = message.options(p:has('HAS_OPTIONS') and texts.extras_or_reference(p, seq))
   if expires then
     redis.call('ZADD', p.EXPIRIES, expires, seq)
   end
@@ -186,7 +186,8 @@ end
 -- deletion of the queue, they continue from the last one before it. If only the counter was lost, they continue from
 -- the time in ms, which is greater than any earlier number: else an old receipt could acknowledge another message.
 function states.start_sequence(p)
-  local has_messages = redis.call('EXISTS', p.FRESH, p.AGAIN, p.LEASED, p.DELAYED, p.BODY, p.META, p.DEAD) > 0
+  local has_messages =
+    redis.call('EXISTS', p.FRESH, p.AGAIN, p.LEASED, p.DELAYED, p.BODY, p.PAGES, p.META, p.DEAD) > 0
   local base = has_messages and p.now_text or redis.call('GET', p.GONE)
   redis.call('HSET', p.COUNTS, 'sequence', base or '0')
   if base then
@@ -256,6 +257,11 @@ function states.move_to_sorted(p, seqs)
   end
   call_with_all('ZADD', p.AGAIN, scored)
   states.take_first(p, #seqs)
+end
+
+-- ready -> ready: does the same for a message anywhere in FRESH. Returns whether it was there.
+function states.move_one_to_sorted(p, seq)
+  return states.take_if_fresh(p, seq) and redis.call('ZADD', p.AGAIN, seq, seq) == 1
 end
 
 -- ready -> ready: moves a returned message behind all others of its priority. Its score has a fraction, so that it
@@ -570,7 +576,7 @@ function states.remove(p, seqs, total)
       states.take_first(p, 1)
     end
     if p:has('TAILS') then
-      states.release_next(p, seq, message.key(texts.get(p, seq)))
+      states.release_next(p, seq, message.key(texts.head(p, seq)))
     end
   end
   if seqs[1] then
@@ -675,7 +681,7 @@ function states.remove_leftovers(p)
   redis.call('PERSIST', p.DUE) -- release 0.5 lets it expire
   call_with_all('HDEL', p.DUE, texts.leftovers_in(p, p.DUE))
   call_with_all('HDEL', p.EXCUSED, texts.leftovers_in(p, p.EXCUSED))
-  if texts.count(p) == 0 then
+  if bytes.usage(p).messages == 0 then
     redis.call('UNLINK', p.HAS_OPTIONS, p.EXPIRIES)
   end
 end

@@ -5,7 +5,7 @@ local in_flight, due = require('queue/leases').count(p)
 local delayed = redis.call('ZCOUNT', p.DELAYED, p.now_text, '+inf')
 due = due + redis.call('ZCARD', p.DELAYED) - delayed
 local oldest = require('queue/expiry').oldest_ready(p)
-local oldest_at = oldest and require('queue/message').produced(require('queue/texts').get(p, oldest)) or p.now
+local oldest_at = oldest and require('queue/message').produced(require('queue/texts').head(p, oldest)) or p.now
 
 local sequence, base, delivered, acknowledged, expired, dropped, cancelled, stopped, older, newer = unpack(
   redis.call('HMGET', p.COUNTS, 'sequence', 'base', 'delivered', 'acknowledged', 'expired', 'dropped', 'cancelled',

@@ -22,9 +22,17 @@ local function matches_in(p, selection)
   return has_ended and {} or matches, not has_ended
 end
 
+-- Moves a match to AGAIN if its search has left it in FRESH. Returns whether it was there.
+local function sort_if_fresh(p, selection, seq)
+  local listing = require 'queue/listing'
+  return listing.is_in_place(selection) and listing.fresh_after(p, seq - 1, 1)[1] == seq
+    and states.move_one_to_sorted(p, seq)
+end
+
 -- Returns the ready messages as a table with the functions below, and with these fields:
 --   may_pass           how many more messages may be passed by
 --   has_passed_many    whether a message may be ready although take has returned none
+--   paged              the messages that the node has to bring in, if the next one is paged (pages.locate)
 --   has_selected       whether a selector has chosen messages
 --   is_search_current  whether these count
 --   passed             how many of the selected messages were taken or are not ready
@@ -40,6 +48,19 @@ return function(p, args, plan)
   local fresh, bodies, all_extras, at, before = {}, nil, nil, 1, 0
   local at_once = (selected or lanes) and 0 or plan.first_read -- it doubles with each read
   local back, back_score -- the oldest message in AGAIN; false if there is none, and nil if that is not known
+
+  -- No message may pass a paged one. Those behind it are asked for too, since they will be wanted next.
+  local function stop_at_paged(seq)
+    local FOLLOWING, BYTES = 255, 512000
+    local wanted = {seq}
+    if selected and string.match(selected[ready.passed] or '', '^%d+') == seq then
+      ready.passed = ready.passed - 1
+    end
+    for place = 1, selected and #selected - ready.passed or FOLLOWING do
+      wanted[place + 1] = selected and string.match(selected[ready.passed + place], '^%d+') or seq + place
+    end
+    ready.paged, ready.may_pass = require('pages/pages').locate(p, wanted, BYTES), 0
+  end
 
   local function read_more()
     local FRESH_AT_ONCE = 128
@@ -57,9 +78,9 @@ return function(p, args, plan)
   local function next_selected()
     while ready.passed < #selected do
       local seq, digest = string.match(selected[ready.passed + 1], '^(%d+):(%x+)$')
-      local score = tonumber(redis.call('ZSCORE', p.AGAIN, seq))
-      if score and string.sub(redis.sha1hex(texts.extras(p, seq) or ''), 1, #digest) == digest
-        and (not lanes or lanes.admit(seq, true)) then
+      local score = tonumber(redis.call('ZSCORE', p.AGAIN, seq) or sort_if_fresh(p, args.selection, seq) and seq)
+      local is_same = score and string.sub(redis.sha1hex(texts.extras(p, seq) or ''), 1, #digest) == digest
+      if is_same and (not lanes or lanes.admit(seq, true)) or score and not is_same and texts.is_paged(p, seq) then
         return seq, score
       end
       ready.passed = ready.passed + 1
@@ -70,7 +91,9 @@ return function(p, args, plan)
   -- Takes a message of AGAIN. Returns it, or nil if it is not to be delivered. One whose text was lost is skipped.
   local function take_again(seq, score)
     local packed = texts.get(p, seq)
-    if not packed then
+    if not packed and texts.is_paged(p, seq) then
+      return stop_at_paged(seq)
+    elseif not packed then
       states.take(p, seq)
       return nil
     end
@@ -112,6 +135,9 @@ return function(p, args, plan)
       elseif not (seq or back) or up_to and not (seq and tonumber(seq) <= up_to or back and back_score <= up_to) then
         return nil
       elseif seq and not (back and back_score < tonumber(seq)) then
+        if not bodies[at] and ready.stops_at(seq) then
+          break
+        end
         it, at = bodies[at] and next_delivery(p, seq, bodies[at], all_extras[at]), at + 1
       else
         seq, back, ready.passed = back, nil, ready.passed + (selected and 1 or 0)
@@ -122,7 +148,9 @@ return function(p, args, plan)
       end
     end
     ready.has_passed_many = true
-    p:announce() -- the next call continues
+    if not ready.paged then
+      p:announce() -- the next call continues
+    end
   end
 
   -- Returns whether the limits of its key allow a delivery behind a message.
@@ -133,8 +161,8 @@ return function(p, args, plan)
   -- Takes the message that waits behind a leased one, unless it is delayed, leased, expired, or about to become a dead
   -- letter.
   function ready.take_follower(leader)
-    local seq = ready.admits(leader) and require('queue/listing').waiting_behind(p, leader, 1)[1]
-    if not seq then
+    local seq = not ready.paged and ready.admits(leader) and require('queue/listing').waiting_behind(p, leader, 1)[1]
+    if not seq or ready.stops_at(seq) then
       return nil
     end
     local packed, meta, extras = texts.get(p, seq), leases.meta(p, seq), texts.extras(p, seq)
@@ -144,6 +172,14 @@ return function(p, args, plan)
     end
     states.take(p, seq, expires, leader)
     return next_delivery(p, seq, packed, extras, meta)
+  end
+
+  -- Returns whether a message is paged. Nothing more is taken then.
+  function ready.stops_at(seq)
+    if texts.is_paged(p, seq) then
+      stop_at_paged(seq)
+    end
+    return ready.paged ~= nil
   end
 
   -- To be called when a message may have been added to AGAIN.

@@ -27,9 +27,12 @@ if args.drops_oldest and got < #args.seqs then
     end
     kept, left = kept + 1, left - own
   end
+  if args.is_share and p:has('PAGES') then
+    left = math.huge -- dropping paged messages would free no memory
+  end
   local dropped = require('queue/expiry').remove_oldest(p, args.depth_max - kept, left)
   local usage = bytes.usage(p)
-  local room = bytes.room(usage.count, usage.bytes, args.depth_max, args.bytes_max)
+  local room = bytes.room(usage.count, bytes.limited(p, usage, args), args.depth_max, args.bytes_max)
   local skipped = #args.seqs - got - math.max(0, math.min(kept, room))
   if dropped + skipped > 0 then
     redis.call('HINCRBY', p.COUNTS, 'dropped', dropped + skipped)

@@ -20,8 +20,9 @@ final class PageFileTest {
           new PagedText(1L << 41, "ü".getBytes(UTF_8), "!9,!".getBytes(UTF_8)));
 
   /** These texts, as the first release with pages has written them. */
-  private static final String VERSION_1 = "534c50470130313233616263642d30313233343536373839616263646566303132333435363700000029"
- + "7801636000037620c99cf81fc2616082d20c4c87f700992c8a963a8a003886039976558aa3";
+  private static final String VERSION_1 =
+      "534c50470130313233616263642d30313233343536373839616263646566303132333435363700000029"
+          + "7801636000037620c99cf81fc2616082d20c4c87f700992c8a963a8a003886039976558aa3";
 
   @Test
   void texts_areThoseThatWereGiven() throws IOException {

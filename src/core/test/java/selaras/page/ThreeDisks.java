@@ -20,7 +20,8 @@ final class ThreeDisks {
 
   ThreeDisks(Path root) {
     this.root = root;
-    disks = IntStream.range(0, 3).mapToObj(i -> new DiskPages(root.resolve("n" + i), () -> 0)).toList();
+    disks =
+        IntStream.range(0, 3).mapToObj(i -> new DiskPages(root.resolve("n" + i), () -> 0)).toList();
   }
 
   DiskPages disk(int node) {

@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import selaras.async.Futures;
 import selaras.backup.ClusterBackups;
+import selaras.backup.PagedSnapshots;
 import selaras.backup.redis.RedisSnapshots;
 
 /** Connects the backups of the whole cluster, which the API gets. */
@@ -17,6 +18,9 @@ final class BackupParts {
   ClusterBackups backups() {
     return new ClusterBackups(
         () -> Futures.await(parts.consensus.backup()),
-        new RedisSnapshots(parts.store, parts.settings.redis, parts.failover));
+        new PagedSnapshots(
+            new RedisSnapshots(parts.store, parts.settings.redis, parts.failover),
+            parts.pages.store,
+            parts.pages.needed::keepAll));
   }
 }

@@ -145,6 +145,8 @@ public class Node implements ServletContextListener {
         .awaitEarlierLeases(Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()));
     parts.invalidationListener.start();
     parts.housekeeper.start(parts.settings.sweepInterval);
+    parts.pages.start(parts.settings.sweepInterval);
+    parts.store.includeWarnings(parts.pagingHealth::warnings);
     parts.transactionKeeper.start(parts.queueTimer);
     parts.messageCounter.start(parts.settings.sweepInterval, parts.queueTimer);
     parts.messageMoves.start(
@@ -211,6 +213,7 @@ public class Node implements ServletContextListener {
     }
     parts.webhookClient.close();
     parts.queueTimer.shutdownNow();
+    parts.pages.close();
     parts.forwarders.close();
     parts.queueNotifications.close();
     // this drops all cached copies; the origin still removes them from the directory, so it is

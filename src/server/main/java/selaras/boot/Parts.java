@@ -62,6 +62,7 @@ import selaras.queue.members.redis.RedisLiveNodes;
 import selaras.queue.members.redis.RedisUpgradeGate;
 import selaras.queue.pace.QueueControls;
 import selaras.queue.pace.redis.RedisQueueControls;
+import selaras.queue.paging.PagingHealth;
 import selaras.queue.policy.MemoryBudget;
 import selaras.queue.redis.MessageCounter;
 import selaras.queue.redis.PartitionCalls;
@@ -229,7 +230,10 @@ final class Parts {
   final RedisUpgradeGate upgradeGate = new RedisUpgradeGate(liveNodes, store, this::members);
 
   @Produces @Singleton final PartitionOwners partitionOwners = new PartitionOwners(self, liveNodes);
-  final PartitionScripts partitions = new PartitionScripts(store.scripts(), settings.queueCallsMax);
+  final PageParts pages = new PageParts(this);
+  @Produces @Singleton final PagingHealth pagingHealth = pages.health;
+  final PartitionScripts partitions =
+      new PartitionScripts(store.scripts(), settings.queueCallsMax, pages.reader);
 
   private final MemoryBudget memory =
       new MemoryBudget(store::usage, settings.queueMemoryPercent, settings.reservePercent);

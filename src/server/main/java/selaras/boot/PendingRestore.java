@@ -35,6 +35,7 @@ final class PendingRestore {
     this.restore =
         new RedisRestore(
             parts.store,
+            parts.pages.store,
             file,
             writer.equals(parts.topology.self()),
             text -> HistoryTasks.note(parts, text));

@@ -39,6 +39,7 @@ import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.policy.PacePolicy;
 import selaras.queue.policy.QueuePolicy;
 import selaras.queue.policy.RetryPolicy;
+import selaras.store.redis.RedisMode;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.RedisSettingsReader;
 import selaras.store.redis.pubsub.SubscriptionSettings;
@@ -109,6 +110,9 @@ final class Settings extends ConfigReader {
       file(StartDefinitions.KEY).map(StartDefinitions::new);
 
   final RedisSettings redis = RedisSettingsReader.read(this::optional);
+
+  final PageSettings pages =
+      new PageSettings(this::optional, redis.form() instanceof RedisMode.Raft);
 
   final RatisSettings raft =
       new RatisSettings(
@@ -192,7 +196,7 @@ final class Settings extends ConfigReader {
                   Ordering.FIFO,
                   number("queue.deliveries.max"),
                   millis("queue.visibility_ms"),
-                  number("queue.depth.max"),
+                  pages.depthMax(),
                   number("queue.in_flight.max"),
                   new SizeSettings(this::optional).valueBytes(),
                   millis("queue.dedup.window_ms"))

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  *   <li>{@code selaras.ledger.kinds}: only these constants of {@link Fault}, separated by commas.
  *   <li>{@code selaras.ledger.seed}: the seed that an earlier run has printed.
  *   <li>{@code selaras.ledger.redis}: another program than {@code redis-server}.
+ *   <li>{@code selaras.ledger.pages}: true for queues that move all but a few texts into pages.
  * </ul>
  */
 @Tag("faults")

@@ -65,6 +65,9 @@ final class Machine {
     settings.put("CLUSTER_NODES", members);
     settings.put("REDIS_OWN_ADDRESS", redis.address());
     settings.put("SECURITY_OPEN_REMOTE", "" + (network instanceof Namespaces));
+    if (Boolean.getBoolean("selaras.ledger.pages")) {
+      settings.put("PAGES_BUDGET_BYTES", "1024");
+    }
     script.redirectOutput(ProcessBuilder.Redirect.appendTo(home.resolve("node.log").toFile()));
     try {
       node = script.redirectErrorStream(true).start();

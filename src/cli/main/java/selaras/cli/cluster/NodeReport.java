@@ -128,6 +128,15 @@ final class NodeReport {
         .or(() -> lacksRedis() ? Optional.of("Redis does not answer") : failedCheck());
   }
 
+  /** Returns which copies of pages the node lacks. It serves all calls without them. */
+  Optional<String> missingPages() {
+    return checks().stream()
+        .map(check -> JsonFields.object(check, "data"))
+        .filter(data -> data.has("page-copies"))
+        .map(data -> JsonFields.text(data, "page-copies"))
+        .findFirst();
+  }
+
   private Optional<String> failedCheck() {
     return checks().stream()
         .filter(check -> !JsonFields.text(check, "status").equals("UP"))

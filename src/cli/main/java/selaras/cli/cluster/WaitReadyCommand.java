@@ -19,6 +19,7 @@ import selaras.cli.terminal.Terminal;
     description = "Waits until all nodes are ready and have caught up with the leader.",
     footer =
         "%nIf each node has its own Redis, that must be the master or a replica, with a vote."
+            + "%nEach node must have a copy of each page."
             + "%nIt waits for three minutes at most, or for --timeout.")
 public final class WaitReadyCommand implements Runnable {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -76,7 +77,7 @@ public final class WaitReadyCommand implements Runnable {
                 node -> wanted.isEmpty() || !survey.knowsMembers() || wanted.contains(node.id()))
             .toList();
     for (NodeReport node : nodes) {
-      Optional<String> problem = node.problem();
+      Optional<String> problem = node.problem().or(node::missingPages);
       if (problem.isPresent()) {
         return Optional.of(node.name() + ": " + problem.get());
       }

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
 import selaras.backup.BackupScope;
+import selaras.backup.PagedSnapshots;
 import selaras.backup.RestoreFile;
+import selaras.page.PageStore;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 
@@ -24,6 +26,7 @@ public final class RedisRestore {
   private static final String BEGUN = "begun ";
 
   private final RedisStore store;
+  private final PageStore pages;
   private final RestoreFile file;
   private final boolean isWriter;
   private final Consumer<String> events;
@@ -36,10 +39,16 @@ public final class RedisRestore {
    * @param isWriter whether this node writes the keys; true on exactly one node
    * @param events is told in a sentence what the writer has done
    */
-  public RedisRestore(RedisStore store, RestoreFile file, boolean isWriter, Consumer<String> events)
+  public RedisRestore(
+      RedisStore store,
+      PageStore pages,
+      RestoreFile file,
+      boolean isWriter,
+      Consumer<String> events)
       throws IOException {
     this.events = events;
     this.store = store;
+    this.pages = pages;
     this.file = file;
     this.isWriter = isWriter;
     this.begun = BEGUN + file.verify();
@@ -74,6 +83,8 @@ public final class RedisRestore {
           Level.WARNING,
           "Redis keeps its queues and topics; those in {0} are not restored. To get them, empty Redis and make a new restore file",
           file.path());
+      // its messages may be in pages that were lost with the disks
+      file.copyTo(PagedSnapshots.restoring(pages, key -> {}));
       advance(state, ended);
       events.accept("Redis has kept its queues and topics in the restore from " + file.path());
     }
@@ -97,7 +108,7 @@ public final class RedisRestore {
     LOG.log(Level.INFO, "fills Redis from {0}", file.path());
     long start = System.nanoTime();
     var loader = new ChunkLoader(store);
-    file.copyTo(loader);
+    file.copyTo(PagedSnapshots.restoring(pages, loader));
     loader.flush();
     LOG.log(
         Level.INFO,

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import selaras.async.ElasticExecutor;
 import selaras.cluster.NodeId;
 import selaras.cluster.Peer;
@@ -34,6 +37,7 @@ import selaras.consensus.Membership;
 import selaras.consensus.MembershipOutcome;
 import selaras.consensus.Replicated;
 import selaras.consensus.Restore;
+import selaras.page.PageStore;
 
 /**
  * The consensus of a node, which takes part in Raft only when it is known what its disk has
@@ -66,6 +70,8 @@ public final class RatisConsensus
 
   /** Answers the other nodes while the disk is empty; null otherwise. */
   private DiskService diskServer;
+
+  private final List<ServerServiceDefinition> services = new ArrayList<>();
 
   private boolean closed;
 
@@ -146,6 +152,11 @@ public final class RatisConsensus
     }
   }
 
+  /** Lets the other nodes write and read the pages of a disk. To be called before the start. */
+  public synchronized void servePages(PageStore pages) {
+    services.add(PageService.of(pages));
+  }
+
   private synchronized void startRaft() {
     RaftNode made =
         new RaftNode(
@@ -154,7 +165,8 @@ public final class RatisConsensus
             disk.current().stage() == Stage.FOUNDED && !settings.join(),
             replicated,
             callbacks,
-            DiskService.of(disk::current));
+            Stream.concat(Stream.of(DiskService.of(disk::current)), services.stream())
+                .toArray(ServerServiceDefinition[]::new));
     if (diskServer != null) {
       diskServer.close(); // both use the same port
     }

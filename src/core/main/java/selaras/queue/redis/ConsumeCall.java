@@ -3,6 +3,7 @@ package selaras.queue.redis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -57,6 +58,7 @@ final class ConsumeCall {
   private boolean isRepeated;
 
   private boolean isOperator;
+  private int fetches;
 
   /** What all consume calls of a node share. */
   record Parts(
@@ -294,14 +296,26 @@ final class ConsumeCall {
             reply -> {
               List<?> answer = (List<?>) reply;
               boolean hasMadeDeadLetters = answer.get(2).equals(1L);
-              CompletableFuture<Offered> result =
-                  answer.getFirst().equals("later")
-                      ? ask(partition, call)
-                      : CompletableFuture.completedFuture(read(partition, answer));
+              CompletableFuture<Offered> result = readOrAskAgain(partition, call, answer);
               return hasMadeDeadLetters
                   ? parts.deadLetters.move(partition, definition).thenCompose(moved -> result)
                   : result;
             });
+  }
+
+  private CompletableFuture<Offered> readOrAskAgain(
+      Partition partition, ScriptCall call, List<?> answer) {
+    String outcome = (String) answer.getFirst();
+    Optional<String> paged = PagedReplies.wantedBy(outcome);
+    if (paged.isPresent()) {
+      return parts.partitions
+          .paged()
+          .bringIn(partition, paged.get(), ++fetches <= ROUNDS_MAX)
+          .thenCompose(done -> ask(partition, call));
+    }
+    return outcome.equals("later")
+        ? ask(partition, call)
+        : CompletableFuture.completedFuture(read(partition, answer));
   }
 
   private Offered read(Partition partition, List<?> answer) {

@@ -23,17 +23,19 @@ public record Described(int looked, int bytes, List<Row> rows) {
     return QueueScripts.DESCRIBE.call().with("max", max).with("bytes_max", bytesMax);
   }
 
-  public static Described parse(Partition partition, Object reply) {
-    List<?> parts = (List<?>) reply;
+  /** Makes the call, and blocks. The texts of paged messages are read from their pages. */
+  static Described read(PartitionScripts scripts, Partition partition, ScriptCall call) {
+    List<?> parts = (List<?>) scripts.runAndWait(partition, call);
     List<Row> rows =
-        ((List<?>) parts.get(2)).stream().map(row -> Row.of(partition, (List<?>) row)).toList();
+        ((List<?>) parts.get(2))
+            .stream().map(row -> Row.of(scripts.paged(), partition, (List<?>) row)).toList();
     return new Described(((Long) parts.get(0)).intValue(), ((Long) parts.get(1)).intValue(), rows);
   }
 
   /** One message. */
   public record Row(Delivery shown, List<?> fields) {
-    private static Row of(Partition partition, List<?> fields) {
-      return new Row(PackedMessage.parse(partition, (String) fields.get(0)), fields);
+    private static Row of(PagedReplies paged, Partition partition, List<?> fields) {
+      return new Row(PackedMessage.parse(partition, paged.shown((String) fields.get(0))), fields);
     }
 
     PeekedMessage peeked() {

@@ -102,6 +102,10 @@ public final class MessageCounter {
    */
   private long messages(Partition partition) {
     long alive = store.call(redis -> redis.hlen(PartitionKeys.part(partition, "body")));
-    return alive + store.call(redis -> redis.zcard(PartitionKeys.part(partition, "dead")));
+    String paged =
+        store.call(redis -> redis.hget(PartitionKeys.part(partition, "counts"), "paged"));
+    return alive
+        + (paged == null ? 0 : Long.parseLong(paged))
+        + store.call(redis -> redis.zcard(PartitionKeys.part(partition, "dead")));
   }
 }

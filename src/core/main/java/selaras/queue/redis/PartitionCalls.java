@@ -75,6 +75,11 @@ public final class PartitionCalls {
         partition, call.script().name(), RequestId.of(requestId, limits), call);
   }
 
+  /** Makes a call that {@link Described#call} has begun. */
+  public Described describe(Partition partition, ScriptCall call) {
+    return Described.read(partitions, partition, call);
+  }
+
   /** Returns the name of a message as the scripts know it. */
   public static String storedName(String name) {
     return PackedMessage.storedName(name);

@@ -8,11 +8,11 @@ import selaras.store.redis.ScriptCall;
  * The names of a partition's keys, such as {@code selaras:q:{orders/0}:fresh}. The braces are Redis
  * Cluster's hash tag: the keys of a partition share a slot.
  */
-final class PartitionKeys {
+public final class PartitionKeys {
   private PartitionKeys() {}
 
   /** Returns the call with the keys of {@code partition.lua}. */
-  static ScriptCall add(Partition partition, ScriptCall call) {
+  public static ScriptCall add(Partition partition, ScriptCall call) {
     return call.key("COUNTS", part(partition, "counts")).key("NONE", none(partition));
   }
 
@@ -22,7 +22,7 @@ final class PartitionKeys {
   }
 
   /** Returns the key with this name in {@code partition.lua}. */
-  static String part(Partition partition, String name) {
+  public static String part(Partition partition, String name) {
     return prefix(partition) + name;
   }
 

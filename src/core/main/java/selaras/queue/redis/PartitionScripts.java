@@ -13,6 +13,7 @@ import selaras.async.Futures;
 import selaras.input.NumberedId;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
+import selaras.queue.paging.PagedTexts;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RedisScripts;
 import selaras.store.redis.RememberedAnswers;
@@ -28,6 +29,7 @@ import selaras.store.redis.ScriptCall;
 public final class PartitionScripts {
   private final RedisScripts scripts;
   private final int callsMax;
+  private final PagedReplies paged;
   private final Map<String, Integer> calls = new ConcurrentHashMap<>();
   private final OwnSeries series = new OwnSeries();
 
@@ -35,6 +37,11 @@ public final class PartitionScripts {
    * @param callsMax the maximum number of calls in flight for one queue
    */
   public PartitionScripts(RedisScripts scripts, int callsMax) {
+    this(scripts, callsMax, PagedTexts.NONE);
+  }
+
+  public PartitionScripts(RedisScripts scripts, int callsMax, PagedTexts texts) {
+    this.paged = new PagedReplies(texts);
     this.scripts = scripts;
     this.callsMax = callsMax;
   }
@@ -79,6 +86,10 @@ public final class PartitionScripts {
         partition.queue(), () -> scripts.runWithRetries(PartitionKeys.add(partition, call)));
   }
 
+  PagedReplies paged() {
+    return paged;
+  }
+
   /** Returns the key of the answer to a part of a call, as {@code store/answers.lua} takes it. */
   String answerKey(Partition partition, String verb, RequestId request, int part) {
     String key = PartitionKeys.answer(partition, verb, request.part(part));
@@ -97,7 +108,8 @@ public final class PartitionScripts {
   /** Runs a command of an operator, whose answer has a key of its own. Blocks. */
   Object commandOnce(Partition partition, String verb, RequestId request, ScriptCall call) {
     String key = PartitionKeys.answer(partition, verb, request.id());
-    return runAndWait(partition, call.rememberedIn(key, request.rememberFor()));
+    ScriptCall once = call.rememberedIn(key, request.rememberFor());
+    return Futures.await(paged.fetching(partition, () -> run(partition, once)));
   }
 
   /**

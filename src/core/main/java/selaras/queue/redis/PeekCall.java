@@ -75,7 +75,7 @@ final class PeekCall {
         Described.call(left, bytesLeft)
             .with("only_ready", true)
             .data("seqs", matches, ReadyMessage::sequence);
-    Described read = Described.parse(partition, scripts.runAndWait(partition, call));
+    Described read = Described.read(scripts, partition, call);
     read.rows().forEach(row -> seen.add(row.peeked()));
     left -= read.rows().size();
     bytesLeft -= read.bytes();

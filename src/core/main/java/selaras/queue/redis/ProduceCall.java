@@ -126,6 +126,7 @@ final class ProduceCall {
         .with("is_topic", HiddenQueue.isOne(queue))
         .with("depth_max", limits.depthMax())
         .with("bytes_max", limits.bytesMax())
+        .with("is_share", definition.policy().bytesMax() == 0)
         .with("only_if_used", limits.isOnlyIfUsed());
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import selaras.queue.Partition;
 import selaras.queue.QueueDefinition;
 import selaras.queue.search.ReadyMessage;
@@ -40,14 +41,27 @@ record ReadyMessages(PartitionScripts scripts, Partition partition, QueueDefinit
             .with("index", from.index())
             .with("new_epoch", RequestId.random());
 
-    return scripts.run(partition, call).thenApply(reply -> round((List<?>) reply));
+    return scripts
+        .run(partition, call)
+        .thenApply(reply -> (List<?>) reply)
+        .thenCompose(reply -> withPages(reply.subList(6, 8), () -> round(reply)));
+  }
+
+  /** Pages are read on another thread, since this one may serve other calls. */
+  private <T> CompletableFuture<T> withPages(List<?> listings, Supplier<T> parser) {
+    return listings.stream().anyMatch(it -> PagedReplies.hasReference((List<?>) it))
+        ? CompletableFuture.supplyAsync(parser, scripts::execute)
+        : CompletableFuture.completedFuture(parser.get());
   }
 
   /** Lists the messages that wait in the groups which a consumer holds, or nobody. */
   CompletableFuture<List<List<ReadyMessage>>> waiting(String groups) {
     return scripts
         .run(partition, QueueScripts.LIST_WAITING.call().with("groups", groups))
-        .thenApply(reply -> ((List<?>) reply).stream().map(ReadyMessages::messages).toList());
+        .thenApply(reply -> (List<?>) reply)
+        .thenCompose(
+            groupLists ->
+                withPages(groupLists, () -> groupLists.stream().map(this::messages).toList()));
   }
 
   private ScriptCall call(LuaScript script, Optional<Round.PageRequest> page) {
@@ -61,7 +75,7 @@ record ReadyMessages(PartitionScripts scripts, Partition partition, QueueDefinit
         .with("max", page.map(Round.PageRequest::size).orElse(FIRST_PAGE));
   }
 
-  private static Round round(List<?> reply) {
+  private Round round(List<?> reply) {
     return new Round(
         new Round.Position((String) reply.get(0), (Long) reply.get(1), (Long) reply.get(2)),
         reply.get(3).equals(1L),
@@ -77,12 +91,14 @@ record ReadyMessages(PartitionScripts scripts, Partition partition, QueueDefinit
     return score.equals("") ? Double.POSITIVE_INFINITY : Double.parseDouble((String) score);
   }
 
-  private static List<ReadyMessage> messages(Object reply) {
+  private List<ReadyMessage> messages(Object reply) {
     List<?> words = (List<?>) reply;
     List<ReadyMessage> messages = new ArrayList<>();
     for (int i = 0; i < words.size(); i += 3) {
       double rank = Double.parseDouble((String) words.get(i + 1));
-      messages.add(PackedMessage.ready((String) words.get(i), rank, (String) words.get(i + 2)));
+      String sequence = (String) words.get(i);
+      String extras = scripts.paged().extras(sequence, (String) words.get(i + 2));
+      messages.add(PackedMessage.ready(sequence, rank, extras));
     }
     return messages;
   }

@@ -79,7 +79,7 @@ public final class RedisQueueAdmin implements QueueAdmin {
 
   Described deadLetters(Partition partition, String after, int max, int room) {
     var call = Described.call(max, room).with("letters_after", after);
-    return Described.parse(partition, partitions.runAndWait(partition, call));
+    return Described.read(partitions, partition, call);
   }
 
   @Override

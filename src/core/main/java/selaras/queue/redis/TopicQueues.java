@@ -161,7 +161,8 @@ public final class TopicQueues {
                     script ->
                         call(script, partition, source, those)
                             .with("by_key", definition.ordering() == Ordering.KEY)
-                            .with("bytes_max", bytesMax);
+                            .with("bytes_max", bytesMax)
+                            .with("is_share", definition.policy().bytesMax() == 0);
                 // in a full Redis the queue itself is not full, and drops nothing
                 firstMissing.add(
                     add(

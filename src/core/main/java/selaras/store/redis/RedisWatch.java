@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -51,8 +52,9 @@ final class RedisWatch implements AutoCloseable {
     RepeatedTask.every(CLEANING, "the deletion of old libraries in Redis", round, timer);
   }
 
-  void include(Supplier<List<StoreWarning>> more) {
-    others = more;
+  synchronized void include(Supplier<List<StoreWarning>> more) {
+    Supplier<List<StoreWarning>> earlier = others;
+    others = () -> Stream.concat(earlier.get().stream(), more.get().stream()).toList();
   }
 
   List<StoreWarning> warnings() {

@@ -86,6 +86,11 @@ public final class StoredText {
     return reply instanceof byte[] value ? valueOf(value, keepsBytes) : reply;
   }
 
+  /** Returns the text that a value stands for. */
+  public static String text(byte[] value) {
+    return (String) valueOf(value, false);
+  }
+
   private static Object valueOf(byte[] value, boolean keepsBytes) {
     // the JDK finds a character many times as fast as a loop finds a byte
     int at = new String(value, ISO_8859_1).indexOf(Byte.toUnsignedInt(BYTES_FOLLOW));

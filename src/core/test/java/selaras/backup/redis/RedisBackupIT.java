@@ -36,6 +36,7 @@ import selaras.backup.RestoreFile;
 import selaras.backup.SnapshotRefusedException;
 import selaras.consensus.Backup;
 import selaras.failover.Failover;
+import selaras.page.DiskPages;
 import selaras.store.redis.ClusterSettings;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisSettings;
@@ -107,7 +108,13 @@ final class RedisBackupIT {
 
   private boolean restore(RestoreFile file, boolean isWriter) throws IOException {
     try (var store = new RedisStore(settings(target), Runnable::run)) {
-      return new RedisRestore(store, file, isWriter, events::add).attempt();
+      return new RedisRestore(
+              store,
+              new DiskPages(directory.resolve("pages"), () -> 0),
+              file,
+              isWriter,
+              events::add)
+          .attempt();
     }
   }
 
@@ -340,7 +347,14 @@ final class RedisBackupIT {
       IntStream.range(0, 3)
           .forEach(i -> cluster.at(i, redis -> redis.configSet("repl-diskless-sync-delay", "0")));
       addEachType(1_500);
-      assertThat(new RedisRestore(store, save(settings(source)), true, events::add).attempt())
+      assertThat(
+              new RedisRestore(
+                      store,
+                      new DiskPages(directory.resolve("pages"), () -> 0),
+                      save(settings(source)),
+                      true,
+                      events::add)
+                  .attempt())
           .isTrue();
 
       restore(save(ClusterSettings.of(cluster)), true);

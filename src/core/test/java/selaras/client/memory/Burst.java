@@ -21,6 +21,9 @@ record Burst(int queue, List<Draft> drafts, int max, Settle settle) implements S
       return; // the turn is checked once for a script
     }
     int known = trial.leases.size();
+    if (trial.hasPages()) { // calls that wait for a page may pass each other
+      trial.partsOf(queue).forEach(it -> trial.node().pages.bringInAll(trial.partition(it)));
+    }
     together(drafts, any -> receive(trial));
     List<Lease> settled = trial.leases.stream().skip(known).skip(settle.pick() % 2).toList();
     together(settled, it -> settle.begin(trial, it));

@@ -23,6 +23,9 @@ record MoveBatch(int source, int target, int max) implements Step {
     String to = target < 0 ? "" : trial.name(target);
     var task = new MoveTask("task", trial.name(source), to, 0, 0, 0, 0, Status.RUNNING, "");
     trial.compareAll(); // so that the ids of all messages are known
+    if (trial.hasPages() && max > 1) { // a batch would end at a paged message
+      trial.node().pages.bringInAll(trial.partition(source));
+    }
     MoveTask after = trial.node().continueTask(task, max);
     assertThat(after.ended(after.status(), "")).isEqualTo(inModel(trial, task));
     trial.forgetTurns();

@@ -56,10 +56,32 @@ final class QueueModelIT {
     assertThat(failures(1_000_000, 200)).isEmpty();
   }
 
+  @Test
+  @Tag("faults")
+  void fewSeedsWithPages_redisBehavesAsTheModel() throws Exception {
+    long first = Long.getLong("selaras.model.first", 0);
+    assertThat(failures(first, Integer.getInteger("selaras.model.seeds", 8), true, List.of()))
+        .isEmpty();
+  }
+
+  @Test
+  @Tag("release")
+  void manySeedsWithPages_redisBehavesAsTheModel() throws Exception {
+    assertThat(failures(2_000_000, 60, true, List.of())).isEmpty();
+  }
+
   private static String failures(long first, int count, String... options) throws Exception {
-    ClassLoader loader = new RewrittenLua(Map.of(RedisClock.REAL, RedisClock.VIRTUAL));
-    Constructor<?> type = loader.loadClass(SeedRunner.class.getName()).getConstructor(List.class);
-    Callable<?> runner = () -> type.newInstance(List.of(options));
+    return failures(first, count, false, List.of(options));
+  }
+
+  private static String failures(long first, int count, boolean hasPages, List<String> options)
+      throws Exception {
+    ClassLoader loader =
+        new RewrittenLua(
+            Map.of(RedisClock.REAL, RedisClock.VIRTUAL, "SORTED_MAX = 20000", "SORTED_MAX = 2"));
+    Constructor<?> type =
+        loader.loadClass(SeedRunner.class.getName()).getConstructor(List.class, boolean.class);
+    Callable<?> runner = () -> type.newInstance(options, hasPages);
     AtomicLong next = new AtomicLong(first);
     Queue<String> reports = new ConcurrentLinkedQueue<>();
     LongPredicate isWanted = seed -> seed < first + count && reports.size() < MAX_REPORTS;

@@ -89,6 +89,9 @@ record Receive(
       trial.sweep(part); // until the housekeeping comes, such a message may hold up its key
     }
     model.endWhatIsDue(trial.now());
+    if (max > 1 && selector.isEmpty()) {
+      PageMoves.prepareBatch(trial, part);
+    }
     return lastHeldOfGroups(model);
   }
 
@@ -104,7 +107,9 @@ record Receive(
       List<Delivery> its =
           got.stream().filter(it -> it.receipt().messageId().partition() == index).toList();
       if (leases.size() < max) {
-        ConsumeRequest request = request(command, behind.get(part), max - leases.size(), its);
+        int room = max - leases.size();
+        room = PageMoves.mayCutBatch(trial, part) ? Math.clamp(its.size(), 1, room) : room;
+        ConsumeRequest request = request(command, behind.get(part), room, its);
         boolean hasTurn = trial.model(part).claimTurn(request.consumer(), trial.now());
         assertThat(answer.isPresent())
             .as("it has the turn")

@@ -25,21 +25,27 @@ public final class SeedRunner implements LongFunction<Optional<String>>, Closeab
   private final RealRedis server;
   private final Jedis redis;
   private final List<QueueNode> nodes;
+  private final boolean hasPages;
   private int trials;
 
   /**
    * @param options those of the Redis server
+   * @param hasPages whether texts are moved into pages before each step
    */
-  public SeedRunner(List<String> options) {
+  public SeedRunner(List<String> options, boolean hasPages) {
+    this.hasPages = hasPages;
     server = RealRedis.with(options.toArray(String[]::new));
-    redis = new Jedis(server.uri(), 60_000);
+    redis = hasPages ? new PagedView(server.uri()) : new Jedis(server.uri(), 60_000);
     nodes = List.of(new QueueNode(server.uri()), new QueueNode(server.uri()));
   }
 
   /** Returns the report about a seed that fails. */
   @Override
   public Optional<String> apply(long seed) {
-    return run(RandomSteps.of(seed)).map(this::shrunk).map(it -> report(seed, it));
+    List<Step> steps = RandomSteps.of(seed);
+    return run(hasPages ? PageMoves.between(steps, seed) : steps)
+        .map(this::shrunk)
+        .map(it -> report(seed, it));
   }
 
   private Optional<Failure> run(List<Step> steps) {

@@ -242,6 +242,16 @@ final class Trial {
     forgetTurns();
   }
 
+  /** Lets the next step come at once, for a step that changes nothing in the model. */
+  void putOffChecks() {
+    isSweepPutOff = true;
+  }
+
+  /** Returns whether texts leave Redis. A consumer then gets no messages behind a paged one. */
+  boolean hasPages() {
+    return redis instanceof PagedView;
+  }
+
   /** Notes the messages whose properties and errors a purge may leave to the housekeeping. */
   void notePurge(int queue) {
     stored[queue].sequences().forEach(it -> purged.add(queue + ":" + it));

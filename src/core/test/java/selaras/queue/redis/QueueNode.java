@@ -54,12 +54,15 @@ public final class QueueNode implements AutoCloseable {
   public final Transactions transactions;
   public final Topics topics;
 
+  public final TestPages pages;
+
   private final RedisQueues parts;
   private final TopicLog log;
   private final AtomicLong forwarderNanos = new AtomicLong();
 
   public QueueNode(URI redis) {
     parts = new RedisQueues(redis, LIMITS, 2);
+    pages = parts.pages;
     work = parts.work;
     signs = parts.work;
     catalog = parts.catalog;

@@ -51,6 +51,7 @@ final class RedisQueues implements AutoCloseable {
           Duration.ofMillis(200));
 
   final RedisStore store;
+  final TestPages pages;
   final PartitionScripts scripts;
   final RedisQueueCatalog catalog;
   final RedisWorkQueue work;
@@ -79,7 +80,8 @@ final class RedisQueues implements AutoCloseable {
 
   RedisQueues(RedisSettings settings, QueueLimits limits, MemoryBudget memory) {
     store = new RedisStore(settings, answers);
-    scripts = new PartitionScripts(store.scripts(), 108);
+    pages = new TestPages(store);
+    scripts = new PartitionScripts(store.scripts(), 108, pages.reader);
     catalog = new RedisQueueCatalog(store, scripts, limits, PrincipalShare.WHOLE, memory);
     work =
         new RedisWorkQueue(

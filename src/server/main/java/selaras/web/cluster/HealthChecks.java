@@ -18,6 +18,7 @@ import selaras.consensus.ConsensusView;
 import selaras.failover.Failover;
 import selaras.failover.FailoverStatus;
 import selaras.lifecycle.NodeState;
+import selaras.queue.paging.PagingHealth;
 import selaras.store.Store;
 import selaras.store.StoreWarning;
 import selaras.store.UpgradeGate;
@@ -40,6 +41,7 @@ public class HealthChecks {
   @Inject private Instance<UpgradeGate> upgrade;
   @Inject private Instance<Failover> failover;
   @Inject private Instance<Topology> topology;
+  @Inject private Instance<PagingHealth> paging;
   private final OwnRedisReadiness ownRedis = new OwnRedisReadiness(System::nanoTime);
 
   /**
@@ -96,6 +98,7 @@ public class HealthChecks {
       store.get().warnings().stream()
           .sorted(Comparator.comparing(StoreWarning::stopsCalls))
           .forEach(warning -> redis.withData(warning.setting().toString(), warning.detail()));
+      paging.get().missingCopies().ifPresent(text -> redis.withData("page-copies", text));
       boolean hasSkippedRelease = upgrade.get().hasUnsupportedNeighbour();
       if (hasSkippedRelease) {
         redis.withData("release", SKIPPED_RELEASE);
@@ -108,12 +111,15 @@ public class HealthChecks {
   }
 
   /**
-   * Returns the check that is down while the Redis beside this node is being filled. The server
-   * does not know this check, since the node serves every call meanwhile.
+   * Returns the check that is down while the Redis beside this node is being filled, or its disk
+   * with pages. The server does not know this check, since the node serves every call meanwhile.
    */
   HealthCheckResponse ownRedis() {
     return HealthCheckResponse.named("own-redis")
-        .status(state.isRunning() && failover.get().status().map(this::isReady).orElse(true))
+        .status(
+            state.isRunning()
+                && failover.get().status().map(this::isReady).orElse(true)
+                && !paging.get().isCatchingUp())
         .build();
   }
 

@@ -34,6 +34,7 @@ public class MetricRegistry {
       RaftMetrics raft,
       FailoverMetrics failover,
       QueueMetrics queues,
+      PageMetrics pages,
       TopicMetrics topics,
       LimitMetrics limits,
       ScheduleMetrics schedules,
@@ -43,6 +44,7 @@ public class MetricRegistry {
     raft.describe(metrics);
     failover.describe(metrics);
     queues.describe(metrics);
+    pages.describe(metrics);
     topics.describe(metrics);
     limits.describe(metrics);
     schedules.describe(metrics);

@@ -86,6 +86,6 @@ final class PartitionReader {
   /** Describes the messages that are still there, up to the one that reaches a size. */
   Described describe(List<Long> sequences, int maxBytes) {
     var call = Described.call(sequences.size(), Math.max(1, maxBytes)).data("seqs", sequences);
-    return Described.parse(partition, calls.run(partition, call));
+    return calls.describe(partition, call);
   }
 }

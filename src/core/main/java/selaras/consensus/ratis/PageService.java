@@ -1,0 +1,102 @@
+package selaras.consensus.ratis;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
+import selaras.page.PageFile;
+import selaras.page.PageName;
+import selaras.page.PageStore;
+
+/**
+ * The service by which nodes write and read the pages on each other's disks. It is on the Raft
+ * port, which only the nodes may reach, and has the mutual TLS of that port. It cannot delete or
+ * list.
+ */
+final class PageService {
+  private static final String NAME = "selaras.Pages";
+
+  /** The question is the length of the name in a byte, the name, and the file. */
+  static final MethodDescriptor<byte[], byte[]> WRITE = method("write");
+
+  /** The question is the name. The answer is the file, or empty if there is none. */
+  static final MethodDescriptor<byte[], byte[]> READ = method("read");
+
+  private PageService() {}
+
+  private static MethodDescriptor<byte[], byte[]> method(String name) {
+    return MethodDescriptor.newBuilder(new RawBytes(), new RawBytes())
+        .setType(MethodDescriptor.MethodType.UNARY)
+        .setFullMethodName(MethodDescriptor.generateFullMethodName(NAME, name))
+        .build();
+  }
+
+  static ServerServiceDefinition of(PageStore disk) {
+    return ServerServiceDefinition.builder(NAME)
+        .addMethod(WRITE, answering(question -> write(disk, question)))
+        .addMethod(READ, answering(question -> read(disk, question)))
+        .build();
+  }
+
+  static byte[] questionToWrite(PageFile page) {
+    byte[] name = page.name().text().getBytes(US_ASCII);
+    return ByteBuffer.allocate(1 + name.length + page.bytes().length)
+        .put((byte) name.length)
+        .put(name)
+        .put(page.bytes())
+        .array();
+  }
+
+  private static byte[] write(PageStore disk, byte[] question) throws IOException {
+    var name = new PageName(new String(question, 1, question[0], US_ASCII));
+    disk.write(
+        PageFile.checked(name, Arrays.copyOfRange(question, 1 + question[0], question.length)));
+    return new byte[0];
+  }
+
+  private static byte[] read(PageStore disk, byte[] question) throws IOException {
+    var name = new PageName(new String(question, US_ASCII));
+    return disk.read(name).map(PageFile::bytes).orElse(new byte[0]);
+  }
+
+  private interface DiskCall {
+    byte[] answer(byte[] question) throws IOException;
+  }
+
+  private static ServerCallHandler<byte[], byte[]> answering(DiskCall call) {
+    return ServerCalls.asyncUnaryCall(
+        (question, answer) -> {
+          try {
+            answer.onNext(call.answer(question));
+            answer.onCompleted();
+          } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+            answer.onError(Status.ABORTED.withDescription(e.getMessage()).asException());
+          }
+        });
+  }
+
+  private static final class RawBytes implements MethodDescriptor.Marshaller<byte[]> {
+    @Override
+    public InputStream stream(byte[] value) {
+      return new ByteArrayInputStream(value);
+    }
+
+    @Override
+    public byte[] parse(InputStream stream) {
+      try {
+        return stream.readAllBytes();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package selaras.queue.paging;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import selaras.page.PageKeeper;
+import selaras.page.PageKeeper.Status;
+import selaras.store.StoreWarning;
+import selaras.store.StoreWarning.Setting;
+
+/** What an operator has to know about the pages of this node. Thread-safe; never blocks. */
+public final class PagingHealth {
+  /** A node whose Redis is down must not look unready for ever, since it serves locks. */
+  private static final Duration MAX_WAIT_FOR_CATALOG = Duration.ofSeconds(30);
+
+  private final String node;
+  private final boolean isOn;
+  private final PageKeeper keeper;
+  private final PartitionPager.Parts parts;
+  private final long createdAt = System.nanoTime();
+
+  /**
+   * @param isOn whether this node is set to write pages
+   */
+  public PagingHealth(String node, boolean isOn, PageKeeper keeper, PartitionPager.Parts parts) {
+    this.node = node;
+    this.isOn = isOn;
+    this.keeper = keeper;
+    this.parts = parts;
+  }
+
+  /** Returns why the cluster should not lose another machine yet, if it should not. */
+  public Optional<String> missingCopies() {
+    if (keeper.status().isEmpty()) {
+      return Optional.of("has not compared its pages with the catalog yet").filter(any -> isOn);
+    }
+    return keeper
+        .status()
+        .filter(it -> it.lacking() > 0)
+        .map(it -> "lacks %d of %d pages".formatted(it.lacking(), it.needed()));
+  }
+
+  /** Returns whether copies are missing that this node is about to fetch. */
+  public boolean isCatchingUp() {
+    return keeper
+        .status()
+        .map(it -> it.lacking() > 0 && it.reason().isEmpty())
+        .orElse(isOn && System.nanoTime() - createdAt < MAX_WAIT_FOR_CATALOG.toNanos());
+  }
+
+  /** The texts name no host and no path, which the log of the node has. */
+  public List<StoreWarning> warnings() {
+    Optional<Status> status = keeper.status();
+    boolean isUnreadable = parts.reader().recentFailure().isPresent();
+    return Stream.of(
+            warning(
+                isUnreadable || status.filter(it -> !it.reason().isEmpty()).isPresent(),
+                Setting.UNREADABLE_PAGES,
+                "A page cannot be read or copied, and its messages may have to wait. Start the nodes"
+                    + " that are down, or repair the store of pages. The log names the page."),
+            warning(
+                parts.writer().recentFailure().isPresent(),
+                Setting.UNWRITABLE_PAGES,
+                "No page can be written, so deep queues refuse messages at their share of the memory."
+                    + " Make room on the disks, or consume messages. The log has the cause."),
+            warning(
+                status.filter(it -> it.foreign() > 0).isPresent(),
+                Setting.FOREIGN_PAGES,
+                "Some pages were written for other data than this Redis has. They are kept, in case"
+                    + " those data return. Delete them if they will not."))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<StoreWarning> warning(boolean applies, Setting setting, String detail) {
+    return applies ? Optional.of(new StoreWarning(setting, node, detail, false)) : Optional.empty();
+  }
+
+  public int pages() {
+    return keeper.status().map(Status::needed).orElse(0);
+  }
+
+  public int lacking() {
+    return keeper.status().map(Status::lacking).orElse(0);
+  }
+
+  public long written() {
+    return parts.writer().pagesWritten();
+  }
+
+  public long read() {
+    return parts.reader().pagesRead();
+  }
+}

@@ -1,0 +1,83 @@
+package selaras.queue.paging.redis;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import redis.clients.jedis.resps.Tuple;
+import selaras.async.Futures;
+import selaras.backup.BackupScope;
+import selaras.page.NeededPages;
+import selaras.page.PageName;
+import selaras.queue.Partition;
+import selaras.queue.redis.PartitionKeys;
+import selaras.store.redis.LuaScript;
+import selaras.store.redis.RedisStore;
+
+/** The pages in the catalogs of all partitions. Thread-safe. */
+public final class RedisNeededPages implements NeededPages {
+  /**
+   * It shares its slot with the names of the queues. So a Redis Cluster that loses those loses the
+   * id too, and the pages of the forgotten queues are kept.
+   */
+  static final String CATALOG_ID = "selaras:q:{catalog}:page-id";
+
+  private static final LuaScript KEEP = LuaScript.load("pages/keep").alsoWhenFull().expendable();
+  private static final LuaScript ARE_KEPT =
+      LuaScript.load("pages/are-kept").alsoWhenFull().expendable();
+  private static final int AT_ONCE = 2_000;
+
+  private final RedisStore store;
+  private final Supplier<List<Partition>> partitions;
+
+  /**
+   * @param partitions returns those of all queues
+   */
+  public RedisNeededPages(RedisStore store, Supplier<List<Partition>> partitions) {
+    this.store = store;
+    this.partitions = partitions;
+  }
+
+  @Override
+  public Optional<String> catalogId() {
+    return Optional.ofNullable(store.call(redis -> redis.get(CATALOG_ID)));
+  }
+
+  @Override
+  public Set<PageName> names() {
+    Set<PageName> names = new HashSet<>();
+    for (Partition partition : partitions.get()) {
+      String key = PartitionKeys.part(partition, "pages");
+      List<Tuple> some = after(key, 0);
+      some.forEach(it -> names.add(new PageName(it.getElement())));
+      while (some.size() == AT_ONCE) {
+        some = after(key, some.getLast().getScore());
+        some.forEach(it -> names.add(new PageName(it.getElement())));
+      }
+    }
+    return names;
+  }
+
+  private List<Tuple> after(String key, double first) {
+    return store.call(
+        redis -> redis.zrangeByScoreWithScores(key, "(" + (long) first, "+inf", 0, AT_ONCE));
+  }
+
+  /** Keeps all nodes from deleting pages for a time. */
+  public void keepAll(Duration time) {
+    Futures.await(
+        store
+            .scripts()
+            .runWithRetries(KEEP.call().key("RUNNING", BackupScope.RUNNING).with("keep_ms", time)));
+  }
+
+  @Override
+  public boolean isBackupRunning() {
+    return store
+        .scripts()
+        .runAndWait(ARE_KEPT.call().key("RUNNING", BackupScope.RUNNING))
+        .equals(1L);
+  }
+}

@@ -1,0 +1,433 @@
+package selaras.queue.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Jedis;
+import selaras.page.PageFile;
+import selaras.page.PageName;
+import selaras.page.PagedText;
+import selaras.queue.Consume;
+import selaras.queue.Delivery;
+import selaras.queue.MessageId;
+import selaras.queue.NewMessage;
+import selaras.queue.Ordering;
+import selaras.queue.Partition;
+import selaras.queue.PeekedPage;
+import selaras.queue.Produce;
+import selaras.queue.ProduceOutcome;
+import selaras.queue.QueueDefinition;
+import selaras.queue.QueueLimits;
+import selaras.queue.paging.Pager;
+import selaras.queue.paging.PagingRules;
+import selaras.queue.paging.PartitionPager;
+import selaras.queue.paging.redis.RedisNeededPages;
+import selaras.queue.policy.MemoryBudget;
+import selaras.queue.property.MessageProperty;
+import selaras.selector.Selector;
+import selaras.store.MasterUsage;
+import selaras.store.StoreUnavailableException;
+import selaras.store.redis.RedisSettings;
+import selaras.testing.RealRedis;
+
+/** What {@code QueueModelIT} cannot see of pages: memory, crashes, races and lost files. */
+final class PagingIT {
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final QueueDefinition DEEP =
+      new QueueDefinition(1, Ordering.FIFO, 3, HOUR, 1_000_000, 100_000, 1 << 20, HOUR);
+  private static final QueueLimits LIMITS =
+      new QueueLimits(DEEP, HOUR, 4, 1_000, 1 << 20, 250, 100, HOUR, HOUR);
+  private static final int BUDGET = 2_000;
+
+  private static RealRedis server;
+  private static Jedis redis;
+  private static RedisQueues queues;
+  private static int tests;
+
+  private String orders;
+  private Partition partition;
+  private TestPages pages;
+
+  @BeforeAll
+  static void start() {
+    server = RealRedis.inMemory();
+    redis = new Jedis(server.uri(), 60_000);
+    queues = new RedisQueues(server.uri(), LIMITS);
+  }
+
+  @AfterAll
+  static void stop() {
+    queues.close();
+    redis.close();
+    server.close();
+  }
+
+  @BeforeEach
+  void freshQueue() {
+    orders = "orders-" + ++tests;
+    partition = new Partition(orders, 0);
+    pages = queues.pages;
+    pages.afterWrite = () -> {};
+    pages.writeFailure = Optional.empty();
+  }
+
+  private static NewMessage plain(String body) {
+    return new NewMessage(body, Optional.empty(), Duration.ZERO, Optional.empty());
+  }
+
+  private static List<String> numbers(int from, int to) {
+    return IntStream.range(from, to).mapToObj(Integer::toString).toList();
+  }
+
+  private List<ProduceOutcome> send(int count, IntFunction<NewMessage> message) {
+    List<ProduceOutcome> outcomes = new ArrayList<>();
+    for (int from = 0; from < count; from += 500) {
+      var some = IntStream.range(from, Math.min(count, from + 500)).mapToObj(message).toList();
+      outcomes.addAll(
+          queues.queue.produce(orders, new Produce(some, Optional.empty(), Optional.empty())));
+    }
+    return outcomes;
+  }
+
+  private List<ProduceOutcome> send(int count) {
+    return send(count, i -> plain("" + i));
+  }
+
+  private List<String> drain() {
+    List<String> bodies = new ArrayList<>();
+    for (List<Delivery> some = take(); !some.isEmpty(); some = take()) {
+      bodies.addAll(RedisQueues.bodies(some));
+    }
+    return bodies;
+  }
+
+  private List<Delivery> take() {
+    return queues.queue.consume(orders, new Consume(500, Optional.empty(), true, Optional.empty()));
+  }
+
+  private void settle(int pageMessages) {
+    PartitionPager pager = pages.pager(partition, BUDGET, pageMessages);
+    for (int steps = 0; pager.step(true); steps++) {
+      assertThat(steps).as("steps of the pager").isLessThan(100);
+    }
+  }
+
+  private String key(String name) {
+    return PartitionKeys.part(partition, name);
+  }
+
+  private List<PageName> catalog() {
+    return redis.zrange(key("pages"), 0, -1).stream().map(PageName::new).toList();
+  }
+
+  @Test
+  void deepQueue_keepsItsFrontInRedis_andDeliversAllInOrder() {
+    send(300);
+
+    settle(50);
+
+    assertThat(redis.hkeys(key("body"))).contains("1", "2").hasSizeLessThan(10);
+    assertThat(queues.admin.stats(orders).depth()).isEqualTo(300);
+    assertThat(new RedisNeededPages(queues.store, queues.work::partitions).names())
+        .containsAll(catalog());
+    assertThat(drain()).isEqualTo(numbers(0, 300));
+    assertThat(redis.keys(key("pages*"))).isEmpty();
+    assertThat(redis.hmget(key("counts"), "bytes", "paged")).containsExactly("0", null);
+  }
+
+  @Test
+  void shortQueue_getsNoPage() {
+    send(10);
+
+    settle(5);
+
+    assertThat(catalog()).isEmpty();
+  }
+
+  @Test
+  void pager_beforeAllNodesAreUpgraded_writesNoPage() {
+    send(300);
+
+    pages.pager(partition, new PagingRules(() -> false, () -> BUDGET, 1 << 20, 50)).step(true);
+
+    assertThat(catalog()).isEmpty();
+  }
+
+  @Test
+  @Tag("faults")
+  void plainMessage_keepsUnderTenBytesInRedis_alsoAfterASelectorHasPassedIt() {
+    int count = 60_000;
+    var random = new Random(1);
+    send(count, i -> plain("\"" + "x y".repeat(20 + random.nextInt(40)) + "\""));
+    queues.produce(orders, plain("1").withProperties(Map.of("a", MessageProperty.string("b"))));
+
+    settle(1_000);
+
+    long bytes =
+        redis.keys(key("*")).stream()
+            .filter(it -> !it.contains(":answer:") && !it.equals(key("body")))
+            .mapToLong(it -> redis.memoryUsage(it, 0))
+            .sum();
+    assertThat((double) bytes / count).isLessThan(10);
+    assertThat(RedisQueues.bodies(select("a = 'b'"))).containsExactly("1");
+    assertThat(redis.zcard(key("again"))).isLessThanOrEqualTo(21_000);
+  }
+
+  private List<Delivery> select(String selector) {
+    var command =
+        new Consume(10, Optional.of(HOUR), false, Optional.empty())
+            .selecting(Optional.of(Selector.of(selector)));
+    List<Delivery> got = List.of();
+    for (int calls = 0; got.isEmpty() && calls < 5; calls++) {
+      got = queues.queue.consume(orders, command);
+    }
+    return got;
+  }
+
+  @Test
+  void selectorAndBrowser_reachAMatchBehindTheBacklog_andBringInOnlyWhatIsDelivered() {
+    send(300, i -> plain("" + i).withProperties(Map.of("n", MessageProperty.string("v" + i))));
+    pages.pageOutAll(partition, 50);
+
+    PeekedPage seen =
+        queues.admin.peek(
+            orders, 10, Optional.of(Selector.of("n = 'v280'")), PeekedPage.Cursor.START);
+
+    assertThat(seen.messages()).singleElement().matches(it -> it.message().body().equals("280"));
+    assertThat(pages.paged(partition)).isEqualTo(300);
+    assertThat(RedisQueues.bodies(select("n = 'v290'"))).containsExactly("290");
+    assertThat(pages.paged(partition)).isEqualTo(299);
+  }
+
+  @Test
+  void bytesAndKeysOfAnyKind_comeBackAsTheyWere() {
+    byte[] bytes = new byte[300];
+    new Random(1).nextBytes(bytes);
+    String body = '"' + Base64.getEncoder().encodeToString(bytes) + '"';
+    send(3, i -> RedisQueues.message(body, "ü:" + i + "@"));
+    pages.pageOutAll(partition, 3);
+
+    assertThat(queues.admin.peek(orders, 1, Optional.empty(), PeekedPage.Cursor.START).messages())
+        .singleElement()
+        .matches(it -> it.message().body().equals(body));
+    assertThat(take())
+        .hasSize(3)
+        .allMatch(it -> it.message().body().equals(body))
+        .last()
+        .matches(it -> it.message().key().equals(Optional.of("ü:2@")));
+    assertThat(redis.hget(key("counts"), "bytes")).isEqualTo("0");
+  }
+
+  @Test
+  void pager_readsAheadOfTheConsumers() {
+    send(300);
+    pages.pageOutAll(partition, 50);
+
+    settle(50);
+
+    assertThat(redis.hkeys(key("body"))).contains("1", "2").hasSizeLessThan(10);
+  }
+
+  @Test
+  void pager_onItsOwnThreads_findsADeepQueue() throws InterruptedException {
+    send(300);
+    var rules = new PagingRules(() -> true, () -> BUDGET, 1 << 20, 50);
+    try (var pager = new Pager(pages.parts(rules), () -> List.of(partition))) {
+      pager.start(Duration.ofMillis(10));
+      for (int i = 0; i < 3_000 && pages.paged(partition) < 290; i++) {
+        Thread.sleep(10);
+      }
+      assertThat(pages.paged(partition)).isGreaterThanOrEqualTo(290);
+      assertThat(drain()).isEqualTo(numbers(0, 300));
+    }
+  }
+
+  @Test
+  void nodeThatDiesAfterItsWrite_changesNothing() {
+    send(300);
+    pages.afterWrite =
+        () -> {
+          throw new IllegalStateException("killed");
+        };
+
+    assertThatThrownBy(() -> settle(50)).hasMessage("killed");
+
+    assertThat(catalog()).isEmpty();
+    assertThat(redis.hlen(key("body"))).isEqualTo(300);
+  }
+
+  @Test
+  void fullDisks_leaveTheTextsInRedis_andConsumersGoOn() {
+    send(100);
+    settle(50);
+    send(100, i -> plain("" + (100 + i)));
+    pages.writeFailure = Optional.of("no room");
+
+    assertThatThrownBy(() -> settle(50)).hasMessage("no room");
+
+    assertThat(drain()).isEqualTo(numbers(0, 200));
+  }
+
+  @Test
+  void messages_deliveredDuringAMove_keepTheirTexts() {
+    send(100);
+    List<Delivery> leased = new ArrayList<>();
+    pages.afterWrite =
+        () -> leased.addAll(leased.isEmpty() ? queues.consume(orders, 20, HOUR) : List.of());
+
+    pages.pager(partition, BUDGET, 50).step(true);
+
+    assertThat(redis.hkeys(key("body"))).containsAll(numbers(1, 21));
+    leased.forEach(it -> queues.reject(orders, it));
+    assertThat(queues.admin.deadLetters(orders, "", 100)).hasSize(20);
+    assertThat(drain()).isEqualTo(numbers(20, 100));
+  }
+
+  @Test
+  void twoOwners_enterOnlyOnePageForARange() {
+    send(50);
+    pages.afterWrite = () -> pages.pageOutAll(partition, 7);
+
+    pages.pager(partition, BUDGET, 50).step(true);
+
+    assertThat(catalog()).hasSize(8);
+    assertThat(drain()).isEqualTo(numbers(0, 50));
+  }
+
+  @Test
+  void page_ofMessagesThatRedisHasLost_doesNotReplaceLaterOnes() {
+    send(50, i -> plain("1"));
+    pages.afterWrite =
+        () -> {
+          redis.del(key("counts"), key("body"), key("fresh"));
+          send(50, i -> plain("2"));
+        };
+
+    pages.pager(partition, BUDGET, 50).step(true);
+
+    assertThat(drain()).hasSize(50).containsOnly("2");
+  }
+
+  @Test
+  void page_afterItsDeadline_isNotEntered() {
+    send(5);
+    List<PagedText> texts = pages.catalog.texts(partition, List.of(1L, 2L));
+
+    pages.catalog.enter(partition, pages.catalog.newName(), texts, List.of(), 1);
+
+    assertThat(catalog()).isEmpty();
+  }
+
+  @Test
+  void lateFetch_revivesNoMessage() throws Exception {
+    List<ProduceOutcome> sent = send(5);
+    pages.pageOutAll(partition, 5);
+    PageFile page = TestPages.FILES.get(catalog().getFirst());
+    String id = ((ProduceOutcome.Produced) sent.get(2)).messageId();
+    queues.controls.cancel(orders, MessageId.parse(id).orElseThrow(), Optional.empty());
+
+    pages.catalog.bringIn(partition, page.name(), page.texts());
+    assertThat(drain()).containsExactly("0", "1", "3", "4");
+    pages.catalog.bringIn(partition, page.name(), page.texts());
+
+    assertThat(redis.exists(key("body"))).isFalse();
+  }
+
+  @Test
+  void message_whosePageIsMissing_waitsAndIsNotPassed() {
+    send(30);
+    pages.pageOutAll(partition, 10);
+    PageFile lost = TestPages.FILES.remove(catalog().get(1));
+
+    assertThat(RedisQueues.bodies(take())).isEqualTo(numbers(0, 10));
+    assertThatThrownBy(this::take)
+        .isInstanceOf(StoreUnavailableException.class)
+        .hasMessageContaining(lost.name().text());
+    assertThat(pages.reader.recentFailure()).isPresent();
+    assertThat(queues.admin.stats(orders).depth()).isEqualTo(20);
+
+    TestPages.FILES.put(lost.name(), lost);
+    assertThat(drain()).isEqualTo(numbers(10, 30));
+  }
+
+  @Test
+  void stragglers_leaveTheirPages_andShareANewOne() {
+    send(
+        400,
+        i ->
+            i % 10 == 0
+                ? new NewMessage("" + i, Optional.empty(), HOUR, Optional.empty())
+                : plain("0"));
+    pages.pageOutAll(partition, 50);
+    List<PageName> before = catalog();
+    assertThat(drain()).hasSize(360);
+
+    settle(50);
+    settle(50);
+
+    assertThat(catalog()).doesNotContainAnyElementsOf(before).hasSizeBetween(1, 3);
+    queues.shortenDelays(orders, HOUR.plus(HOUR));
+    assertThat(drain()).hasSize(40).startsWith("0", "10").endsWith("390");
+  }
+
+  @Test
+  void pagedTexts_countAgainstOwnLimits_butNotAgainstTheShareOfMemory() {
+    var master =
+        new MasterUsage("a", OptionalLong.of(0), OptionalLong.of(40_000), OptionalLong.empty());
+    var settings = new RedisSettings(server.uri(), Duration.ofSeconds(30), 2);
+    try (var small =
+        new RedisQueues(settings, LIMITS, new MemoryBudget(() -> List.of(master), 25, 0))) {
+      send(100);
+      assertThat(small.produce(orders, "1")).isInstanceOf(ProduceOutcome.QueueFull.class);
+
+      settle(50);
+      assertThat(small.produce(orders, "1")).isInstanceOf(ProduceOutcome.Produced.class);
+
+      small.define(orders, DEEP.withPolicy(DEEP.policy().withBytesMax(10_000)));
+      assertThat(small.produce(orders, "1")).isInstanceOf(ProduceOutcome.QueueFull.class);
+    }
+  }
+
+  @Test
+  void backup_keepsPages_alsoInAFullRedis() {
+    var needed = new RedisNeededPages(queues.store, List::of);
+    assertThat(needed.isBackupRunning()).isFalse();
+    redis.configSet("maxmemory", "1");
+    try {
+      needed.keepAll(HOUR);
+
+      assertThat(needed.isBackupRunning()).isTrue();
+    } finally {
+      redis.configSet("maxmemory", "0");
+    }
+  }
+
+  @Test
+  void recount_ofAPagedPartition_findsTheSameBytes() {
+    send(30);
+    pages.pageOutAll(partition, 10);
+    queues.take(orders);
+    pages.pageOutAll(partition, 10);
+    List<String> before = redis.hmget(key("counts"), "bytes", "counted");
+    redis.hdel(key("counts"), "counted_to", "bytes", "counted");
+
+    queues.work.sweep(partition);
+
+    assertThat(redis.hmget(key("counts"), "bytes", "counted")).isEqualTo(before);
+  }
+}

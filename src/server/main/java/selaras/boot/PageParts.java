@@ -1,0 +1,117 @@
+package selaras.boot;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import selaras.async.RepeatedTask;
+import selaras.consensus.ratis.MemberDisks;
+import selaras.page.DiskPages;
+import selaras.page.MajorityPages;
+import selaras.page.PageFolder;
+import selaras.page.PageKeeper;
+import selaras.page.PageStore;
+import selaras.page.s3.BucketPages;
+import selaras.queue.paging.PageBudget;
+import selaras.queue.paging.PageReader;
+import selaras.queue.paging.PageWriter;
+import selaras.queue.paging.Pager;
+import selaras.queue.paging.PagingHealth;
+import selaras.queue.paging.PagingRules;
+import selaras.queue.paging.PartitionPager;
+import selaras.queue.paging.redis.RedisNeededPages;
+import selaras.queue.paging.redis.RedisPageCatalog;
+import selaras.store.UpgradeLevel;
+
+/** The parts of this node that store pages and move texts. */
+final class PageParts implements AutoCloseable {
+  /** The divisor of the heap size that gives the size of the pages that were read last. */
+  private static final int SHARE_OF_READ_PAGES = 32;
+
+  /** Bounds the pages that waiting calls unpack at once. */
+  private static final int FETCHING_THREADS = 4;
+
+  private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(10);
+
+  /** A disk is then checked at about 5 GB in an hour. A bucket checks itself. */
+  private static final int CHECKS_PER_ROUND = 24;
+
+  final PageStore store;
+  final PageReader reader;
+  final RedisNeededPages needed;
+  final PagingHealth health;
+
+  private final ExecutorService writers = Executors.newCachedThreadPool(threads("page-writer-"));
+  private final ExecutorService fetchers =
+      Executors.newFixedThreadPool(FETCHING_THREADS, threads("page-reader-"));
+  private final ScheduledExecutorService timer = RepeatedTask.timer("page-keeper");
+  private final MemberDisks disks;
+  private final PageKeeper keeper;
+  private final Pager pager;
+  private long nextRoundAt = System.nanoTime();
+
+  /**
+   * @param parts those below this one are used only after the start
+   */
+  PageParts(Parts parts) {
+    PageSettings settings = parts.settings.pages;
+    var self = parts.topology.self();
+    var budget =
+        new PageBudget(parts.store::usage, settings.budgetBytes, parts.settings.queueMemoryPercent);
+    var disk =
+        new DiskPages(
+            settings.directory,
+            () -> settings.reserveBytes + (parts.ownRedis.isPresent() ? budget.diskOfRedis() : 0));
+    parts.consensus.servePages(disk);
+    disks = new MemberDisks(self, disk, parts.consensus::members, parts.raftSettings.tls());
+    boolean isBucket = settings.bucket.isPresent();
+    PageFolder folder = isBucket ? new BucketPages(settings.bucket.get()) : disk;
+    store = isBucket ? folder : new MajorityPages(self, disks, writers);
+    needed = new RedisNeededPages(parts.store, () -> parts.workQueue.partitions());
+    var keeping = new PageKeeper.Rules(settings.keepUnneeded, isBucket ? 0 : CHECKS_PER_ROUND);
+    keeper = new PageKeeper(needed, folder, store, keeping, System::nanoTime);
+
+    var catalog = new RedisPageCatalog(parts.store);
+    var rules =
+        PagingRules.of(
+            () -> settings.isOn && parts.upgradeGate.wasOpen(UpgradeLevel.RELEASE_0_6), budget);
+    long keptBytes = Runtime.getRuntime().maxMemory() / SHARE_OF_READ_PAGES;
+    reader = new PageReader(catalog, store, fetchers, keptBytes);
+    var writer = new PageWriter(catalog, store, rules, writers);
+    var moving = new PartitionPager.Parts(catalog, reader, writer, rules);
+    pager = new Pager(moving, () -> mayHavePages(settings) ? parts.housekeeper.owned() : List.of());
+    health = new PagingHealth(self.value(), settings.isOn, keeper, moving);
+  }
+
+  private boolean mayHavePages(PageSettings settings) {
+    return settings.isOn || health.pages() > 0;
+  }
+
+  private static ThreadFactory threads(String name) {
+    return Thread.ofPlatform().daemon().name(name, 1).factory();
+  }
+
+  void start(Duration interval) {
+    pager.start(interval);
+    RepeatedTask.every(Duration.ZERO, interval, "the upkeep of pages", this::keepIfDue, timer);
+  }
+
+  /** A round that has failed or left copies missing is repeated soon. */
+  private void keepIfDue() {
+    if (System.nanoTime() - nextRoundAt >= 0) {
+      keeper.round();
+      nextRoundAt = System.nanoTime() + (health.isCatchingUp() ? 0 : BETWEEN_ROUNDS.toNanos());
+    }
+  }
+
+  @Override
+  public void close() {
+    pager.close();
+    timer.shutdownNow();
+    fetchers.shutdown();
+    writers.shutdown();
+    disks.close();
+  }
+}

@@ -1,0 +1,19 @@
+package selaras.web.prometheus;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import selaras.queue.paging.PagingHealth;
+
+/** The metrics of pages. Thread-safe. */
+@ApplicationScoped
+class PageMetrics {
+  @Inject private PagingHealth health;
+
+  void describe(MetricSet<?> metrics) {
+    var own = metrics.of("pages", () -> health);
+    own.gauge("", "Pages that the queues of the cluster need.", PagingHealth::pages);
+    own.gauge("_lacking", "Those of which this node has no sound copy.", PagingHealth::lacking);
+    own.counter("_written", "Pages that this node has made.", PagingHealth::written);
+    own.counter("_read", "Pages whose texts this node has read.", PagingHealth::read);
+  }
+}
