@@ -1162,7 +1162,8 @@ paths:
             schema:
               type: object
               properties:
-                what: {type: string, enum: [messages, dead, all], default: messages}
+                what: {type: string, enum: [messages, dead, all, lost], default: messages, description: "lost removes only the messages in pages of which no sound copy exists; it gets a 503 while a node that may have one does not answer"}
+                dry_run: {type: boolean, default: false, description: "only with lost: counts these messages, and removes none"}
                 all: {type: boolean, deprecated: true, description: true is the same as what with the value all}
                 request_id: {$ref: "#/components/schemas/Name"}
             examples:
@@ -3176,6 +3177,7 @@ components:
         topic: {type: string}
         depth_max_bytes: {type: integer, format: int64}
         depth_max: {type: integer}
+        limit_warning: {type: string, description: says that a limit of the definition is more than the memory of Redis can hold}
         queue: {type: string}
         when_full: {type: string, enum: [drop_oldest]}
         filter: {type: string}
@@ -3349,10 +3351,10 @@ components:
         limit_setting: {type: string, description: the setting that raises this limit}
         full_percent: {type: number, description: "how much of this limit is used; at 100, messages are refused"}
         full_in_ms: {type: integer, format: int64, description: "when it is reached at the rate of the last 10 to 20 seconds; missing if the queue is full or does not grow"}
-        limit_warning: {type: string, description: says that a limit of the definition is more than the memory of Redis can hold}
+        limit_warning: {type: string, description: says that a limit of the definition is more than Redis or the disks can hold}
     LimitKind:
       type: string
-      description: "messages, bytes, memory_share, memory, all_messages or principal_messages; later releases may add kinds"
+      description: "messages, bytes, memory_share, memory, disk, all_messages or principal_messages; later releases may add kinds"
     LimitFindings:
       type: object
       required: [success, queues, findings]
@@ -3393,6 +3395,7 @@ components:
         success: {$ref: "#/components/schemas/Success"}
         queue: {type: string}
         purged: {type: integer, format: int64}
+        lost: {type: integer, format: int64, description: "only for what lost: the messages in lost pages that are still there"}
     Peeked:
       type: object
       required: [success, queue, messages]
@@ -3480,7 +3483,7 @@ components:
         group_order: {type: boolean}
         single_active_consumer: {type: boolean}
         depth_max_bytes: {type: integer, format: int64}
-        limit_warning: {type: string, description: says that a limit of the definition is more than the memory of Redis can hold}
+        limit_warning: {type: string, description: says that a limit of the definition is more than Redis or the disks can hold}
         dead_letter_queue: {type: string}
         rate: {$ref: "#/components/schemas/Rate"}
         rate_window_ms: {$ref: "#/components/schemas/RateWindowMs"}

@@ -11,6 +11,7 @@ const KINDS = {
   bytes: size,
   memory_share: (limit) => `${size(limit)}, its share of Redis`,
   memory: (limit) => `the ${size(limit)} that sends may fill in Redis`,
+  disk: (limit) => `the ${size(limit)} that the disks have room for`,
   all_messages: (limit) => `${messages(limit)} in all queues`,
   principal_messages: (limit) => `${messages(limit)} in the queues of its creator`,
 };

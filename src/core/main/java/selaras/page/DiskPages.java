@@ -23,10 +23,16 @@ import java.util.stream.Stream;
  */
 public final class DiskPages implements PageFolder {
   private static final String UNFINISHED = ".unfinished";
+  private static final double KEPT_WEIGHT = 0.99;
 
   private final Path directory;
   private final LongSupplier reserveBytes;
   private boolean isPrepared;
+
+  /** The sizes of the latest pages and of their texts, in which older ones count ever less. */
+  private double fileBytes = 1;
+
+  private double textBytes = 1;
 
   /**
    * @param reserveBytes how much of the disk the pages leave free, for Raft and Redis
@@ -39,7 +45,7 @@ public final class DiskPages implements PageFolder {
   @Override
   public void write(PageFile page) throws IOException {
     prepare();
-    requireRoom(page.bytes().length);
+    requireRoom();
     Path unfinished = Files.createTempFile(directory, page.name().text(), UNFINISHED);
     try {
       try (var out = new FileOutputStream(unfinished.toFile())) {
@@ -48,6 +54,7 @@ public final class DiskPages implements PageFolder {
       }
       Files.move(unfinished, fileOf(page.name()), ATOMIC_MOVE);
       sync(directory);
+      noteCompression(page);
     } finally {
       Files.deleteIfExists(unfinished);
     }
@@ -68,14 +75,35 @@ public final class DiskPages implements PageFolder {
     isPrepared = true;
   }
 
-  private void requireRoom(int bytes) throws IOException {
-    long free = directory.toFile().getUsableSpace();
-    long reserve = reserveBytes.getAsLong();
-    if (free - bytes < reserve) {
+  private void requireRoom() throws IOException {
+    if (roomBytes() == 0) {
       throw new IOException(
           "the disk has %d MB free, and pages leave %d MB to Raft and Redis"
-              .formatted(free >> 20, reserve >> 20));
+              .formatted(freeBytes() >> 20, reserveBytes.getAsLong() >> 20));
     }
+  }
+
+  /** Returns how much of the disk pages may still take. */
+  public long roomBytes() {
+    return Math.max(0, freeBytes() - reserveBytes.getAsLong());
+  }
+
+  private long freeBytes() {
+    Path existing = directory;
+    while (!Files.exists(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    return existing.toFile().getUsableSpace();
+  }
+
+  private synchronized void noteCompression(PageFile page) {
+    fileBytes = KEPT_WEIGHT * fileBytes + page.bytes().length;
+    textBytes = KEPT_WEIGHT * textBytes + page.textBytes();
+  }
+
+  @Override
+  public synchronized long roomForTexts() {
+    return (long) Math.ceil(roomBytes() * (textBytes / fileBytes));
   }
 
   private static void sync(Path directory) throws IOException {

@@ -103,6 +103,7 @@ public final class MajorityPages implements PageStore {
     List<NodeId> order = new ArrayList<>(disks.keySet());
     order.sort(Comparator.comparing(id -> id.equals(self) ? 0 : last.contains(id) ? 2 : 1));
     List<String> failures = new ArrayList<>();
+    boolean isSure = true;
     for (NodeId id : order) {
       try {
         Optional<PageFile> copy = disks.get(id).read(name);
@@ -113,11 +114,33 @@ public final class MajorityPages implements PageStore {
       } catch (IOException e) {
         failing.add(id);
         failures.add(id + ": " + e.getMessage());
+        isSure &= e instanceof DamagedPageException;
       }
     }
     if (!failures.isEmpty()) {
-      throw new IOException(String.join("; ", failures));
+      String reasons = String.join("; ", failures);
+      throw isSure ? new DamagedPageException(name, reasons) : new IOException(reasons);
     }
     return Optional.empty();
+  }
+
+  /** Returns the room that a majority of the members has. */
+  @Override
+  public long roomForTexts() throws IOException {
+    Map<NodeId, PageStore> disks = members.get();
+    List<Long> rooms = new ArrayList<>();
+    IOException silence = new IOException("no majority of the nodes tells its room for pages");
+    for (PageStore disk : disks.values()) {
+      try {
+        rooms.add(disk.roomForTexts());
+      } catch (IOException e) {
+        silence.addSuppressed(e);
+      }
+    }
+    if (rooms.size() <= disks.size() / 2) {
+      throw silence;
+    }
+    rooms.sort(Comparator.reverseOrder());
+    return rooms.get(disks.size() / 2);
   }
 }

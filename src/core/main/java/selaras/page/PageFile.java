@@ -102,6 +102,11 @@ public final class PageFile {
     return bytes;
   }
 
+  /** Returns the size of its texts before they were compressed. */
+  int textBytes() {
+    return ByteBuffer.wrap(bytes).getInt(LENGTH_AT);
+  }
+
   /** Returns the texts in the order in which they were given. */
   public List<PagedText> texts() throws IOException {
     if (bytes[MAGIC.length] != VERSION) {
@@ -111,7 +116,7 @@ public final class PageFile {
     }
     var compressed = new ByteArrayInputStream(bytes, TEXTS_AT, bytes.length - TEXTS_AT);
     try (InputStream in = new InflaterInputStream(compressed)) {
-      ByteBuffer plain = ByteBuffer.wrap(in.readNBytes(ByteBuffer.wrap(bytes).getInt(LENGTH_AT)));
+      ByteBuffer plain = ByteBuffer.wrap(in.readNBytes(textBytes()));
       List<PagedText> texts = new ArrayList<>();
       while (plain.hasRemaining()) {
         texts.add(new PagedText(plain.getLong(), next(plain), next(plain)));

@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -33,11 +34,17 @@ public final class PageKeeper {
    * What the latest round has found.
    *
    * @param needed the number of pages in the catalog
-   * @param lacking of how many of these the folder has no sound copy
-   * @param reason why the latest one of those could not be fetched; empty if none has failed
+   * @param lacking those of which the folder has no sound copy
+   * @param trouble why some of these could not be fetched
    * @param foreign how many pages in the folder were written for another catalog
    */
-  public record Status(int needed, int lacking, String reason, int foreign) {}
+  public record Status(int needed, Set<PageName> lacking, Set<Trouble> trouble, int foreign) {}
+
+  /** The steps at which a repair can fail. */
+  public enum Trouble {
+    READING,
+    WRITING
+  }
 
   /**
    * @param keepUnneeded how long a page stays after it was first seen not to be in the catalog
@@ -57,7 +64,7 @@ public final class PageKeeper {
   /** The pages that the folder lacks, of which those that have failed longest ago come first. */
   private final Set<PageName> lacking = new LinkedHashSet<>();
 
-  private String reason = "";
+  private Set<Trouble> trouble = Set.of();
   private volatile Optional<Status> status = Optional.empty();
 
   /**
@@ -92,12 +99,11 @@ public final class PageKeeper {
       // an answer of another Redis between the two questions must not count
       deleteOld(ours.isEmpty() || id.equals(catalog.catalogId()) ? ours : Set.of(), roundBegan);
       checkSome(without(present, unneeded));
-      noteLacking(needed, present);
-      if (status.isEmpty()) {
-        status = Optional.of(new Status(needed.size(), lacking.size(), reason, foreign));
-      }
+      // pages have been written since the first listing
+      noteLacking(needed, present.containsAll(needed) ? present : folder.names());
+      status = Optional.of(new Status(needed.size(), Set.copyOf(lacking), trouble, foreign));
       repair();
-      status = Optional.of(new Status(needed.size(), lacking.size(), reason, foreign));
+      status = Optional.of(new Status(needed.size(), Set.copyOf(lacking), trouble, foreign));
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }
@@ -161,26 +167,26 @@ public final class PageKeeper {
 
   private void repair() {
     long start = nanos.getAsLong();
-    boolean isKnown = !reason.isEmpty();
-    reason = "";
+    Set<Trouble> found = EnumSet.noneOf(Trouble.class);
     for (PageName name : List.copyOf(lacking)) {
       if (nanos.getAsLong() - start > MAX_REPAIR_TIME.toNanos()
+          || found.contains(Trouble.WRITING)
           || Thread.currentThread().isInterrupted()) {
-        return;
+        break;
       }
       lacking.remove(name);
+      Trouble step = Trouble.READING;
       try {
-        folder.write(source.read(name).orElseThrow(() -> new IOException("there is no copy")));
+        PageFile page = source.read(name).orElseThrow(() -> new IOException("there is no copy"));
+        step = Trouble.WRITING;
+        folder.write(page);
         damaged.remove(name);
       } catch (IOException e) {
         lacking.add(name);
-        LOG.log(
-            isKnown || !reason.isEmpty() ? Level.DEBUG : Level.WARNING,
-            "page {0} cannot be copied: {1}",
-            name,
-            e.getMessage());
-        reason = "page " + name + ": " + e.getMessage();
+        Level level = found.add(step) && !trouble.contains(step) ? Level.WARNING : Level.DEBUG;
+        LOG.log(level, "page {0} cannot be copied: {1}", name, e.getMessage());
       }
     }
+    trouble = Set.copyOf(found);
   }
 }

@@ -14,7 +14,16 @@ public interface PageStore {
   /**
    * Returns the page, or empty if the store is sure that it has none with this name.
    *
-   * @throws IOException if the page is damaged, or the store cannot tell
+   * @throws DamagedPageException if the store is sure that it has only damaged copies
+   * @throws IOException if the store cannot tell
    */
   Optional<PageFile> read(PageName name) throws IOException;
+
+  /**
+   * Returns about how many more bytes of texts it takes, if they compress like the latest ones; or
+   * {@link Long#MAX_VALUE} if it has no limit. At 0 it refuses pages.
+   */
+  default long roomForTexts() throws IOException {
+    return Long.MAX_VALUE;
+  }
 }

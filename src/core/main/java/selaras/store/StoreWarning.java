@@ -38,4 +38,12 @@ public record StoreWarning(Setting setting, String server, String detail, boolea
       return text;
     }
   }
+
+  /** Returns what the warning is about, for the beginning of a line. */
+  public String subject() {
+    return switch (setting) {
+      case UNREADABLE_PAGES, UNWRITABLE_PAGES, FOREIGN_PAGES -> "Pages at " + server;
+      default -> "Redis at " + server;
+    };
+  }
 }

@@ -1,11 +1,13 @@
 -- Starts and stops the lanes, sorts messages into them, and wakes the keys whose time has come.
 --
 -- A partition has lanes while its queue has limits or turns for keys, or a key is held. After a hold they stay until
--- the backlog is short, so that the next hold need not sort it again. The field lanes of COUNTS exists with them.
+-- the backlog is short or paged, so that the next hold need not sort it again. The field lanes of COUNTS exists with
+-- them.
 -- Lanes can start beside any backlog, which is filed a part at a time. Three fields of LANES say how far:
 --   leases  the cursor in LEASED; missing when all leases are counted
 --   rank    the score in AGAIN up to which the older messages are filed; missing when all are
 --   sorted  the sequence up to which the newer messages are filed
+-- Of a paged backlog, only as much is filed as the memory has room for. The rest follows as messages are delivered.
 local call_with_all = require 'store/call-with-all'
 local lanes = require 'pace/lanes'
 local states = require 'queue/states'
@@ -102,7 +104,7 @@ function filing.advance(p, wanted)
   local present = lanes.limits(p).text
   wanted = wanted or present
   local is_needless = wanted == '' and redis.call('EXISTS', p.CLOCKS) == 0
-    and (present ~= '' or redis.call('ZCARD', p.AGAIN) < FILED_AT_ONCE)
+    and (present ~= '' or redis.call('ZCARD', p.AGAIN) < FILED_AT_ONCE or p:has('PAGES'))
   if not wanted or is_needless then
     drop_lanes(p)
     return false
@@ -112,11 +114,12 @@ function filing.advance(p, wanted)
   local leases, rank, sorted = unpack(redis.call('HMGET', p.LANES, 'leases', 'rank', 'sorted'))
   local filed = {sorted = tonumber(sorted)}
   filed.leases = leases and write_cursor(p, 'leases', lanes.limits(p).leases_max > 0 and file_leases(p, leases))
-  filed.rank = rank and tonumber(write_cursor(p, 'rank', file_older(p, rank, filed.sorted)))
-  if not filed.rank then
+  local has_room = not (p:has('PAGES') and require('pages/memory').is_filled_by(p, redis.call('ZCARD', p.LINED)))
+  filed.rank = rank and tonumber(not has_room and rank or write_cursor(p, 'rank', file_older(p, rank, filed.sorted)))
+  if has_room and not filed.rank then
     filed.sorted, filed.has_newer = file_newer(p, filed.sorted)
   end
-  filed.has_more = wake_and_forget_keys(p) or filed.leases or filed.rank or filed.has_newer
+  filed.has_more = wake_and_forget_keys(p) or filed.leases or has_room and filed.rank or filed.has_newer
   return filed
 end
 

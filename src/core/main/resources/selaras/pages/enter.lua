@@ -2,11 +2,11 @@
 -- read are not out. A repeated call finds the range taken.
 -- Returns 1, or 0 if it has changed nothing
 -- The arguments:
---   page        its name
---   index       see pages/index
---   identities  the beginning of each packed message
---   hot         the messages whose texts stay
---   deadline    the time in ms after which the page may have been deleted, since no catalog named it
+--   page      its name
+--   index     see pages/index
+--   identity  the beginning of its last packed message
+--   hot       the messages whose texts stay
+--   deadline  the time in ms after which the page may have been deleted, since no catalog named it
 local index = require 'pages/index'
 local integer = require 'store/integer'
 local pages = require 'pages/pages'
@@ -14,20 +14,19 @@ local texts = require 'queue/texts'
 
 local p = require('queue/partition').open(args)
 
-local page, usage = index.open(args.page, args.index), require('queue/bytes').usage(p)
+local page = index.open(args.page, args.index)
 local is_taken = pages.at(p, page.first) or pages.next_first(p, page.first) <= page.last
-if p.now > args.deadline or is_taken or not usage.is_exact or tonumber(usage.sequence) < page.last then
+-- A sequence is given again after Redis has lost its latest writes, or after the queue was deleted. If the last
+-- message is the same, so are those before it.
+local is_same = string.sub(texts.get(p, integer(page.last)) or '', 1, #args.identity) == args.identity
+if p.now > args.deadline or is_taken or not is_same or not require('queue/bytes').usage(p).is_exact then
   return 0
 end
 
--- A sequence is given again after Redis has lost its latest writes, or after the queue was deleted.
 local may_leave, leaving, places = require('pages/may-leave')(p, args.hot), {}, {}
-for place, identity in ipairs(args.identities) do
+for place = 1, page.count do
   local seq = integer(index.sequence(page, place))
-  local packed = texts.get(p, seq)
-  if packed and string.sub(packed, 1, #identity) ~= identity then
-    return 0
-  elseif packed and may_leave(seq) and texts.resident_size(p, seq) == index.size(page, place) then
+  if may_leave(seq) and texts.resident_size(p, seq) == index.size(page, place) then
     leaving[#leaving + 1], places[#places + 1] = seq, place
   end
 end

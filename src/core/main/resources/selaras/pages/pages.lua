@@ -43,8 +43,23 @@ function pages.at(p, seq)
   return range.name and range or false
 end
 
+-- Returns the page with this name, or false.
+function pages.named(p, name)
+  local first = redis.call('ZSCORE', p.PAGES, name)
+  return first and pages.at(p, first)
+end
+
 function pages.is_out(page, place)
   return not page.out or string.byte(page.out, place) == 49 -- the digit 1
+end
+
+-- Returns the sequences of the messages of a page that are out.
+function pages.all_out(page)
+  local seqs = {}
+  for place = 1, page.count do
+    seqs[#seqs + 1] = pages.is_out(page, place) and integer(index.sequence(page, place)) or nil
+  end
+  return seqs
 end
 
 -- Returns the page and the place of a message that is out, or nil.
@@ -89,7 +104,7 @@ local function remove(p, page)
   redis.call('HINCRBY', p.COUNTS, 'index_bytes', integer(-#page.text))
   p.page_range, p.exists.PAGES = false, nil
   if not p:has('PAGES') then
-    redis.call('HDEL', p.COUNTS, 'paged', 'paged_bytes', 'index_bytes')
+    redis.call('HDEL', p.COUNTS, 'paged', 'paged_bytes', 'index_bytes', 'share')
   end
 end
 
@@ -143,7 +158,7 @@ end
 
 function pages.remove_all(p)
   redis.call('UNLINK', p.PAGES, p.PAGE_INDEX, p.PAGE_OUT, p.PAGES_THIN)
-  redis.call('HDEL', p.COUNTS, 'paged', 'paged_bytes', 'index_bytes')
+  redis.call('HDEL', p.COUNTS, 'paged', 'paged_bytes', 'index_bytes', 'share')
   p.page_range, p.exists.PAGES = false, false
 end
 

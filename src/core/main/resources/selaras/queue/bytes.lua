@@ -12,8 +12,9 @@
 local integer = require 'store/integer'
 local OVERHEAD = require('queue/message').OVERHEAD
 
-local bytes = {}
+local bytes = {SAMPLE_MS = 10000}
 local RECOUNT_MESSAGES, RECOUNT_BYTES = 1000, 4000000 -- how much one step of a recount reads
+local GROWTH_STEP = 2000000
 
 local function mean(size, count)
   return integer(math.max(OVERHEAD, math.floor(size / count)))
@@ -66,6 +67,9 @@ end
 -- Counts new messages, and records the sequence of the last one.
 function bytes.add(p, usage, count, size, last)
   local mean_size = mean(usage.bytes + size, usage.count + count)
+  if usage.bytes % GROWTH_STEP + size >= GROWTH_STEP then -- the pager would look too late for a fast sender
+    redis.call('PUBLISH', 'selaras:q:grown', string.match(p.prefix, '{(.+)}'))
+  end
   if usage.count == 0 and not usage.is_exact then
     start_at_zero(p, last)
   elseif usage.is_tracked then
@@ -202,26 +206,17 @@ function bytes.subtract_all(p, before, of_messages, of_letters)
   end
 end
 
--- Returns about how much memory a partition takes, which counts against its share of Redis. The order of plain paged
--- messages counts only half: it is all that bounds a backlog on disks, and a share is far from all of Redis.
-function bytes.in_memory(p, usage)
-  local IN_LIST, IN_HASH, IN_SORTED_SET = 5, 60, 100
-  if not usage.paged then
-    return usage.bytes
-  end
-  local paged_bytes, index_bytes = unpack(redis.call('HMGET', p.COUNTS, 'paged_bytes', 'index_bytes'))
-  local sorted = redis.call('ZCARD', p.AGAIN) + redis.call('ZCARD', p.DELAYED) + redis.call('ZCARD', p.EXPIRIES)
-    + redis.call('ZCARD', p.LINED)
-  local hashed = redis.call('HLEN', p.NEXT) + redis.call('HLEN', p.TAILS) + redis.call('HLEN', p.NAMED)
-    + redis.call('HLEN', p.PLACES)
-  return usage.bytes - paged_bytes + math.floor((usage.paged * IN_LIST + (index_bytes or 0)) / 2)
-    + sorted * IN_SORTED_SET + hashed * IN_HASH
-end
-
 -- Returns the bytes that count against the limit in bytes.
 -- limits  see queue/append
 function bytes.limited(p, usage, limits)
-  return limits.is_share and bytes.in_memory(p, usage) or usage.bytes
+  return limits.is_share and usage.paged and require('pages/memory').used(p, usage) or usage.bytes
+end
+
+-- Keeps the time and what a partition or topic holds, from which queue/usage computes its growth.
+-- lasting  see pages/memory
+function bytes.sample(p, count, size, lasting)
+  redis.call('HSET', p.COUNTS, 'older_usage', redis.call('HGET', p.COUNTS, 'newer_usage') or '',
+    'newer_usage', string.format('%s:%d:%.0f:%.0f', p.now_text, count, size, lasting))
 end
 
 -- Returns for how many more messages there is room. While the bytes are below their limit, only the depth counts.

@@ -29,7 +29,9 @@ return function(p, args, ready)
   local held = {} -- by sequence: whether the consumer holds a message
   local followers = {} -- of each group the next waiting message that the consumer may have, the oldest last
   local is_busy = {} -- by key: whether a selector has found that it can have nothing of the group
-  local groups = {}
+  local are_chains_full = not args.selection and p:has('PAGES')
+    and require('pages/memory').is_filled_by(p, redis.call('HLEN', p.NEXT))
+  local groups, has_taken = {}, false
 
   -- Returns the messages that the consumer wants of those behind one, in their order.
   local function wanted_behind(leader)
@@ -117,11 +119,19 @@ return function(p, args, ready)
     return it
   end
 
+  -- Returns the greatest score that may be taken. When the chains of a paged backlog have filled the memory, FRESH
+  -- stays as it is for as long as some message is under way.
+  local function last_in_reach()
+    local first_fresh = are_chains_full and (has_taken or redis.call('EXISTS', p.LEASED, p.DELAYED) > 0)
+      and redis.call('LINDEX', p.FRESH, '0')
+    return first_fresh and first_fresh - 1 or math.huge
+  end
+
   -- Takes the oldest of the ready messages and the followers that can be delivered.
   function groups.take()
     while true do
       local oldest, others = followers[#followers], nil
-      local it = ready.take(oldest and oldest.number)
+      local it = ready.take(math.min(oldest and oldest.number or math.huge, last_in_reach()))
       if oldest and not it and not ready.has_passed_many then
         followers[#followers], others = nil, args.selection and oldest.others
         if args.selection then
@@ -139,6 +149,7 @@ return function(p, args, ready)
         note_follower(it.seq, others)
       end
       if it then
+        has_taken = true
         return it
       end
     end

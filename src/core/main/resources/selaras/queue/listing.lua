@@ -29,8 +29,8 @@ function listing.page(p, sorted, most)
   return page, nil
 end
 
--- Returns at most so many messages of FRESH that come after a score. FRESH is sorted, so halving finds the first.
-function listing.fresh_after(p, score, most)
+-- Returns how many messages of FRESH do not come after a score. FRESH is sorted, so halving finds that.
+function listing.fresh_up_to(p, score)
   local low, high = 0, score > 0 and redis.call('LLEN', p.FRESH) or 0
   while low < high do
     local middle = math.floor((low + high) / 2)
@@ -40,7 +40,13 @@ function listing.fresh_after(p, score, most)
       low = middle + 1
     end
   end
-  return redis.call('LRANGE', p.FRESH, low, low + most - 1)
+  return low
+end
+
+-- Returns at most so many messages of FRESH that come after a score.
+function listing.fresh_after(p, score, most)
+  local from = listing.fresh_up_to(p, score)
+  return redis.call('LRANGE', p.FRESH, from, from + most - 1)
 end
 
 -- Returns the first messages that wait behind one, in their order; or none if one of them is leased or delayed.

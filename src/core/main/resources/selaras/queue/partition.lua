@@ -20,7 +20,7 @@
 --                 totals; dropped counts the messages that made room for copies from a topic
 --   older, newer  samples of the time, sequence, delivered and acknowledged
 --   older_usage, newer_usage
---                 samples of the time, and of the number and the bytes of the messages and dead letters
+--                 samples of the time, and of what the partition holds (bytes.sample)
 --   full          set if a consumer was refused since the maximum number of messages was leased
 --   quiet         the last sequence of an empty partition, and the time when that was first seen
 local clock = require 'store/clock'

@@ -31,7 +31,7 @@ end
 
 local epoch = redis.call('LINDEX', p.RETURNS, 0)
 local was_in_place = listing.is_in_place(epoch)
-local is_in_place = was_in_place or is_paged and not has_lanes and redis.call('ZCARD', p.AGAIN) >= SORTED_MAX
+local is_in_place = was_in_place or is_paged and redis.call('ZCARD', p.AGAIN) >= SORTED_MAX
 
 local moved = is_in_place and {} or redis.call('LRANGE', p.FRESH, 0, AT_ONCE - 1)
 require('queue/states').move_to_sorted(p, moved)
@@ -90,6 +90,9 @@ if after then
   local sorted = is_in_place and listing.ready_after(p, after, wanted)
     or redis.call('ZRANGEBYSCORE', p.AGAIN, '(' .. after, before, 'WITHSCORES', 'LIMIT', 0, wanted)
   page, complete_to = listing.page(p, sorted, args.max)
+  if is_in_place and complete_to then -- a search of millions may take longer than an epoch
+    redis.call('PEXPIRE', p.RETURNS, EPOCH_MS)
+  end
   complete_to = complete_to or first_fresh and string.format('%.0f', first_fresh - 1)
 end
 local is_behind = sequence < last or index < length

@@ -287,6 +287,24 @@ function states.take_if_fresh(p, seq)
   return first and behind >= 0 and ahead >= 0 and redis.call('LREM', p.FRESH, behind < ahead and 1 or -1, seq) == 1
 end
 
+-- Does the same for neighbours in ascending order. It marks them, so that Redis searches the list only once.
+function states.take_all_if_fresh(p, seqs)
+  local listing, is_wanted, count = require 'queue/listing', {}, 0
+  for _, seq in ipairs(seqs) do
+    is_wanted[seq] = true
+  end
+  local from, to = listing.fresh_up_to(p, seqs[1] - 1), listing.fresh_up_to(p, tonumber(seqs[#seqs]))
+  for i, seq in ipairs(to > from and redis.call('LRANGE', p.FRESH, from, to - 1) or {}) do
+    if is_wanted[seq] then
+      redis.call('LSET', p.FRESH, from + i - 1, '0')
+      count = count + 1
+    end
+  end
+  if count > 0 then
+    redis.call('LREM', p.FRESH, 2 * from < redis.call('LLEN', p.FRESH) and count or -count, '0')
+  end
+end
+
 -- ready -> taken, for a message in AGAIN; or waiting -> taken, for one that keeps its place behind a leased leader.
 function states.take(p, seq, expires, leader)
   if leader then

@@ -4,23 +4,30 @@
 --   max           how many leases to end, how many delays, and how many old messages to remove
 --   retention_ms  the time after which a ready message is removed; missing for never
 --   key_limits    see pace/filing
+--   share         see pages/memory; 0 for no limit
 -- Returns how many messages were moved or removed, and 1 more for each other work that is left; and the limit that the
---         partition had reached: 'depth' for depth_max, 'bytes' for a bytes_max above 0, or ''
+--         partition had reached: 'depth' for depth_max, 'bytes' for a bytes_max above 0 (queue/append), or ''
+local bytes = require 'queue/bytes'
 local expiry = require 'queue/expiry'
 
 local p = require('queue/partition').open(args)
-local SAMPLE_MS = 10000
 
-local counts = redis.call('HMGET', p.COUNTS, 'batched', 'batch_end',
-  'sequence', 'delivered', 'acknowledged', 'newer', 'lanes', 'counted_to', 'recount', 'counted', 'bytes', 'newer_usage')
-local sequence, delivered, acknowledged, newer, has_lanes, counted_to, recount, count, size, newer_usage =
+local counts = redis.call('HMGET', p.COUNTS, 'batched', 'batch_end', 'sequence', 'delivered', 'acknowledged', 'newer',
+  'lanes', 'counted_to', 'recount', 'counted', 'bytes', 'paged', 'share')
+local sequence, delivered, acknowledged, newer, has_lanes, counted_to, recount, count, size, is_paged, share =
   unpack(counts, 3)
-local is_sampled = sequence and (not newer or p.now - string.match(newer, '^%d+') >= SAMPLE_MS)
+if is_paged then
+  size = bytes.limited(p, bytes.usage(p), args)
+  if tonumber(share) ~= args.share then
+    redis.call('HSET', p.COUNTS, 'share', require('store/integer')(args.share))
+  end
+end
+local is_sampled = sequence and (not newer or p.now - string.match(newer, '^%d+') >= bytes.SAMPLE_MS)
 if is_sampled then
   local sample = table.concat({p.now_text, sequence, delivered or '0', acknowledged or '0'}, ':')
-  local usage = require('queue/bytes').usage(p)
-  redis.call('HSET', p.COUNTS, 'older', newer or '', 'newer', sample,
-    'older_usage', newer_usage or '', 'newer_usage', string.format('%s:%d:%.0f', p.now_text, usage.count, usage.bytes))
+  local usage = bytes.usage(p)
+  redis.call('HSET', p.COUNTS, 'older', newer or '', 'newer', sample)
+  bytes.sample(p, usage.count, usage.bytes, (require('pages/memory').lasting(p, usage)))
   require('queue/states').remove_leftovers(p)
 end
 
@@ -31,7 +38,7 @@ if (args.key_limits or has_lanes) and require('pace/filing').catch_up(p, args.ke
 end
 -- A send by release 0.5 makes a recount void, so one begins anew only with a sample.
 local is_recount_due = is_sampled or sequence and not counted_to or recount and counted_to == sequence
-if is_recount_due and require('queue/bytes').recount(p) then
+if is_recount_due and bytes.recount(p) then
   work = work + 1
 end
 work = work + (args.retention_ms and expiry.remove_older(p, p.now - args.retention_ms, args.max) or 0)

@@ -1,15 +1,30 @@
 -- Reads what a partition or a topic holds.
--- Returns its messages and dead letters, their bytes, by how many messages and bytes it has grown since a sample of
---         queue/sweep, and in how many ms; then a topic's own limits in messages and in bytes, or 0
-local p = require('queue/partition').open(args)
+-- Returns JSON with the members of RedisUsages.Reading in Java
+local memory = require 'pages/memory'
 
+local p = require('queue/partition').open(args)
+local TOPIC_SAMPLE_MS = 3600000 -- only a new message renews the samples of a topic
+
+local out
 if args.is_topic then
   local count = redis.call('XLEN', p.LOG)
   local size, depth_max, bytes_max = unpack(redis.call('HMGET', p.COUNTS, 'size', 'depth_max', 'bytes_max'))
-  return {count, count * (size or 0), 0, 0, 0, tonumber(depth_max or 0), tonumber(bytes_max or 0)}
+  local bytes = math.floor(count * (size or 0) + 0.5)
+  out = {messages = count, bytes = bytes, inMemory = bytes, lasting = bytes, depthMax = depth_max or nil,
+    bytesMax = bytes_max or nil}
+else
+  local usage = require('queue/bytes').usage(p)
+  out = {messages = usage.count, bytes = usage.bytes, inMemory = memory.used(p, usage)}
+  out.lasting, out.order = memory.lasting(p, usage)
 end
-local usage = require('queue/bytes').usage(p)
-local at, count, bytes = string.match(redis.call('HGET', p.COUNTS, 'older_usage') or '', '^(%d+):(%d+):(%d+)$')
-local more, more_bytes = at and usage.count - count or 0, at and usage.bytes - bytes or 0
+
 -- The answer about an unchanged partition has no time in it, so that polling it causes no write (Polling in Java).
-return {usage.count, usage.bytes, more, more_bytes, (more ~= 0 or more_bytes ~= 0) and p.now - at or 0}
+local sample = redis.call('HGET', p.COUNTS, 'older_usage') or ''
+local at, messages, bytes, lasting = string.match(sample, '^(%d+):(%d+):(%d+):(%d+)$')
+local is_void = not at or args.is_topic and (out.messages <= tonumber(messages) or p.now - at > TOPIC_SAMPLE_MS)
+if not is_void and p.now - at > 0 then
+  local seconds = (p.now - at) / 1000
+  out.messagesPerSecond, out.bytesPerSecond = (out.messages - messages) / seconds, (out.bytes - bytes) / seconds
+  out.lastingPerSecond = (out.lasting - lasting) / seconds
+end
+return cjson.encode(out)

@@ -6,10 +6,18 @@ local message = require 'queue/message'
 -- Such a message gets a second zero as its deliveries. UnportableValues is the counterpart in Java.
 local UNPORTABLE_LENGTHS = {[16378] = true, [2097146] = true, [268435450] = true}
 
+-- A topic has no housekeeping, but it grows only here.
+local function sample_if_due(p, latest, count, size)
+  local bytes = require 'queue/bytes'
+  if not latest or p.now - string.match(latest, '^%d+') >= bytes.SAMPLE_MS then
+    bytes.sample(p, count, count * (size or 0), count * (size or 0))
+  end
+end
+
 -- Returns the same three values as queue/append.
 return function(p, limits)
-  local sequence, published, largest, is_awake, size =
-    unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'published', 'largest', 'awake', 'size'))
+  local sequence, published, largest, is_awake, size, sample =
+    unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'published', 'largest', 'awake', 'size', 'newer_usage'))
   local is_subscribed = redis.call('EXISTS', p.CURRENT) == 1
   local count = is_subscribed and redis.call('XLEN', p.LOG)
   local room, last = log.room(p, count, limits), log.last_sequence(p, sequence)
@@ -39,6 +47,7 @@ return function(p, limits)
     if seq and is_subscribed then
       redis.call('HSET', p.COUNTS, 'sequence', seq, 'published', number, 'largest', largest, 'awake', '1',
         'size', log.mean_size(count, size, appended, bytes))
+      sample_if_due(p, sample, count, size)
       if not is_awake then
         log.wake_forwarder(p)
       end

@@ -17,9 +17,11 @@ while args.seqs[got + 1] and tonumber(args.seqs[got + 1]) <= tonumber(last) do
   got = got + 1
 end
 
+local limits = args
 if args.drops_oldest and got < #args.seqs then
-  bytes.recount_if_full(p, args.bytes_max)
-  local kept, left = 0, args.bytes_max > 0 and args.bytes_max or math.huge -- the newest copies that fit are kept
+  local usage = bytes.recount_if_full(p, args.bytes_max)
+  local all = args.bytes_max > 0 and args.bytes_max or math.huge
+  local kept, left = 0, all -- the newest copies that fit are kept
   for i = #args.seqs, got + 1, -1 do
     local own = message.OVERHEAD + #message.pack(args.randoms[i], p.now_text, '') + #args.extras[i] + #args.contents[i]
     if kept == args.depth_max or kept > 0 and own > left then
@@ -27,12 +29,16 @@ if args.drops_oldest and got < #args.seqs then
     end
     kept, left = kept + 1, left - own
   end
-  if args.is_share and p:has('PAGES') then
-    left = math.huge -- dropping paged messages would free no memory
+  if args.is_share and usage.paged and args.bytes_max > 0 then
+    -- At its share, a paged partition drops as many bytes as it gets. That frees memory only when the newer texts can
+    -- take the place on the disks, so it may have twice its share meanwhile.
+    local used = bytes.limited(p, usage, args)
+    left = used >= all and used < 2 * all and usage.bytes - (all - left) or math.huge
+    limits = setmetatable({bytes_max = 2 * all}, {__index = args})
   end
   local dropped = require('queue/expiry').remove_oldest(p, args.depth_max - kept, left)
-  local usage = bytes.usage(p)
-  local room = bytes.room(usage.count, bytes.limited(p, usage, args), args.depth_max, args.bytes_max)
+  usage = bytes.usage(p)
+  local room = bytes.room(usage.count, bytes.limited(p, usage, args), args.depth_max, limits.bytes_max)
   local skipped = #args.seqs - got - math.max(0, math.min(kept, room))
   if dropped + skipped > 0 then
     redis.call('HINCRBY', p.COUNTS, 'dropped', dropped + skipped)
@@ -40,7 +46,7 @@ if args.drops_oldest and got < #args.seqs then
   got = got + skipped
 end
 
-local append, finish = require('queue/append')(p, args)
+local append, finish = require('queue/append')(p, limits)
 for i = got + 1, #args.seqs do
   if not append(args.randoms[i], args.extras[i], args.contents[i], math.max(p.now, args.dues[i])) then
     break

@@ -10,7 +10,8 @@
 --   COUNTS         hash with these fields:
 --                  definition, depth_max, bytes_max: the settings; the definition is missing if the topic is deleted
 --                  implicit: set if the topic was created by a subscription, and never defined
---                  size: the bytes of the messages in LOG, divided by their number; quiet: see queue/partition
+--                  size: the bytes of the messages in LOG, divided by their number
+--                  quiet, older_usage, newer_usage: see queue/partition
 --                  sequence, published: the sequence and the number of the latest message
 --                  base: the sequence when the topic was created, before which no deduplication id counts
 --                  largest: the size of the largest message since LOG was empty

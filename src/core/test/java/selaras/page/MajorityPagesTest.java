@@ -70,6 +70,27 @@ final class MajorityPagesTest extends PageStoreContract {
   }
 
   @Test
+  void room_isThatOfAMajority() throws IOException {
+    disks.reserves.set(0, Long.MAX_VALUE);
+    assertThat(store.roomForTexts()).isPositive();
+
+    disks.down.add(1);
+    assertThat(store.roomForTexts()).isZero();
+
+    disks.down.add(2);
+    assertThatThrownBy(store::roomForTexts).isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void read_ofDamagedCopiesWhileANodeIsDown_doesNotSayThatAllAreDamaged() throws IOException {
+    PageFile page = written("a");
+    overwrite(page.name(), new byte[100]);
+    disks.down.add(2);
+
+    assertThatThrownBy(() -> store.read(page.name())).isExactlyInstanceOf(IOException.class);
+  }
+
+  @Test
   void read_withTwoDamagedCopies_returnsTheThird() throws IOException {
     PageFile page = written("a");
     Files.write(disks.file(0, page.name()), new byte[0]);

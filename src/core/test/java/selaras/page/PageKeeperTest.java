@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.page.PageKeeper.Status;
+import selaras.page.PageKeeper.Trouble;
 
 final class PageKeeperTest implements NeededPages {
   private static final String CATALOG = "0123abcd";
@@ -79,7 +81,7 @@ final class PageKeeperTest implements NeededPages {
     assertThat(keeper.status()).isEmpty();
 
     assertThat(afterRoundIn(Duration.ZERO)).isEqualTo(needed);
-    assertThat(keeper.status()).contains(new Status(3, 0, "", 0));
+    assertThat(keeper.status()).contains(new Status(3, Set.of(), Set.of(), 0));
   }
 
   @Test
@@ -97,18 +99,31 @@ final class PageKeeperTest implements NeededPages {
   }
 
   @Test
+  void round_saysWhatIsLackingDuringTheRepair_andWhenItsDiskIsFull() throws IOException {
+    List<Status> seen = new ArrayList<>();
+    disks.beforeRead = () -> seen.add(keeper.status().orElseThrow());
+    keeper.round();
+    disks.reserves.set(0, Long.MAX_VALUE);
+    PageName name = entered();
+
+    keeper.round();
+
+    assertThat(seen).first().isEqualTo(new Status(1, Set.of(name), Set.of(), 0));
+    assertThat(keeper.status()).contains(new Status(1, Set.of(name), Set.of(Trouble.WRITING), 0));
+  }
+
+  @Test
   void round_withoutAnySoundCopy_saysSoUntilOneReturns() throws IOException {
     PageName name = entered();
     Files.write(disks.file(0, name), new byte[100]);
     disks.down.addAll(List.of(1, 2));
 
     keeper.round();
-    assertThat(keeper.status().orElseThrow().lacking()).isOne();
-    assertThat(keeper.status().orElseThrow().reason()).contains(name.text(), "n1: it is down");
+    assertThat(keeper.status()).contains(new Status(1, Set.of(name), Set.of(Trouble.READING), 0));
 
     disks.down.remove(2);
     keeper.round();
-    assertThat(keeper.status()).contains(new Status(1, 0, "", 0));
+    assertThat(keeper.status()).contains(new Status(1, Set.of(), Set.of(), 0));
   }
 
   @Test
@@ -164,7 +179,7 @@ final class PageKeeperTest implements NeededPages {
       keeper.round();
 
       assertThat(afterRoundIn(KEPT)).contains(name);
-      assertThat(keeper.status()).contains(new Status(0, 0, "", 1));
+      assertThat(keeper.status()).contains(new Status(0, Set.of(), Set.of(), 1));
     }
   }
 

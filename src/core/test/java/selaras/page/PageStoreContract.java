@@ -29,6 +29,12 @@ public abstract class PageStoreContract {
         PageName.newIn(catalog), List.of(new PagedText(1, body.getBytes(UTF_8), new byte[0])));
   }
 
+  protected static PageFile largePage() {
+    byte[] noise = new byte[9 << 20];
+    new Random(1).nextBytes(noise);
+    return PageFile.of(PageName.newIn(CATALOG), List.of(new PagedText(1, noise, new byte[0])));
+  }
+
   protected PageFile written(String body) throws IOException {
     PageFile page = page(CATALOG, body);
     store().write(page);
@@ -55,9 +61,7 @@ public abstract class PageStoreContract {
 
   @Test
   void write_ofLargePageThatDoesNotCompress_keepsIt() throws IOException {
-    byte[] noise = new byte[9 << 20];
-    new Random(1).nextBytes(noise);
-    var page = PageFile.of(PageName.newIn(CATALOG), List.of(new PagedText(1, noise, new byte[0])));
+    PageFile page = largePage();
 
     store().write(page);
 
@@ -92,7 +96,7 @@ public abstract class PageStoreContract {
     overwrite(page.name(), bytes);
 
     assertThatThrownBy(() -> store().read(page.name()))
-        .isInstanceOf(IOException.class)
+        .isInstanceOf(DamagedPageException.class)
         .hasMessageContaining("is damaged");
 
     store().write(page);
@@ -104,6 +108,6 @@ public abstract class PageStoreContract {
     PageFile page = written("a");
     overwrite(page.name(), page(CATALOG, "b").bytes());
 
-    assertThatThrownBy(() -> store().read(page.name())).hasMessageContaining("another page");
+    assertThatThrownBy(() -> store().read(page.name())).isInstanceOf(DamagedPageException.class);
   }
 }

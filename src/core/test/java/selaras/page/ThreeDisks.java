@@ -9,19 +9,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 import selaras.cluster.NodeId;
 
 /** The disks of three nodes, which a test can cut off. */
 final class ThreeDisks {
   final Set<Integer> down = ConcurrentHashMap.newKeySet();
+  final AtomicLongArray reserves = new AtomicLongArray(3);
+  Runnable beforeRead = () -> {};
   private final Path root;
   private final List<DiskPages> disks;
 
   ThreeDisks(Path root) {
     this.root = root;
     disks =
-        IntStream.range(0, 3).mapToObj(i -> new DiskPages(root.resolve("n" + i), () -> 0)).toList();
+        IntStream.range(0, 3).mapToObj(i -> new DiskPages(root.resolve("n" + i), () -> reserves.get(i))).toList();
   }
 
   DiskPages disk(int node) {
@@ -56,7 +59,13 @@ final class ThreeDisks {
 
     @Override
     public Optional<PageFile> read(PageName name) throws IOException {
+      beforeRead.run();
       return reach().read(name);
+    }
+
+    @Override
+    public long roomForTexts() throws IOException {
+      return reach().roomForTexts();
     }
 
     private DiskPages reach() throws IOException {

@@ -2,6 +2,7 @@ package selaras.boot;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,8 +15,10 @@ import selaras.page.PageFolder;
 import selaras.page.PageKeeper;
 import selaras.page.PageStore;
 import selaras.page.s3.BucketPages;
+import selaras.queue.paging.LostPages;
 import selaras.queue.paging.PageBudget;
 import selaras.queue.paging.PageReader;
+import selaras.queue.paging.PageRoom;
 import selaras.queue.paging.PageWriter;
 import selaras.queue.paging.Pager;
 import selaras.queue.paging.PagingHealth;
@@ -24,6 +27,7 @@ import selaras.queue.paging.PartitionPager;
 import selaras.queue.paging.redis.RedisNeededPages;
 import selaras.queue.paging.redis.RedisPageCatalog;
 import selaras.store.UpgradeLevel;
+import selaras.temporary.TemporaryName;
 
 /** The parts of this node that store pages and move texts. */
 final class PageParts implements AutoCloseable {
@@ -42,6 +46,9 @@ final class PageParts implements AutoCloseable {
   final PageReader reader;
   final RedisNeededPages needed;
   final PagingHealth health;
+  final PageRoom room;
+  final LostPages lost;
+  final Pager pager;
 
   private final ExecutorService writers = Executors.newCachedThreadPool(threads("page-writer-"));
   private final ExecutorService fetchers =
@@ -49,7 +56,6 @@ final class PageParts implements AutoCloseable {
   private final ScheduledExecutorService timer = RepeatedTask.timer("page-keeper");
   private final MemberDisks disks;
   private final PageKeeper keeper;
-  private final Pager pager;
   private long nextRoundAt = System.nanoTime();
 
   /**
@@ -78,10 +84,21 @@ final class PageParts implements AutoCloseable {
         PagingRules.of(
             () -> settings.isOn && parts.upgradeGate.wasOpen(UpgradeLevel.RELEASE_0_6), budget);
     long keptBytes = Runtime.getRuntime().maxMemory() / SHARE_OF_READ_PAGES;
-    reader = new PageReader(catalog, store, fetchers, keptBytes);
+    reader = new PageReader(catalog, store, fetchers, keptBytes, budget::deliveredBytes);
     var writer = new PageWriter(catalog, store, rules, writers);
     var moving = new PartitionPager.Parts(catalog, reader, writer, rules);
-    pager = new Pager(moving, () -> mayHavePages(settings) ? parts.housekeeper.owned() : List.of());
+    pager =
+        new Pager(
+            moving,
+            () -> mayHavePages(settings) ? parts.housekeeper.owned() : List.of(),
+            it -> !TemporaryName.QUEUE.matches(it.queue()) && parts.partitionOwners.isOwnedHere(it));
+    room = new PageRoom(store, rules.mayPageOut());
+    lost =
+        new LostPages(
+            catalog,
+            store,
+            () -> keeper.status().map(PageKeeper.Status::lacking).orElse(Set.of()),
+            queue -> parts.queueCatalog.partitionsOf(queue));
     health = new PagingHealth(self.value(), settings.isOn, keeper, moving);
   }
 
@@ -100,7 +117,11 @@ final class PageParts implements AutoCloseable {
 
   /** A round that has failed or left copies missing is repeated soon. */
   private void keepIfDue() {
-    if (System.nanoTime() - nextRoundAt >= 0) {
+    boolean isDue = System.nanoTime() - nextRoundAt >= 0;
+    if (isDue || health.pages() > 0 || room.get().isEmpty()) {
+      room.measure();
+    }
+    if (isDue) {
       keeper.round();
       nextRoundAt = System.nanoTime() + (health.isCatchingUp() ? 0 : BETWEEN_ROUNDS.toNanos());
     }

@@ -62,6 +62,7 @@ import selaras.queue.members.redis.RedisLiveNodes;
 import selaras.queue.members.redis.RedisUpgradeGate;
 import selaras.queue.pace.QueueControls;
 import selaras.queue.pace.redis.RedisQueueControls;
+import selaras.queue.paging.LostPages;
 import selaras.queue.paging.PagingHealth;
 import selaras.queue.policy.MemoryBudget;
 import selaras.queue.redis.MessageCounter;
@@ -232,11 +233,12 @@ final class Parts {
   @Produces @Singleton final PartitionOwners partitionOwners = new PartitionOwners(self, liveNodes);
   final PageParts pages = new PageParts(this);
   @Produces @Singleton final PagingHealth pagingHealth = pages.health;
+  @Produces @Singleton final LostPages lostPages = pages.lost;
   final PartitionScripts partitions =
       new PartitionScripts(store.scripts(), settings.queueCallsMax, pages.reader);
 
   private final MemoryBudget memory =
-      new MemoryBudget(store::usage, settings.queueMemoryPercent, settings.reservePercent);
+      new MemoryBudget(store::usage, settings.queueMemoryPercent, settings.reservePercent, pages.room);
 
   @Produces @Singleton
   final RedisQueueCatalog queueCatalog =

@@ -269,6 +269,9 @@ public final class QueueCommands {
     @Option(names = "--all", description = "Deletes the messages and the dead letters.")
     boolean all;
 
+    @Option(names = "--lost", description = "Deletes only the messages whose pages are lost.")
+    boolean lost;
+
     @Option(names = "--id", paramLabel = "ID", description = "Deletes only this dead letter.")
     String id;
   }
@@ -280,8 +283,14 @@ public final class QueueCommands {
       @Mixin Confirmation confirmation) {
     if (choice.all && (choice.dead || choice.id != null)) {
       throw CommandFailure.usage("--all goes with neither --dead nor --id");
+    } else if (choice.lost && (choice.all || choice.dead || choice.id != null)) {
+      throw CommandFailure.usage("--lost goes with none of --all, --dead and --id");
     }
     existing(cluster, queue);
+    if (choice.lost) {
+      purgeLost(queue, confirmation);
+      return;
+    }
     boolean dead = choice.dead || choice.id != null;
     String subject =
         dead ? "all dead letters" : choice.all ? "all messages and dead letters" : "all messages";
@@ -301,6 +310,27 @@ public final class QueueCommands {
         answer,
         "deleted "
             + Counts.of(JsonFields.number(answer, "purged"), dead ? "dead letter" : "message"));
+  }
+
+  private void purgeLost(String queue, Confirmation confirmation) {
+    JsonObject question = JsonFields.of("what", "lost");
+    question.addProperty("dry_run", true);
+    JsonObject answer = cluster.changeSlowly("POST", path("purge", queue), question);
+    long lost = JsonFields.number(answer, "lost");
+    if (lost == 0) {
+      terminal.result(answer, "no page of " + queue + " is lost");
+      return;
+    }
+    confirmation.require(
+        terminal, "delete " + Counts.of(lost, "message") + " in lost pages of " + queue);
+    terminal.progress("deleting...");
+    answer = cluster.changeSlowly("POST", path("purge", queue), JsonFields.of("what", "lost"));
+    long left = JsonFields.number(answer, "lost");
+    terminal.result(
+        answer,
+        "deleted "
+            + Counts.of(JsonFields.number(answer, "purged"), "message")
+            + (left == 0 ? "" : "; run this again for " + left + " more"));
   }
 
   @Command(description = "Deletes a queue with its messages.")

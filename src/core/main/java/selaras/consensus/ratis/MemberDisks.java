@@ -3,6 +3,7 @@ package selaras.consensus.ratis;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +113,11 @@ public final class MemberDisks implements Supplier<Map<NodeId, PageStore>>, Auto
     public Optional<PageFile> read(PageName name) throws IOException {
       byte[] file = call(PageService.READ, name.text().getBytes(US_ASCII), READ_SECONDS);
       return file.length == 0 ? Optional.empty() : Optional.of(PageFile.checked(name, file));
+    }
+
+    @Override
+    public long roomForTexts() throws IOException {
+      return ByteBuffer.wrap(call(PageService.ROOM, new byte[0], READ_SECONDS)).getLong();
     }
 
     private byte[] call(MethodDescriptor<byte[], byte[]> method, byte[] question, int seconds)

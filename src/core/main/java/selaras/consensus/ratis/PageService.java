@@ -13,6 +13,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
+import selaras.page.DamagedPageException;
 import selaras.page.PageFile;
 import selaras.page.PageName;
 import selaras.page.PageStore;
@@ -28,8 +29,14 @@ final class PageService {
   /** The question is the length of the name in a byte, the name, and the file. */
   static final MethodDescriptor<byte[], byte[]> WRITE = method("write");
 
-  /** The question is the name. The answer is the file, or empty if there is none. */
+  /**
+   * The question is the name. The answer is the file, or empty if there is none. For a damaged file
+   * it is one byte, which fails the check of the caller too.
+   */
   static final MethodDescriptor<byte[], byte[]> READ = method("read");
+
+  /** The question is empty. The answer is {@link PageStore#roomForTexts} in eight bytes. */
+  static final MethodDescriptor<byte[], byte[]> ROOM = method("room");
 
   private PageService() {}
 
@@ -44,6 +51,7 @@ final class PageService {
     return ServerServiceDefinition.builder(NAME)
         .addMethod(WRITE, answering(question -> write(disk, question)))
         .addMethod(READ, answering(question -> read(disk, question)))
+        .addMethod(ROOM, answering(question -> room(disk)))
         .build();
   }
 
@@ -65,7 +73,15 @@ final class PageService {
 
   private static byte[] read(PageStore disk, byte[] question) throws IOException {
     var name = new PageName(new String(question, US_ASCII));
-    return disk.read(name).map(PageFile::bytes).orElse(new byte[0]);
+    try {
+      return disk.read(name).map(PageFile::bytes).orElse(new byte[0]);
+    } catch (DamagedPageException e) {
+      return new byte[1];
+    }
+  }
+
+  private static byte[] room(PageStore disk) throws IOException {
+    return ByteBuffer.allocate(Long.BYTES).putLong(disk.roomForTexts()).array();
   }
 
   private interface DiskCall {

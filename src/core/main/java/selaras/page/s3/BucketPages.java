@@ -10,9 +10,14 @@ import com.github.davidmoten.aws.lw.client.Request;
 import com.github.davidmoten.aws.lw.client.Response;
 import com.github.davidmoten.aws.lw.client.xml.XmlElement;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import selaras.page.PageFile;
@@ -30,12 +35,14 @@ public final class BucketPages implements PageFolder {
   private final BucketSettings bucket;
   private final Client s3;
   private final int namesAtOnce;
+  private final Duration maxCallTime;
 
   public BucketPages(BucketSettings bucket) {
-    this(bucket, 1_000);
+    this(bucket, 1_000, Duration.ofSeconds(30));
   }
 
-  BucketPages(BucketSettings bucket, int namesAtOnce) {
+  BucketPages(BucketSettings bucket, int namesAtOnce, Duration maxCallTime) {
+    this.maxCallTime = maxCallTime;
     this.bucket = bucket;
     this.namesAtOnce = namesAtOnce;
     this.s3 =
@@ -110,11 +117,22 @@ public final class BucketPages implements PageFolder {
     return s3.url(bucket.url() + "/" + bucket.prefix() + name.fileName());
   }
 
-  private static Response send(Request request) throws IOException {
+  /**
+   * The library has no time limit for sending a request. But an interrupt closes the socket of a
+   * virtual thread.
+   */
+  private Response send(Request request) throws IOException {
+    var call = new FutureTask<>(request::response);
+    Thread.startVirtualThread(call);
     try {
-      return request.response();
-    } catch (RuntimeException e) {
+      return call.get(maxCallTime.toMillis(), MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
       throw new IOException("the bucket does not answer", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the node stops");
+    } finally {
+      call.cancel(true);
     }
   }
 

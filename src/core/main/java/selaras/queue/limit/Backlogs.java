@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import selaras.queue.HiddenQueue;
@@ -18,9 +19,6 @@ import selaras.queue.policy.MemoryBudget;
 
 /** Finds the limit that each queue reaches first. Thread-safe; a call blocks unless it says so. */
 public final class Backlogs {
-  /** About what a message without any text counts. */
-  private static final int SMALLEST_MESSAGE_BYTES = 130;
-
   private final Usages usages;
   private final MemoryBudget memory;
   private final MessageCountLimit messageCount;
@@ -79,21 +77,20 @@ public final class Backlogs {
 
   /** Returns the warning that an empty queue with this definition has. Does not block. */
   public Optional<String> warningAbout(QueueDefinition definition) {
-    return warning(usages.limitsOf(definition), SMALLEST_MESSAGE_BYTES);
+    return warning(List.of(usages.ofEmpty(definition)));
   }
 
   private static List<Fullness> growing(List<Fullness> shared, List<PartitionUsage> by) {
     double messages = by.stream().mapToDouble(PartitionUsage::messagesPerSecond).sum();
-    double bytes = by.stream().mapToDouble(PartitionUsage::bytesPerSecond).sum();
+    double bytes = by.stream().mapToDouble(it -> it.memory().bytesPerSecond()).sum();
     return shared.stream().map(it -> it.growingBy(messages, bytes)).toList();
   }
 
   private Backlog backlog(List<PartitionUsage> parts) {
     String queue = parts.getFirst().partition().queue();
     PartitionUsage.Limits limits = parts.getFirst().limits();
-    long messages = parts.stream().mapToLong(PartitionUsage::messages).sum();
     long bytes = parts.stream().mapToLong(PartitionUsage::bytes).sum();
-    double size = PartitionUsage.meanSize(messages, bytes);
+    MessageSize size = MessageSize.in(parts, MessageSize.USUAL_BYTES);
 
     Comparator<Fullness> nearness = byNearness(size, limits.partitions());
     List<Fullness> ofCreator = messageCount.fullnessOfCreator(queue).stream().toList();
@@ -107,8 +104,7 @@ public final class Backlogs {
         Stream.concat(Stream.of(own), growing(ofCluster(), parts).stream())
             .min(nearness)
             .orElseThrow();
-    return new Backlog(
-        queue, bytes, first, own, warning(limits, messages == 0 ? SMALLEST_MESSAGE_BYTES : size));
+    return new Backlog(queue, bytes, first, own, warning(parts));
   }
 
   /**
@@ -116,9 +112,9 @@ public final class Backlogs {
    * evenly over its partitions. The rate decides only between equals: it changes from moment to
    * moment, and a partition that stands just below its limit matters more than one that grows.
    */
-  private static Comparator<Fullness> byNearness(double messageBytes, int partitions) {
+  private static Comparator<Fullness> byNearness(MessageSize size, int partitions) {
     return Comparator.comparingDouble(
-            (Fullness it) -> it.room(messageBytes) * (it.limit().isPerPartition() ? partitions : 1))
+            (Fullness it) -> size.room(it) * (it.limit().isPerPartition() ? partitions : 1))
         .thenComparing(it -> it.fullIn().orElse(Duration.ofSeconds(Long.MAX_VALUE)));
   }
 
@@ -126,33 +122,44 @@ public final class Backlogs {
    * Warns of a limit that somebody has chosen, and that promises more than the queue gets. Whoever
    * has set both limits means the lower one to hold.
    */
-  private Optional<String> warning(PartitionUsage.Limits limits, double messageBytes) {
-    Optional<Limit> ofRedis = memory.total();
+  private Optional<String> warning(List<PartitionUsage> parts) {
+    PartitionUsage.Limits limits = parts.getFirst().limits();
     Optional<Limit> own = limits.size().filter(it -> it.kind() == Limit.Kind.BYTES);
     if (own.isPresent()) {
-      long wanted = own.get().value() * limits.partitions();
-      return ofRedis
-          .filter(it -> it.value() < wanted)
+      long wanted = inAll(own.get(), limits);
+      boolean isPaged = parts.getFirst().memory().orderBytes().isPresent();
+      return limits
+          .disk()
+          .or(() -> memory.total().filter(any -> !isPaged))
+          .filter(it -> inAll(it, limits) < wanted)
           .map(it -> warning(own.get(), Limit.bytesText(wanted), "more than", it));
     }
-    long wanted = limits.depth().value() * limits.partitions();
-    return limits
-        .size()
-        .or(() -> ofRedis)
-        .filter(it -> limits.isDepthChosen())
-        .flatMap(
-            limit -> {
-              long bytes = limit.value() * (limit.isPerPartition() ? limits.partitions() : 1);
-              long fitting = (long) Math.ceil(bytes / messageBytes);
-              String but = "but at most " + Limit.messagesText(fitting) + " fit into";
-              return fitting < wanted
-                  ? Optional.of(warning(limits.depth(), Limit.messagesText(wanted), but, limit))
-                  : Optional.empty();
+    long wanted = inAll(limits.depth(), limits);
+    MessageSize size = MessageSize.in(parts, MessageSize.SMALLEST_BYTES);
+    ToLongFunction<Limit> fitting = it -> (long) Math.ceil(inAll(it, limits) / size.countedBy(it));
+    return Stream.concat(limits.disk().stream(), limits.size().or(memory::total).stream())
+        .min(Comparator.comparingLong(fitting))
+        .filter(it -> limits.isDepthChosen() && fitting.applyAsLong(it) < wanted)
+        .map(
+            it -> {
+              String but = "but at most " + Limit.messagesText(fitting.applyAsLong(it)) + " fit into";
+              return warning(limits.depth(), Limit.messagesText(wanted), but, it);
             });
   }
 
+  private static long inAll(Limit limit, PartitionUsage.Limits limits) {
+    return limit.value() * (limit.isPerPartition() ? limits.partitions() : 1);
+  }
+
   private static String warning(Limit chosen, String amount, String relation, Limit real) {
-    return "%s allows %s, %s %s. Raise %s."
-        .formatted(chosen.kind().setting(), amount, relation, real.text(), real.settings());
+    String remedy = real.howToRaise();
+    return "%s allows %s, %s %s. %c%s."
+        .formatted(
+            chosen.kind().setting(),
+            amount,
+            relation,
+            real.text(),
+            Character.toUpperCase(remedy.charAt(0)),
+            remedy.substring(1));
   }
 }

@@ -3,6 +3,7 @@ package selaras.queue.limit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import selaras.queue.Partition;
 import selaras.queue.policy.Fullness;
@@ -19,27 +20,51 @@ public record PartitionUsage(
     long bytes,
     double messagesPerSecond,
     double bytesPerSecond,
+    Memory memory,
     Limits limits) {
-  /** The size that messages are taken to have while there is none. */
-  private static final int USUAL_MESSAGE_BYTES = 1 << 10;
+  /**
+   * What it has in Redis. Without pages, that is all its bytes.
+   *
+   * @param bytesPerSecond leaves out the texts that are about to go into pages
+   * @param orderBytes what stays of its messages in Redis; empty if their texts stay too
+   */
+  public record Memory(long bytes, double bytesPerSecond, OptionalLong orderBytes) {}
 
   /**
    * The limits of each partition of a queue.
    *
+   * @param disk its bytes when the disks are full, and then the memory that it may take
    * @param isDepthChosen whether the limit in messages is another than the default
    */
-  public record Limits(int partitions, Limit depth, Optional<Limit> size, boolean isDepthChosen) {}
-
-  static double meanSize(long messages, long bytes) {
-    return messages == 0 || bytes == 0 ? USUAL_MESSAGE_BYTES : (double) bytes / messages;
+  public record Limits(
+      int partitions,
+      Limit depth,
+      Optional<Limit> size,
+      Optional<Limit> disk,
+      boolean isDepthChosen) {
+    public Limits withDisk(Optional<Limit> limit) {
+      return new Limits(partitions, depth, size, limit, isDepthChosen);
+    }
   }
 
-  /** Returns how much of each of its limits the partition uses. */
+  /**
+   * Returns how much of each of its limits the partition uses. The disks come before the share of
+   * the memory, since they are the cause when both are reached.
+   */
   public List<Fullness> fullness() {
-    return Stream.concat(
-            Stream.of(new Fullness(limits.depth, messages, messagesPerSecond)),
-            limits.size.stream().map(limit -> new Fullness(limit, bytes, bytesPerSecond)))
+    return Stream.of(Optional.of(limits.depth), limits.disk, limits.size)
+        .flatMap(Optional::stream)
+        .map(this::fullness)
         .toList();
+  }
+
+  private Fullness fullness(Limit limit) {
+    if (limit.kind().countsMemory()) {
+      return new Fullness(limit, memory.bytes, memory.bytesPerSecond);
+    }
+    return limit.kind().countsBytes()
+        ? new Fullness(limit, bytes, bytesPerSecond)
+        : new Fullness(limit, messages, messagesPerSecond);
   }
 
   /**
@@ -47,12 +72,9 @@ public record PartitionUsage(
    * since, that is the nearest limit.
    */
   public Limit limitThatRefused(int count) {
-    double size = meanSize(messages, bytes);
+    MessageSize size = MessageSize.in(List.of(this), MessageSize.USUAL_BYTES);
     return messages + count > limits.depth.value()
         ? limits.depth
-        : fullness().stream()
-            .min(Comparator.comparingDouble(it -> it.room(size)))
-            .orElseThrow()
-            .limit();
+        : fullness().stream().min(Comparator.comparingDouble(size::room)).orElseThrow().limit();
   }
 }

@@ -14,6 +14,6 @@ public interface Usages {
 
   List<PartitionUsage> read(List<Partition> partitions);
 
-  /** Returns the limits that a queue with this definition has now. */
-  PartitionUsage.Limits limitsOf(QueueDefinition definition);
+  /** Returns a partition of an empty queue with this definition. Does not block. */
+  PartitionUsage ofEmpty(QueueDefinition definition);
 }

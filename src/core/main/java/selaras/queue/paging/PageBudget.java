@@ -22,6 +22,9 @@ public record PageBudget(Supplier<List<MasterUsage>> usage, long maxBytes, int q
 
   private static final long MIN_CUT_BYTES = 256 << 10;
 
+  /** Consumers go on in a full Redis too, unless they leave this part of it unsettled. */
+  private static final int MEMORY_PER_LEAST_DELIVERED = 32;
+
   /** Redis needs room for its append-only files, and for a new copy of its data. */
   private static final int COPIES_ON_DISK = 3;
 
@@ -38,6 +41,21 @@ public record PageBudget(Supplier<List<MasterUsage>> usage, long maxBytes, int q
     return isHalfFull
         ? Math.min(budget, Math.max(MIN_CUT_BYTES, budget / CUT_WHEN_HALF_FULL))
         : budget;
+  }
+
+  /**
+   * Returns how many bytes a partition may have in messages that cannot leave Redis again, before
+   * its consumers get no more from pages. That is half of the free memory, so that any number of
+   * partitions leaves some.
+   */
+  public long deliveredBytes() {
+    long bytes = Long.MAX_VALUE;
+    for (MasterUsage master : usage.get()) {
+      long memory = master.maxBytes().orElse(Long.MAX_VALUE);
+      long free = memory - master.usedBytes().orElse(0);
+      bytes = Math.min(bytes, Math.max(free / 2, memory / MEMORY_PER_LEAST_DELIVERED));
+    }
+    return bytes;
   }
 
   /** Returns how much of a disk the Redis on it may need. */

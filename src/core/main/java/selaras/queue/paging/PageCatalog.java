@@ -13,14 +13,15 @@ import selaras.queue.Partition;
  */
 public interface PageCatalog {
   /**
-   * The counts of a partition, without its dead letters.
+   * The counts of a partition.
    *
    * @param sequence that of the latest message
    * @param delivered the number of all deliveries so far
    * @param residentBytes the size of the messages whose texts are in Redis
-   * @param paged the number of the others
+   * @param deadBytes that of the dead letters
+   * @param paged the number of the messages whose texts are out
    */
-  record Depth(long sequence, long delivered, long residentBytes, long paged, long meanBytes) {}
+  record Depth(long sequence, long delivered, long residentBytes, long deadBytes, long paged, long meanBytes) {}
 
   /**
    * What {@link #dropOrChoose} has done.
@@ -40,6 +41,12 @@ public interface PageCatalog {
   record ThinPage(long first, List<PageSlice> rest) {}
 
   Depth depth(Partition partition);
+
+  /** Returns the number of messages that have been delivered, and are neither gone nor dead. */
+  long unsettled(Partition partition);
+
+  /** Returns the pages in the order of their messages. */
+  Set<PageName> pages(Partition partition);
 
   /** Returns the sequences of the messages whose texts are in Redis, in ascending order. */
   long[] residents(Partition partition);
@@ -77,4 +84,10 @@ public interface PageCatalog {
 
   /** Returns the next page after a sequence of which less than a quarter is out. */
   Optional<ThinPage> thinPageAfter(Partition partition, long sequence);
+
+  /** Returns the number of messages whose texts only this page has. */
+  long messagesOnlyIn(Partition partition, PageName page);
+
+  /** Removes those messages, as if they were cancelled. The page leaves the catalog with them. */
+  void giveUp(Partition partition, PageName page);
 }

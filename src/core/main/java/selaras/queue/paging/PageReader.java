@@ -12,10 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import selaras.page.PageName;
 import selaras.page.PageStore;
 import selaras.page.PagedText;
 import selaras.queue.Partition;
+import selaras.queue.paging.PageCatalog.Depth;
 import selaras.store.StoreUnavailableException;
 
 /**
@@ -26,34 +28,43 @@ public final class PageReader implements PagedTexts {
   /** About what the objects of a text take besides its bytes. */
   private static final int OVERHEAD_BYTES = 130;
 
+  private static final String NO_ROOM =
+      "the dead letters and the unacknowledged messages of this queue take too much of Redis, so no"
+          + " more come from its pages. Acknowledge messages; redrive, move or purge the dead"
+          + " letters; or raise maxmemory";
+
   private record Texts(Map<Long, PagedText> bySequence, long bytes) {}
 
-  private record Fetch(Partition partition, List<PageSlice> slices) {}
+  private record Fetch(Partition partition, List<PageSlice> slices, boolean isForConsumer) {}
 
   private final PageCatalog catalog;
   private final PageStore store;
   private final Executor threads;
   private final long maxKeptBytes;
+  private final LongSupplier maxDeliveredBytes;
   private final Map<PageName, Texts> kept = new LinkedHashMap<>(16, 0.75f, true);
   private final Map<Fetch, CompletableFuture<Void>> fetches = new ConcurrentHashMap<>();
   private final RecentFailure failure = new RecentFailure(Duration.ofSeconds(30));
+  private final RecentFailure refusal = new RecentFailure(Duration.ofMinutes(1));
   private final LongAdder pagesRead = new LongAdder();
   private long keptBytes;
 
   /**
    * @param threads bring in the texts for which calls wait
+   * @param maxDeliveredBytes see {@link PageBudget#deliveredBytes}
    */
-  public PageReader(PageCatalog catalog, PageStore store, Executor threads, long maxKeptBytes) {
+  public PageReader(PageCatalog catalog, PageStore store, Executor threads, long maxKeptBytes, LongSupplier maxDeliveredBytes) {
     this.catalog = catalog;
     this.store = store;
     this.threads = threads;
     this.maxKeptBytes = maxKeptBytes;
+    this.maxDeliveredBytes = maxDeliveredBytes;
   }
 
   /** Calls that have met the same messages share the work. */
   @Override
-  public CompletableFuture<Void> bringIn(Partition partition, List<PageSlice> slices) {
-    var fetch = new Fetch(partition, slices);
+  public CompletableFuture<Void> bringIn(Partition partition, List<PageSlice> slices, boolean isForConsumer) {
+    var fetch = new Fetch(partition, slices, isForConsumer);
     var done = new CompletableFuture<Void>();
     CompletableFuture<Void> running = fetches.putIfAbsent(fetch, done);
     if (running != null) {
@@ -62,6 +73,10 @@ public final class PageReader implements PagedTexts {
     return done.completeAsync(
         () -> {
           try {
+            if (isForConsumer && !hasRoomForDeliveries(partition, catalog.depth(partition))) {
+              refusal.note("consumers of " + partition + " are refused: " + NO_ROOM);
+              throw new StoreUnavailableException(NO_ROOM, false, null);
+            }
             bringInAndWait(partition, slices);
             return null;
           } finally {
@@ -69,6 +84,12 @@ public final class PageReader implements PagedTexts {
           }
         },
         threads);
+  }
+
+  /** Consumers that reject or put off all they get would else move the whole backlog into Redis. */
+  boolean hasRoomForDeliveries(Partition partition, Depth depth) {
+    long room = maxDeliveredBytes.getAsLong() - depth.deadBytes();
+    return depth.residentBytes() <= room || catalog.unsettled(partition) * depth.meanBytes() <= room;
   }
 
   /** Only the first slice has to be readable, since the messages before a lost page can go on. */

@@ -16,7 +16,7 @@ public interface PagedTexts {
   PagedTexts NONE =
       new PagedTexts() {
         @Override
-        public CompletableFuture<Void> bringIn(Partition partition, List<PageSlice> slices) {
+        public CompletableFuture<Void> bringIn(Partition partition, List<PageSlice> slices, boolean isForConsumer) {
           return CompletableFuture.failedFuture(noStore());
         }
 
@@ -30,8 +30,13 @@ public interface PagedTexts {
         }
       };
 
-  /** Puts those of the texts into Redis that are still out. Does not block. */
-  CompletableFuture<Void> bringIn(Partition partition, List<PageSlice> slices);
+  /**
+   * Puts those of the texts into Redis that are still out. Does not block.
+   *
+   * @param isForConsumer whether they may have to stay there, so that the call is refused if Redis
+   *     has too many such texts already
+   */
+  CompletableFuture<Void> bringIn(Partition partition, List<PageSlice> slices, boolean isForConsumer);
 
   /** Returns a text, which stays out of Redis. Blocks. */
   PagedText read(PageName page, long sequence);

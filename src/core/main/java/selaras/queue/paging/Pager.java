@@ -2,20 +2,24 @@ package selaras.queue.paging;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import selaras.async.RepeatedTask;
 import selaras.queue.Partition;
 
 /**
  * Runs a {@link PartitionPager} for each deep partition that this node owns. It looks at all of its
- * partitions at an interval, and follows a deep one closely for as long as that one changes.
+ * partitions at an interval, and at one that grows at once. It follows a deep one closely for as
+ * long as that one changes.
  */
 public final class Pager implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Pager.class.getName());
@@ -31,14 +35,20 @@ public final class Pager implements AutoCloseable {
 
   private final PartitionPager.Parts parts;
   private final Supplier<List<Partition>> owned;
+  private final Predicate<Partition> isOwned;
   private final ScheduledExecutorService threads =
       Executors.newScheduledThreadPool(
           THREADS, Thread.ofPlatform().daemon().name("selaras-pager-", 1).factory());
-  private volatile Map<Partition, Worker> workers = Map.of();
+  private final Map<Partition, Worker> workers = new ConcurrentHashMap<>();
+  private final Set<Partition> grown = ConcurrentHashMap.newKeySet();
 
-  public Pager(PartitionPager.Parts parts, Supplier<List<Partition>> owned) {
+  /**
+   * @param owned returns the partitions of this node, perhaps without the newest ones
+   */
+  public Pager(PartitionPager.Parts parts, Supplier<List<Partition>> owned, Predicate<Partition> isOwned) {
     this.parts = parts;
     this.owned = owned;
+    this.isOwned = isOwned;
   }
 
   public void start(Duration interval) {
@@ -46,15 +56,29 @@ public final class Pager implements AutoCloseable {
   }
 
   private void findDeep() {
-    Map<Partition, Worker> deep = new HashMap<>();
-    for (Partition partition : owned.get()) {
-      if (PartitionPager.isDeep(parts.catalog().depth(partition), parts.rules())) {
-        Worker known = workers.get(partition);
-        deep.put(partition, known == null ? new Worker(partition) : known);
-      }
+    workers.keySet().removeIf(isOwned.negate());
+    Set<Partition> all = new HashSet<>(owned.get());
+    all.addAll(workers.keySet());
+    all.forEach(partition -> lookAt(partition, true));
+  }
+
+  /** Takes the news that a partition of any node has grown. Does not block. */
+  public void noteGrowth(Partition partition) {
+    if (isOwned.test(partition) && !threads.isShutdown() && grown.add(partition)) {
+      threads.execute(
+          () -> {
+            grown.remove(partition);
+            lookAt(partition, false); // if this fails, the next look at all of them reports it
+          });
     }
-    workers = deep;
-    deep.values().forEach(Worker::wake);
+  }
+
+  private void lookAt(Partition partition, boolean isThorough) {
+    if (PartitionPager.isDeep(parts.catalog().depth(partition), parts.rules())) {
+      workers.computeIfAbsent(partition, Worker::new).wake(isThorough);
+    } else {
+      workers.remove(partition);
+    }
   }
 
   @Override
@@ -76,8 +100,8 @@ public final class Pager implements AutoCloseable {
       this.pager = new PartitionPager(partition, parts);
     }
 
-    void wake() {
-      isThoroughDue.set(true);
+    void wake(boolean isThorough) {
+      isThoroughDue.compareAndSet(false, isThorough);
       if (isScheduled.compareAndSet(false, true)) {
         runAfter(Duration.ZERO);
       }

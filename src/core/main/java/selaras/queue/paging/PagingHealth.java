@@ -3,9 +3,11 @@ package selaras.queue.paging;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import selaras.page.PageKeeper;
 import selaras.page.PageKeeper.Status;
+import selaras.page.PageKeeper.Trouble;
 import selaras.store.StoreWarning;
 import selaras.store.StoreWarning.Setting;
 
@@ -37,33 +39,35 @@ public final class PagingHealth {
     }
     return keeper
         .status()
-        .filter(it -> it.lacking() > 0)
-        .map(it -> "lacks %d of %d pages".formatted(it.lacking(), it.needed()));
+        .filter(it -> !it.lacking().isEmpty())
+        .map(it -> "lacks %d of %d pages".formatted(it.lacking().size(), it.needed()));
   }
 
   /** Returns whether copies are missing that this node is about to fetch. */
   public boolean isCatchingUp() {
     return keeper
         .status()
-        .map(it -> it.lacking() > 0 && it.reason().isEmpty())
+        .map(it -> !it.lacking().isEmpty() && it.trouble().isEmpty())
         .orElse(isOn && System.nanoTime() - createdAt < MAX_WAIT_FOR_CATALOG.toNanos());
   }
 
   /** The texts name no host and no path, which the log of the node has. */
   public List<StoreWarning> warnings() {
     Optional<Status> status = keeper.status();
-    boolean isUnreadable = parts.reader().recentFailure().isPresent();
+    Set<Trouble> trouble = status.map(Status::trouble).orElse(Set.of());
     return Stream.of(
             warning(
-                isUnreadable || status.filter(it -> !it.reason().isEmpty()).isPresent(),
+                parts.reader().recentFailure().isPresent() || trouble.contains(Trouble.READING),
                 Setting.UNREADABLE_PAGES,
-                "A page cannot be read or copied, and its messages may have to wait. Start the nodes"
-                    + " that are down, or repair the store of pages. The log names the page."),
+                "A page cannot be read, and its messages may have to wait. Start the nodes that are"
+                    + " down, or repair the store of pages. If the page is lost for good, run selaras"
+                    + " queue purge --lost. The log names the page."),
             warning(
-                parts.writer().recentFailure().isPresent(),
+                parts.writer().recentFailure().isPresent() || trouble.contains(Trouble.WRITING),
                 Setting.UNWRITABLE_PAGES,
-                "No page can be written, so deep queues refuse messages at their share of the memory."
-                    + " Make room on the disks, or consume messages. The log has the cause."),
+                "Pages cannot be written. Unless a majority of the nodes takes them, deep queues soon"
+                    + " refuse messages. Make room on the disks, or consume messages. The log has"
+                    + " the cause."),
             warning(
                 status.filter(it -> it.foreign() > 0).isPresent(),
                 Setting.FOREIGN_PAGES,
@@ -82,7 +86,7 @@ public final class PagingHealth {
   }
 
   public int lacking() {
-    return keeper.status().map(Status::lacking).orElse(0);
+    return keeper.status().map(it -> it.lacking().size()).orElse(0);
   }
 
   public long written() {

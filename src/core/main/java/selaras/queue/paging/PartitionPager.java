@@ -16,6 +16,12 @@ public final class PartitionPager {
 
   private static final int THIN_PAGES_AT_ONCE = 32;
 
+  /** The front of an idle partition changes only by delays, which are read seconds ahead. */
+  private static final int IDLE_STEPS_PER_LOOK = 3;
+
+  /** Texts that could not leave are tried again, since a full queue gets no sends that cause it. */
+  private static final int STEPS_PER_RETRY = 10;
+
   /** What the pagers of all partitions share. */
   public record Parts(
       PageCatalog catalog, PageReader reader, PageWriter writer, PagingRules rules) {}
@@ -28,6 +34,7 @@ public final class PartitionPager {
   private long unpageable;
 
   private long pagedOutTo;
+  private long thoroughSteps;
   private long deliveredAtReadAhead;
   private long thinSeenTo;
   private Optional<Depth> seen = Optional.empty();
@@ -59,17 +66,22 @@ public final class PartitionPager {
     long budget = parts.rules().budgetBytes().getAsLong();
     int front = Math.clamp(budget / 4 / Math.max(1, depth.meanBytes()), 1, MAX_FRONT);
     unpageable = Math.min(unpageable, depth.residentBytes());
+    boolean isLookDue = isThorough && (hasChanged || thoroughSteps % IDLE_STEPS_PER_LOOK == 0);
+    boolean isRetryDue = isThorough && ++thoroughSteps % STEPS_PER_RETRY == 0;
     try {
-      boolean isDue = isThorough || depth.delivered() - deliveredAtReadAhead > front / 4;
+      boolean isDue = isLookDue || depth.delivered() - deliveredAtReadAhead > front / 4;
       if (depth.paged() > 0 && isDue && depth.residentBytes() < unpageable + 2 * budget) {
         deliveredAtReadAhead = depth.delivered();
-        bringIn(catalog.pagedFront(partition, front, budget / 2));
-        if (isThorough && parts.rules().mayPageOut().getAsBoolean()) {
+        if (parts.reader().hasRoomForDeliveries(partition, depth)) {
+          bringIn(catalog.pagedFront(partition, front, budget / 2));
+        }
+        if (isLookDue && parts.rules().mayPageOut().getAsBoolean()) {
           dissolveThinPages(unpageable + budget);
         }
       }
     } finally { // a page that cannot be read must not keep the others from being written
-      boolean isOver = depth.residentBytes() > Math.max(budget, unpageable + budget / 2);
+      long allowed = isRetryDue ? budget : Math.max(budget, unpageable + budget / 2);
+      boolean isOver = depth.residentBytes() > allowed;
       if ((isOver || pagedOutTo > 0) && parts.rules().mayPageOut().getAsBoolean()) {
         pageOut(front, depth);
       }

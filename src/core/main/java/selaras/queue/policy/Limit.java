@@ -19,6 +19,7 @@ public record Limit(Kind kind, long value, boolean isPerPartition) {
         "its share of the memory of Redis, %s",
         "depth_max_bytes", ", queue.memory.percent or maxmemory"),
     MEMORY("the %s that sends may fill in Redis", "maxmemory"),
+    DISK("the %s that the disks have room for", "pages.disk.reserve.mb"),
     ALL_MESSAGES("the limit of %s in all queues", "queue.messages.max"),
     PRINCIPAL_MESSAGES(
         "the limit of %s in the queues of its creator",
@@ -43,13 +44,18 @@ public record Limit(Kind kind, long value, boolean isPerPartition) {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the setting that raises the limit most directly. */
+    /** Returns the setting that moves the limit most directly. */
     public String setting() {
       return setting;
     }
 
     public boolean countsBytes() {
-      return this == BYTES || this == MEMORY_SHARE || this == MEMORY;
+      return this == BYTES || this == DISK || countsMemory();
+    }
+
+    /** Returns whether it counts bytes, but not those of texts in pages. */
+    public boolean countsMemory() {
+      return this == MEMORY_SHARE || this == MEMORY;
     }
   }
 
@@ -63,9 +69,11 @@ public record Limit(Kind kind, long value, boolean isPerPartition) {
     return kind.phrase.replace("%s", amount + (isPerPartition ? " in a partition" : ""));
   }
 
-  /** Returns the settings that raise the limit, as the object of a sentence. */
-  public String settings() {
-    return kind.settings;
+  /** Returns what raises the limit, as an order in lower case. */
+  public String howToRaise() {
+    return kind == Kind.DISK
+        ? "free space on the disks of the nodes, or lower " + kind.settings
+        : "raise " + kind.settings;
   }
 
   /** Returns the sentences that tell why a subject, such as "The queue", refuses messages. */
@@ -74,7 +82,7 @@ public record Limit(Kind kind, long value, boolean isPerPartition) {
   }
 
   public String remedy() {
-    return "Consume messages, or raise " + settings() + ".";
+    return "Consume messages, or " + howToRaise() + ".";
   }
 
   public static String messagesText(long messages) {

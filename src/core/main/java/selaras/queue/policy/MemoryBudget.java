@@ -3,6 +3,7 @@ package selaras.queue.policy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import selaras.store.MasterUsage;
@@ -14,10 +15,20 @@ import selaras.store.MasterUsage;
  * @param queuePercent how much one queue or topic may take unless it has a limit of its own; 0 for
  *     all
  * @param reservePercent how much is kept for the work that empties queues, and for fences
+ * @param pageRoom returns how many more bytes of texts the pages take, without blocking: {@link
+ *     Long#MAX_VALUE} if there is no limit, and empty if texts do not leave the store
  */
 public record MemoryBudget(
-    Supplier<List<MasterUsage>> usage, int queuePercent, int reservePercent) {
+    Supplier<List<MasterUsage>> usage,
+    int queuePercent,
+    int reservePercent,
+    Supplier<OptionalLong> pageRoom) {
   public static final MemoryBudget NONE = new MemoryBudget(List::of, 0, 0);
+
+  /** Makes the budget of a store without pages. */
+  public MemoryBudget(Supplier<List<MasterUsage>> usage, int queuePercent, int reservePercent) {
+    this(usage, queuePercent, reservePercent, OptionalLong::empty);
+  }
 
   /** Returns the limit in bytes of each of so many partitions, or 0 if there is none. */
   public long partitionBytes(int partitions) {
@@ -30,6 +41,12 @@ public record MemoryBudget(
       return 0;
     }
     return Math.max(1, smallest / 100 * queuePercent / Math.ceilDiv(partitions, masters.size()));
+  }
+
+  /** Returns how much the order of each of so many paged partitions may take, or 0 for all. */
+  public long orderBytes(int partitions) {
+    long share = partitionBytes(partitions);
+    return share > 0 ? share : total().map(it -> it.value() / 2 / partitions).orElse(0L);
   }
 
   /** Returns how much sends may fill of all masters together, or empty if one has no limit. */

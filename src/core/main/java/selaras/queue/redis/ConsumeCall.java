@@ -310,7 +310,7 @@ final class ConsumeCall {
     if (paged.isPresent()) {
       return parts.partitions
           .paged()
-          .bringIn(partition, paged.get(), ++fetches <= ROUNDS_MAX)
+          .bringIn(partition, paged.get(), !isOperator, ++fetches <= ROUNDS_MAX)
           .thenCompose(done -> ask(partition, call));
     }
     return outcome.equals("later")

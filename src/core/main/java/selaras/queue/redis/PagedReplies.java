@@ -39,7 +39,7 @@ record PagedReplies(PagedTexts texts) {
             failure -> {
               Matcher paged = ERROR.matcher(String.valueOf(Futures.causeOf(failure).getMessage()));
               return paged.lookingAt()
-                  ? bringIn(partition, paged.group(1), fetches < MAX_FETCHES)
+                  ? bringIn(partition, paged.group(1), false, fetches < MAX_FETCHES)
                       .thenCompose(done -> fetching(partition, call, fetches + 1))
                   : CompletableFuture.failedFuture(failure);
             });
@@ -52,9 +52,9 @@ record PagedReplies(PagedTexts texts) {
         : Optional.empty();
   }
 
-  CompletableFuture<Void> bringIn(Partition partition, String wanted, boolean mayGoOn) {
+  CompletableFuture<Void> bringIn(Partition partition, String wanted, boolean isForConsumer, boolean mayGoOn) {
     return mayGoOn
-        ? texts.bringIn(partition, PageSlice.parseAll(wanted))
+        ? texts.bringIn(partition, PageSlice.parseAll(wanted), isForConsumer)
         : CompletableFuture.failedFuture(
             new QueueBusyException(
                 "other calls take the messages as fast as their pages are read"));

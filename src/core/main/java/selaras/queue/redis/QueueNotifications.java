@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.function.Consumer;
 import selaras.queue.HiddenQueue;
+import selaras.queue.Partition;
 import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.ReadyNotifications;
 import selaras.queue.consumer.Settlements;
@@ -17,7 +18,7 @@ import selaras.store.redis.pubsub.SubscriptionSettings;
  * for ready messages, on which a number says in how many milliseconds the queue may deliver again,
  * and # comes before the id of a new message. Each node has a channel for the receipts of messages
  * that it has pushed to subscribers. All topics share a channel, on which one is named when it gets
- * work. One connection receives all. A node subscribes only to queues that its own consumers wait
+ * work, and all partitions one for their growth. One connection receives all. A node subscribes only to queues that its own consumers wait
  * for, so publishing for other queues has no receiver and costs little.
  *
  * <p>Thread-safe.
@@ -26,19 +27,21 @@ public final class QueueNotifications
     implements ReadyNotifications, SubscriptionListener, AutoCloseable {
   private static final String READY = "selaras:q:ready:";
   private static final String PUBLISHED = "selaras:q:published";
+  private static final String GROWN = "selaras:q:grown";
   private static final String SETTLED = "selaras:q:settled:";
 
   private final RedisSubscription subscription;
   private final Settlements settlements;
   private volatile LongPolls polls;
   private volatile Consumer<String> topicListener = topic -> {};
+  private volatile Consumer<Partition> growthListener = partition -> {};
 
   public QueueNotifications(
       RedisStore store, SubscriptionSettings settings, Settlements settlements) {
     this.settlements = settlements;
     this.subscription =
         new RedisSubscription(
-            "queue", store, settings, Set.of(SETTLED + settlements.watcher(), PUBLISHED), this);
+            "queue", store, settings, Set.of(SETTLED + settlements.watcher(), PUBLISHED, GROWN), this);
   }
 
   /** Starts the subscription for the long polls of this node. Must be called only once. */
@@ -50,6 +53,11 @@ public final class QueueNotifications
   /** Sets who receives the name of a topic that has new messages. It must return quickly. */
   public void onPublished(Consumer<String> listener) {
     topicListener = listener;
+  }
+
+  /** Sets who learns that a partition has grown by some megabytes. It must return quickly. */
+  public void onGrown(Consumer<Partition> listener) {
+    growthListener = listener;
   }
 
   @Override
@@ -76,6 +84,10 @@ public final class QueueNotifications
       settlements.receiptUsed(words[1], words[2], Long.parseLong(words[0]));
     } else if (channel.equals(PUBLISHED)) {
       HiddenQueue.topicOf(PartitionKeys.unescaped(message)).ifPresent(topicListener);
+    } else if (channel.equals(GROWN)) {
+      int slash = message.lastIndexOf('/');
+      String queue = PartitionKeys.unescaped(message.substring(0, slash));
+      growthListener.accept(new Partition(queue, Integer.parseInt(message.substring(slash + 1))));
     } else if (message.isEmpty() || message.startsWith("#")) {
       polls.messagesReady(queueOf(channel), message.isEmpty() ? "" : message.substring(1));
     } else {

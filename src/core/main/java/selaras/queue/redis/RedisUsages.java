@@ -2,9 +2,11 @@ package selaras.queue.redis;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.gson.Gson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import selaras.async.Futures;
 import selaras.queue.HiddenQueue;
@@ -15,6 +17,7 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.limit.LimitEvents;
 import selaras.queue.limit.PartitionUsage;
 import selaras.queue.limit.PartitionUsage.Limits;
+import selaras.queue.limit.PartitionUsage.Memory;
 import selaras.queue.limit.Usages;
 import selaras.queue.policy.Fullness;
 import selaras.queue.policy.Limit;
@@ -22,6 +25,7 @@ import selaras.store.Polling;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
 import selaras.store.redis.ScriptCall;
+import selaras.temporary.TemporaryName;
 
 /**
  * Reads what partitions hold. Its script does not count towards the calls of a queue, since busy
@@ -32,6 +36,27 @@ public final class RedisUsages implements Usages {
 
   /** How many partitions are read together, so that other calls can pass between them. */
   private static final int AT_ONCE = 100;
+
+  private static final Gson GSON = new Gson();
+
+  /**
+   * What {@code usage.lua} returns. {@code pages/memory.lua} explains the parts of the memory.
+   *
+   * @param depthMax a topic's own limit, or 0; and so is {@code bytesMax}
+   */
+  private record Reading(
+      long messages,
+      long bytes,
+      long inMemory,
+      long lasting,
+      long order,
+      double messagesPerSecond,
+      double bytesPerSecond,
+      double lastingPerSecond,
+      long depthMax,
+      long bytesMax) {
+    static final Reading EMPTY = new Reading(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+  }
 
   private final RedisScripts scripts;
   private final RedisQueueCatalog catalog;
@@ -78,7 +103,7 @@ public final class RedisUsages implements Usages {
   private CompletableFuture<PartitionUsage> begin(Partition partition) {
     QueueDefinition definition = definitionOf(partition.queue());
     return Polling.get(() -> scripts.runWithRetries(call(partition)))
-        .thenApply(reply -> usage(partition, definition, reply));
+        .thenApply(reply -> usage(partition, definition, (String) reply));
   }
 
   private static ScriptCall call(Partition partition) {
@@ -86,18 +111,59 @@ public final class RedisUsages implements Usages {
         partition, USAGE.call().with("is_topic", HiddenQueue.isOne(partition.queue())));
   }
 
-  private PartitionUsage usage(Partition partition, QueueDefinition definition, Object reply) {
-    long[] n = ((List<?>) reply).stream().mapToLong(Long.class::cast).toArray();
-    double perSecond = n[4] > 0 ? 1000.0 / n[4] : 0;
+  private PartitionUsage usage(Partition partition, QueueDefinition definition, String reply) {
+    return usage(partition, definition, GSON.fromJson(reply, Reading.class));
+  }
+
+  private PartitionUsage usage(Partition partition, QueueDefinition definition, Reading it) {
+    boolean isTopic = HiddenQueue.isOne(partition.queue());
     Limits limits =
-        HiddenQueue.isOne(partition.queue())
-            ? limits(1, n[5] > 0 ? n[5] : definition.depthMax(), n[6])
+        isTopic
+            ? limits(1, it.depthMax > 0 ? it.depthMax : definition.depthMax(), it.bytesMax)
             : limitsOf(definition);
-    return new PartitionUsage(partition, n[0], n[1], n[2] * perSecond, n[3] * perSecond, limits);
+    OptionalLong room =
+        isTopic || TemporaryName.QUEUE.matches(partition.queue())
+            ? OptionalLong.empty()
+            : catalog.memory().pageRoom().get();
+    Memory memory =
+        room.orElse(0) > 0
+            ? new Memory(it.inMemory, it.lastingPerSecond, OptionalLong.of(it.order))
+            : new Memory(it.inMemory, it.bytesPerSecond, OptionalLong.empty());
+    return new PartitionUsage(
+        partition,
+        it.messages,
+        it.bytes,
+        it.messagesPerSecond,
+        it.bytesPerSecond,
+        memory,
+        room.orElse(Long.MAX_VALUE) == Long.MAX_VALUE
+            ? limits
+            : limits.withDisk(diskLimit(limits, it, room.getAsLong())));
+  }
+
+  /**
+   * Full disks refuse nothing themselves: texts stay in Redis, until the partition has no memory
+   * left. They are not the cause if most of that memory could not go into pages anyway.
+   */
+  private Optional<Limit> diskLimit(Limits limits, Reading it, long room) {
+    int partitions = limits.partitions();
+    return limits
+        .size()
+        .filter(size -> size.kind().countsMemory())
+        .map(share -> share.value() - it.inMemory)
+        .or(() -> catalog.memory().fullness().map(all -> (long) all.room(1) / partitions))
+        .filter(spare -> spare > 0 || it.lasting < it.inMemory / 2)
+        .map(spare -> it.bytes + Math.ceilDiv(room, partitions) + Math.max(0, spare))
+        .map(bytes -> new Limit(Limit.Kind.DISK, bytes, partitions > 1));
   }
 
   @Override
-  public Limits limitsOf(QueueDefinition definition) {
+  public PartitionUsage ofEmpty(QueueDefinition definition) {
+    return usage(new Partition("any", 0), definition, Reading.EMPTY);
+  }
+
+  /** Returns the limits of a queue, but for that of the disks. */
+  Limits limitsOf(QueueDefinition definition) {
     return limits(definition.partitions(), definition.depthMax(), definition.policy().bytesMax());
   }
 
@@ -117,6 +183,7 @@ public final class RedisUsages implements Usages {
         partitions,
         new Limit(Limit.Kind.MESSAGES, depthMax, isPerPartition),
         Optional.of(size).filter(it -> it.value() > 0),
+        Optional.empty(),
         depthMax != catalog.defaults().depthMax());
   }
 
@@ -133,9 +200,9 @@ public final class RedisUsages implements Usages {
       return completedFuture(refusal(known.depth(), together));
     }
     return Polling.get(() -> scripts.run(call(partition)))
-        .thenApply(reply -> usage(partition, definition, reply))
+        .thenApply(reply -> usage(partition, definition, (String) reply))
         .thenApply(this::reportIfTopic)
-        .exceptionally(failure -> new PartitionUsage(partition, 0, 0, 0, 0, known))
+        .exceptionally(failure -> usage(partition, definition, Reading.EMPTY))
         .thenApply(usage -> refusal(usage.limitThatRefused(together), together));
   }
 
@@ -162,7 +229,7 @@ public final class RedisUsages implements Usages {
   void swept(Partition partition, Limits limits, String reached) {
     switch (reached) {
       case "depth" -> events.sawFull(partition.queue(), limits.depth());
-      case "bytes" -> events.sawFull(partition.queue(), limits.size().orElseThrow());
+      case "bytes" -> events.sawFull(partition.queue(), Futures.await(begin(partition)).limitThatRefused(0));
       default -> events.sawRoom(partition.queue());
     }
   }

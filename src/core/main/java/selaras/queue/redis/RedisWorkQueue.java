@@ -52,6 +52,9 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   /** The outcome of a promised message whose temporary queue has ended. */
   private static final ProduceOutcome DROPPED = new ProduceOutcome.Produced("0-0-0000000000000000");
 
+  private static final String DISKS_ARE_FULL =
+      " Texts stay in Redis since the disks are full, down to pages.disk.reserve.mb.";
+
   private final RedisQueueCatalog catalog;
   private final PartitionScripts partitions;
   private final QueueLimits limits;
@@ -118,7 +121,8 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
         && asked.stream().noneMatch(ProduceOutcome.Produced.class::isInstance)) {
       throw new StoreUnavailableException(
           "Redis is nearly out of memory, and keeps the rest for the work that empties queues."
-              + catalog.memory().total().map(it -> it.reachedBy(" The cluster")).orElse(""),
+              + catalog.memory().total().map(it -> it.reachedBy(" The cluster")).orElse("")
+              + (catalog.memory().pageRoom().get().orElse(1) > 0 ? "" : DISKS_ARE_FULL),
           false,
           null);
     }
@@ -420,7 +424,9 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
             .withIf(retention > 0, "retention_ms", retention)
             .with("key_limits", definition.policy().pace().keyLimitsText())
             .with("depth_max", most.depth().value())
-            .with("bytes_max", most.size().map(Limit::value).orElse(0L));
+            .with("bytes_max", most.size().map(Limit::value).orElse(0L))
+            .with("is_share", definition.policy().bytesMax() == 0)
+            .with("share", catalog.memory().orderBytes(definition.partitions()));
     List<?> reply = (List<?>) partitions.runAndWait(partition, call);
     catalog.usages().swept(partition, most, (String) reply.get(1));
     return ((Long) reply.get(0)).intValue();

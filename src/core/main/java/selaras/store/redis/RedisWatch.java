@@ -115,15 +115,15 @@ final class RedisWatch implements AutoCloseable {
       if (before.stream()
           .noneMatch(
               it -> isAboutTheSame(it, warning) && it.stopsCalls() == warning.stopsCalls())) {
-        LOG.log(Level.WARNING, "Redis at {0}: {1}", warning.server(), warning.detail());
+        LOG.log(Level.WARNING, "{0}: {1}", warning.subject(), warning.detail());
       }
     }
     for (StoreWarning warning : before) {
       if (now.stream().noneMatch(it -> isAboutTheSame(it, warning))) {
         LOG.log(
             Level.INFO,
-            "Redis at {0}: the warning about {1} has ended",
-            warning.server(),
+            "{0}: the warning about {1} has ended",
+            warning.subject(),
             warning.setting());
       }
     }

@@ -1,5 +1,6 @@
 package selaras.consensus.ratis;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -65,9 +66,11 @@ final class MemberDisksIT extends PageStoreContract {
   }
 
   @Test
-  void write_toAFullDisk_failsWithTheReasonOfTheOtherNode() {
+  void write_toAFullDisk_failsWithTheReasonOfTheOtherNode() throws IOException {
+    assertThat(store().roomForTexts()).isPositive();
     reserve = Long.MAX_VALUE;
 
+    assertThat(store().roomForTexts()).isZero();
     assertThatThrownBy(() -> written("a")).hasMessageContaining("to Raft and Redis");
   }
 

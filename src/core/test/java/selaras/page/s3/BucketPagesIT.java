@@ -50,7 +50,7 @@ final class BucketPagesIT extends PageFolderContract {
   private static String endpoint;
 
   private final String prefix = "cluster/" + UUID.randomUUID() + "/";
-  private final BucketPages pages = new BucketPages(settings(endpoint + "/pages", "secret"), 2);
+  private final BucketPages pages = new BucketPages(settings(endpoint + "/pages", "secret"), 2, Duration.ofSeconds(30));
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
@@ -86,7 +86,10 @@ final class BucketPagesIT extends PageFolderContract {
     while (true) {
       try {
         S3.url(endpoint + "/pages").method(HttpMethod.PUT).response();
-        S3.url(endpoint + "/pages/first").method(HttpMethod.PUT).requestBody("a").execute();
+        // A new master takes one write, and holds the next ones for 15 s while it makes volumes.
+        for (int i = 0; i < 3; i++) {
+          S3.url(endpoint + "/pages/" + i).method(HttpMethod.PUT).requestBody("a").execute();
+        }
         return;
       } catch (RuntimeException e) {
         if (!server.isAlive() || System.nanoTime() - deadline > 0) {
@@ -151,11 +154,12 @@ final class BucketPagesIT extends PageFolderContract {
   }
 
   @Test
-  void write_toAServerThatNeverAnswers_fails() throws IOException {
+  void write_toAServerThatNeverReads_fails() throws IOException {
     try (var silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
-      var cutOff = new BucketPages(settings("http://127.0.0.1:" + silent.getLocalPort(), "secret"));
+      BucketSettings bucket = settings("http://127.0.0.1:" + silent.getLocalPort(), "secret");
+      var cutOff = new BucketPages(bucket, 2, Duration.ofSeconds(1));
 
-      assertThatThrownBy(() -> cutOff.write(page(CATALOG, "a")))
+      assertThatThrownBy(() -> cutOff.write(largePage()))
           .hasMessage("the bucket does not answer");
     }
   }

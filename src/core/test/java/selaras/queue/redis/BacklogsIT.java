@@ -191,16 +191,36 @@ final class BacklogsIT {
     assertThat(backlogs.ofQueue("orders").first().fullIn()).isEmpty();
   }
 
+  @Test
+  void topic_hasATimeUntilFull_andAWarningOfItsLimit() {
+    try (TopicNode node = new TopicNode(settings)) {
+      node.subscribe("copies", "");
+      node.topics.define(
+          Owner.NOBODY, TopicNode.TOPIC, any -> new TopicDefinition(10, Map.of(), 50_000));
+      node.publish(TopicNode.message(1));
+      ageSample(TopicQueues.key(TopicNode.TOPIC, "counts"), "newer_usage", 10);
+      node.publish(TopicNode.message(1));
+
+      Backlog backlog = backlogs.ofTopic(TopicNode.TOPIC);
+      assertThat(backlog.first().fullIn().orElseThrow())
+          .isBetween(Duration.ofMinutes(40), Duration.ofMinutes(45));
+      assertThat(backlog.warning().orElseThrow()).contains("allows 50,000 bytes, more than");
+    }
+  }
+
+  private void ageSample(String counts, String field, int minutes) {
+    String[] sample = queues.store.call(it -> it.hget(counts, field)).split(":", 2);
+    long earlier = Long.parseLong(sample[0]) - minutes * 60_000L;
+    queues.store.call(it -> it.hset(counts, field, earlier + ":" + sample[1]));
+  }
+
   /** Lets housekeeping take two samples, the first as if that had been some time ago. */
   private void sampleMinutesAgo(String queue, int minutes) {
     Partition only = new Partition(queue, 0);
     String counts = PartitionKeys.part(only, "counts");
     queues.work.sweep(only);
-    for (String field : List.of("newer", "newer_usage")) {
-      String[] sample = queues.store.call(it -> it.hget(counts, field)).split(":", 2);
-      long earlier = Long.parseLong(sample[0]) - minutes * 60_000L;
-      queues.store.call(it -> it.hset(counts, field, earlier + ":" + sample[1]));
-    }
+    ageSample(counts, "newer", minutes);
+    ageSample(counts, "newer_usage", minutes);
     queues.work.sweep(only);
   }
 

@@ -3,16 +3,18 @@ package selaras.queue.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import selaras.page.PageFile;
 import selaras.page.PageName;
+import selaras.page.PageStore;
 import selaras.page.PagedText;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
@@ -33,16 +36,16 @@ import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
+import selaras.queue.consumer.Settlements;
+import selaras.queue.paging.LostPages;
 import selaras.queue.paging.Pager;
 import selaras.queue.paging.PagingRules;
 import selaras.queue.paging.PartitionPager;
 import selaras.queue.paging.redis.RedisNeededPages;
-import selaras.queue.policy.MemoryBudget;
 import selaras.queue.property.MessageProperty;
 import selaras.selector.Selector;
-import selaras.store.MasterUsage;
 import selaras.store.StoreUnavailableException;
-import selaras.store.redis.RedisSettings;
+import selaras.store.redis.pubsub.SubscriptionSettings;
 import selaras.testing.RealRedis;
 
 /** What {@code QueueModelIT} cannot see of pages: memory, crashes, races and lost files. */
@@ -247,7 +250,7 @@ final class PagingIT {
   void pager_onItsOwnThreads_findsADeepQueue() throws InterruptedException {
     send(300);
     var rules = new PagingRules(() -> true, () -> BUDGET, 1 << 20, 50);
-    try (var pager = new Pager(pages.parts(rules), () -> List.of(partition))) {
+    try (var pager = new Pager(pages.parts(rules), () -> List.of(partition), any -> true)) {
       pager.start(Duration.ofMillis(10));
       for (int i = 0; i < 3_000 && pages.paged(partition) < 290; i++) {
         Thread.sleep(10);
@@ -386,21 +389,97 @@ final class PagingIT {
   }
 
   @Test
-  void pagedTexts_countAgainstOwnLimits_butNotAgainstTheShareOfMemory() {
-    var master =
-        new MasterUsage("a", OptionalLong.of(0), OptionalLong.of(40_000), OptionalLong.empty());
-    var settings = new RedisSettings(server.uri(), Duration.ofSeconds(30), 2);
-    try (var small =
-        new RedisQueues(settings, LIMITS, new MemoryBudget(() -> List.of(master), 25, 0))) {
-      send(100);
-      assertThat(small.produce(orders, "1")).isInstanceOf(ProduceOutcome.QueueFull.class);
+  void texts_thatCouldNotLeave_areTriedAgainWithoutAnySend() {
+    send(300);
+    redis.hdel(key("counts"), "counted_to");
+    PartitionPager pager = pages.pager(partition, BUDGET, 50);
+    pager.step(true);
+    assertThat(catalog()).isEmpty();
 
-      settle(50);
-      assertThat(small.produce(orders, "1")).isInstanceOf(ProduceOutcome.Produced.class);
+    queues.work.sweep(partition);
+    IntStream.range(0, 10).forEach(step -> pager.step(true));
 
-      small.define(orders, DEEP.withPolicy(DEEP.policy().withBytesMax(10_000)));
-      assertThat(small.produce(orders, "1")).isInstanceOf(ProduceOutcome.QueueFull.class);
+    assertThat(pages.paged(partition)).isGreaterThan(290);
+  }
+
+  @Test
+  void pager_findsAGrowingQueue_withoutLookingAtAllOfThem() throws InterruptedException {
+    var rules = new PagingRules(() -> true, () -> BUDGET, 1 << 20, 50);
+    var pauses = new SubscriptionSettings(Duration.ofSeconds(1), HOUR, Duration.ofMillis(100));
+    try (var pager = new Pager(pages.parts(rules), List::of, partition::equals);
+        var news = new QueueNotifications(queues.store, pauses, new Settlements(() -> 0))) {
+      news.onGrown(pager::noteGrowth);
+      news.start(null);
+      for (int i = 0; i < 3_000 && redis.pubsubChannels("*:grown").isEmpty(); i++) {
+        Thread.sleep(10);
+      }
+
+      send(25, i -> plain('"' + "-".repeat(100_000) + '"'));
+
+      for (int i = 0; i < 3_000 && pages.paged(partition) == 0; i++) {
+        Thread.sleep(10);
+      }
+      assertThat(pages.paged(partition)).isPositive();
     }
+  }
+
+  private LostPages lostPages(PageStore store, Set<PageName> lacking) {
+    return new LostPages(pages.catalog, store, () -> lacking, queues.catalog::partitionsOf);
+  }
+
+  @Test
+  void lostPages_areCountedAndGivenUp_andTheOtherMessagesGoOn() {
+    send(1_500, i -> i == 1_250 ? new NewMessage("-", Optional.empty(), HOUR, Optional.empty()) : plain("" + i));
+    pages.pageOutAll(partition, 100);
+    List<PageName> before = catalog();
+    TestPages.FILES.remove(before.get(1));
+    TestPages.FILES.remove(before.get(12));
+    LostPages lost = lostPages(pages, Set.of(before.get(12), before.get(13)));
+
+    assertThat(lost.count(orders)).isEqualTo(200);
+    assertThat(lost.giveUp(orders)).isEqualTo(new LostPages.Removal(200, 0));
+
+    assertThat(lost.count(orders)).isZero();
+    assertThat(queues.admin.stats(orders)).matches(it -> it.depth() == 1_300 && it.delayed() == 0);
+    List<String> others = new ArrayList<>(numbers(0, 100));
+    others.addAll(numbers(200, 1_200));
+    others.addAll(numbers(1_300, 1_500));
+    assertThat(drain()).isEqualTo(others);
+    assertThat(redis.hget(key("counts"), "bytes")).isEqualTo("0");
+  }
+
+  @Test
+  void lostPage_inTheMiddleOfChains_leavesThemInOrder() {
+    queues.define(orders, DEEP.placed(1, Ordering.KEY));
+    send(30, i -> RedisQueues.message("" + i, i == 12 || i == 13 || i == 25 ? "late" : "k" + i % 2));
+    pages.pageOutAll(partition, 10);
+    TestPages.FILES.remove(catalog().get(1));
+
+    assertThat(lostPages(pages, Set.of()).giveUp(orders).removed()).isEqualTo(10);
+
+    assertThat(drain()).isEqualTo(Stream.concat(numbers(0, 10).stream(), numbers(20, 30).stream()).toList());
+    assertThat(redis.exists(key("next"), key("tails"), key("follows"))).isZero();
+  }
+
+  @Test
+  void page_thatASilentNodeMayHave_isNotGivenUp() {
+    send(10);
+    pages.pageOutAll(partition, 10);
+    var silent =
+        new PageStore() {
+          @Override
+          public void write(PageFile page) {}
+
+          @Override
+          public Optional<PageFile> read(PageName name) throws IOException {
+            throw new IOException("n3: it does not answer");
+          }
+        };
+
+    assertThatThrownBy(() -> lostPages(silent, Set.of()).giveUp(orders))
+        .isInstanceOf(StoreUnavailableException.class);
+
+    assertThat(drain()).hasSize(10);
   }
 
   @Test

@@ -16,7 +16,6 @@ import selaras.queue.paging.PageReader;
 import selaras.queue.paging.PageWriter;
 import selaras.queue.paging.PagingRules;
 import selaras.queue.paging.PartitionPager;
-import selaras.queue.paging.redis.RedisNeededPages;
 import selaras.queue.paging.redis.RedisPageCatalog;
 import selaras.store.redis.RedisStore;
 
@@ -32,15 +31,14 @@ public final class TestPages implements PageStore {
 
   Optional<String> writeFailure = Optional.empty();
 
+  volatile long maxDeliveredBytes = Long.MAX_VALUE;
+
   final PageCatalog catalog;
   final PageReader reader;
 
-  private final RedisStore store;
-
   TestPages(RedisStore store) {
-    this.store = store;
     catalog = new RedisPageCatalog(store);
-    reader = new PageReader(catalog, this, Runnable::run, 0);
+    reader = new PageReader(catalog, this, Runnable::run, 0, () -> maxDeliveredBytes);
   }
 
   public PartitionPager pager(Partition partition, long budgetBytes, int pageMessages) {
@@ -84,7 +82,7 @@ public final class TestPages implements PageStore {
   }
 
   public void bringInAll(Partition partition) {
-    for (PageName name : new RedisNeededPages(store, () -> List.of(partition)).names()) {
+    for (PageName name : catalog.pages(partition)) {
       try {
         catalog.bringIn(partition, name, FILES.get(name).texts());
       } catch (IOException e) {

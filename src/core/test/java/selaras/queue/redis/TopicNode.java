@@ -47,12 +47,16 @@ public final class TopicNode implements AutoCloseable {
   private final AtomicLong clock = new AtomicLong();
 
   public TopicNode(RedisSettings settings) {
+    this(settings, MemoryBudget.NONE);
+  }
+
+  TopicNode(RedisSettings settings, MemoryBudget memory) {
     store = new RedisStore(settings, answers);
     var scripts = new PartitionScripts(store.scripts(), 100);
     var unlimited = new MessageCountLimit(0, PrincipalShare.WHOLE);
     catalog =
         new RedisQueueCatalog(
-            store, scripts, RedisQueues.LIMITS, PrincipalShare.WHOLE, MemoryBudget.NONE);
+            store, scripts, RedisQueues.LIMITS, PrincipalShare.WHOLE, memory);
     work =
         new RedisWorkQueue(
             catalog,

@@ -28,6 +28,7 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.limit.Backlogs;
 import selaras.queue.move.LeftMessages;
 import selaras.queue.move.MoveTasks;
+import selaras.queue.paging.LostPages;
 import selaras.selector.Selector;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
@@ -50,6 +51,7 @@ public class QueueAdminResource {
   @Inject private QueueRemoval removal;
   @Inject private QueueAdmin admin;
   @Inject private Backlogs backlogs;
+  @Inject private LostPages lostPages;
   @Inject private MoveTasks moves;
   @Inject private LargeResponses largeResponses;
   @Inject private QueueRequests requests;
@@ -206,14 +208,29 @@ public class QueueAdminResource {
   @Path("/purge/{queue}")
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.OPERATOR)
-  @Reads(body = "what all request_id")
+  @Reads(body = "what all dry_run request_id")
   public JsonAnswer purge(Body body) {
     String queue = body.call().name();
     String what = whatToPurge(body);
+    if (what.equals("lost")) {
+      return purgeLost(body);
+    } else if (body.has("dry_run")) {
+      throw Problem.badMember("dry_run", "goes only with what lost");
+    }
     long purged =
         admin.purge(queue, !what.equals("dead"), !what.equals("messages"), body.requestId());
     body.call().noteChange(purged + " removed");
     return QueueAnswers.success(queue).with("purged", purged);
+  }
+
+  private JsonAnswer purgeLost(Body body) {
+    String queue = body.call().name();
+    LostPages.Removal done =
+        body.flag("dry_run")
+            ? new LostPages.Removal(0, lostPages.count(queue))
+            : lostPages.giveUp(queue);
+    body.call().noteChange(done.removed() + " removed with their lost pages");
+    return QueueAnswers.success(queue).with("purged", done.removed()).with("lost", done.left());
   }
 
   /** Deletes one dead letter. */
@@ -236,6 +253,6 @@ public class QueueAdminResource {
     if (body.has("all") && body.has("what")) {
       throw Problem.badMember("all", "does not go with what");
     }
-    return body.flag("all") ? "all" : body.choice("what", "messages", "dead", "all");
+    return body.flag("all") ? "all" : body.choice("what", "messages", "dead", "all", "lost");
   }
 }

@@ -36,6 +36,11 @@ class TopicAnswers {
     return topic.depthMax() == 0 ? limits.defaults().depthMax() : topic.depthMax();
   }
 
+  /** Says if a topic has a limit that the memory cannot honour. Blocks. */
+  JsonAnswer withWarning(JsonAnswer answer, String topic) {
+    return answer.with("limit_warning", backlogs.ofTopic(topic).warning().orElse(null));
+  }
+
   JsonAnswer stats(JsonAnswer answer, TopicStats stats) {
     answer.with("topic", stats.topic()).with("depth", stats.depth());
     return LimitAnswers.withBacklog(answer, backlogs.ofTopic(stats.topic()))

@@ -74,7 +74,8 @@ public class TopicResource {
                 body.call().owner(),
                 topic,
                 known -> wanted.withAttributes(known.orElse(wanted).attributes())));
-    return describe(topic, done.definition()).with("created", done.isNew());
+    JsonAnswer answer = describe(topic, done.definition()).with("created", done.isNew());
+    return answers.withWarning(answer, topic);
   }
 
   private TopicDefinition definition(Body body) {

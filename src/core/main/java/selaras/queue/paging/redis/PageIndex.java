@@ -52,9 +52,9 @@ final class PageIndex {
     return new String(bytes, 0, Math.min(bytes.length, MAX_HEAD_BYTES), ISO_8859_1);
   }
 
-  /** Returns the beginning of each packed message, by which Redis sees that it is the same. */
-  List<String> identities() {
-    return entries.stream().map(Entry::identity).toList();
+  /** Returns the beginning of the last packed message, by which Redis sees that it is the same. */
+  String identity() {
+    return entries.getLast().identity();
   }
 
   byte[] bytes() {

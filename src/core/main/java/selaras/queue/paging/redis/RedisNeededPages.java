@@ -1,7 +1,7 @@
 package selaras.queue.paging.redis;
 
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +47,7 @@ public final class RedisNeededPages implements NeededPages {
 
   @Override
   public Set<PageName> names() {
-    Set<PageName> names = new HashSet<>();
+    Set<PageName> names = new LinkedHashSet<>();
     for (Partition partition : partitions.get()) {
       String key = PartitionKeys.part(partition, "pages");
       List<Tuple> some = after(key, 0);

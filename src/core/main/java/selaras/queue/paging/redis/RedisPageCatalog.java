@@ -39,6 +39,8 @@ public final class RedisPageCatalog implements PageCatalog {
   private static final LuaScript BRING_IN =
       LuaScript.load("pages/bring-in").alsoWhenFull().expendable();
   private static final LuaScript THIN = LuaScript.load("pages/thin").alsoWhenFull().expendable();
+  private static final LuaScript OUT = LuaScript.load("pages/count").alsoWhenFull().expendable();
+  private static final LuaScript GIVE_UP = LuaScript.load("pages/give-up").alsoWhenFull();
 
   private static final String FIRST_AND_LAST_CURSOR = "0";
   private static final String[] COUNTS = {
@@ -57,7 +59,21 @@ public final class RedisPageCatalog implements PageCatalog {
         store.call(redis -> redis.hmget(PartitionKeys.part(partition, "counts"), COUNTS)).stream()
             .mapToLong(it -> it == null ? 0 : Long.parseLong(it))
             .toArray();
-    return new Depth(counts[0], counts[1], counts[2] - counts[3] - counts[4], counts[5], counts[6]);
+    long resident = counts[2] - counts[3] - counts[4];
+    return new Depth(counts[0], counts[1], resident, counts[3], counts[5], counts[6]);
+  }
+
+  @Override
+  public long unsettled(Partition partition) {
+    String batched =
+        store.call(redis -> redis.hget(PartitionKeys.part(partition, "counts"), "batched"));
+    return store.call(redis -> redis.hlen(PartitionKeys.part(partition, "meta")))
+        + (batched == null ? 0 : Long.parseLong(batched));
+  }
+
+  @Override
+  public Set<PageName> pages(Partition partition) {
+    return new RedisNeededPages(store, () -> List.of(partition)).names();
   }
 
   @Override
@@ -138,7 +154,7 @@ public final class RedisPageCatalog implements PageCatalog {
             .with("deadline", deadline)
             .data("page", page.text())
             .data("index", index.bytes())
-            .data("identities", index.identities())
+            .data("identity", index.identity())
             .data("hot", hot));
   }
 
@@ -160,6 +176,19 @@ public final class RedisPageCatalog implements PageCatalog {
     return Optional.of((List<?>) Polling.get(() -> run(partition, call)))
         .filter(reply -> !reply.isEmpty())
         .map(reply -> new ThinPage((Long) reply.get(0), PageSlice.parseAll((String) reply.get(1))));
+  }
+
+  @Override
+  public long messagesOnlyIn(Partition partition, PageName page) {
+    return (Long) run(partition, OUT.call().data("page", page.text()));
+  }
+
+  @Override
+  public void giveUp(Partition partition, PageName page) {
+    Object cursor = FIRST_AND_LAST_CURSOR;
+    do {
+      cursor = run(partition, GIVE_UP.call().data("page", page.text()).data("cursor", cursor));
+    } while (!cursor.equals(FIRST_AND_LAST_CURSOR));
   }
 
   private Object run(Partition partition, ScriptCall call) {

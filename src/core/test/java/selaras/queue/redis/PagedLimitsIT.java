@@ -1,0 +1,281 @@
+package selaras.queue.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import selaras.access.Owner;
+import selaras.access.PrincipalShare;
+import selaras.queue.Consume;
+import selaras.queue.Delivery;
+import selaras.queue.LeaseOutcome;
+import selaras.queue.MessageCountLimit;
+import selaras.queue.NewMessage;
+import selaras.queue.Ordering;
+import selaras.queue.Partition;
+import selaras.queue.Produce;
+import selaras.queue.ProduceOutcome;
+import selaras.queue.ProduceOutcome.QueueFull;
+import selaras.queue.QueueDefinition;
+import selaras.queue.QueueLimits;
+import selaras.queue.limit.Backlogs;
+import selaras.queue.limit.LimitEvents;
+import selaras.queue.limit.LimitFinding;
+import selaras.queue.policy.Fullness;
+import selaras.queue.policy.Limit;
+import selaras.queue.policy.Limit.Kind;
+import selaras.queue.policy.MemoryBudget;
+import selaras.queue.policy.PacePolicy;
+import selaras.queue.policy.QueuePolicy;
+import selaras.queue.policy.RetryPolicy;
+import selaras.store.MasterUsage;
+import selaras.store.StoreUnavailableException;
+import selaras.store.redis.RedisSettings;
+import selaras.testing.RealRedis;
+import selaras.topic.SubscriptionDefinition;
+
+/** The limits and the memory of a paged queue. Its share is 100,000 bytes here. */
+@Tag("faults")
+final class PagedLimitsIT {
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final QueueDefinition DEEP =
+      new QueueDefinition(1, Ordering.FIFO, 3, HOUR, 1_000_000, 100_000, 1 << 20, HOUR);
+  private static final QueueLimits LIMITS =
+      new QueueLimits(DEEP, HOUR, 4, 1_000, 1 << 20, 250, 100, HOUR, HOUR);
+  private static final String ORDERS = "orders";
+  private static final Partition PARTITION = new Partition(ORDERS, 0);
+  private static final String KILOBYTE = '"' + "-".repeat(865) + '"';
+
+  private final AtomicLong diskRoom = new AtomicLong(10_000_000);
+  private final AtomicLong used = new AtomicLong();
+  private final RealRedis redis = RealRedis.inMemory();
+  private final RedisSettings settings = new RedisSettings(redis.uri(), Duration.ofSeconds(30), 2);
+  private final MemoryBudget memory =
+      new MemoryBudget(this::usage, 25, 10, () -> OptionalLong.of(diskRoom.get()));
+  private final RedisQueues queues = new RedisQueues(settings, LIMITS, memory);
+  private final Backlogs backlogs =
+      new Backlogs(queues.catalog.usages(), memory, new MessageCountLimit(0, PrincipalShare.WHOLE), List::of);
+  private final List<String> events = new ArrayList<>();
+
+  @BeforeEach
+  void listen() {
+    queues.catalog.usages().reportTo(new LimitEvents(events::add, () -> 0));
+  }
+
+  @AfterEach
+  void close() {
+    queues.close();
+    redis.close();
+  }
+
+  private List<MasterUsage> usage() {
+    return List.of(
+        new MasterUsage("a", OptionalLong.of(used.get()), OptionalLong.of(400_000), OptionalLong.empty()));
+  }
+
+  /** Sends messages, and pages all of them. */
+  private void sendAndPage(int count, IntFunction<NewMessage> message) {
+    for (int from = 0; from < count; from += 500) {
+      var some = IntStream.range(from, Math.min(count, from + 500)).mapToObj(message).toList();
+      assertThat(queues.queue.produce(ORDERS, new Produce(some, Optional.empty(), Optional.empty())))
+          .hasOnlyElementsOfType(ProduceOutcome.Produced.class);
+      queues.pages.pageOutAll(PARTITION, 100);
+    }
+  }
+
+  private void sendAndPage(int kilobytes) {
+    sendAndPage(kilobytes, i -> TopicNode.message(KILOBYTE));
+  }
+
+  private QueueFull fill() {
+    return (QueueFull)
+        Stream.generate(() -> queues.produce(ORDERS, KILOBYTE))
+            .limit(200)
+            .filter(QueueFull.class::isInstance)
+            .findFirst()
+            .orElseThrow();
+  }
+
+  private List<Delivery> take(int max, boolean isRemoved) {
+    return queues.queue.consume(ORDERS, new Consume(max, Optional.empty(), isRemoved, Optional.empty()));
+  }
+
+  private static String key(String name) {
+    return PartitionKeys.part(PARTITION, name);
+  }
+
+  @Test
+  void pagedQueue_isNotFull_andReachesTheDisksFirst() {
+    sendAndPage(1_000);
+    queues.work.sweep(PARTITION);
+
+    Fullness first = backlogs.ofQueue(ORDERS).first();
+    assertThat(first.limit().kind()).isEqualTo(Kind.DISK);
+    assertThat(first.limit().value()).isBetween(11_090_000L, 11_100_000L);
+    assertThat(first.percent()).isEqualTo(9);
+    assertThat(LimitFinding.in(backlogs.survey())).isEmpty();
+    assertThat(events).isEmpty();
+  }
+
+  @Test
+  void timeUntilFull_isThatOfTheDisks_orElseOfTheOrderInRedis() {
+    sendAndPage(1_000);
+    long begin = System.currentTimeMillis() - Duration.ofMinutes(10).toMillis();
+    queues.store.call(it -> it.hset(key("counts"), "older_usage", begin + ":0:0:0"));
+
+    assertThat(backlogs.ofQueue(ORDERS).first().fullIn().orElseThrow())
+        .isBetween(Duration.ofMinutes(100), Duration.ofMinutes(110));
+
+    diskRoom.set(Long.MAX_VALUE);
+    Fullness first = backlogs.ofQueue(ORDERS).first();
+    assertThat(first.limit().kind()).isEqualTo(Kind.MEMORY_SHARE);
+    assertThat(first.percent()).isBetween(2.0, 5.0);
+    assertThat(first.fullIn().orElseThrow()).isBetween(Duration.ofHours(3), Duration.ofHours(8));
+  }
+
+  @Test
+  void refusal_namesTheDisks_onlyIfTheyAreFull() {
+    sendAndPage(500);
+    assertThat(fill().limit().kind()).isEqualTo(Kind.MEMORY_SHARE);
+
+    diskRoom.set(0);
+    queues.work.sweep(PARTITION);
+
+    assertThat(fill().detail("queue"))
+        .contains("that the disks have room for", "lower pages.disk.reserve.mb");
+    assertThat(events).singleElement().asString().contains("refuses", "the disks");
+    assertThat(LimitFinding.in(backlogs.survey())).extracting(LimitFinding::text).isEqualTo(events);
+  }
+
+  @Test
+  void refusal_forDeadLetters_doesNotNameTheDisks() {
+    fill();
+    take(200, false).forEach(it -> queues.reject(ORDERS, it));
+    diskRoom.set(0);
+
+    assertThat(fill().limit().kind()).isEqualTo(Kind.MEMORY_SHARE);
+  }
+
+  @Test
+  void ownLimit_countsPagedTexts_andAFullRedisNamesTheDisks() {
+    queues.define(ORDERS, DEEP.withPolicy(DEEP.policy().withBytesMax(550_000)));
+    sendAndPage(500);
+    assertThat(fill().limit()).isEqualTo(new Limit(Kind.BYTES, 550_000));
+
+    used.set(400_000);
+    diskRoom.set(0);
+
+    assertThatThrownBy(this::fill).hasMessageContaining("the disks are full");
+  }
+
+  @Test
+  void limitBeyondTheMemory_getsAWarning_onlyIfPagesCannotHonourIt() {
+    assertThat(warningAbout(20_000, 0)).isEmpty();
+    assertThat(warningAbout(30_000, 0).orElseThrow()).contains("at most 25,000 messages", "share");
+    assertThat(warningAbout(30_000, 5_000_000)).isEmpty();
+    assertThat(warningAbout(30_000, 50_000_000).orElseThrow()).contains("Free space on the disks");
+  }
+
+  private Optional<String> warningAbout(int depthMax, long bytesMax) {
+    return backlogs.warningAbout(
+        new QueueDefinition(1, Ordering.FIFO, 3, HOUR, depthMax, 1, 1, HOUR)
+            .withPolicy(DEEP.policy().withBytesMax(bytesMax)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void consumers_thatFinishNothing_doNotBringTheBacklogIntoRedis(boolean isRejected) {
+    sendAndPage(1_000);
+    queues.pages.maxDeliveredBytes = 50_000;
+
+    assertThatThrownBy(
+            () -> {
+              for (int i = 0; i < 1_000; i++) {
+                Delivery it = queues.take(ORDERS);
+                assertThat(isRejected ? queues.reject(ORDERS, it) : queues.nack(ORDERS, it, HOUR))
+                    .isNotEqualTo(LeaseOutcome.NOT_LATEST);
+              }
+            })
+        .isInstanceOf(StoreUnavailableException.class)
+        .hasMessageContaining("redrive, move or purge the dead letters");
+    long paged = queues.pages.paged(PARTITION);
+    queues.pages.pager(PARTITION, 1_000_000, 100).step(true);
+    assertThat(queues.pages.paged(PARTITION)).isEqualTo(paged).isGreaterThan(700);
+
+    var one = new Consume(1, Optional.empty(), false, Optional.empty());
+    assertThat(queues.work.leaseForOperator(ORDERS, one)).hasSize(1);
+    queues.admin.purge(ORDERS, false, true, Optional.empty());
+    queues.shortenDelays(ORDERS, HOUR.plus(HOUR));
+    assertThat(drain()).hasSize(isRejected ? (int) paged - 1 : 999);
+  }
+
+  private List<String> drain() {
+    List<String> bodies = new ArrayList<>();
+    for (List<Delivery> some = take(250, true); !some.isEmpty(); some = take(250, true)) {
+      bodies.addAll(RedisQueues.bodies(some));
+    }
+    return bodies;
+  }
+
+  @Test
+  void keyLimits_onADeepQueue_sortOnlyWhatFits_andAllIsDeliveredInOrder() {
+    sendAndPage(2_500, i -> RedisQueues.message("" + i, "k"));
+    var turns = new PacePolicy(Optional.empty(), Optional.empty(), 0, true);
+    queues.define(ORDERS, DEEP.withPolicy(DEEP.policy().withPace(turns)));
+
+    queues.work.sweep(PARTITION);
+
+    assertThat(queues.work.sweep(PARTITION)).isZero();
+    assertThat(queues.store.<Long>call(it -> it.zcard(key("lanes:ready")))).isEqualTo(1_000);
+    assertThat(drain()).isEqualTo(IntStream.range(0, 2_500).mapToObj(Integer::toString).toList());
+  }
+
+  @Test
+  void busyGroup_inADeepQueue_doesNotPutAllOfItIntoItsChain() {
+    var groups = new QueuePolicy(RetryPolicy.fixed(HOUR), true, false, 0, PacePolicy.FREE);
+    queues.define(ORDERS, DEEP.withPolicy(groups));
+    sendAndPage(1_500, i -> RedisQueues.ofGroup("" + i, "g"));
+    queues.work.sweep(PARTITION);
+    Delivery first = queues.take(ORDERS);
+
+    IntStream.range(0, 8).forEach(i -> assertThat(take(1, false)).isEmpty());
+
+    assertThat(queues.admin.stats(ORDERS).waiting()).isBetween(385L, 700L);
+    queues.ack(ORDERS, first);
+    assertThat(drain()).isEqualTo(IntStream.range(1, 1_500).mapToObj(Integer::toString).toList());
+  }
+
+  @Test
+  void subscription_thatDropsTheOldest_keepsTheNewestAtTheShare() {
+    sendAndPage(500);
+    fill();
+    long depth = queues.admin.stats(ORDERS).depth();
+    try (var node = new TopicNode(settings, memory)) {
+      queues.define(ORDERS, new QueueDefinition(1, Ordering.FIFO, 3, HOUR, 10_000, 100, 2_000, HOUR));
+      node.topics.subscribe(
+          Owner.NOBODY,
+          TopicNode.TOPIC,
+          ORDERS,
+          true,
+          any -> new SubscriptionDefinition(ORDERS, "").droppingOldest(true));
+      node.publish(TopicNode.message("1"));
+      node.forward();
+    }
+
+    assertThat(drain()).hasSize((int) depth).endsWith("1");
+  }
+}
