@@ -24,7 +24,9 @@ final class ThreeDisks {
   ThreeDisks(Path root) {
     this.root = root;
     disks =
-        IntStream.range(0, 3).mapToObj(i -> new DiskPages(root.resolve("n" + i), () -> reserves.get(i))).toList();
+        IntStream.range(0, 3)
+            .mapToObj(i -> new DiskPages(root.resolve("n" + i), () -> reserves.get(i)))
+            .toList();
   }
 
   DiskPages disk(int node) {

@@ -91,7 +91,8 @@ final class PageParts implements AutoCloseable {
         new Pager(
             moving,
             () -> mayHavePages(settings) ? parts.housekeeper.owned() : List.of(),
-            it -> !TemporaryName.QUEUE.matches(it.queue()) && parts.partitionOwners.isOwnedHere(it));
+            it ->
+                !TemporaryName.QUEUE.matches(it.queue()) && parts.partitionOwners.isOwnedHere(it));
     room = new PageRoom(store, rules.mayPageOut());
     lost =
         new LostPages(

@@ -238,7 +238,8 @@ final class Parts {
       new PartitionScripts(store.scripts(), settings.queueCallsMax, pages.reader);
 
   private final MemoryBudget memory =
-      new MemoryBudget(store::usage, settings.queueMemoryPercent, settings.reservePercent, pages.room);
+      new MemoryBudget(
+          store::usage, settings.queueMemoryPercent, settings.reservePercent, pages.room);
 
   @Produces @Singleton
   final RedisQueueCatalog queueCatalog =

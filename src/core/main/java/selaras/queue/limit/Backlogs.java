@@ -142,7 +142,8 @@ public final class Backlogs {
         .filter(it -> limits.isDepthChosen() && fitting.applyAsLong(it) < wanted)
         .map(
             it -> {
-              String but = "but at most " + Limit.messagesText(fitting.applyAsLong(it)) + " fit into";
+              String but =
+                  "but at most " + Limit.messagesText(fitting.applyAsLong(it)) + " fit into";
               return warning(limits.depth(), Limit.messagesText(wanted), but, it);
             });
   }

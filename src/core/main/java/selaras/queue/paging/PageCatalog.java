@@ -21,7 +21,13 @@ public interface PageCatalog {
    * @param deadBytes that of the dead letters
    * @param paged the number of the messages whose texts are out
    */
-  record Depth(long sequence, long delivered, long residentBytes, long deadBytes, long paged, long meanBytes) {}
+  record Depth(
+      long sequence,
+      long delivered,
+      long residentBytes,
+      long deadBytes,
+      long paged,
+      long meanBytes) {}
 
   /**
    * What {@link #dropOrChoose} has done.

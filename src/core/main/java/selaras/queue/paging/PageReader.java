@@ -53,7 +53,12 @@ public final class PageReader implements PagedTexts {
    * @param threads bring in the texts for which calls wait
    * @param maxDeliveredBytes see {@link PageBudget#deliveredBytes}
    */
-  public PageReader(PageCatalog catalog, PageStore store, Executor threads, long maxKeptBytes, LongSupplier maxDeliveredBytes) {
+  public PageReader(
+      PageCatalog catalog,
+      PageStore store,
+      Executor threads,
+      long maxKeptBytes,
+      LongSupplier maxDeliveredBytes) {
     this.catalog = catalog;
     this.store = store;
     this.threads = threads;
@@ -63,7 +68,8 @@ public final class PageReader implements PagedTexts {
 
   /** Calls that have met the same messages share the work. */
   @Override
-  public CompletableFuture<Void> bringIn(Partition partition, List<PageSlice> slices, boolean isForConsumer) {
+  public CompletableFuture<Void> bringIn(
+      Partition partition, List<PageSlice> slices, boolean isForConsumer) {
     var fetch = new Fetch(partition, slices, isForConsumer);
     var done = new CompletableFuture<Void>();
     CompletableFuture<Void> running = fetches.putIfAbsent(fetch, done);
@@ -89,7 +95,8 @@ public final class PageReader implements PagedTexts {
   /** Consumers that reject or put off all they get would else move the whole backlog into Redis. */
   boolean hasRoomForDeliveries(Partition partition, Depth depth) {
     long room = maxDeliveredBytes.getAsLong() - depth.deadBytes();
-    return depth.residentBytes() <= room || catalog.unsettled(partition) * depth.meanBytes() <= room;
+    return depth.residentBytes() <= room
+        || catalog.unsettled(partition) * depth.meanBytes() <= room;
   }
 
   /** Only the first slice has to be readable, since the messages before a lost page can go on. */

@@ -16,7 +16,8 @@ public interface PagedTexts {
   PagedTexts NONE =
       new PagedTexts() {
         @Override
-        public CompletableFuture<Void> bringIn(Partition partition, List<PageSlice> slices, boolean isForConsumer) {
+        public CompletableFuture<Void> bringIn(
+            Partition partition, List<PageSlice> slices, boolean isForConsumer) {
           return CompletableFuture.failedFuture(noStore());
         }
 
@@ -36,7 +37,8 @@ public interface PagedTexts {
    * @param isForConsumer whether they may have to stay there, so that the call is refused if Redis
    *     has too many such texts already
    */
-  CompletableFuture<Void> bringIn(Partition partition, List<PageSlice> slices, boolean isForConsumer);
+  CompletableFuture<Void> bringIn(
+      Partition partition, List<PageSlice> slices, boolean isForConsumer);
 
   /** Returns a text, which stays out of Redis. Blocks. */
   PagedText read(PageName page, long sequence);

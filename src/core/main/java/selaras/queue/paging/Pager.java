@@ -45,7 +45,8 @@ public final class Pager implements AutoCloseable {
   /**
    * @param owned returns the partitions of this node, perhaps without the newest ones
    */
-  public Pager(PartitionPager.Parts parts, Supplier<List<Partition>> owned, Predicate<Partition> isOwned) {
+  public Pager(
+      PartitionPager.Parts parts, Supplier<List<Partition>> owned, Predicate<Partition> isOwned) {
     this.parts = parts;
     this.owned = owned;
     this.isOwned = isOwned;

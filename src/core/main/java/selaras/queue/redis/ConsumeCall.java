@@ -308,7 +308,8 @@ final class ConsumeCall {
     String outcome = (String) answer.getFirst();
     Optional<String> paged = PagedReplies.wantedBy(outcome);
     if (paged.isPresent()) {
-      return parts.partitions
+      return parts
+          .partitions
           .paged()
           .bringIn(partition, paged.get(), !isOperator, ++fetches <= ROUNDS_MAX)
           .thenCompose(done -> ask(partition, call));

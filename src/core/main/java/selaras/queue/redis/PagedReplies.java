@@ -52,7 +52,8 @@ record PagedReplies(PagedTexts texts) {
         : Optional.empty();
   }
 
-  CompletableFuture<Void> bringIn(Partition partition, String wanted, boolean isForConsumer, boolean mayGoOn) {
+  CompletableFuture<Void> bringIn(
+      Partition partition, String wanted, boolean isForConsumer, boolean mayGoOn) {
     return mayGoOn
         ? texts.bringIn(partition, PageSlice.parseAll(wanted), isForConsumer)
         : CompletableFuture.failedFuture(

@@ -18,8 +18,9 @@ import selaras.store.redis.pubsub.SubscriptionSettings;
  * for ready messages, on which a number says in how many milliseconds the queue may deliver again,
  * and # comes before the id of a new message. Each node has a channel for the receipts of messages
  * that it has pushed to subscribers. All topics share a channel, on which one is named when it gets
- * work, and all partitions one for their growth. One connection receives all. A node subscribes only to queues that its own consumers wait
- * for, so publishing for other queues has no receiver and costs little.
+ * work, and all partitions one for their growth. One connection receives all. A node subscribes
+ * only to queues that its own consumers wait for, so publishing for other queues has no receiver
+ * and costs little.
  *
  * <p>Thread-safe.
  */
@@ -41,7 +42,11 @@ public final class QueueNotifications
     this.settlements = settlements;
     this.subscription =
         new RedisSubscription(
-            "queue", store, settings, Set.of(SETTLED + settlements.watcher(), PUBLISHED, GROWN), this);
+            "queue",
+            store,
+            settings,
+            Set.of(SETTLED + settlements.watcher(), PUBLISHED, GROWN),
+            this);
   }
 
   /** Starts the subscription for the long polls of this node. Must be called only once. */

@@ -229,7 +229,8 @@ public final class RedisUsages implements Usages {
   void swept(Partition partition, Limits limits, String reached) {
     switch (reached) {
       case "depth" -> events.sawFull(partition.queue(), limits.depth());
-      case "bytes" -> events.sawFull(partition.queue(), Futures.await(begin(partition)).limitThatRefused(0));
+      case "bytes" ->
+          events.sawFull(partition.queue(), Futures.await(begin(partition)).limitThatRefused(0));
       default -> events.sawRoom(partition.queue());
     }
   }

@@ -50,7 +50,8 @@ final class BucketPagesIT extends PageFolderContract {
   private static String endpoint;
 
   private final String prefix = "cluster/" + UUID.randomUUID() + "/";
-  private final BucketPages pages = new BucketPages(settings(endpoint + "/pages", "secret"), 2, Duration.ofSeconds(30));
+  private final BucketPages pages =
+      new BucketPages(settings(endpoint + "/pages", "secret"), 2, Duration.ofSeconds(30));
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
@@ -159,8 +160,7 @@ final class BucketPagesIT extends PageFolderContract {
       BucketSettings bucket = settings("http://127.0.0.1:" + silent.getLocalPort(), "secret");
       var cutOff = new BucketPages(bucket, 2, Duration.ofSeconds(1));
 
-      assertThatThrownBy(() -> cutOff.write(largePage()))
-          .hasMessage("the bucket does not answer");
+      assertThatThrownBy(() -> cutOff.write(largePage())).hasMessage("the bucket does not answer");
     }
   }
 }

@@ -68,7 +68,11 @@ final class PagedLimitsIT {
       new MemoryBudget(this::usage, 25, 10, () -> OptionalLong.of(diskRoom.get()));
   private final RedisQueues queues = new RedisQueues(settings, LIMITS, memory);
   private final Backlogs backlogs =
-      new Backlogs(queues.catalog.usages(), memory, new MessageCountLimit(0, PrincipalShare.WHOLE), List::of);
+      new Backlogs(
+          queues.catalog.usages(),
+          memory,
+          new MessageCountLimit(0, PrincipalShare.WHOLE),
+          List::of);
   private final List<String> events = new ArrayList<>();
 
   @BeforeEach
@@ -84,14 +88,16 @@ final class PagedLimitsIT {
 
   private List<MasterUsage> usage() {
     return List.of(
-        new MasterUsage("a", OptionalLong.of(used.get()), OptionalLong.of(400_000), OptionalLong.empty()));
+        new MasterUsage(
+            "a", OptionalLong.of(used.get()), OptionalLong.of(400_000), OptionalLong.empty()));
   }
 
   /** Sends messages, and pages all of them. */
   private void sendAndPage(int count, IntFunction<NewMessage> message) {
     for (int from = 0; from < count; from += 500) {
       var some = IntStream.range(from, Math.min(count, from + 500)).mapToObj(message).toList();
-      assertThat(queues.queue.produce(ORDERS, new Produce(some, Optional.empty(), Optional.empty())))
+      assertThat(
+              queues.queue.produce(ORDERS, new Produce(some, Optional.empty(), Optional.empty())))
           .hasOnlyElementsOfType(ProduceOutcome.Produced.class);
       queues.pages.pageOutAll(PARTITION, 100);
     }
@@ -111,7 +117,8 @@ final class PagedLimitsIT {
   }
 
   private List<Delivery> take(int max, boolean isRemoved) {
-    return queues.queue.consume(ORDERS, new Consume(max, Optional.empty(), isRemoved, Optional.empty()));
+    return queues.queue.consume(
+        ORDERS, new Consume(max, Optional.empty(), isRemoved, Optional.empty()));
   }
 
   private static String key(String name) {
@@ -265,7 +272,8 @@ final class PagedLimitsIT {
     fill();
     long depth = queues.admin.stats(ORDERS).depth();
     try (var node = new TopicNode(settings, memory)) {
-      queues.define(ORDERS, new QueueDefinition(1, Ordering.FIFO, 3, HOUR, 10_000, 100, 2_000, HOUR));
+      queues.define(
+          ORDERS, new QueueDefinition(1, Ordering.FIFO, 3, HOUR, 10_000, 100, 2_000, HOUR));
       node.topics.subscribe(
           Owner.NOBODY,
           TopicNode.TOPIC,

@@ -429,7 +429,12 @@ final class PagingIT {
 
   @Test
   void lostPages_areCountedAndGivenUp_andTheOtherMessagesGoOn() {
-    send(1_500, i -> i == 1_250 ? new NewMessage("-", Optional.empty(), HOUR, Optional.empty()) : plain("" + i));
+    send(
+        1_500,
+        i ->
+            i == 1_250
+                ? new NewMessage("-", Optional.empty(), HOUR, Optional.empty())
+                : plain("" + i));
     pages.pageOutAll(partition, 100);
     List<PageName> before = catalog();
     TestPages.FILES.remove(before.get(1));
@@ -451,13 +456,15 @@ final class PagingIT {
   @Test
   void lostPage_inTheMiddleOfChains_leavesThemInOrder() {
     queues.define(orders, DEEP.placed(1, Ordering.KEY));
-    send(30, i -> RedisQueues.message("" + i, i == 12 || i == 13 || i == 25 ? "late" : "k" + i % 2));
+    send(
+        30, i -> RedisQueues.message("" + i, i == 12 || i == 13 || i == 25 ? "late" : "k" + i % 2));
     pages.pageOutAll(partition, 10);
     TestPages.FILES.remove(catalog().get(1));
 
     assertThat(lostPages(pages, Set.of()).giveUp(orders).removed()).isEqualTo(10);
 
-    assertThat(drain()).isEqualTo(Stream.concat(numbers(0, 10).stream(), numbers(20, 30).stream()).toList());
+    assertThat(drain())
+        .isEqualTo(Stream.concat(numbers(0, 10).stream(), numbers(20, 30).stream()).toList());
     assertThat(redis.exists(key("next"), key("tails"), key("follows"))).isZero();
   }
 
