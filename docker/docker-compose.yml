@@ -1,8 +1,8 @@
 # Three nodes and their Redis:  docker compose -f docker/docker-compose.yml up --build -d
-# The API of node-N is at localhost:800N, as soon as `docker ps` shows it as healthy. The Raft logs and the append-only
-# file of Redis are in volumes, which survive `down` (not `down -v`). The ports are published to this machine only,
-# because the nodes serve every caller: in a container, all callers seem to come from another machine. Set SECURITY_MODE
-# before you publish the ports to others.
+# The API of node-N is at localhost:800N, as soon as `docker ps` shows it as healthy. The Raft logs, the pages of deep
+# queues and the append-only file of Redis are in volumes, which survive `down` (not `down -v`). The ports are published
+# to this machine only, because the nodes serve every caller: in a container, all callers seem to come from another
+# machine. Set SECURITY_MODE before you publish the ports to others.
 #
 # Upgrade, one node after the other; `up --build` would restart all at once:
 #   docker tag selaras selaras:before
@@ -31,6 +31,9 @@ x-settings: &settings
   SECURITY_OPEN_HOSTS: "${SECURITY_OPEN_HOSTS-node-1,node-2,node-3}"
   SECURITY_TOKENS: "${SECURITY_TOKENS:-}"
   RAFT_RESTORE_FILE: "${RAFT_RESTORE_FILE:-}"
+  PAGES_MODE: "${PAGES_MODE:-on}"
+  # all volumes are on one disk, on which Redis needs three times its maxmemory
+  PAGES_DISK_RESERVE_MB: "${PAGES_DISK_RESERVE_MB:-4096}"
   # the addresses of the nodes for browsers
   CONSOLE_NODES: >-
     node-1=http://localhost:${HTTP_PORT_1:-8001},node-2=http://localhost:${HTTP_PORT_2:-8002},node-3=http://localhost:${HTTP_PORT_3:-8003}

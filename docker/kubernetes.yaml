@@ -146,5 +146,7 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources:
-          # at least four times maxmemory, and 1 GB for the node
+          # At least four times maxmemory, and 1 GB for the node. The pages of deep queues take what is beyond three
+          # times maxmemory and 1 GB: here 2.5 GB, or four million messages of 1 KB. For a running cluster, enlarge its
+          # claims, since Kubernetes refuses a change of this template.
           requests: {storage: 5Gi}

@@ -9,6 +9,7 @@ fi
 redis=${REDIS_URI:-}${REDIS_CLUSTER_NODES:-}${REDIS_SENTINEL_NODES:-}${REDIS_OWN_ADDRESS:-}
 if [ -z "${NODE_ID:-}${CLUSTER_NODES:-}$redis" ]; then
   export CLUSTER_NODES=node-1=127.0.0.1:8001:9001 REDIS_URI=redis://127.0.0.1:6379
+  export PAGES_MODE=${PAGES_MODE:-on}
   export SECURITY_OPEN_REMOTE=${SECURITY_OPEN_REMOTE:-true} SECURITY_OPEN_HOSTS=${SECURITY_OPEN_HOSTS:-*}
   if [ "${1:-run}" = run ]; then
     mkdir -p /data/redis

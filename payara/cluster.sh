@@ -2,8 +2,8 @@
 # Runs a Selaras cluster on this machine: Payara Micro nodes and a Redis. This file has the commands; their functions
 # are in the directory cluster/.
 #
-# All state is under SELARAS_HOME: app/ (the installed build), node-N/ (log, Raft directory, pid), redis/ or
-# redis-N/, and the files nodes and settings, with the members and the saved settings.
+# All state is under SELARAS_HOME: app/ (the installed build), node-N/ (log, Raft directory, pages, pid), redis/
+# or redis-N/, and the files nodes and settings, with the members and the saved settings.
 #
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail

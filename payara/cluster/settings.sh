@@ -6,7 +6,7 @@ SAVE_SETTINGS=''        # yes: save the settings of this call as soon as a node 
 
 # setting_names: the variables of this call's environment that configure the nodes or this script
 setting_names() {
-  compgen -e | grep -E '^(HTTP_PORT|JAVA_OPTS|(CACHE|CLUSTER|CONSOLE|FENCE|LOCK|LOG|METRICS|MP|OTEL|QUEUE|RAFT|REDIS|SECURITY|STOP)_.*|API_(BODY|JSON|NAME|TLS|VALUE)_.*)$'
+  compgen -e | grep -E '^(HTTP_PORT|JAVA_OPTS|(CACHE|CLUSTER|CONSOLE|FENCE|LOCK|LOG|METRICS|MP|OTEL|PAGES|QUEUE|RAFT|REDIS|SECURITY|STOP)_.*|API_(BODY|JSON|NAME|TLS|VALUE)_.*)$'
 }
 
 # current_settings: one NAME=value a line, quoted for the shell
@@ -56,7 +56,7 @@ warn_of_unknown_settings() {
   local name known
   known=$(sed -n 's/^\([a-z][a-z0-9._]*\)=.*/\1/p' "$ROOT/src/server/main/resources/META-INF/microprofile-config.properties" |
     tr 'a-z.' 'A-Z_')
-  for name in $(setting_names | grep -E '^(API|CACHE|CONSOLE|FENCE|LOCK|METRICS|QUEUE|RAFT|SECURITY|STOP)_'); do
+  for name in $(setting_names | grep -E '^(API|CACHE|CONSOLE|FENCE|LOCK|METRICS|PAGES|QUEUE|RAFT|SECURITY|STOP)_'); do
     [ "$name" = RAFT_PORT ] || grep -qx "$name" <<<"$known" || say "warning: there is no setting for $name" >&2
   done
 }

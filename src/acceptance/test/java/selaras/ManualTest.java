@@ -39,7 +39,7 @@ final class ManualTest {
       Pattern.compile("Problem\\s*\\.of\\(\\s*\\d+,\\s*\"([^\"]+)\"");
   private static final Pattern KEY =
       Pattern.compile(
-          "`((?:api|cache|cluster|console|fence|lock|log|metrics|mp|node|queue|raft|redis|security|stop)"
+          "`((?:api|cache|cluster|console|fence|lock|log|metrics|mp|node|pages|queue|raft|redis|security|stop)"
               + "\\.[a-z_]+(?:\\.[a-z_]+)*)`");
 
   /** The keys that {@code bin/selaras} reads, and not the node. */

@@ -23,7 +23,9 @@ final class ExistingRedis implements RedisSetup {
     return "redis.uri='%s'\n".formatted(uri)
         + (password.isPresent() ? "redis.password.file=redis.password\n" : "")
         + "# If this Redis has two replicas, let a call wait for one: docs/redis.md#fail-over\n"
-        + "#redis.wait_replicas=1";
+        + "#redis.wait_replicas=1\n"
+        + "# Let deep queues move their messages from this Redis to the nodes' disks: docs/pages.md\n"
+        + "#pages.mode=on";
   }
 
   @Override
