@@ -288,3 +288,32 @@ tests:
           - {labels: '{alertname="SelarasTopicFillsUp",topic="stuck"}', value: 1}
           - {labels: '{alertname="SelarasClusterFillsUp",limit="memory"}', value: 1}
           - {labels: '{alertname="SelarasClusterFull",limit="all_messages"}', value: 1}
+
+  - name: pages, with a page that all nodes warn of, a short repair, a burst, and a full disk that no page needs
+    interval: 15s
+    input_series:
+      - {series: 'selaras_raft_is_leader{instance="calm"}', values: 1x100}
+      - {series: 'selaras_redis_warnings{instance="calm",setting="unreadable-pages"}', values: 1x100}
+      - {series: 'selaras_redis_warnings{instance="full",setting="unreadable-pages"}', values: 1x100}
+      - {series: 'selaras_redis_warnings{instance="full",setting="unwritable-pages"}', values: 1x100}
+      - {series: 'selaras_pages_lacking{instance="calm"}', values: 0x30 900x40 0x30}
+      - {series: 'selaras_pages_lacking{instance="full"}', values: 7x100}
+      - {series: 'selaras_pages{instance="calm"}', values: 900x100}
+      - {series: 'selaras_pages{instance="burst"}', values: 900x100}
+      - {series: 'selaras_pages{instance="fast"}', values: 900x100}
+      - {series: 'selaras_pages{instance="full"}', values: 900x100}
+      - {series: 'selaras_pages{instance="unused"}', values: 0x100}
+      - {series: 'selaras_pages_room_bytes{instance="calm"}', values: 100000-10x100}
+      - {series: 'selaras_pages_room_bytes{instance="burst"}', values: 100000-1000x36 64000x64}
+      - {series: 'selaras_pages_room_bytes{instance="fast"}', values: 100000-100x100}
+      - {series: 'selaras_pages_room_bytes{instance="full"}', values: 0x100}
+      - {series: 'selaras_pages_room_bytes{instance="unused"}', values: 0x100}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 17m
+        exp_samples:
+          - {labels: '{alertname="SelarasPageUnreadable"}', value: 1}
+          - {labels: '{alertname="SelarasPagesUnwritable",instance="full"}', value: 1}
+          - {labels: '{alertname="SelarasPagesLacking",instance="full"}', value: 1}
+          - {labels: '{alertname="SelarasPagesFillDisk",instance="fast"}', value: 1}
+          - {labels: '{alertname="SelarasPagesFillDisk",instance="full"}', value: 1}

@@ -284,8 +284,42 @@ groups:
           summary: "the Redis of {{ $labels.instance }} is short of room on its disk"
           description: After a restart it may have no room for a copy of its data. Enlarge the disk before you restart a server; selaras doctor says by how much. See docs/redis.md#memory-and-disk.
 
+      - alert: SelarasPageUnreadable
+        expr: max by (job, cluster, namespace, env) (selaras_redis_warnings{setting="unreadable-pages"}) > 0
+        for: 1m
+        keep_firing_for: 5m     # a node warns only for a while after a consumer has asked
+        labels: {severity: critical}
+        annotations:
+          summary: no copy of a page can be read, so its messages wait
+          description: Start the nodes that are down. If the page is lost, restore a backup, or run selaras queue purge --lost. The logs of the nodes name it. See docs/pages.md.
+
+      - alert: SelarasPagesUnwritable
+        expr: selaras_redis_warnings{setting="unwritable-pages"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot write pages"
+          description: Deep queues will refuse messages at their share of Redis. Make room on the disks, or consume messages. The node's log has the cause. See docs/pages.md.
+
+      - alert: SelarasPagesLacking
+        expr: selaras_pages_lacking > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} lacks {{ $value }} pages"
+          description: Their messages have a copy less. Stop no other node until selaras wait-ready succeeds. See docs/pages.md.
+
+      - alert: SelarasPagesFillDisk
+        # Within six hours. A burst that ends within ten minutes does not count.
+        expr: predict_linear(selaras_pages_room_bytes[5m], 6 * 3600) <= 0 and selaras_pages > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "the pages of deep queues will soon have no room on the disk of {{ $labels.instance }}"
+          description: When a majority of the disks is full, deep queues refuse messages. Consume them, or enlarge the disk of pages.dir. See docs/pages.md.
+
       - alert: SelarasRedisAtRisk
-        expr: selaras_redis_warnings{setting!~"maxmemory-policy|data-loss|disk-space"} > 0
+        expr: selaras_redis_warnings{setting!~"maxmemory-policy|data-loss|disk-space|unreadable-pages|unwritable-pages"} > 0
         for: 1m
         labels: {severity: warning}
         annotations:

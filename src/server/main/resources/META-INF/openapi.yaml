@@ -3861,10 +3861,19 @@ components:
                 type: object
                 properties:
                   setting: {type: string, description: "the name of the setting, such as maxmemory-policy"}
-                  server: {type: string, description: host and port of the master}
+                  server: {type: string, description: "host and port of the master, or for pages the id of the node"}
                   detail: {type: string, description: what is wrong and what to do}
                   stops_calls: {type: boolean, description: whether queues and the cache answer 503 because replicas are missing}
         queue: {type: object, properties: {partitions_owned: {type: array, items: {type: string}}}}
+        pages:
+          type: object
+          description: the files with the messages of deep queues; warnings about them are among those of Redis
+          properties:
+            store: {type: string, enum: [disks, bucket, none], description: where this node writes pages}
+            needed: {type: integer, description: the pages that the queues of the cluster need}
+            lacking: {type: integer, description: those of which this node has no sound copy}
+            room_bytes: {type: integer, format: int64, description: what pages may still take on the disk of this node}
+            file_system: {type: string, description: "the type of the file system of pages.dir, such as ext4"}
         cache: {$ref: "#/components/schemas/CacheStats"}
         setup:
           type: object

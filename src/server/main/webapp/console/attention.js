@@ -3,7 +3,9 @@
  * the queue that tells more. One that stops calls also has a headline.
  */
 
-import { count, duration } from './text.js';
+import { count, duration, number } from './text.js';
+
+const HEADLINES = new Map([['data-loss', 'Redis has lost data'], ['unreadable-pages', 'A page cannot be read']]);
 
 /**
  * Returns the findings, those that stop calls first.
@@ -19,6 +21,7 @@ export function findings(snapshot, limits) {
     ...(outage.length > 0 ? [] : [...ofLimits(limits), ...ofCache(cache)]),
     ...ofNodes(snapshot.nodes),
     ...ofRedis(redis),
+    ...ofPages(snapshot.status),
     ...(snapshot.queues?.troubled ?? []).flatMap(ofQueue),
   ];
   return [...all.filter((it) => it.headline), ...all.filter((it) => !it.headline)];
@@ -95,12 +98,23 @@ function ofRedis(redis) {
     ...servers.filter((server) => stateOfServer(server) !== 'ready').map(({ node, problem }) =>
       ({ text: `The Redis of ${node} confirms no changes${problem ? `: ${problem}` : ''}.`, page: 'cluster' })),
     ...warningsOf(redis).map((warning) =>
-      ({ headline: headlineOf(warning), text: `Redis at ${warning.server}: ${warning.detail}`, page: 'cluster' })),
+      ({ headline: headlineOf(warning), text: textOfWarning(warning), page: 'cluster' })),
   ];
 }
 
-function headlineOf(warning) {
-  return warning.stops_calls ? 'Queues and the cache wait' : warning.setting === 'data-loss' && 'Redis has lost data';
+export function textOfWarning({ setting, server, detail }) {
+  return `${setting.endsWith('-pages') ? 'Pages' : 'Redis'} at ${server}: ${detail}`;
+}
+
+/** Only a warning that is alarming has a headline. */
+export function headlineOf(warning) {
+  return warning.stops_calls ? 'Queues and the cache wait' : HEADLINES.get(warning.setting);
+}
+
+function ofPages({ node_id: node, pages }) {
+  return pages?.lacking > 0
+    ? [{ text: `${node} lacks ${number(pages.lacking)} of ${count(pages.needed, 'page', 'pages')}.`, page: 'cluster' }]
+    : [];
 }
 
 /** One of the states that the nodes have too. */

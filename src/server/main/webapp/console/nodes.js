@@ -1,7 +1,7 @@
 /** The nodes as this node sees them, one card each, a summary of the cluster, and the state of Redis. */
 
-import { count, duration, el, megabytes, number, write } from './text.js';
-import { leaderOf, warningsOf } from './attention.js';
+import { count, duration, el, megabytes, number, size, write } from './text.js';
+import { headlineOf, leaderOf, textOfWarning, warningsOf } from './attention.js';
 import { updateChildren } from './rows.js';
 
 const list = document.getElementById('nodes');
@@ -32,7 +32,7 @@ export function addressOf(node) {
 
 function summarize(snapshot) {
   const ready = snapshot.nodes.filter((node) => node.state === 'ready').length;
-  const { term, redis } = snapshot.status;
+  const { term, redis, pages } = snapshot.status;
   const leader = leaderOf(snapshot);
   return [
     leader ? `${leader} leads in term ${number(term)}.` : 'There is no leader: locks have to wait.',
@@ -40,7 +40,13 @@ function summarize(snapshot) {
       ? `All ${count(ready, 'node is', 'nodes are')} ready.`
       : `${ready} of ${count(snapshot.nodes.length, 'node is', 'nodes are')} ready.`,
     summarizeRedis(redis),
+    ...(pages.needed > 0 ? [summarizePages(pages)] : []),
   ].join(' ');
+}
+
+function summarizePages({ needed, room_bytes: room }) {
+  const disk = room === undefined ? '' : `, and this node has room for ${size(room)} more`;
+  return `Deep queues have ${count(needed, 'page', 'pages')}${disk}.`;
 }
 
 function summarizeRedis({ failover, reachable, form }) {
@@ -62,8 +68,8 @@ function keyOfWarning({ setting, server }) {
 }
 
 function updateWarning(item, warning) {
-  item.classList.toggle('alarming', warning.stops_calls || warning.setting === 'data-loss');
-  write(item, `Redis at ${warning.server}: ${warning.detail}`);
+  item.classList.toggle('alarming', Boolean(headlineOf(warning)));
+  write(item, textOfWarning(warning));
 }
 
 function createCard(node, isHere) {

@@ -130,6 +130,14 @@ final class ConsoleIT {
         .isEqualTo("1 thing needs attention");
     assertThat(browser.value(verdict.formatted("{queue: 'q', dead: 1, waited_ms: 9}", true, none)))
         .isEqualTo("2 things need attention");
+    String lacking = verdict.replace("cache:", "pages: {needed: 2, lacking: 1}, cache:");
+    assertThat(browser.value(lacking.formatted("", true, none)))
+        .isEqualTo("1 thing needs attention");
+    String unreadable =
+        verdict.replace(
+            "reachable:", "warnings: [{setting: 'unreadable-pages', detail: ''}], reachable:");
+    assertThat(browser.value(unreadable.formatted("", true, none)))
+        .isEqualTo("A page cannot be read");
     assertThat(browser.value(verdict.formatted("", false, "null")))
         .isEqualTo("Queues and the cache wait");
     assertThat(browser.value(verdict.formatted("", true, "{findings: [{state: 'full'}]}")))

@@ -28,6 +28,7 @@ import selaras.queue.paging.redis.RedisNeededPages;
 import selaras.queue.paging.redis.RedisPageCatalog;
 import selaras.store.UpgradeLevel;
 import selaras.temporary.TemporaryName;
+import selaras.web.cluster.PageSetup;
 
 /** The parts of this node that store pages and move texts. */
 final class PageParts implements AutoCloseable {
@@ -46,6 +47,7 @@ final class PageParts implements AutoCloseable {
   final PageReader reader;
   final RedisNeededPages needed;
   final PagingHealth health;
+  final PageSetup setup;
   final PageRoom room;
   final LostPages lost;
   final Pager pager;
@@ -75,6 +77,11 @@ final class PageParts implements AutoCloseable {
     boolean isBucket = settings.bucket.isPresent();
     PageFolder folder = isBucket ? new BucketPages(settings.bucket.get()) : disk;
     store = isBucket ? folder : new MajorityPages(self, disks, writers);
+    if (settings.isOn) {
+      setup = isBucket ? PageSetup.BUCKET : PageSetup.ofDisk(settings.directory, disk::roomBytes);
+    } else {
+      setup = PageSetup.NONE;
+    }
     needed = new RedisNeededPages(parts.store, () -> parts.workQueue.partitions());
     var keeping = new PageKeeper.Rules(settings.keepUnneeded, isBucket ? 0 : CHECKS_PER_ROUND);
     keeper = new PageKeeper(needed, folder, store, keeping, System::nanoTime);

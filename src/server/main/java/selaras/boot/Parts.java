@@ -96,6 +96,7 @@ import selaras.topic.UnportableMessages;
 import selaras.topic.redis.RedisTopicLog;
 import selaras.topic.redis.RedisTopics;
 import selaras.topic.redis.UnportableValues;
+import selaras.web.cluster.PageSetup;
 import selaras.web.grizzly.GrizzlyThreads;
 import selaras.web.sns.SnsCopyRule;
 import selaras.webhook.AllowedHosts;
@@ -233,6 +234,7 @@ final class Parts {
   @Produces @Singleton final PartitionOwners partitionOwners = new PartitionOwners(self, liveNodes);
   final PageParts pages = new PageParts(this);
   @Produces @Singleton final PagingHealth pagingHealth = pages.health;
+  @Produces @Singleton final PageSetup pageSetup = pages.setup;
   @Produces @Singleton final LostPages lostPages = pages.lost;
   final PartitionScripts partitions =
       new PartitionScripts(store.scripts(), settings.queueCallsMax, pages.reader);

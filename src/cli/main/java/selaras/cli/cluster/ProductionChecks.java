@@ -19,13 +19,15 @@ import selaras.cli.terminal.JsonFields;
 final class ProductionChecks {
   static final String CHANGE = "change";
 
+  /** The file systems whose files do not outlive their machine or container. */
+  static final Set<String> VOLATILE = Set.of("tmpfs", "ramfs", "overlay");
+
   private static final String OK = "ok";
 
   /** The result of a check that only the operator can decide. */
   private static final String NOTE = "note";
 
   private static final Duration RENEW_BEFORE = Duration.ofDays(30);
-  private static final Set<String> VOLATILE = Set.of("tmpfs", "ramfs", "overlay");
   private static final Map<String, String> RISKS_OF_FORMS =
       Map.of(
           "standalone",
@@ -134,6 +136,7 @@ final class ProductionChecks {
     List<String> warnings =
         views.stream()
             .flatMap(redis -> warningsOf(redis))
+            .filter(warning -> !PageReport.isAboutPages(warning))
             .map(
                 it ->
                     JsonFields.text(it, "setting")

@@ -49,10 +49,9 @@ public final class StatusCommand implements Callable<Integer> {
     Optional<FailoverReport> failover = survey.failoverWitness().flatMap(NodeReport::failover);
     if (!terminal.isJson()) { // the JSON of each node has that node's view of the servers
       failover.ifPresent(this::write);
-      if (!limits.lines().isEmpty()) {
-        terminal.line("");
-        limits.lines().forEach(terminal::line);
-      }
+      writeParagraph(limits.lines());
+      writeParagraph(
+          new PageReport(survey.members().stream().map(NodeReport::status).toList()).lines());
     }
     boolean allReady =
         nodes.stream().allMatch(node -> node.get("ready").getAsBoolean())
@@ -64,6 +63,13 @@ public final class StatusCommand implements Callable<Integer> {
     terminal.line("");
     failover.writeServers(terminal);
     terminal.line(failover.summary());
+  }
+
+  private void writeParagraph(List<String> lines) {
+    if (!lines.isEmpty()) {
+      terminal.line("");
+      lines.forEach(terminal::line);
+    }
   }
 
   private static String state(JsonObject node, LimitReport limits) {
@@ -91,7 +97,7 @@ public final class StatusCommand implements Callable<Integer> {
     Stream.of("term", "commit_index", "applied_index")
         .filter(report.raft()::has)
         .forEach(member -> node.addProperty(member, JsonFields.number(report.raft(), member)));
-    Stream.of("version", "uptime_ms", "redis")
+    Stream.of("version", "uptime_ms", "redis", "pages")
         .filter(report.status()::has)
         .forEach(member -> node.add(member, report.status().get(member)));
     if (!limits.findings().isEmpty()) {

@@ -18,6 +18,7 @@ import selaras.consensus.ConsensusView;
 import selaras.failover.Failover;
 import selaras.queue.Housekeeper;
 import selaras.queue.Partition;
+import selaras.queue.paging.PagingHealth;
 import selaras.store.MasterUsage;
 import selaras.store.Store;
 import selaras.store.StoreWarning;
@@ -39,6 +40,8 @@ public class StatusResource {
   @Inject private Housekeeper housekeeper;
   @Inject private CoherentCache cache;
   @Inject private NodeSetup setup;
+  @Inject private PageSetup pageSetup;
+  @Inject private PagingHealth paging;
 
   /** Takes no longer than the timeout of Redis. */
   @GET
@@ -57,6 +60,7 @@ public class StatusResource {
         .with("peers", view.peers().stream().map(StatusResource::peer).toList())
         .with("redis", redis())
         .with("queue", new JsonAnswer().with("partitions_owned", partitionsOwned()))
+        .with("pages", pages())
         .with("cache", cache.stats())
         .with("setup", setup.describe())
         .with("uptime_ms", ManagementFactory.getRuntimeMXBean().getUptime())
@@ -102,6 +106,15 @@ public class StatusResource {
         .with("server", warning.server())
         .with("detail", warning.detail())
         .with("stops_calls", warning.stopsCalls());
+  }
+
+  private JsonAnswer pages() {
+    return new JsonAnswer()
+        .with("store", pageSetup.store())
+        .with("needed", paging.pages())
+        .with("lacking", paging.lacking())
+        .with("room_bytes", pageSetup.room().orElse(null))
+        .with("file_system", pageSetup.fileSystem().orElse(null));
   }
 
   /** Returns the queue partitions that this node owned in its last round of housekeeping. */
