@@ -73,12 +73,12 @@ public record Cli(String nodes) {
   }
 
   /** Returns the contents of the ready messages, which must be texts or numbers. */
-  List<String> texts(String queue) {
+  public List<String> texts(String queue) {
     return peek(queue).stream().map(message -> message.get("message").getAsString()).toList();
   }
 
   /** Sends the numbers from 0 on, and returns them. */
-  List<String> fill(String queue, int count) {
+  public List<String> fill(String queue, int count) {
     List<String> numbers = IntStream.range(0, count).mapToObj(Integer::toString).toList();
     pipe(String.join("\n", numbers), "queue", "send", queue).ok();
     return numbers;

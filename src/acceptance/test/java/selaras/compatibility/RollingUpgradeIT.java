@@ -47,6 +47,10 @@ class RollingUpgradeIT {
 
   private static final String SERIES = "series~0123456789abcdef~";
 
+  /** The release ignores these keys. */
+  private static final Map<String, String> EAGER_PAGES =
+      Map.of("pages.mode", "on", "pages.budget.bytes", "1024");
+
   private final int port = Ports.free(2 * NODES.size());
   private final RealRedis redis = RealRedis.inMemory();
   private final List<NodeProcess> nodes = new ArrayList<>();
@@ -65,9 +69,12 @@ class RollingUpgradeIT {
     api(0).send("PUT", 1, "/topic/news/subscriptions/readers", "application/json", "{}").ok();
     post(
         0, "/queue/produce/kept", "{\"message\":1,\"priority\":7,\"properties\":{\"by\":\"old\"}}");
+    api(0).send("PUT", 1, "/queue/deep", "application/json", "{\"partitions\":16}").ok();
+    List<String> deep = Cli.at(port).fill("deep", 1_000);
 
     for (int node : NODES) {
       assertThat(hasOpenedGate("0.6")).as("beside a node of the release").isFalse();
+      assertThat(hasPages()).as("the release would take paged messages for lost").isFalse();
       nodes.get(node).close();
       nodes.set(node, start(node, Path.of("")));
       nodes.get(node).awaitReady();
@@ -85,6 +92,8 @@ class RollingUpgradeIT {
       }
     }
     Eventually.holds("the gate of this build opens", TIMEOUT, () -> hasOpenedGate("0.6"));
+    Eventually.holds("the messages of the release are paged", TIMEOUT, this::hasPages);
+    assertThat(Cli.at(port).texts("deep")).containsExactlyInAnyOrderElementsOf(deep);
     assertThat(api(0).get(1, "/queue/consume/kept").ok().text()).contains("\"by\":\"old\"");
     assertThat(api(0).get(1, "/status").ok().text()).doesNotContain("data-loss");
   }
@@ -112,6 +121,12 @@ class RollingUpgradeIT {
   private boolean hasOpenedGate(String release) {
     try (Jedis client = new Jedis(redis.uri())) {
       return client.exists("selaras:q:upgraded:" + release);
+    }
+  }
+
+  private boolean hasPages() {
+    try (Jedis client = new Jedis(redis.uri())) {
+      return !client.keys("selaras:q:{deep/*}:pages").isEmpty();
     }
   }
 
@@ -231,7 +246,7 @@ class RollingUpgradeIT {
                 .toList());
     String id = "node-" + (node + 1);
     return new NodeProcess(
-        build, HOME.resolve(id), id, port + 2 * node, members, redis.uri(), Map.of());
+        build, HOME.resolve(id), id, port + 2 * node, members, redis.uri(), EAGER_PAGES);
   }
 
   @AfterEach

@@ -49,15 +49,33 @@ public final class TestCluster implements AutoCloseable {
   private WallClocks clocks;
   private Map<String, String> changedSettings = Map.of();
 
-  private final Path home = Directories.own("cluster");
-  private final ClusterScript script = new ClusterScript(home, this::configure);
+  private final Path home;
+  private final Map<String, String> ownSettings;
+  private final ClusterScript script;
 
-  private TestCluster() {}
+  private TestCluster(String name, Map<String, String> ownSettings) {
+    this.home = Directories.own(name);
+    this.ownSettings = ownSettings;
+    this.script = new ClusterScript(home, this::configure);
+  }
+
+  /**
+   * Returns a cluster without data that no other test uses. The test has to {@linkplain #up start}
+   * and to close it.
+   *
+   * @param settings variables for {@code payara/cluster.sh}
+   */
+  public static TestCluster own(String name, Map<String, String> settings) {
+    var cluster = new TestCluster(name, settings);
+    cluster.wipe();
+    SharedServer.linkInto(cluster.home);
+    return cluster;
+  }
 
   /** Returns the shared cluster of this run, whose three nodes are ready. */
   public static synchronized TestCluster shared() {
     if (shared == null) {
-      shared = new TestCluster();
+      shared = new TestCluster("cluster", Map.of());
       closeWithTheJvm();
       shared.wipe();
       SharedServer.linkInto(shared.home);
@@ -287,6 +305,22 @@ public final class TestCluster implements AutoCloseable {
     Directories.delete(home.resolve("node-" + node).resolve("raft"));
   }
 
+  /** Kills a node and its Redis, and deletes all their files. */
+  public void loseMachine(int node) {
+    kill(node);
+    killRedis(node);
+    deleteFiles(node);
+  }
+
+  private void deleteFiles(int node) {
+    Directories.delete(home.resolve("node-" + node));
+    Directories.delete(home.resolve("redis-" + node));
+  }
+
+  public PageDirectory pages(int node) {
+    return new PageDirectory(home.resolve("node-" + node).resolve("pages"));
+  }
+
   /** Shuts a node down cleanly. */
   public void stop(int node) {
     script.run("stop", "" + node);
@@ -460,8 +494,7 @@ public final class TestCluster implements AutoCloseable {
   public void wipe() {
     close();
     for (int node = 1; node <= NODES.size() + 1; node++) {
-      Directories.delete(home.resolve("node-" + node));
-      Directories.delete(home.resolve("redis-" + node));
+      deleteFiles(node);
     }
     try {
       Files.deleteIfExists(home.resolve("nodes"));
@@ -472,6 +505,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   private void configure(Map<String, String> environment) {
+    environment.putAll(ownSettings);
     environment.putAll(changedSettings);
     if (clocks != null) {
       environment.put("JAVA_HOME", "" + clocks.home());

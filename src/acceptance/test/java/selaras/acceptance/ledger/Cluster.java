@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import selaras.testing.Api;
+import selaras.testing.DiskFiller;
 import selaras.testing.Eventually;
 
 /** Three machines. The test learns their roles from the servers themselves. */
@@ -27,6 +28,7 @@ final class Cluster implements AutoCloseable {
   private final Network network;
   private final List<Machine> machines;
   private final Api api;
+  private final DiskFiller disk;
   private final Thread cleaner = new Thread(this::remove);
   private boolean isRemoved;
 
@@ -38,7 +40,30 @@ final class Cluster implements AutoCloseable {
             .mapToObj(number -> new Machine(number, network, home.resolve("machine-" + number)))
             .toList();
     api = new Api(node -> machines.get(node - 1).httpAddress(), CALL_TIMEOUT);
+    disk = new DiskFiller(home);
     Runtime.getRuntime().addShutdownHook(cleaner);
+  }
+
+  /** Lets the nodes keep only about six messages of a queue in Redis, from their next start on. */
+  void pageAllButAFew() {
+    for (Machine machine : machines) {
+      machine.set(Map.of("PAGES_BUDGET_BYTES", "1024"));
+      machine.set(disk.settingFor(gigabytesForPages(machine.number())));
+    }
+  }
+
+  /** The machines share a disk. Each has more room than the one before, so it is full later. */
+  private static int gigabytesForPages(int machine) {
+    return 1 + machine;
+  }
+
+  /** Leaves no room for pages on the first machines. */
+  void fillPageDisks(int count) {
+    disk.fill(gigabytesForPages(count));
+  }
+
+  void freePageDisks() {
+    disk.free();
   }
 
   Api api() {
@@ -112,6 +137,7 @@ final class Cluster implements AutoCloseable {
   private synchronized void remove() {
     isRemoved = true;
     machines.forEach(Machine::kill);
+    freePageDisks();
     network.close();
   }
 

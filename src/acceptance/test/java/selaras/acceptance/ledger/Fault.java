@@ -24,7 +24,12 @@ enum Fault {
   ISOLATE_MACHINE(4),
   CUT_REDIS_LINKS(4),
   CUT_REDIS_OF_LEADER(2),
-  CUT_ONE_WAY(4);
+  CUT_ONE_WAY(4),
+  KILL_NODE_IN_MOVE(2),
+  EMPTY_PAGE_DISK(2),
+  FULL_PAGE_DISKS(2),
+  DAMAGE_PAGES_ON_ONE_DISK(1),
+  DAMAGE_PAGES_ON_TWO_DISKS(2);
 
   private final int weight;
 
@@ -51,6 +56,14 @@ enum Fault {
     };
   }
 
+  boolean needsPages() {
+    return switch (this) {
+      case KILL_NODE_IN_MOVE, EMPTY_PAGE_DISK, FULL_PAGE_DISKS -> true;
+      case DAMAGE_PAGES_ON_ONE_DISK, DAMAGE_PAGES_ON_TWO_DISKS -> true;
+      default -> false;
+    };
+  }
+
   /** Returns when the fault is over, except that dead processes are still to be started. */
   Strike strike(Scene scene) {
     return switch (this) {
@@ -72,6 +85,11 @@ enum Fault {
       case CUT_REDIS_LINKS -> LinkFaults.cutRedisLinks(scene);
       case CUT_REDIS_OF_LEADER -> LinkFaults.cutRedisOfLeader(scene);
       case CUT_ONE_WAY -> LinkFaults.cutOneWay(scene);
+      case KILL_NODE_IN_MOVE -> PageFaults.killNodeInMove(scene);
+      case EMPTY_PAGE_DISK -> PageFaults.empty(scene);
+      case FULL_PAGE_DISKS -> PageFaults.fill(scene);
+      case DAMAGE_PAGES_ON_ONE_DISK -> PageFaults.damage(scene, 1);
+      case DAMAGE_PAGES_ON_TWO_DISKS -> PageFaults.damage(scene, 2);
     };
   }
 }

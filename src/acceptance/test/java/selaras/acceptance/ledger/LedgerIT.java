@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests that no fault makes the cluster lose or repeat what it has acknowledged. By default it
- * strikes with a few faults that need no new start of a node. Properties select the long form:
+ * strikes with a few faults. The queues move all but a few of their texts into pages. Properties
+ * select the long form:
  *
  * <ul>
  *   <li>{@code selaras.ledger.faults}: the number of faults, of all kinds. As root, each machine
@@ -16,13 +17,15 @@ import org.junit.jupiter.api.Test;
  *   <li>{@code selaras.ledger.kinds}: only these constants of {@link Fault}, separated by commas.
  *   <li>{@code selaras.ledger.seed}: the seed that an earlier run has printed.
  *   <li>{@code selaras.ledger.redis}: another program than {@code redis-server}.
- *   <li>{@code selaras.ledger.pages}: true for queues that move all but a few texts into pages.
+ *   <li>{@code selaras.ledger.pages}: false for queues that stay in Redis.
  * </ul>
  */
 @Tag("faults")
 class LedgerIT {
   private static final int FAULTS = Integer.getInteger("selaras.ledger.faults", 0);
   private static final String KINDS = System.getProperty("selaras.ledger.kinds", "");
+  private static final boolean HAS_PAGES =
+      Boolean.parseBoolean(System.getProperty("selaras.ledger.pages", "true"));
   private static final boolean CAN_CUT_LINKS =
       FAULTS > 0 && System.getProperty("user.name").equals("root");
 
@@ -31,14 +34,21 @@ class LedgerIT {
           Fault.KILL_MASTER,
           Fault.PAUSE_MASTER,
           Fault.PAUSE_LEADER_IN_FAILOVER,
-          Fault.EMPTY_DISK_AND_STALE_REPLICA);
+          Fault.EMPTY_DISK_AND_STALE_REPLICA,
+          Fault.DAMAGE_PAGES_ON_TWO_DISKS,
+          Fault.EMPTY_PAGE_DISK,
+          Fault.KILL_NODE_IN_MOVE);
 
   @Test
   void cluster_underFaults_keepsWhatItHasAcknowledged() {
     long seed = Trial.seed();
-    List<Fault> faults = FAULTS == 0 ? FEW : Fault.deal(kinds(), FAULTS, new Random(seed));
+    List<Fault> faults =
+        FAULTS == 0 ? possible(FEW) : Fault.deal(kinds(), FAULTS, new Random(seed));
     Network network = CAN_CUT_LINKS ? new Namespaces(Cluster.SIZE) : new Network.Loopback();
     try (var trial = new Trial(network, seed)) {
+      if (HAS_PAGES) {
+        trial.pageAllButAFew();
+      }
       trial.start();
       trial.survive(faults);
     }
@@ -46,12 +56,19 @@ class LedgerIT {
 
   private static List<Fault> kinds() {
     if (KINDS.isEmpty()) {
-      return Stream.of(Fault.values()).filter(it -> CAN_CUT_LINKS || !it.cutsLinks()).toList();
+      return possible(List.of(Fault.values()));
     }
     List<Fault> named = Stream.of(KINDS.split(",")).map(Fault::valueOf).toList();
-    if (!CAN_CUT_LINKS && named.stream().anyMatch(Fault::cutsLinks)) {
-      throw new IllegalArgumentException("only root can cut links: " + KINDS);
+    if (!possible(named).equals(named)) {
+      throw new IllegalArgumentException(
+          "cuts need root, and faults of pages need pages: " + KINDS);
     }
     return named;
+  }
+
+  private static List<Fault> possible(List<Fault> faults) {
+    return faults.stream()
+        .filter(it -> (CAN_CUT_LINKS || !it.cutsLinks()) && (HAS_PAGES || !it.needsPages()))
+        .toList();
   }
 }

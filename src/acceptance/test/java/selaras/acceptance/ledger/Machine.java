@@ -3,7 +3,9 @@ package selaras.acceptance.ledger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
+import selaras.testing.PageDirectory;
 import selaras.testing.Ports;
 import selaras.testing.Processes;
 import selaras.testing.ServerProcess;
@@ -15,6 +17,7 @@ final class Machine {
   private final int httpPort = Ports.free(3);
   private final Path home;
   private final RedisServer redis;
+  private final Map<String, String> moreSettings = new HashMap<>();
   private volatile Process node;
 
   Machine(int number, Network network, Path home) {
@@ -50,6 +53,15 @@ final class Machine {
     return redis;
   }
 
+  PageDirectory pages() {
+    return new PageDirectory(home.resolve("node").resolve("pages"));
+  }
+
+  /** Adds variables for the next starts of the node. */
+  void set(Map<String, String> settings) {
+    moreSettings.putAll(settings);
+  }
+
   /** Starts what does not run, and does not wait for it. */
   void start(String members) {
     redis.start();
@@ -65,9 +77,7 @@ final class Machine {
     settings.put("CLUSTER_NODES", members);
     settings.put("REDIS_OWN_ADDRESS", redis.address());
     settings.put("SECURITY_OPEN_REMOTE", "" + (network instanceof Namespaces));
-    if (Boolean.getBoolean("selaras.ledger.pages")) {
-      settings.put("PAGES_BUDGET_BYTES", "1024");
-    }
+    settings.putAll(moreSettings);
     script.redirectOutput(ProcessBuilder.Redirect.appendTo(home.resolve("node.log").toFile()));
     try {
       node = script.redirectErrorStream(true).start();

@@ -99,16 +99,27 @@ final class MessageTraffic {
     Arrays.stream(queues).forEach(queue -> ledger.sent(new Ledger.Copy(queue, text)));
   }
 
+  /** An audit goes on at once, since a batch ends at the first message that is in a page. */
   private void consume(String queue, String id) {
-    if (KEPT.contains(queue) && !isAuditing) {
+    if (LIVE.contains(queue)) {
+      consumeBatch(queue, id);
       return;
     }
+    int batch = 0;
+    while (isAuditing && consumeBatch(queue, id + "-" + batch)) {
+      batch++;
+    }
+  }
+
+  /** Returns whether there was a message. */
+  private boolean consumeBatch(String queue, String id) {
     Answer answer = clients.anyNode().get("/queue/consume/" + queue + "?max=100&request_id=" + id);
     List<JsonObject> messages = objects(answer.ok(), "messages");
     messages.forEach(it -> ledger.delivered(copy(queue, it), it.getString("message_id")));
     if (!messages.isEmpty()) {
       acknowledge(queue, messages, "ack-" + id);
     }
+    return !messages.isEmpty();
   }
 
   /** A receipt may be refused, since a late attempt of a consume can have taken its message. */

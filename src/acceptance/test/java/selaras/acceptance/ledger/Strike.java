@@ -46,6 +46,11 @@ record Strike(
     return new Strike(story, Optional.of(AFTER_SILENCE), true, Optional.empty());
   }
 
+  /** Copies of pages were lost or could not be written, which must hold up no call. */
+  static Strike ofPages(String story) {
+    return new Strike(story, Optional.of(AFTER_DEATH), false, Optional.empty());
+  }
+
   static Strike plannedStop(Machine machine, String story) {
     return new Strike(story, Optional.of(AFTER_DEATH), true, Optional.of(machine));
   }

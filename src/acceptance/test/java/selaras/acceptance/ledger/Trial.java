@@ -44,6 +44,11 @@ final class Trial implements AutoCloseable {
     return Directories.own("ledger-" + seed);
   }
 
+  /** To be called before the start. */
+  void pageAllButAFew() {
+    cluster.pageAllButAFew();
+  }
+
   void start() {
     System.out.println("The seed is " + seed + ", and the logs are in " + home());
     cluster.restore();
