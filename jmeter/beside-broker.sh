@@ -26,17 +26,12 @@ check_loads() {
   [ -e "$HERE/../target/selaras-jms.jar" ] || fail 'build first: mvn -DskipTests package'
 }
 
-selaras_urls() { echo "$(selaras_url 1),$(selaras_url 2),$(selaras_url 3)"; }
-
 start_jms_program() { # NAME URLS: JmsSpeed.java with the provider of Selaras
-  local target=$HERE/../target api
-  api=$("$JAVA_HOME/bin/jar" tf "$target/run/payara-micro.jar" | grep jakarta.jms-api)
-  if [ ! -e "$HOME_DIR/$api" ]; then
-    (cd "$HOME_DIR" && "$JAVA_HOME/bin/jar" xf "$target/run/payara-micro.jar" "$api")
-    "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$HOME_DIR/$api" "$HERE"/{MessageLoads,JmsSpeed}.java
-  fi
-  start_program "$1" "$JAVA" -cp "$HOME_DIR/program:$HOME_DIR/$api:$target/selaras-jms.jar" JmsSpeed \
-    selaras.jms.SelarasConnectionFactory "$2"
+  local jars
+  jars=$(jms_jars)
+  [ -e "$HOME_DIR/program/JmsSpeed.class" ] ||
+    "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$jars" "$HERE"/{MessageLoads,JmsSpeed}.java
+  start_program "$1" "$JAVA" -cp "$HOME_DIR/program:$jars" JmsSpeed selaras.jms.SelarasConnectionFactory "$2"
 }
 
 processor_micros() { # PROGRAM: the processor time of it and its servers so far; 0 without /proc

@@ -25,11 +25,19 @@ selaras_up() {                    # the unpacked server is kept for the next run
 }
 selaras_down() { [ ! -d "$SELARAS_HOME" ] || selaras clean; }
 selaras_url() { echo "http://127.0.0.1:$((HTTP_PORT + $1 - 1))"; }
+selaras_urls() { echo "$(selaras_url 1),$(selaras_url 2),$(selaras_url 3)"; }
 selaras_leads() {                 # the first role in the answer is the node's own
   [[ $(curl -s -m 5 ${TOKEN:+--oauth2-bearer "$TOKEN"} "$(selaras_url "$1")/status") =~ \"role\"\ *:\ *\"([a-z]*) ]] &&
     [ "${BASH_REMATCH[1]}" = leader ]
 }
 selaras_pid() { cat "$SELARAS_HOME/node-$1/pid"; }
+
+jms_jars() { # the class path of the API of Jakarta Messaging, and of the provider
+  local target=$HERE/../target api
+  api=$("$JAVA_HOME/bin/jar" tf "$target/run/payara-micro.jar" | grep jakarta.jms-api)
+  [ -e "$HOME_DIR/$api" ] || (cd "$HOME_DIR" && "$JAVA_HOME/bin/jar" xf "$target/run/payara-micro.jar" "$api")
+  echo "$HOME_DIR/$api:$target/selaras-jms.jar"
+}
 
 second() { # COMMAND...: a function of Selaras, for a second cluster, whose ports are ten higher
   local home=$HOME_DIR/second

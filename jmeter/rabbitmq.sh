@@ -1,0 +1,47 @@
+# shellcheck shell=bash
+# Three nodes of RabbitMQ, for the comparisons that have sourced beside.sh.
+EPMD_PORT=${EPMD_PORT:-5770}
+export ERL_EPMD_PORT=$EPMD_PORT ERL_EPMD_ADDRESS=127.0.0.1
+
+control() { HOME=$HOME_DIR/rabbitmq rabbitmqctl -q -n "r$1@localhost" "${@:2}" >&2; } # NODE ARGUMENT...
+
+start_rabbit() { # NODE
+  local dir=$HOME_DIR/rabbitmq/$1 peer
+  mkdir "$dir"
+  {
+    echo "listeners.tcp.1 = 127.0.0.1:$((EPMD_PORT + $1))"
+    echo 'distribution.listener.interface = 127.0.0.1'
+    echo 'cluster_formation.peer_discovery_backend = classic_config'
+    for peer in $NODES; do echo "cluster_formation.classic_config.nodes.$peer = r$peer@localhost"; done
+  } >"$dir/rabbitmq.conf"
+  HOME=$HOME_DIR/rabbitmq RABBITMQ_NODENAME=r$1@localhost RABBITMQ_DIST_PORT=$((EPMD_PORT + 3 + $1)) \
+    RABBITMQ_CONFIG_FILE=$dir/rabbitmq.conf RABBITMQ_MNESIA_BASE=$dir/data RABBITMQ_LOG_BASE=$dir/log \
+    RABBITMQ_PID_FILE=$dir/pid RABBITMQ_ENABLED_PLUGINS_FILE=$dir/plugins rabbitmq-server >"$dir/output" 2>&1 &
+  disown
+}
+
+rabbitmq_up() {
+  local dir=$HOME_DIR/rabbitmq node
+  mkdir -p "$dir/epmd"
+  (umask 077 && echo "$RANDOM$RANDOM$RANDOM" >"$dir/.erlang.cookie")
+  epmd -address 127.0.0.1 -port "$EPMD_PORT" >/dev/null 2>&1 &
+  echo $! >"$dir/epmd/pid"
+  disown
+  for node in $NODES; do start_rabbit "$node"; done
+  for node in $NODES; do     # a node that starts alone looks for its peers for minutes
+    control "$node" wait "$dir/$node/pid" --timeout 120 || fail "RabbitMQ has not started: $(tail -3 "$dir/$node/output")"
+  done
+  control 1 await_online_nodes 3
+}
+
+rabbitmq_down() {
+  local file
+  for file in "$HOME_DIR"/rabbitmq/*/pid; do [ ! -s "$file" ] || kill -9 "$(cat "$file")"; done
+}
+
+need_rabbitmq() { command -v rabbitmq-server >/dev/null || fail 'rabbitmq-server is missing; conda-forge has it'; }
+
+rabbitmq_jars() { # the class path of its Java client
+  mvn -q -f "$HERE/rabbitmq/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$HOME_DIR/rabbitmq/jars" >&2
+  cat "$HOME_DIR/rabbitmq/jars"
+}
