@@ -16,9 +16,17 @@ local function add(some)
   return some[1]
 end
 
-local first_sorted = add(redis.call('ZRANGE', p.AGAIN, '0', integer(count - 1)))
+-- These may each have another page, whose index need not be loaded for a text that is in Redis.
+local function add_scattered(some)
+  for _, seq in ipairs(some) do
+    seqs[#seqs + 1] = not (args.paged_bytes_max and require('queue/texts').is_resident(p, seq)) and seq or nil
+  end
+  return some[1]
+end
+
+local first_sorted = add_scattered(redis.call('ZRANGE', p.AGAIN, '0', integer(count - 1)))
 local first_fresh = add(redis.call('LRANGE', p.FRESH, '0', integer(count - 1)))
-add(redis.call('ZRANGEBYSCORE', p.DELAYED, '-inf', integer(p.now + SOON_MS), 'LIMIT', '0', integer(count)))
+add_scattered(redis.call('ZRANGEBYSCORE', p.DELAYED, '-inf', integer(p.now + SOON_MS), 'LIMIT', '0', integer(count)))
 
 -- The messages that wait in chains follow their leaders in about the order of their sequences.
 local leader = redis.call('EXISTS', p.NEXT) == 1

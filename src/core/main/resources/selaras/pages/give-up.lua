@@ -23,7 +23,7 @@ for i = 1, #links, 2 do
 end
 if cursor == '0' then
   local seqs = pages.all_out(page)
-  states.take_all_if_fresh(p, seqs)
+  states.take_if_fresh(p, seqs)
   states.remove(p, seqs, 'cancelled')
 end
 return cursor

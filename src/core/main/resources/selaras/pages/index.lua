@@ -40,6 +40,9 @@ end
 -- seq  a number
 function index.place(page, seq)
   local low, high = math.max(1, page.count - (page.last - seq)), math.min(page.count, seq - page.first + 1)
+  if low == high and page.last - page.first < page.count then -- most pages skip no sequence
+    return low
+  end
   while low <= high do
     local middle = math.floor((low + high) / 2)
     local found = index.sequence(page, middle)

@@ -30,8 +30,8 @@ function listing.page(p, sorted, most)
 end
 
 -- Returns how many messages of FRESH do not come after a score. FRESH is sorted, so halving finds that.
-function listing.fresh_up_to(p, score)
-  local low, high = 0, score > 0 and redis.call('LLEN', p.FRESH) or 0
+-- low, high  what that number is known to be at least and at most
+function listing.fresh_up_to(p, score, low, high)
   while low < high do
     local middle = math.floor((low + high) / 2)
     if tonumber(redis.call('LINDEX', p.FRESH, middle)) > score then
@@ -45,7 +45,7 @@ end
 
 -- Returns at most so many messages of FRESH that come after a score.
 function listing.fresh_after(p, score, most)
-  local from = listing.fresh_up_to(p, score)
+  local from = listing.fresh_up_to(p, score, 0, score > 0 and redis.call('LLEN', p.FRESH) or 0)
   return redis.call('LRANGE', p.FRESH, from, from + most - 1)
 end
 

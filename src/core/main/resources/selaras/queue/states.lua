@@ -248,20 +248,25 @@ end
 
 -- Ready messages
 
--- ready -> ready: moves the first messages of FRESH to AGAIN, where any of them can be taken. That changes no order.
--- seqs  the beginning of FRESH
-function states.move_to_sorted(p, seqs)
+local function add_to_sorted(p, seqs)
   local scored = {}
   for i, seq in ipairs(seqs) do
     scored[2 * i - 1], scored[2 * i] = seq, seq
   end
   call_with_all('ZADD', p.AGAIN, scored)
+end
+
+-- ready -> ready: moves the first messages of FRESH to AGAIN, where any of them can be taken. That changes no order.
+-- seqs  the beginning of FRESH
+function states.move_to_sorted(p, seqs)
+  add_to_sorted(p, seqs)
   states.take_first(p, #seqs)
 end
 
--- ready -> ready: does the same for a message anywhere in FRESH. Returns whether it was there.
-function states.move_one_to_sorted(p, seq)
-  return states.take_if_fresh(p, seq) and redis.call('ZADD', p.AGAIN, seq, seq) == 1
+-- ready -> ready: does the same for those of some messages that are anywhere in FRESH.
+-- seqs  in ascending order
+function states.move_to_sorted_if_fresh(p, seqs)
+  add_to_sorted(p, states.take_if_fresh(p, seqs))
 end
 
 -- ready -> ready: moves a returned message behind all others of its priority. Its score has a fraction, so that it
@@ -280,29 +285,25 @@ function states.take_first(p, count)
   end
 end
 
--- ready -> taken, for a message anywhere in FRESH. Returns whether it was there. The search begins at the nearer end.
-function states.take_if_fresh(p, seq)
-  local first, last = redis.call('LINDEX', p.FRESH, 0), redis.call('LINDEX', p.FRESH, -1)
-  local behind, ahead = first and seq - first, first and last - seq
-  return first and behind >= 0 and ahead >= 0 and redis.call('LREM', p.FRESH, behind < ahead and 1 or -1, seq) == 1
-end
-
--- Does the same for neighbours in ascending order. It marks them, so that Redis searches the list only once.
-function states.take_all_if_fresh(p, seqs)
-  local listing, is_wanted, count = require 'queue/listing', {}, 0
+-- ready -> taken, for messages anywhere in FRESH. Returns those that were there. Redis has to go through the list from
+-- its nearer end, so they are marked first and removed together.
+-- seqs  in ascending order
+function states.take_if_fresh(p, seqs)
+  local fresh_up_to, length = require('queue/listing').fresh_up_to, redis.call('LLEN', p.FRESH)
+  local taken, places, passed, before = {}, {}, 0, -math.huge
   for _, seq in ipairs(seqs) do
-    is_wanted[seq] = true
-  end
-  local from, to = listing.fresh_up_to(p, seqs[1] - 1), listing.fresh_up_to(p, tonumber(seqs[#seqs]))
-  for i, seq in ipairs(to > from and redis.call('LRANGE', p.FRESH, from, to - 1) or {}) do
-    if is_wanted[seq] then
-      redis.call('LSET', p.FRESH, from + i - 1, '0')
-      count = count + 1
+    passed, before = fresh_up_to(p, tonumber(seq), passed, math.min(length, passed + seq - before)), seq
+    if passed > 0 and passed - 1 ~= places[#places] and redis.call('LINDEX', p.FRESH, passed - 1) == seq then
+      taken[#taken + 1], places[#places + 1] = seq, passed - 1
     end
   end
-  if count > 0 then
-    redis.call('LREM', p.FRESH, 2 * from < redis.call('LLEN', p.FRESH) and count or -count, '0')
+  for _, place in ipairs(places) do
+    redis.call('LSET', p.FRESH, place, '0')
   end
+  if taken[1] then
+    redis.call('LREM', p.FRESH, places[1] + places[#places] < length and #taken or -#taken, '0')
+  end
+  return taken
 end
 
 -- ready -> taken, for a message in AGAIN; or waiting -> taken, for one that keeps its place behind a leased leader.

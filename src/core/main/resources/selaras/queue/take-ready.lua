@@ -22,11 +22,14 @@ local function matches_in(p, selection)
   return has_ended and {} or matches, not has_ended
 end
 
--- Moves a match to AGAIN if its search has left it in FRESH. Returns whether it was there.
-local function sort_if_fresh(p, selection, seq)
-  local listing = require 'queue/listing'
-  return listing.is_in_place(selection) and listing.fresh_after(p, seq - 1, 1)[1] == seq
-    and states.move_one_to_sorted(p, seq)
+-- Moves the matches to AGAIN that their search has left in FRESH.
+local function sort_matches(p, matches)
+  local seqs = {}
+  for i, match in ipairs(matches) do
+    seqs[i] = string.match(match, '^%d+')
+  end
+  table.sort(seqs, function(a, b) return tonumber(a) < tonumber(b) end)
+  states.move_to_sorted_if_fresh(p, seqs)
 end
 
 -- Returns the ready messages as a table with the functions below, and with these fields:
@@ -42,6 +45,9 @@ return function(p, args, plan)
   if args.selection then
     selected, ready.is_search_current = matches_in(p, args.selection)
     ready.has_selected = string.find(args.selection, ',.')
+    if selected[1] and require('queue/listing').is_in_place(args.selection) then
+      sort_matches(p, selected)
+    end
   end
 
   -- Some messages of FRESH with their texts, the position of the next one among them, and the number before them.
@@ -78,7 +84,7 @@ return function(p, args, plan)
   local function next_selected()
     while ready.passed < #selected do
       local seq, digest = string.match(selected[ready.passed + 1], '^(%d+):(%x+)$')
-      local score = tonumber(redis.call('ZSCORE', p.AGAIN, seq) or sort_if_fresh(p, args.selection, seq) and seq)
+      local score = tonumber(redis.call('ZSCORE', p.AGAIN, seq))
       local is_same = score and string.sub(redis.sha1hex(texts.extras(p, seq) or ''), 1, #digest) == digest
       if is_same and (not lanes or lanes.admit(seq, true)) or score and not is_same and texts.is_paged(p, seq) then
         return seq, score

@@ -34,8 +34,12 @@ function texts.count_residents(p)
   return redis.call('HLEN', p.BODY)
 end
 
+function texts.is_resident(p, seq)
+  return redis.call('HEXISTS', p.BODY, seq) == 1
+end
+
 function texts.exists(p, seq)
-  return redis.call('HEXISTS', p.BODY, seq) == 1 or texts.is_paged(p, seq)
+  return texts.is_resident(p, seq) or texts.is_paged(p, seq)
 end
 
 -- Returns the packed message, or false if it is gone, lost or paged.
@@ -282,11 +286,14 @@ function texts.page_in(p, page, messages)
   require('pages/pages').mark(p, page, places, false)
 end
 
--- Returns those of some random fields of a hash that are the sequence of no message and no dead letter.
+-- Returns those of some random fields of a hash that are the sequence of no message and no dead letter. It
+-- leaves out those that may be paged, since each would load the index of another page.
 function texts.leftovers_in(p, hash)
   local AT_ONCE, leftovers = 1000, {}
+  local first_paged = p:has('PAGES') and require('pages/pages').next_first(p, 0) or math.huge
   for _, seq in ipairs(redis.call('HRANDFIELD', hash, AT_ONCE)) do
-    if not texts.exists(p, seq) and redis.call('HEXISTS', p.LETTERS, seq) == 0 then
+    local may_be_paged = (tonumber(seq) or 0) >= first_paged
+    if not may_be_paged and not texts.is_resident(p, seq) and redis.call('HEXISTS', p.LETTERS, seq) == 0 then
       leftovers[#leftovers + 1] = seq
     end
   end

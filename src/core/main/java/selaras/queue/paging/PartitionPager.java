@@ -69,7 +69,7 @@ public final class PartitionPager {
     boolean isLookDue = isThorough && (hasChanged || thoroughSteps % IDLE_STEPS_PER_LOOK == 0);
     boolean isRetryDue = isThorough && ++thoroughSteps % STEPS_PER_RETRY == 0;
     try {
-      boolean isDue = isLookDue || depth.delivered() - deliveredAtReadAhead > front / 4;
+      boolean isDue = isLookDue || depth.delivered() - deliveredAtReadAhead > front / 3;
       if (depth.paged() > 0 && isDue && depth.residentBytes() < unpageable + 2 * budget) {
         deliveredAtReadAhead = depth.delivered();
         if (parts.reader().hasRoomForDeliveries(partition, depth)) {

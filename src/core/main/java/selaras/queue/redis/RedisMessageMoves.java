@@ -62,6 +62,14 @@ public final class RedisMessageMoves implements MoveTasks {
   /** The time after which a task lets the tasks of other queues continue. */
   private static final long TURN_NANOS = Duration.ofMillis(500).toNanos();
 
+  /**
+   * The part of the memory above which tasks slow down. The target remembers each origin for
+   * minutes, so a paged backlog that moves at full speed would fill Redis.
+   */
+  private static final double CROWDED = 0.7;
+
+  private static final int PER_TURN_WHEN_CROWDED = 500;
+
   private static final long REDRIVE_NANOS = Duration.ofSeconds(3).toNanos();
 
   private final RedisStore store;
@@ -237,16 +245,29 @@ public final class RedisMessageMoves implements MoveTasks {
    *     partition it owns
    */
   void continueTasks(Predicate<Partition> mine) {
-    Polling.get(() -> store.call(redis -> redis.hgetAll(TASKS))).values().stream()
-        .map(RedisMessageMoves::parse)
-        .filter(task -> task.isRunning() && mine.test(new Partition(task.source(), 0)))
-        .forEach(this::proceed);
+    RuntimeException failure = null;
+    for (String text : Polling.get(() -> store.call(redis -> redis.hgetAll(TASKS))).values()) {
+      MoveTask task = parse(text);
+      try {
+        if (task.isRunning() && mine.test(new Partition(task.source(), 0))) {
+          proceed(task);
+        }
+      } catch (RuntimeException e) { // a page that cannot be read stops only its own queue
+        failure = e;
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
   }
 
   /** Moves messages until the turn of the task is over, or as many as it may in a second. */
   private void proceed(MoveTask begun) {
     long start = System.nanoTime();
     int left = begun.perSecond() == 0 ? Integer.MAX_VALUE : begun.perSecond();
+    if (catalog.memory().fullness().filter(it -> it.ratio() > CROWDED).isPresent()) {
+      left = Math.min(left, PER_TURN_WHEN_CROWDED);
+    }
     MoveTask task = begun;
     while (task.isRunning() && left > 0 && System.nanoTime() - start < TURN_NANOS) {
       MoveTask next = step(task, Math.min(left, AT_ONCE));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -228,6 +229,23 @@ final class PagedLimitsIT {
     queues.admin.purge(ORDERS, false, true, Optional.empty());
     queues.shortenDelays(ORDERS, HOUR.plus(HOUR));
     assertThat(drain()).hasSize(isRejected ? (int) paged - 1 : 999);
+  }
+
+  @Test
+  void moves_slowDownInACrowdedRedis_andOneWithALostPageStopsNoOther() {
+    sendAndPage(10);
+    queues.pages.catalog.pages(PARTITION).forEach(TestPages.FILES::remove);
+    QueueDefinition roomy = DEEP.withPolicy(DEEP.policy().withBytesMax(300_000));
+    List.of("source", "target").forEach(it -> queues.define(it, roomy));
+    var messages = Collections.nCopies(600, TopicNode.message(1));
+    queues.queue.produce("source", new Produce(messages, Optional.empty(), Optional.empty()));
+    List.of(ORDERS, "source").forEach(it -> queues.moves.start(it, Optional.of("target"), 0));
+    used.set(300_000);
+
+    assertThatThrownBy(() -> queues.moves.continueTasks(any -> true))
+        .isInstanceOf(StoreUnavailableException.class);
+
+    assertThat(queues.admin.stats("target").depth()).isBetween(100L, 500L);
   }
 
   private List<String> drain() {
