@@ -2755,9 +2755,11 @@ paths:
         For the role operator.
         The node may be running or lost. A leader hands over leadership first. If the node still runs, stop it
         afterwards; its live check fails. Removing a node that is not a member is not an error. If the node is being
-        added, this cancels the addition, whose call answers 409.
+        added, this cancels the addition, whose call answers 409. It also answers 409 while some pages are not on a
+        majority of the other members.
       parameters:
         - {name: node_id, in: path, required: true, schema: {type: string, maxLength: 64}, example: node-4}
+        - {name: force, in: query, description: removes the node even if pages lose copies that they need, schema: {type: boolean, default: false}}
       responses:
         "200": {$ref: "#/components/responses/Members"}
         "409": {$ref: "#/components/responses/MembersStay"}
@@ -2810,7 +2812,7 @@ components:
     MembersStay:
       description: >-
         Nothing was changed. no majority left: too few of the remaining members respond; or node silent, another
-        address, change under way
+        address, change under way, pages not copied
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}

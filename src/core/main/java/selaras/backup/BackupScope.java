@@ -3,6 +3,7 @@ package selaras.backup;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /** Says which keys belong into a backup, and what they count as in its summary. */
@@ -16,7 +17,7 @@ public final class BackupScope {
   /** The key that tells the nodes how far a restore has come. */
   public static final String RESTORE = "selaras:restore";
 
-  /** The key that exists while a backup runs, so that no page is deleted. */
+  /** The key that exists while a backup runs, so that its pages are not deleted. */
   public static final String RUNNING = "selaras:backup";
 
   /** The names in the summary, in their order. */
@@ -34,6 +35,7 @@ public final class BackupScope {
               "q:members|q:upgraded:.*|libraries", // the heartbeats and releases of these nodes
               "locks", // the mirror, which the leader writes again
               "\\{c(\\d+|ache)}.*", // cached values, which would be old but pass for fresh
+              "q:\\{catalog}:page-id", // two catalogs with one id would delete each other's pages
               "restore|backup"),
           Pattern.DOTALL);
 
@@ -46,6 +48,16 @@ public final class BackupScope {
   /** Returns whether the members of a chunk are the names of pages. */
   static boolean namesPages(KeyChunk chunk) {
     return chunk.type() == KeyChunk.Type.SORTED_SET && isOfPartition(chunk, "pages");
+  }
+
+  /** Returns the place of the first word that is the name of a page, if every second one is. */
+  static OptionalInt firstPageNameIn(KeyChunk chunk) {
+    if (isOfPartition(chunk, "pages") || isOfPartition(chunk, "pages:thin")) {
+      return OptionalInt.of(1);
+    }
+    return isOfPartition(chunk, "pages:index") || isOfPartition(chunk, "pages:out")
+        ? OptionalInt.of(0)
+        : OptionalInt.empty();
   }
 
   /** Returns the number of a partition's messages in pages, if this chunk has that count. */

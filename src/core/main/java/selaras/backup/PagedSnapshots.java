@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.OptionalInt;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import selaras.page.PageFile;
 import selaras.page.PageName;
 import selaras.page.PageStore;
@@ -21,26 +23,46 @@ public final class PagedSnapshots implements StoreSnapshot.Source {
 
   private final StoreSnapshot.Source keys;
   private final PageStore pages;
-  private final Consumer<Duration> keepPages;
+  private final BiConsumer<Duration, Duration> keepPages;
 
   /**
-   * @param keepPages keeps all nodes from deleting pages for a time
+   * @param keepPages takes the age of a backup, and for how long its pages have to stay
    */
-  public PagedSnapshots(StoreSnapshot.Source keys, PageStore pages, Consumer<Duration> keepPages) {
+  public PagedSnapshots(
+      StoreSnapshot.Source keys, PageStore pages, BiConsumer<Duration, Duration> keepPages) {
     this.keys = keys;
     this.pages = pages;
     this.keepPages = keepPages;
   }
 
-  /** Returns a sink that writes pages to their store, and passes on the other chunks. */
-  public static KeyChunk.Sink restoring(PageStore pages, KeyChunk.Sink others) {
+  /**
+   * Returns a sink that writes pages to their store, and passes on the other chunks. Each page gets
+   * the id of the new catalog into its name. Otherwise that catalog would have the later pages of
+   * the old one deleted, also those of a cluster that still runs with the same bucket.
+   *
+   * @param catalogId is asked only if the backup has pages
+   */
+  public static KeyChunk.Sink restoring(
+      PageStore pages, Supplier<String> catalogId, KeyChunk.Sink others) {
     return chunk -> {
       if (chunk.type() == KeyChunk.Type.PAGE) {
-        pages.write(PageFile.checked(new PageName(chunk.key()), chunk.words().getFirst()));
+        PageFile page = PageFile.checked(new PageName(chunk.key()), chunk.words().getFirst());
+        pages.write(page.renamed(page.name().in(catalogId.get())));
       } else {
-        others.accept(chunk);
+        OptionalInt first = BackupScope.firstPageNameIn(chunk);
+        others.accept(first.isEmpty() ? chunk : renamed(chunk, first.getAsInt(), catalogId.get()));
       }
     };
+  }
+
+  private static KeyChunk renamed(KeyChunk chunk, int first, String catalogId) {
+    List<byte[]> words = new ArrayList<>(chunk.words());
+    for (int i = first; i < words.size(); i += 2) {
+      var name = new PageName(new String(words.get(i), US_ASCII));
+      words.set(i, name.in(catalogId).text().getBytes(US_ASCII));
+    }
+    return new KeyChunk(
+        chunk.type(), chunk.key(), chunk.expiresAt(), chunk.offset(), chunk.size(), words);
   }
 
   @Override
@@ -50,7 +72,8 @@ public final class PagedSnapshots implements StoreSnapshot.Source {
 
   private final class WithPages implements StoreSnapshot {
     private final StoreSnapshot snapshot;
-    private long renewedAt = System.nanoTime();
+    private final long beganAt = System.nanoTime();
+    private long renewedAt = beganAt;
     private volatile boolean isClosed;
 
     WithPages(StoreSnapshot snapshot) {
@@ -82,7 +105,7 @@ public final class PagedSnapshots implements StoreSnapshot.Source {
     /** A page outlives its entry by minutes, so a short backup need not keep any. */
     private void keepPagesIfDue() {
       if (System.nanoTime() - renewedAt >= RENEW_AFTER.toNanos()) {
-        keepPages.accept(KEEP_FOR);
+        keepPages.accept(Duration.ofNanos(System.nanoTime() - beganAt), KEEP_FOR);
         renewedAt = System.nanoTime();
       }
     }

@@ -48,7 +48,7 @@ public record RestoreFile(Path path, Instant decided) {
 
   /** Returns whether a restore may still begin with this file. */
   public boolean isFresh() {
-    return Restore.isFresh(decided, Instant.now());
+    return Restore.isFresh(decided, path.toFile().length(), Instant.now());
   }
 
   /** Returns the digest of the backup, or throws if it is incomplete or damaged. */

@@ -31,6 +31,9 @@ import java.util.regex.Pattern;
 public record Restore(Instant decided, Backup backup) {
   static final Duration MAX_AGE = Duration.ofHours(1);
 
+  /** A large file may be older, since it has to be copied twice and checked before it is used. */
+  private static final long BYTES_A_SECOND = 10_000_000;
+
   /** An upper bound of the elections in one second. */
   private static final long TERMS_A_SECOND = 10;
 
@@ -45,10 +48,11 @@ public record Restore(Instant decided, Backup backup) {
   /**
    * Reads the contents of a restore file.
    *
+   * @param fileBytes the size of the whole file, of which the locks are only the beginning
    * @throws IllegalArgumentException if the file is not a restore file, is incomplete, or has a
-   *     time more than an hour from now; the message gives the reason
+   *     time too far from now; the message gives the reason
    */
-  static Restore of(byte[] file, Instant now) {
+  static Restore of(byte[] file, long fileBytes, Instant now) {
     int length = Math.min(file.length, LINE_LENGTH);
     Matcher line = LINE.matcher(new String(file, 0, length, StandardCharsets.US_ASCII));
     if (!line.matches()) {
@@ -56,7 +60,7 @@ public record Restore(Instant decided, Backup backup) {
           "does not begin with the line `selaras-restore SECONDS`, the time of this restore");
     }
     Instant decided = Instant.ofEpochSecond(Long.parseLong(line.group(1)));
-    if (!isFresh(decided, now)) {
+    if (!isFresh(decided, fileBytes, now)) {
       throw new IllegalArgumentException(
           "a restore of %s, and it is %s: a node that comes later is added to the others"
               .formatted(decided, now));
@@ -65,8 +69,9 @@ public record Restore(Instant decided, Backup backup) {
   }
 
   /** Returns whether a restore that was decided at one time may begin at another. */
-  public static boolean isFresh(Instant decided, Instant now) {
-    return Duration.between(decided, now).abs().compareTo(MAX_AGE) <= 0;
+  public static boolean isFresh(Instant decided, long fileBytes, Instant now) {
+    return !now.isBefore(decided.minus(MAX_AGE))
+        && !now.isAfter(decided.plus(MAX_AGE).plusSeconds(fileBytes / BYTES_A_SECOND));
   }
 
   /**
@@ -79,7 +84,7 @@ public record Restore(Instant decided, Backup backup) {
       var start = new ByteArrayOutputStream();
       start.writeBytes(in.readNBytes(LINE_LENGTH));
       start.writeBytes(Backup.readLocks(in));
-      return of(start.toByteArray(), Instant.now()).beginning(machine);
+      return of(start.toByteArray(), Files.size(file), Instant.now()).beginning(machine);
     } catch (IOException e) {
       throw new IllegalArgumentException("raft.restore.file=" + file + ": cannot be read: " + e, e);
     } catch (IllegalArgumentException e) {

@@ -11,8 +11,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +29,7 @@ public final class DiskPages implements PageFolder {
 
   private final Path directory;
   private final LongSupplier reserveBytes;
+  private final Set<PageName> damaged = ConcurrentHashMap.newKeySet();
   private boolean isPrepared;
 
   /** The sizes of the latest pages and of their texts, in which older ones count ever less. */
@@ -45,7 +48,9 @@ public final class DiskPages implements PageFolder {
   @Override
   public void write(PageFile page) throws IOException {
     prepare();
-    requireRoom();
+    if (!Files.exists(fileOf(page.name()))) { // a full disk still replaces a copy
+      requireRoom();
+    }
     Path unfinished = Files.createTempFile(directory, page.name().text(), UNFINISHED);
     try {
       try (var out = new FileOutputStream(unfinished.toFile())) {
@@ -54,6 +59,7 @@ public final class DiskPages implements PageFolder {
       }
       Files.move(unfinished, fileOf(page.name()), ATOMIC_MOVE);
       sync(directory);
+      damaged.remove(page.name());
       noteCompression(page);
     } finally {
       Files.deleteIfExists(unfinished);
@@ -118,7 +124,20 @@ public final class DiskPages implements PageFolder {
       return Optional.of(PageFile.checked(name, Files.readAllBytes(fileOf(name))));
     } catch (NoSuchFileException e) {
       return Optional.empty();
+    } catch (IOException e) {
+      damaged.add(name);
+      throw e;
     }
+  }
+
+  @Override
+  public Set<PageName> foundDamaged() {
+    return Set.copyOf(damaged);
+  }
+
+  @Override
+  public List<PageName> among(List<PageName> names) {
+    return names.stream().filter(it -> !damaged.contains(it) && Files.exists(fileOf(it))).toList();
   }
 
   @Override
@@ -137,6 +156,7 @@ public final class DiskPages implements PageFolder {
   @Override
   public void delete(PageName name) throws IOException {
     Files.deleteIfExists(fileOf(name));
+    damaged.remove(name);
   }
 
   private Path fileOf(PageName name) {

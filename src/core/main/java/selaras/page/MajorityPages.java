@@ -11,36 +11,47 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import selaras.cluster.NodeId;
 
 /**
  * The pages on the disks of all members. A write goes to all of them, and returns when a majority
  * has the page; the {@link PageKeeper} of each other one fetches it later. A read takes the first
- * sound copy, and begins with that of this node.
+ * sound copy, and begins with that of this node unless that has just failed.
  */
 public final class MajorityPages implements PageStore {
   /** How long a write waits for a majority. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
-  /** A member that is slow or silent misses further pages, so that it holds no more memory here. */
-  private static final int MAX_WRITES_PER_MEMBER = 16;
+  /** How long a read waits for one member, since the disk of this node can hang too. */
+  private static final Duration MAX_READ_WAIT = Duration.ofSeconds(4);
+
+  private static final Duration ASKED_LAST_FOR = Duration.ofSeconds(30);
+
+  /**
+   * A member that is slow or silent gets no further calls, so that it holds no more memory here.
+   */
+  private static final int MAX_CALLS_PER_MEMBER = 16;
 
   private final NodeId self;
   private final Supplier<Map<NodeId, PageStore>> members;
   private final Executor threads;
   private final Map<NodeId, Semaphore> writes = new ConcurrentHashMap<>();
+  private final Map<NodeId, Semaphore> reads = new ConcurrentHashMap<>();
 
-  /** The members whose latest read has failed. They are asked last. */
-  private final Set<NodeId> failing = ConcurrentHashMap.newKeySet();
+  /** When a read at each member has last failed. */
+  private final Map<NodeId, Long> failedAt = new ConcurrentHashMap<>();
 
   /**
    * @param members returns the disk of each present member
-   * @param threads runs each write on a thread of its own
+   * @param threads runs each call on a thread of its own
    */
   public MajorityPages(NodeId self, Supplier<Map<NodeId, PageStore>> members, Executor threads) {
     this.self = self;
@@ -69,7 +80,7 @@ public final class MajorityPages implements PageStore {
   }
 
   private Optional<String> failureOfWrite(NodeId id, PageStore disk, PageFile page) {
-    Semaphore room = writes.computeIfAbsent(id, any -> new Semaphore(MAX_WRITES_PER_MEMBER));
+    Semaphore room = writes.computeIfAbsent(id, any -> new Semaphore(MAX_CALLS_PER_MEMBER));
     if (!room.tryAcquire()) {
       return Optional.of(id + ": it has not finished earlier pages");
     }
@@ -99,20 +110,20 @@ public final class MajorityPages implements PageStore {
   @Override
   public Optional<PageFile> read(PageName name) throws IOException {
     Map<NodeId, PageStore> disks = members.get();
-    Set<NodeId> last = Set.copyOf(failing);
+    failedAt.values().removeIf(at -> System.nanoTime() - at > ASKED_LAST_FOR.toNanos());
+    Set<NodeId> last = Set.copyOf(failedAt.keySet());
     List<NodeId> order = new ArrayList<>(disks.keySet());
-    order.sort(Comparator.comparing(id -> id.equals(self) ? 0 : last.contains(id) ? 2 : 1));
+    order.sort(Comparator.comparing(id -> last.contains(id) ? 2 : id.equals(self) ? 0 : 1));
     List<String> failures = new ArrayList<>();
     boolean isSure = true;
     for (NodeId id : order) {
       try {
-        Optional<PageFile> copy = disks.get(id).read(name);
-        failing.remove(id);
+        Optional<PageFile> copy = readInTime(id, disks.get(id), name);
         if (copy.isPresent()) {
           return copy;
         }
       } catch (IOException e) {
-        failing.add(id);
+        failedAt.put(id, System.nanoTime());
         failures.add(id + ": " + e.getMessage());
         isSure &= e instanceof DamagedPageException;
       }
@@ -122,6 +133,31 @@ public final class MajorityPages implements PageStore {
       throw isSure ? new DamagedPageException(name, reasons) : new IOException(reasons);
     }
     return Optional.empty();
+  }
+
+  private Optional<PageFile> readInTime(NodeId id, PageStore disk, PageName name)
+      throws IOException {
+    Semaphore room = reads.computeIfAbsent(id, any -> new Semaphore(MAX_CALLS_PER_MEMBER));
+    long deadline = System.nanoTime() + MAX_READ_WAIT.toNanos();
+    var read = new FutureTask<>(() -> disk.read(name));
+    try {
+      if (!room.tryAcquire(MAX_READ_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
+        throw new IOException("it has not finished earlier reads");
+      }
+      threads.execute(
+          () -> {
+            read.run();
+            room.release();
+          });
+      return read.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+    } catch (TimeoutException e) {
+      throw new IOException("it does not answer in time", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the node stops");
+    }
   }
 
   /** Returns the room that a majority of the members has. */

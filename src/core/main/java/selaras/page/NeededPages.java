@@ -1,5 +1,6 @@
 package selaras.page;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,6 +12,6 @@ public interface NeededPages {
   /** Returns each page that the catalog has named during the whole call, and perhaps others. */
   Set<PageName> names();
 
-  /** Returns whether a backup runs, which may need pages that have left the catalog. */
-  boolean isBackupRunning();
+  /** Returns zero if no backup runs. One may need the pages that have left the catalog since. */
+  Duration ageOfOldestBackup();
 }

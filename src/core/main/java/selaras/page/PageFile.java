@@ -93,6 +93,12 @@ public final class PageFile {
     return (int) sum.getValue();
   }
 
+  public PageFile renamed(PageName other) {
+    ByteBuffer file = ByteBuffer.wrap(bytes.clone()).put(NAME_AT, other.text().getBytes(US_ASCII));
+    return new PageFile(
+        other, file.putInt(bytes.length - Integer.BYTES, checksum(file.array())).array());
+  }
+
   public PageName name() {
     return name;
   }

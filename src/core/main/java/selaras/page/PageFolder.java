@@ -8,6 +8,11 @@ public interface PageFolder extends PageStore {
   /** Returns the names of all pages, also of damaged ones. Other files are left out. */
   Set<PageName> names() throws IOException;
 
+  /** Returns the pages that a read has failed on, and that were not written again since. */
+  default Set<PageName> foundDamaged() {
+    return Set.of();
+  }
+
   /** Deletes a page, if it is there. */
   void delete(PageName name) throws IOException;
 }

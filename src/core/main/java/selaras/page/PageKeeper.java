@@ -1,10 +1,11 @@
 package selaras.page;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -30,20 +31,29 @@ public final class PageKeeper {
    */
   private static final Duration MAX_REPAIR_TIME = Duration.ofSeconds(30);
 
+  /** After so long without progress, the folder is taken to hang. */
+  private static final Duration MAX_SILENCE = Duration.ofMinutes(5);
+
+  /** A round then tries no more deletions, since each may have waited for a time-out. */
+  private static final int MAX_FAILED_DELETIONS = 10;
+
   /**
    * What the latest round has found.
    *
    * @param needed the number of pages in the catalog
    * @param lacking those of which the folder has no sound copy
-   * @param trouble why some of these could not be fetched
+   * @param trouble what has failed
    * @param foreign how many pages in the folder were written for another catalog
    */
   public record Status(int needed, Set<PageName> lacking, Set<Trouble> trouble, int foreign) {}
 
-  /** The steps at which a repair can fail. */
+  /** What can fail in a round. */
   public enum Trouble {
     READING,
-    WRITING
+    WRITING,
+    DELETING,
+    /** The folder cannot be listed, or hangs. So none of its copies is sure. */
+    FOLDER
   }
 
   /**
@@ -64,7 +74,12 @@ public final class PageKeeper {
   /** The pages that the folder lacks, of which those that have failed longest ago come first. */
   private final Set<PageName> lacking = new LinkedHashSet<>();
 
+  /** What has failed in the last round, and in this one. */
   private Set<Trouble> trouble = Set.of();
+
+  private final Set<Trouble> found = EnumSet.noneOf(Trouble.class);
+  private int failedDeletions;
+  private volatile long activeAt;
   private volatile Optional<Status> status = Optional.empty();
 
   /**
@@ -81,32 +96,54 @@ public final class PageKeeper {
 
   /** Returns empty until a round has compared the folder with the catalog. */
   public Optional<Status> status() {
-    return status;
+    boolean hangs = nanos.getAsLong() - activeAt > MAX_SILENCE.toNanos();
+    return status.map(
+        it -> hangs ? new Status(it.needed, it.lacking, Set.of(Trouble.FOLDER), it.foreign) : it);
   }
 
   public void round() {
-    long roundBegan = nanos.getAsLong();
+    activeAt = nanos.getAsLong();
     try {
-      Optional<String> id = catalog.catalogId();
-      Set<PageName> present = folder.names();
-      Set<PageName> needed = id.isEmpty() && present.isEmpty() ? Set.of() : catalog.names();
-      Set<PageName> unneeded = without(present, needed);
-      Set<PageName> ours =
-          unneeded.stream()
-              .filter(it -> id.equals(Optional.of(it.catalogId())))
-              .collect(Collectors.toSet());
-      int foreign = unneeded.size() - ours.size();
-      // an answer of another Redis between the two questions must not count
-      deleteOld(ours.isEmpty() || id.equals(catalog.catalogId()) ? ours : Set.of(), roundBegan);
-      checkSome(without(present, unneeded));
-      // pages have been written since the first listing
-      noteLacking(needed, present.containsAll(needed) ? present : folder.names());
-      status = Optional.of(new Status(needed.size(), Set.copyOf(lacking), trouble, foreign));
-      repair();
-      status = Optional.of(new Status(needed.size(), Set.copyOf(lacking), trouble, foreign));
+      compare(activeAt);
     } catch (IOException e) {
-      throw new UncheckedIOException(e.getMessage(), e);
+      unneededSince.clear();
+      noteTrouble(Trouble.FOLDER, "the pages cannot be listed: " + e);
+      Set<PageName> needed = catalog.names();
+      status = Optional.of(new Status(needed.size(), needed, Set.of(Trouble.FOLDER), 0));
+    } catch (RuntimeException e) {
+      unneededSince.clear(); // a page may be needed for a while without any round seeing it
+      throw e;
+    } finally {
+      trouble = Set.copyOf(found);
+      found.clear();
+      activeAt = nanos.getAsLong();
     }
+  }
+
+  private void compare(long roundBegan) throws IOException {
+    Optional<String> id = catalog.catalogId();
+    Set<PageName> present = folder.names();
+    Set<PageName> needed = id.isEmpty() && present.isEmpty() ? Set.of() : catalog.names();
+    Set<PageName> unneeded = without(present, needed);
+    Set<PageName> ours =
+        unneeded.stream()
+            .filter(it -> id.equals(Optional.of(it.catalogId())))
+            .collect(Collectors.toSet());
+    int foreign = unneeded.size() - ours.size();
+    // an answer of another Redis between the two questions must not count
+    deleteOld(ours.isEmpty() || id.equals(catalog.catalogId()) ? ours : Set.of(), roundBegan);
+    checkSome(without(present, unneeded));
+    // pages have been written since the first listing
+    noteLacking(needed, present.containsAll(needed) ? present : folder.names());
+    status = Optional.of(new Status(needed.size(), Set.copyOf(lacking), trouble, foreign));
+    repair();
+    status =
+        Optional.of(new Status(needed.size(), Set.copyOf(lacking), Set.copyOf(found), foreign));
+  }
+
+  /** Only the first of a series is logged. */
+  private void noteTrouble(Trouble kind, String text) {
+    LOG.log(found.add(kind) && !trouble.contains(kind) ? Level.WARNING : Level.DEBUG, "{0}", text);
   }
 
   private static Set<PageName> without(Set<PageName> all, Set<PageName> some) {
@@ -115,28 +152,40 @@ public final class PageKeeper {
 
   /**
    * Only what was old when the catalog was read is deleted. A page that a late call has entered
-   * since then is younger.
+   * since then is younger. While a backup runs, a page must have been old at its beginning.
    */
-  private void deleteOld(Set<PageName> unneeded, long roundBegan) throws IOException {
+  private void deleteOld(Set<PageName> unneeded, long roundBegan) {
+    failedDeletions = 0;
     unneededSince.keySet().retainAll(unneeded);
-    Set<PageName> old = new HashSet<>();
-    for (PageName name : unneeded) {
-      long since = unneededSince.computeIfAbsent(name, any -> nanos.getAsLong());
-      if (roundBegan - since >= rules.keepUnneeded().toNanos()) {
-        old.add(name);
-      }
-    }
-    if (!old.isEmpty() && !catalog.isBackupRunning()) {
-      for (PageName name : old) {
-        folder.delete(name);
-      }
+    unneeded.forEach(it -> unneededSince.putIfAbsent(it, nanos.getAsLong()));
+    long oldIfBefore = roundBegan - rules.keepUnneeded().toNanos();
+    if (unneededSince.values().stream().anyMatch(since -> oldIfBefore - since >= 0)) {
+      long latest = oldIfBefore - catalog.ageOfOldestBackup().toNanos();
+      unneeded.stream().filter(it -> latest - unneededSince.get(it) >= 0).forEach(this::delete);
     }
   }
 
+  private void delete(PageName name) {
+    try {
+      if (failedDeletions < MAX_FAILED_DELETIONS) {
+        folder.delete(name);
+      }
+    } catch (IOException e) {
+      failedDeletions++;
+      noteTrouble(Trouble.DELETING, "page " + name + " cannot be deleted: " + e);
+    }
+    activeAt = nanos.getAsLong();
+  }
+
   private void checkSome(Set<PageName> pages) {
+    folder.foundDamaged().stream()
+        .filter(it -> pages.contains(it) && damaged.add(it))
+        .forEach(it -> LOG.log(Level.WARNING, "the copy of page {0} could not be read", it));
     damaged.retainAll(pages);
     if (unchecked.isEmpty() && rules.checksPerRound() > 0) {
-      unchecked.addAll(pages);
+      List<PageName> shuffled = new ArrayList<>(pages);
+      Collections.shuffle(shuffled); // a node that is restarted often still comes to all of them
+      unchecked.addAll(shuffled);
     }
     for (int checks = 0; checks < rules.checksPerRound() && !unchecked.isEmpty(); ) {
       PageName name = unchecked.remove();
@@ -167,7 +216,6 @@ public final class PageKeeper {
 
   private void repair() {
     long start = nanos.getAsLong();
-    Set<Trouble> found = EnumSet.noneOf(Trouble.class);
     for (PageName name : List.copyOf(lacking)) {
       if (nanos.getAsLong() - start > MAX_REPAIR_TIME.toNanos()
           || found.contains(Trouble.WRITING)
@@ -183,10 +231,8 @@ public final class PageKeeper {
         damaged.remove(name);
       } catch (IOException e) {
         lacking.add(name);
-        Level level = found.add(step) && !trouble.contains(step) ? Level.WARNING : Level.DEBUG;
-        LOG.log(level, "page {0} cannot be copied: {1}", name, e.getMessage());
+        noteTrouble(step, "page " + name + " cannot be copied: " + e.getMessage());
       }
     }
-    trouble = Set.copyOf(found);
   }
 }

@@ -45,6 +45,11 @@ public record PageName(String text) {
     return HexFormat.of().formatHex(bytes);
   }
 
+  /** Returns the name that a copy of the page has in another catalog. */
+  public PageName in(String catalogId) {
+    return new PageName(catalogId + text.substring(2 * CATALOG_BYTES));
+  }
+
   public String catalogId() {
     return text.substring(0, 2 * CATALOG_BYTES);
   }

@@ -1,6 +1,8 @@
 package selaras.page;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** A place that keeps pages. Thread-safe. Each call blocks, for a bounded time. */
@@ -18,6 +20,15 @@ public interface PageStore {
    * @throws IOException if the store cannot tell
    */
   Optional<PageFile> read(PageName name) throws IOException;
+
+  /** Returns those of the pages that it has, and does not know to be damaged. */
+  default List<PageName> among(List<PageName> names) throws IOException {
+    List<PageName> present = new ArrayList<>();
+    for (PageName name : names) {
+      read(name).ifPresent(page -> present.add(name));
+    }
+    return present;
+  }
 
   /**
    * Returns about how many more bytes of texts it takes, if they compress like the latest ones; or

@@ -12,8 +12,9 @@
  *   <li>Each node looks after its own disk, in the {@link selaras.page.PageKeeper}. No node deletes
  *       anything on another one.
  *   <li>A page is deleted only after the catalog has not named it for a time that is longer than a
- *       move may take, and never while a backup runs. That one rule covers pages that were emptied,
- *       those of purged and deleted queues, and those whose writer died before it entered them.
+ *       move may take, and than any backup has been running. That one rule covers pages that were
+ *       emptied, those of purged and deleted queues, and those whose writer died before it entered
+ *       them.
  *   <li>A name says which catalog the page was written for. A node that is connected to a wrong or
  *       an emptied Redis therefore deletes nothing.
  * </ol>

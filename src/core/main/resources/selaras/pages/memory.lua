@@ -18,6 +18,7 @@ end
 -- of Redis.
 local function order_bytes(p, messages, index_bytes)
   return math.floor((messages * IN_LIST + index_bytes) / 2) + sorted_bytes(p)
+    + redis.call('ZCARD', p.PAGES) * (IN_SORTED_SET + 2 * IN_HASH)
 end
 
 -- Returns the bytes that count against the share of the memory.

@@ -286,9 +286,11 @@ function states.take_first(p, count)
 end
 
 -- ready -> taken, for messages anywhere in FRESH. Returns those that were there. Redis has to go through the list from
--- its nearer end, so they are marked first and removed together.
+-- its nearer end, so they are marked first and removed together. If that would hold it up for longer than the nodes wait
+-- for it, the script ends with an error before this function has written anything.
 -- seqs  in ascending order
 function states.take_if_fresh(p, seqs)
+  local DISTANCE_MAX = 5000000
   local fresh_up_to, length = require('queue/listing').fresh_up_to, redis.call('LLEN', p.FRESH)
   local taken, places, passed, before = {}, {}, 0, -math.huge
   for _, seq in ipairs(seqs) do
@@ -296,6 +298,9 @@ function states.take_if_fresh(p, seqs)
     if passed > 0 and passed - 1 ~= places[#places] and redis.call('LINDEX', p.FRESH, passed - 1) == seq then
       taken[#taken + 1], places[#places + 1] = seq, passed - 1
     end
+  end
+  if taken[1] and math.min(places[#places], length - places[1]) > DISTANCE_MAX then
+    error({err = 'TOO_FAR from the ends of the list'})
   end
   for _, place in ipairs(places) do
     redis.call('LSET', p.FRESH, place, '0')
@@ -381,7 +386,7 @@ local function leave_chain(p, seq, key, leader, waiting)
   if waiting then
     redis.call('HDEL', p.NEXT, seq)
     redis.call('HSET', p.NEXT, leader, waiting)
-    redis.call('ZADD', p.FOLLOWS, 'XX', leader, string.match(waiting, '^%d+'))
+    redis.call('ZADD', p.FOLLOWS, leader, string.match(waiting, '^%d+'))
   else
     redis.call('HDEL', p.NEXT, leader)
     redis.call('HSET', p.TAILS, key, leader)

@@ -19,6 +19,7 @@ import selaras.backup.KeyChunk.Type;
 import selaras.consensus.Backup;
 import selaras.page.DiskPages;
 import selaras.page.PageFile;
+import selaras.page.PageName;
 import selaras.page.PageStoreContract;
 
 /** Takes pages through the file of a backup onto an empty disk. */
@@ -39,6 +40,9 @@ final class PagedSnapshotsTest implements StoreSnapshot {
   public void copyTo(KeyChunk.Sink sink) throws IOException {
     sink.accept(chunk(Type.SORTED_SET, "pages", "1", needed.name().text()));
     sink.accept(chunk(Type.SORTED_SET, "dedup:0::}:pages", "1", "no page"));
+    sink.accept(chunk(Type.SORTED_SET, "pages:thin", "1", needed.name().text()));
+    sink.accept(chunk(Type.HASH, "pages:index", needed.name().text(), "index"));
+    sink.accept(chunk(Type.HASH, "pages:out", needed.name().text(), "1:1"));
     sink.accept(chunk(Type.HASH, "counts", "paged", "7"));
     sink.accept(chunk(Type.HASH, "body", "8", "text"));
   }
@@ -55,25 +59,32 @@ final class PagedSnapshotsTest implements StoreSnapshot {
     Path path = directory.resolve("restore");
     try (OutputStream out = Files.newOutputStream(path)) {
       out.write(("selaras-restore " + Instant.now().getEpochSecond() + "\n").getBytes(US_ASCII));
-      var source = new PagedSnapshots(() -> List.of(this), before, time -> {});
+      var source = new PagedSnapshots(() -> List.of(this), before, (age, time) -> {});
       new ClusterBackups(() -> new Backup(1, 2, new byte[] {3}), source).writeTo(out);
     }
     return RestoreFile.at(path).orElseThrow();
   }
 
   @Test
-  void restore_writesThePagesThatTheKeysName() throws IOException {
+  void restore_writesThePagesThatTheKeysName_underTheIdOfTheNewCatalog() throws IOException {
     var after = new DiskPages(directory.resolve("after"), () -> 0);
     List<KeyChunk> keys = new ArrayList<>();
     RestoreFile file = save();
 
-    file.copyTo(PagedSnapshots.restoring(after, keys::add));
+    file.copyTo(PagedSnapshots.restoring(after, () -> "ffff0000", keys::add));
 
-    assertThat(after.names()).containsExactly(needed.name());
-    assertThat(after.read(needed.name()).orElseThrow().bytes()).isEqualTo(needed.bytes());
-    assertThat(keys).hasSize(4);
+    PageName name = needed.name().in("ffff0000");
+    assertThat(after.names()).containsExactly(name);
+    assertThat(after.read(name).orElseThrow().texts().getFirst().packed())
+        .asString(US_ASCII)
+        .isEqualTo("needed");
+    assertThat(keys.stream().flatMap(it -> it.words().stream()).map(it -> new String(it, US_ASCII)))
+        .filteredOn(name.text()::equals)
+        .hasSize(4);
+    assertThat(keys).hasSize(7);
+    assertThat(BackupScope.includes("selaras:q:{catalog}:page-id")).isFalse();
     assertThat(new String(Files.readAllBytes(file.path()), US_ASCII))
-        .contains("messages=8 dead=0 keys=4");
+        .contains("messages=8 dead=0 keys=7");
   }
 
   @Test

@@ -17,7 +17,7 @@ class RestoreTest {
 
   @Test
   void of_aBackupBehindTheTime_isBoth() throws IOException {
-    Restore restore = Restore.of(file(DECIDED, backup), DECIDED.plus(Restore.MAX_AGE));
+    Restore restore = Restore.of(file(DECIDED, backup), 0, DECIDED.plus(Restore.MAX_AGE));
 
     assertThat(restore.decided()).isEqualTo(DECIDED);
     assertThat(restore.backup().index()).isEqualTo(1_234);
@@ -25,8 +25,17 @@ class RestoreTest {
   }
 
   @Test
+  void isFresh_ofALargeFile_leavesTimeToCopyIt() {
+    long terabyte = 1_000_000_000_000L;
+
+    assertThat(Restore.isFresh(DECIDED, terabyte, DECIDED.plus(Duration.ofHours(28)))).isTrue();
+    assertThat(Restore.isFresh(DECIDED, terabyte, DECIDED.plus(Duration.ofHours(29)))).isFalse();
+    assertThat(Restore.isFresh(DECIDED, terabyte, DECIDED.minus(Duration.ofHours(2)))).isFalse();
+  }
+
+  @Test
   void of_aBackupAlone_saysWhatIsMissing() {
-    assertThatThrownBy(() -> Restore.of(backup.bytes(), DECIDED))
+    assertThatThrownBy(() -> Restore.of(backup.bytes(), 0, DECIDED))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("`selaras-restore SECONDS`");
   }
@@ -41,7 +50,7 @@ class RestoreTest {
     Duration tooLong = Restore.MAX_AGE.plusSeconds(1);
 
     for (Instant now : new Instant[] {DECIDED.plus(tooLong), DECIDED.minus(tooLong)}) {
-      assertThatThrownBy(() -> Restore.of(file, now))
+      assertThatThrownBy(() -> Restore.of(file, 0, now))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("a restore of 2026-12-19T12:00:00Z");
     }

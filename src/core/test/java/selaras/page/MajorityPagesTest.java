@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,27 @@ final class MajorityPagesTest extends PageStoreContract {
     disks.down.add(2);
 
     assertThatThrownBy(() -> store.read(page.name())).isExactlyInstanceOf(IOException.class);
+  }
+
+  @Test
+  @Tag("faults")
+  void read_whileTheOwnDiskHangs_takesAnotherCopy_andAsksThatFirstThen() throws IOException {
+    PageFile page = written("a");
+    var begun = new AtomicInteger();
+    store =
+        disks.seenBy(
+            0,
+            read -> {
+              if (begun.incrementAndGet() > 1) {
+                read.run();
+              }
+            });
+    assertReadable(page);
+
+    disks.disk(0).delete(page.name());
+    assertReadable(page);
+
+    assertThat(begun).hasValue(3);
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import selaras.cluster.NodeId;
 import selaras.page.PageKeeper.Status;
 import selaras.page.PageKeeper.Trouble;
 
@@ -25,7 +26,7 @@ final class PageKeeperTest implements NeededPages {
   private final Set<PageName> needed = new HashSet<>();
   private Optional<String> id = Optional.of(CATALOG);
   private Runnable whileListing = () -> {};
-  private boolean isBackupRunning;
+  private Duration backupAge = Duration.ZERO;
   private long nanos;
   private ThreeDisks disks;
   private MajorityPages all;
@@ -51,8 +52,8 @@ final class PageKeeperTest implements NeededPages {
   }
 
   @Override
-  public boolean isBackupRunning() {
-    return isBackupRunning;
+  public Duration ageOfOldestBackup() {
+    return backupAge;
   }
 
   private PageName written() throws IOException {
@@ -113,6 +114,88 @@ final class PageKeeperTest implements NeededPages {
   }
 
   @Test
+  void round_duringABackup_deletesWhatWasOldAtItsBeginning() throws IOException {
+    written();
+    afterRoundIn(Duration.ZERO);
+    PageName younger = written();
+    afterRoundIn(Duration.ofMinutes(2));
+    backupAge = Duration.ofMinutes(1);
+
+    assertThat(afterRoundIn(KEPT)).containsExactly(younger);
+  }
+
+  @Test
+  void round_afterRoundsThatFailed_givesEachPageItsWholeTime() throws IOException {
+    PageName name = written();
+    keeper.round();
+    whileListing =
+        () -> {
+          throw new IllegalStateException("Redis is down");
+        };
+    assertThatThrownBy(keeper::round).hasMessage("Redis is down");
+    whileListing = () -> {};
+
+    assertThat(afterRoundIn(KEPT)).containsExactly(name);
+    assertThat(afterRoundIn(KEPT)).isEmpty();
+  }
+
+  @Test
+  void round_withAFileThatCannotBeDeleted_saysSoAndRepairs() throws IOException {
+    PageName stuck = PageName.newIn(CATALOG);
+    Files.createDirectories(disks.file(0, stuck).resolve("content"));
+    PageName name = entered();
+    keeper.round();
+    disks.disk(0).delete(name);
+
+    assertThat(afterRoundIn(KEPT)).contains(name);
+    assertThat(keeper.status()).contains(new Status(1, Set.of(), Set.of(Trouble.DELETING), 0));
+  }
+
+  @Test
+  void status_ofAFolderThatFailsOrHangs_isNotHealthy() throws IOException {
+    PageName name = entered();
+    keeper.round();
+    nanos += Duration.ofMinutes(6).toNanos();
+    assertThat(keeper.status().orElseThrow().trouble()).containsExactly(Trouble.FOLDER);
+
+    Path folder = disks.file(0, name).getParent();
+    Files.move(folder, folder.resolveSibling("away"));
+    Files.createFile(folder);
+    keeper.round();
+
+    assertThat(keeper.status()).contains(new Status(1, Set.of(name), Set.of(Trouble.FOLDER), 0));
+  }
+
+  @Test
+  void copy_thatAReaderFindsDamaged_isReplacedInTheNextRound_alsoOnAFullDisk() throws IOException {
+    keeper = new PageKeeper(this, disks.disk(0), all, new PageKeeper.Rules(KEPT, 0), () -> nanos);
+    PageName name = entered();
+    Files.write(disks.file(0, name), new byte[100]);
+    disks.reserves.set(0, Long.MAX_VALUE);
+    assertThat(all.read(name)).isPresent();
+
+    keeper.round();
+
+    assertThat(disks.disk(0).read(name)).isPresent();
+  }
+
+  @Test
+  void member_mayLeaveOnlyWhenAMajorityOfTheOthersHasEachPage() throws IOException {
+    var copies = new MemberCopies(disks::members, this::names);
+    entered();
+    disks.disk(0).delete(entered());
+    assertThat(copies.unsafeWithout(new NodeId("n0"))).isZero();
+    assertThat(copies.unsafeWithout(new NodeId("n1"))).isOne();
+    assertThat(copies.unsafeWithout(new NodeId("other"))).isZero();
+
+    keeper.round();
+    assertThat(copies.unsafeWithout(new NodeId("n1"))).isZero();
+
+    disks.down.add(2);
+    assertThat(copies.unsafeWithout(new NodeId("n1"))).isEqualTo(2);
+  }
+
+  @Test
   void round_withoutAnySoundCopy_saysSoUntilOneReturns() throws IOException {
     PageName name = entered();
     Files.write(disks.file(0, name), new byte[100]);
@@ -164,10 +247,10 @@ final class PageKeeperTest implements NeededPages {
   void deletion_waitsForABackup() throws IOException {
     PageName name = written();
     keeper.round();
-    isBackupRunning = true;
+    backupAge = Duration.ofDays(1);
     assertThat(afterRoundIn(KEPT)).contains(name);
 
-    isBackupRunning = false;
+    backupAge = Duration.ZERO;
     assertThat(afterRoundIn(Duration.ZERO)).isEmpty();
   }
 

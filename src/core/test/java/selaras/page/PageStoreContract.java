@@ -55,6 +55,14 @@ public abstract class PageStoreContract {
   }
 
   @Test
+  void among_returnsOnlyThePagesThatItHas() throws IOException {
+    PageName name = written("a").name();
+
+    assertThat(store().among(List.of(PageName.newIn(CATALOG), name))).containsExactly(name);
+    assertThat(store().among(List.of(PageName.newIn(CATALOG)))).isEmpty();
+  }
+
+  @Test
   void read_ofUnknownPage_isEmpty() throws IOException {
     assertThat(store().read(PageName.newIn(CATALOG))).isEmpty();
   }

@@ -21,6 +21,6 @@ final class BackupParts {
         new PagedSnapshots(
             new RedisSnapshots(parts.store, parts.settings.redis, parts.failover),
             parts.pages.store,
-            parts.pages.needed::keepAll));
+            parts.pages.needed::keepForBackup));
   }
 }

@@ -11,6 +11,7 @@ import selaras.async.RepeatedTask;
 import selaras.consensus.ratis.MemberDisks;
 import selaras.page.DiskPages;
 import selaras.page.MajorityPages;
+import selaras.page.MemberCopies;
 import selaras.page.PageFolder;
 import selaras.page.PageKeeper;
 import selaras.page.PageStore;
@@ -37,7 +38,13 @@ final class PageParts implements AutoCloseable {
   /** Bounds the pages that waiting calls unpack at once. */
   private static final int FETCHING_THREADS = 4;
 
+  /** It is enough to pass two members that do not answer. */
+  private static final Duration MAX_FETCH_TIME = Duration.ofSeconds(10);
+
   private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(10);
+
+  /** A round lists all pages, so the pause grows with their number, up to a minute. */
+  private static final int PAGES_PER_PAUSE = 100_000;
 
   /** A disk is then checked at about 5 GB in an hour. A bucket checks itself. */
   private static final int CHECKS_PER_ROUND = 24;
@@ -48,6 +55,8 @@ final class PageParts implements AutoCloseable {
   final PagingHealth health;
   final PageRoom room;
   final LostPages lost;
+  final MemberCopies copies;
+  final RedisPageCatalog catalog;
   final Pager pager;
 
   private final ExecutorService writers = Executors.newCachedThreadPool(threads("page-writer-"));
@@ -79,12 +88,13 @@ final class PageParts implements AutoCloseable {
     var keeping = new PageKeeper.Rules(settings.keepUnneeded, isBucket ? 0 : CHECKS_PER_ROUND);
     keeper = new PageKeeper(needed, folder, store, keeping, System::nanoTime);
 
-    var catalog = new RedisPageCatalog(parts.store);
+    catalog = new RedisPageCatalog(parts.store);
     var rules =
         PagingRules.of(
             () -> settings.isOn && parts.upgradeGate.wasOpen(UpgradeLevel.RELEASE_0_6), budget);
     long keptBytes = Runtime.getRuntime().maxMemory() / SHARE_OF_READ_PAGES;
-    reader = new PageReader(catalog, store, fetchers, keptBytes, budget::deliveredBytes);
+    reader =
+        new PageReader(catalog, store, fetchers, keptBytes, budget::deliveredBytes, MAX_FETCH_TIME);
     var writer = new PageWriter(catalog, store, rules, writers);
     var moving = new PartitionPager.Parts(catalog, reader, writer, rules);
     pager =
@@ -101,10 +111,18 @@ final class PageParts implements AutoCloseable {
             () -> keeper.status().map(PageKeeper.Status::lacking).orElse(Set.of()),
             queue -> parts.queueCatalog.partitionsOf(queue));
     health = new PagingHealth(self.value(), settings.isOn, keeper, moving);
+    copies = new MemberCopies(disks, () -> isBucket || !hasPages() ? Set.of() : needed.names());
+  }
+
+  /**
+   * Does not ask Redis, so that a cluster without pages can change its members while that is down.
+   */
+  private boolean hasPages() {
+    return health.pages() > 0;
   }
 
   private boolean mayHavePages(PageSettings settings) {
-    return settings.isOn || health.pages() > 0;
+    return settings.isOn || hasPages();
   }
 
   private static ThreadFactory threads(String name) {
@@ -119,12 +137,14 @@ final class PageParts implements AutoCloseable {
   /** A round that has failed or left copies missing is repeated soon. */
   private void keepIfDue() {
     boolean isDue = System.nanoTime() - nextRoundAt >= 0;
-    if (isDue || health.pages() > 0 || room.get().isEmpty()) {
+    if (isDue || hasPages() || room.get().isEmpty()) {
       room.measure();
     }
     if (isDue) {
       keeper.round();
-      nextRoundAt = System.nanoTime() + (health.isCatchingUp() ? 0 : BETWEEN_ROUNDS.toNanos());
+      Duration pause =
+          BETWEEN_ROUNDS.multipliedBy(Math.clamp(health.pages() / PAGES_PER_PAUSE, 1, 6));
+      nextRoundAt = System.nanoTime() + (health.isCatchingUp() ? 0 : pause.toNanos());
     }
   }
 

@@ -45,6 +45,7 @@ import selaras.lock.ReplicatedLocks;
 import selaras.lock.SeriesStarter;
 import selaras.lock.TableRoom;
 import selaras.lock.redis.RedisMirror;
+import selaras.page.MemberCopies;
 import selaras.queue.HiddenQueue;
 import selaras.queue.Housekeeper;
 import selaras.queue.MessageCountLimit;
@@ -234,6 +235,7 @@ final class Parts {
   final PageParts pages = new PageParts(this);
   @Produces @Singleton final PagingHealth pagingHealth = pages.health;
   @Produces @Singleton final LostPages lostPages = pages.lost;
+  @Produces @Singleton final MemberCopies memberCopies = pages.copies;
   final PartitionScripts partitions =
       new PartitionScripts(store.scripts(), settings.queueCallsMax, pages.reader);
 

@@ -36,6 +36,7 @@ final class PendingRestore {
         new RedisRestore(
             parts.store,
             parts.pages.store,
+            () -> parts.pages.catalog.newName().catalogId(),
             file,
             writer.equals(parts.topology.self()),
             text -> HistoryTasks.note(parts, text));

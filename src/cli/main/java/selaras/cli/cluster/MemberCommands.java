@@ -5,6 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import selaras.cli.connection.ClusterCalls;
 import selaras.cli.terminal.CommandFailure;
@@ -60,10 +61,16 @@ public final class MemberCommands {
   }
 
   @Command(description = "Removes a node, whether it runs or not. Stop it for good afterwards.")
-  void remove(@Parameters(paramLabel = "NODE") String id, @Mixin Confirmation confirmation) {
+  void remove(
+      @Parameters(paramLabel = "NODE") String id,
+      @Option(
+              names = "--force",
+              description = "Removes it even if the others lack some of its pages.")
+          boolean isForced,
+      @Mixin Confirmation confirmation) {
     confirmation.require(terminal, "remove " + id + " from the cluster");
     terminal.progress("removing " + id + "...");
-    write(cluster.repeatable(ApiCall.delete(path(id))));
+    write(cluster.repeatable(ApiCall.delete(isForced ? path(id).with("force", "true") : path(id))));
   }
 
   private static Target path(String id) {

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import selaras.backup.BackupScope;
 import selaras.backup.PagedSnapshots;
 import selaras.backup.RestoreFile;
@@ -27,6 +28,7 @@ public final class RedisRestore {
 
   private final RedisStore store;
   private final PageStore pages;
+  private final Supplier<String> catalogId;
   private final RestoreFile file;
   private final boolean isWriter;
   private final Consumer<String> events;
@@ -36,12 +38,14 @@ public final class RedisRestore {
   /**
    * Verifies the file.
    *
+   * @param catalogId returns the id of the catalog of pages in this Redis, which may get one now
    * @param isWriter whether this node writes the keys; true on exactly one node
    * @param events is told in a sentence what the writer has done
    */
   public RedisRestore(
       RedisStore store,
       PageStore pages,
+      Supplier<String> catalogId,
       RestoreFile file,
       boolean isWriter,
       Consumer<String> events)
@@ -49,6 +53,7 @@ public final class RedisRestore {
     this.events = events;
     this.store = store;
     this.pages = pages;
+    this.catalogId = catalogId;
     this.file = file;
     this.isWriter = isWriter;
     this.begun = BEGUN + file.verify();
@@ -84,7 +89,7 @@ public final class RedisRestore {
           "Redis keeps its queues and topics; those in {0} are not restored. To get them, empty Redis and make a new restore file",
           file.path());
       // its messages may be in pages that were lost with the disks
-      file.copyTo(PagedSnapshots.restoring(pages, key -> {}));
+      file.copyTo(PagedSnapshots.restoring(pages, catalogId, key -> {}));
       advance(state, ended);
       events.accept("Redis has kept its queues and topics in the restore from " + file.path());
     }
@@ -108,7 +113,7 @@ public final class RedisRestore {
     LOG.log(Level.INFO, "fills Redis from {0}", file.path());
     long start = System.nanoTime();
     var loader = new ChunkLoader(store);
-    file.copyTo(PagedSnapshots.restoring(pages, loader));
+    file.copyTo(PagedSnapshots.restoring(pages, catalogId, loader));
     loader.flush();
     LOG.log(
         Level.INFO,

@@ -120,6 +120,11 @@ public final class MemberDisks implements Supplier<Map<NodeId, PageStore>>, Auto
       return ByteBuffer.wrap(call(PageService.ROOM, new byte[0], READ_SECONDS)).getLong();
     }
 
+    @Override
+    public List<PageName> among(List<PageName> names) throws IOException {
+      return PageService.namesIn(call(PageService.AMONG, PageService.joined(names), READ_SECONDS));
+    }
+
     private byte[] call(MethodDescriptor<byte[], byte[]> method, byte[] question, int seconds)
         throws IOException {
       ManagedChannel channel = channelTo(member);

@@ -8,6 +8,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
@@ -38,6 +41,9 @@ final class PageService {
   /** The question is empty. The answer is {@link PageStore#roomForTexts} in eight bytes. */
   static final MethodDescriptor<byte[], byte[]> ROOM = method("room");
 
+  /** The question and the answer of {@link PageStore#among} are names between spaces. */
+  static final MethodDescriptor<byte[], byte[]> AMONG = method("among");
+
   private PageService() {}
 
   private static MethodDescriptor<byte[], byte[]> method(String name) {
@@ -52,6 +58,7 @@ final class PageService {
         .addMethod(WRITE, answering(question -> write(disk, question)))
         .addMethod(READ, answering(question -> read(disk, question)))
         .addMethod(ROOM, answering(question -> room(disk)))
+        .addMethod(AMONG, answering(question -> joined(disk.among(namesIn(question)))))
         .build();
   }
 
@@ -82,6 +89,16 @@ final class PageService {
 
   private static byte[] room(PageStore disk) throws IOException {
     return ByteBuffer.allocate(Long.BYTES).putLong(disk.roomForTexts()).array();
+  }
+
+  static byte[] joined(List<PageName> names) {
+    return names.stream().map(PageName::text).collect(Collectors.joining(" ")).getBytes(US_ASCII);
+  }
+
+  static List<PageName> namesIn(byte[] joined) {
+    return joined.length == 0
+        ? List.of()
+        : Stream.of(new String(joined, US_ASCII).split(" ")).map(PageName::new).toList();
   }
 
   private interface DiskCall {

@@ -111,7 +111,7 @@ public final class LostPages {
       return true;
     } catch (IOException e) {
       throw new StoreUnavailableException(
-          "page %s may still be on a node that does not answer, or in the bucket; start or remove that node first"
+          "page %s may still be on a node that does not answer, or in the bucket; bring that node back first"
               .formatted(page),
           false,
           e);

@@ -11,8 +11,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import selaras.async.Futures;
 import selaras.page.PageName;
 import selaras.page.PageStore;
 import selaras.page.PagedText;
@@ -42,6 +45,7 @@ public final class PageReader implements PagedTexts {
   private final Executor threads;
   private final long maxKeptBytes;
   private final LongSupplier maxDeliveredBytes;
+  private final Duration maxWait;
   private final Map<PageName, Texts> kept = new LinkedHashMap<>(16, 0.75f, true);
   private final Map<Fetch, CompletableFuture<Void>> fetches = new ConcurrentHashMap<>();
   private final RecentFailure failure = new RecentFailure(Duration.ofSeconds(30));
@@ -52,13 +56,16 @@ public final class PageReader implements PagedTexts {
   /**
    * @param threads bring in the texts for which calls wait
    * @param maxDeliveredBytes see {@link PageBudget#deliveredBytes}
+   * @param maxWait how long a call waits for its texts
    */
   public PageReader(
       PageCatalog catalog,
       PageStore store,
       Executor threads,
       long maxKeptBytes,
-      LongSupplier maxDeliveredBytes) {
+      LongSupplier maxDeliveredBytes,
+      Duration maxWait) {
+    this.maxWait = maxWait;
     this.catalog = catalog;
     this.store = store;
     this.threads = threads;
@@ -73,23 +80,30 @@ public final class PageReader implements PagedTexts {
     var fetch = new Fetch(partition, slices, isForConsumer);
     var done = new CompletableFuture<Void>();
     CompletableFuture<Void> running = fetches.putIfAbsent(fetch, done);
-    if (running != null) {
-      return running;
+    if (running == null) {
+      running = done.orTimeout(maxWait.toMillis(), TimeUnit.MILLISECONDS);
+      running = running.completeAsync(() -> run(fetch), threads); // is skipped after the time-out
     }
-    return done.completeAsync(
-        () -> {
-          try {
-            if (isForConsumer && !hasRoomForDeliveries(partition, catalog.depth(partition))) {
-              refusal.note("consumers of " + partition + " are refused: " + NO_ROOM);
-              throw new StoreUnavailableException(NO_ROOM, false, null);
-            }
-            bringInAndWait(partition, slices);
-            return null;
-          } finally {
-            fetches.remove(fetch);
-          }
-        },
-        threads);
+    CompletableFuture<Void> shared = running;
+    return shared
+        .whenComplete((any, thrown) -> fetches.remove(fetch, shared))
+        .exceptionallyCompose(thrown -> CompletableFuture.failedFuture(explained(fetch, thrown)));
+  }
+
+  private Void run(Fetch fetch) {
+    Partition partition = fetch.partition();
+    if (fetch.isForConsumer() && !hasRoomForDeliveries(partition, catalog.depth(partition))) {
+      refusal.note("consumers of " + partition + " are refused: " + NO_ROOM);
+      throw new StoreUnavailableException(NO_ROOM, false, null);
+    }
+    bringInAndWait(partition, fetch.slices());
+    return null;
+  }
+
+  private Throwable explained(Fetch fetch, Throwable thrown) {
+    return Futures.causeOf(thrown) instanceof TimeoutException
+        ? unreadable(fetch.slices().getFirst().page(), new IOException("it takes too long"))
+        : thrown;
   }
 
   /** Consumers that reject or put off all they get would else move the whole backlog into Redis. */

@@ -36,6 +36,11 @@ public final class PagingHealth {
   public Optional<String> missingCopies() {
     if (keeper.status().isEmpty()) {
       return Optional.of("has not compared its pages with the catalog yet").filter(any -> isOn);
+    } else if (keeper
+        .status()
+        .filter(it -> it.needed() > 0 && it.trouble().contains(Trouble.FOLDER))
+        .isPresent()) {
+      return Optional.of("cannot check its pages");
     }
     return keeper
         .status()
@@ -63,9 +68,10 @@ public final class PagingHealth {
                     + " down, or repair the store of pages. If the page is lost for good, run selaras"
                     + " queue purge --lost. The log names the page."),
             warning(
-                parts.writer().recentFailure().isPresent() || trouble.contains(Trouble.WRITING),
+                parts.writer().recentFailure().isPresent()
+                    || !Set.of(Trouble.READING).containsAll(trouble),
                 Setting.UNWRITABLE_PAGES,
-                "Pages cannot be written. Unless a majority of the nodes takes them, deep queues soon"
+                "Pages cannot be written or deleted. Unless a majority of the nodes takes them, deep queues soon"
                     + " refuse messages. Make room on the disks, or consume messages. The log has"
                     + " the cause."),
             warning(

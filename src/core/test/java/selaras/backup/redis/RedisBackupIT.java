@@ -111,6 +111,7 @@ final class RedisBackupIT {
       return new RedisRestore(
               store,
               new DiskPages(directory.resolve("pages"), () -> 0),
+              () -> "0123abcd",
               file,
               isWriter,
               events::add)
@@ -351,6 +352,7 @@ final class RedisBackupIT {
               new RedisRestore(
                       store,
                       new DiskPages(directory.resolve("pages"), () -> 0),
+                      () -> "0123abcd",
                       save(settings(source)),
                       true,
                       events::add)

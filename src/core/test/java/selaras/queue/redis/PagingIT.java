@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
+import selaras.async.Futures;
 import selaras.page.PageFile;
 import selaras.page.PageName;
 import selaras.page.PageStore;
@@ -38,6 +40,7 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.consumer.Settlements;
 import selaras.queue.paging.LostPages;
+import selaras.queue.paging.PageReader;
 import selaras.queue.paging.Pager;
 import selaras.queue.paging.PagingRules;
 import selaras.queue.paging.PartitionPager;
@@ -469,6 +472,57 @@ final class PagingIT {
   }
 
   @Test
+  void waitingMessage_whoseLeaderGoes_knowsItsNewOne_soThatAScanCannotMissIt() {
+    queues.define(orders, DEEP.placed(1, Ordering.KEY));
+    var second = (ProduceOutcome.Produced) send(4, i -> RedisQueues.message("" + i, "k")).get(1);
+
+    queues.controls.cancel(
+        orders, MessageId.parse(second.messageId()).orElseThrow(), Optional.empty());
+
+    assertThat(redis.zscore(key("follows"), "3")).as("the leader of the third").isEqualTo(1);
+  }
+
+  @Test
+  void fetch_thatNoThreadGetsTo_failsInTime_andIsNotMadeLater() {
+    send(10);
+    pages.pageOutAll(partition, 10);
+    List<Runnable> waiting = new ArrayList<>();
+    var reader =
+        new PageReader(
+            pages.catalog, pages, waiting::add, 0, () -> Long.MAX_VALUE, Duration.ofMillis(20));
+    var slices = pages.catalog.pagedFront(partition, 10, Long.MAX_VALUE);
+
+    assertThatThrownBy(() -> Futures.await(reader.bringIn(partition, slices, true)))
+        .isInstanceOf(StoreUnavailableException.class);
+
+    waiting.forEach(Runnable::run);
+    assertThat(pages.paged(partition)).isEqualTo(10);
+  }
+
+  @Test
+  @Tag("release")
+  void message_tooFarFromBothEnds_isNotCancelled() {
+    String id = ((ProduceOutcome.Produced) send(1).getFirst()).messageId();
+    redis.del(key("fresh"));
+    addFiveMillion("0");
+    redis.rpush(key("fresh"), "1");
+    addFiveMillion("2");
+
+    assertThatThrownBy(
+            () ->
+                queues.controls.cancel(orders, MessageId.parse(id).orElseThrow(), Optional.empty()))
+        .isInstanceOf(StoreUnavailableException.class)
+        .hasMessageContaining("from both ends");
+    assertThat(redis.hlen(key("body"))).isOne();
+    redis.del(key("fresh"));
+  }
+
+  private void addFiveMillion(String sequence) {
+    String[] part = Collections.nCopies(50_001, sequence).toArray(String[]::new);
+    IntStream.range(0, 100).forEach(any -> redis.rpush(key("fresh"), part));
+  }
+
+  @Test
   void page_thatASilentNodeMayHave_isNotGivenUp() {
     send(10);
     pages.pageOutAll(partition, 10);
@@ -492,12 +546,13 @@ final class PagingIT {
   @Test
   void backup_keepsPages_alsoInAFullRedis() {
     var needed = new RedisNeededPages(queues.store, List::of);
-    assertThat(needed.isBackupRunning()).isFalse();
+    assertThat(needed.ageOfOldestBackup()).isZero();
     redis.configSet("maxmemory", "1");
     try {
-      needed.keepAll(HOUR);
+      needed.keepForBackup(HOUR, HOUR);
+      needed.keepForBackup(Duration.ZERO, HOUR);
 
-      assertThat(needed.isBackupRunning()).isTrue();
+      assertThat(needed.ageOfOldestBackup()).isBetween(HOUR, HOUR.plusMinutes(5));
     } finally {
       redis.configSet("maxmemory", "0");
     }

@@ -2,6 +2,7 @@ package selaras.queue.redis;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,9 @@ public final class TestPages implements PageStore {
 
   TestPages(RedisStore store) {
     catalog = new RedisPageCatalog(store);
-    reader = new PageReader(catalog, this, Runnable::run, 0, () -> maxDeliveredBytes);
+    reader =
+        new PageReader(
+            catalog, this, Runnable::run, 0, () -> maxDeliveredBytes, Duration.ofMinutes(1));
   }
 
   public PartitionPager pager(Partition partition, long budgetBytes, int pageMessages) {

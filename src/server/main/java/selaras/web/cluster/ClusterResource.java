@@ -35,6 +35,7 @@ import selaras.consensus.Membership;
 import selaras.consensus.MembershipOutcome;
 import selaras.consensus.MembershipOutcome.Changed;
 import selaras.consensus.MembershipOutcome.Refused;
+import selaras.page.MemberCopies;
 import selaras.store.UpgradeGate;
 import selaras.store.UpgradeLevel;
 import selaras.web.http.Body;
@@ -60,6 +61,7 @@ public class ClusterResource {
   @Inject private Consensus consensus;
   @Inject private UpgradeGate upgrade;
   @Inject private ClusterBackups backups;
+  @Inject private MemberCopies pageCopies;
   @Inject private LargeResponses largeResponses;
 
   /** Returns the members as this node knows them, even if other nodes or Redis are down. */
@@ -98,7 +100,18 @@ public class ClusterResource {
   @DELETE
   @Path("members/{node_id}")
   @RequiresRole(Role.OPERATOR)
-  public CompletionStage<JsonAnswer> remove(@PathParam("node_id") String nodeId) {
+  @Reads(query = "force")
+  public CompletionStage<JsonAnswer> remove(
+      @PathParam("node_id") String nodeId, @Context Call call) {
+    boolean isForced = call.query().choice("force", "false", "true").equals("true");
+    long unsafe = isForced ? 0 : pageCopies.unsafeWithout(id(nodeId));
+    if (unsafe > 0) {
+      throw Problem.of(
+          409,
+          "pages not copied",
+          "%d pages are not yet on a majority of the other members; wait for selaras wait-ready, or force the removal"
+              .formatted(unsafe));
+    }
     return membership.remove(id(nodeId)).thenApply(ClusterResource::answer);
   }
 

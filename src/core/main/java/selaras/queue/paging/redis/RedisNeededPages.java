@@ -25,8 +25,8 @@ public final class RedisNeededPages implements NeededPages {
   static final String CATALOG_ID = "selaras:q:{catalog}:page-id";
 
   private static final LuaScript KEEP = LuaScript.load("pages/keep").alsoWhenFull().expendable();
-  private static final LuaScript ARE_KEPT =
-      LuaScript.load("pages/are-kept").alsoWhenFull().expendable();
+  private static final LuaScript BACKUP_AGE =
+      LuaScript.load("pages/backup-age").alsoWhenFull().expendable();
   private static final int AT_ONCE = 2_000;
 
   private final RedisStore store;
@@ -65,19 +65,15 @@ public final class RedisNeededPages implements NeededPages {
         redis -> redis.zrangeByScoreWithScores(key, "(" + (long) first, "+inf", 0, AT_ONCE));
   }
 
-  /** Keeps all nodes from deleting pages for a time. */
-  public void keepAll(Duration time) {
-    Futures.await(
-        store
-            .scripts()
-            .runWithRetries(KEEP.call().key("RUNNING", BackupScope.RUNNING).with("keep_ms", time)));
+  /** Keeps all nodes for a time from deleting the pages that a backup of this age may need. */
+  public void keepForBackup(Duration age, Duration time) {
+    var call = KEEP.call().key("RUNNING", BackupScope.RUNNING).with("keep_ms", time);
+    Futures.await(store.scripts().runWithRetries(call.data("age_ms", age.toMillis())));
   }
 
   @Override
-  public boolean isBackupRunning() {
-    return store
-        .scripts()
-        .runAndWait(ARE_KEPT.call().key("RUNNING", BackupScope.RUNNING))
-        .equals(1L);
+  public Duration ageOfOldestBackup() {
+    var call = BACKUP_AGE.call().key("RUNNING", BackupScope.RUNNING);
+    return Duration.ofMillis((Long) store.scripts().runAndWait(call));
   }
 }
