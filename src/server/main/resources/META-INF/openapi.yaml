@@ -1162,7 +1162,8 @@ paths:
             schema:
               type: object
               properties:
-                what: {type: string, enum: [messages, dead, all], default: messages}
+                what: {type: string, enum: [messages, dead, all, lost], default: messages, description: "lost removes only the messages in pages of which no sound copy exists; it gets a 503 while a node that may have one does not answer"}
+                dry_run: {type: boolean, default: false, description: "only with lost: counts these messages, and removes none"}
                 all: {type: boolean, deprecated: true, description: true is the same as what with the value all}
                 request_id: {$ref: "#/components/schemas/Name"}
             examples:
@@ -2754,9 +2755,11 @@ paths:
         For the role operator.
         The node may be running or lost. A leader hands over leadership first. If the node still runs, stop it
         afterwards; its live check fails. Removing a node that is not a member is not an error. If the node is being
-        added, this cancels the addition, whose call answers 409.
+        added, this cancels the addition, whose call answers 409. It also answers 409 while some pages are not on a
+        majority of the other members.
       parameters:
         - {name: node_id, in: path, required: true, schema: {type: string, maxLength: 64}, example: node-4}
+        - {name: force, in: query, description: removes the node even if pages lose copies that they need, schema: {type: boolean, default: false}}
       responses:
         "200": {$ref: "#/components/responses/Members"}
         "409": {$ref: "#/components/responses/MembersStay"}
@@ -2809,7 +2812,7 @@ components:
     MembersStay:
       description: >-
         Nothing was changed. no majority left: too few of the remaining members respond; or node silent, another
-        address, change under way
+        address, change under way, pages not copied
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
@@ -3176,6 +3179,7 @@ components:
         topic: {type: string}
         depth_max_bytes: {type: integer, format: int64}
         depth_max: {type: integer}
+        limit_warning: {type: string, description: says that a limit of the definition is more than the memory of Redis can hold}
         queue: {type: string}
         when_full: {type: string, enum: [drop_oldest]}
         filter: {type: string}
@@ -3349,10 +3353,10 @@ components:
         limit_setting: {type: string, description: the setting that raises this limit}
         full_percent: {type: number, description: "how much of this limit is used; at 100, messages are refused"}
         full_in_ms: {type: integer, format: int64, description: "when it is reached at the rate of the last 10 to 20 seconds; missing if the queue is full or does not grow"}
-        limit_warning: {type: string, description: says that a limit of the definition is more than the memory of Redis can hold}
+        limit_warning: {type: string, description: says that a limit of the definition is more than Redis or the disks can hold}
     LimitKind:
       type: string
-      description: "messages, bytes, memory_share, memory, all_messages or principal_messages; later releases may add kinds"
+      description: "messages, bytes, memory_share, memory, disk, all_messages or principal_messages; later releases may add kinds"
     LimitFindings:
       type: object
       required: [success, queues, findings]
@@ -3393,6 +3397,7 @@ components:
         success: {$ref: "#/components/schemas/Success"}
         queue: {type: string}
         purged: {type: integer, format: int64}
+        lost: {type: integer, format: int64, description: "only for what lost: the messages in lost pages that are still there"}
     Peeked:
       type: object
       required: [success, queue, messages]
@@ -3480,7 +3485,7 @@ components:
         group_order: {type: boolean}
         single_active_consumer: {type: boolean}
         depth_max_bytes: {type: integer, format: int64}
-        limit_warning: {type: string, description: says that a limit of the definition is more than the memory of Redis can hold}
+        limit_warning: {type: string, description: says that a limit of the definition is more than Redis or the disks can hold}
         dead_letter_queue: {type: string}
         rate: {$ref: "#/components/schemas/Rate"}
         rate_window_ms: {$ref: "#/components/schemas/RateWindowMs"}
@@ -3858,10 +3863,19 @@ components:
                 type: object
                 properties:
                   setting: {type: string, description: "the name of the setting, such as maxmemory-policy"}
-                  server: {type: string, description: host and port of the master}
+                  server: {type: string, description: "host and port of the master, or for pages the id of the node"}
                   detail: {type: string, description: what is wrong and what to do}
                   stops_calls: {type: boolean, description: whether queues and the cache answer 503 because replicas are missing}
         queue: {type: object, properties: {partitions_owned: {type: array, items: {type: string}}}}
+        pages:
+          type: object
+          description: the files with the messages of deep queues; warnings about them are among those of Redis
+          properties:
+            store: {type: string, enum: [disks, bucket, none], description: where this node writes pages}
+            needed: {type: integer, description: the pages that the queues of the cluster need}
+            lacking: {type: integer, description: those of which this node has no sound copy}
+            room_bytes: {type: integer, format: int64, description: what pages may still take on the disk of this node}
+            file_system: {type: string, description: "the type of the file system of pages.dir, such as ext4"}
         cache: {$ref: "#/components/schemas/CacheStats"}
         setup:
           type: object

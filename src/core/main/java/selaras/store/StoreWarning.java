@@ -22,6 +22,9 @@ public record StoreWarning(Setting setting, String server, String detail, boolea
     OWN_SERVERS("redis.own.address"),
     CLOCK("clock"),
     DATA_LOSS("data-loss"),
+    UNREADABLE_PAGES("unreadable-pages"),
+    UNWRITABLE_PAGES("unwritable-pages"),
+    FOREIGN_PAGES("foreign-pages"),
     INFO("INFO");
 
     private final String text;
@@ -34,5 +37,13 @@ public record StoreWarning(Setting setting, String server, String detail, boolea
     public String toString() {
       return text;
     }
+  }
+
+  /** Returns what the warning is about, for the beginning of a line. */
+  public String subject() {
+    return switch (setting) {
+      case UNREADABLE_PAGES, UNWRITABLE_PAGES, FOREIGN_PAGES -> "Pages at " + server;
+      default -> "Redis at " + server;
+    };
   }
 }

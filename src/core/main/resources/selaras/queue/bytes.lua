@@ -12,8 +12,9 @@
 local integer = require 'store/integer'
 local OVERHEAD = require('queue/message').OVERHEAD
 
-local bytes = {}
+local bytes = {SAMPLE_MS = 10000}
 local RECOUNT_MESSAGES, RECOUNT_BYTES = 1000, 4000000 -- how much one step of a recount reads
+local GROWTH_STEP = 2000000
 
 local function mean(size, count)
   return integer(math.max(OVERHEAD, math.floor(size / count)))
@@ -22,22 +23,24 @@ end
 -- Returns a table with the numbers of messages and of letters, their sum as count, their bytes, and whether these are
 -- exact. Since every writer needs them too, it also has the fields sequence, size and lanes of COUNTS.
 function bytes.usage(p)
-  local messages, letters = require('queue/texts').count(p), redis.call('ZCARD', p.DEAD)
-  local sequence, size, lanes, counted_bytes, counted, counted_to, recount =
-    unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'size', 'lanes', 'bytes', 'counted', 'counted_to', 'recount'))
+  local messages, letters = require('queue/texts').count_residents(p), redis.call('ZCARD', p.DEAD)
+  local sequence, size, lanes, counted_bytes, counted, counted_to, recount, paged = unpack(
+    redis.call('HMGET', p.COUNTS, 'sequence', 'size', 'lanes', 'bytes', 'counted', 'counted_to', 'recount', 'paged'))
+  messages = messages + (paged or 0)
   local count, is_tracked = messages + letters, counted_to and counted_to == sequence
   counted_bytes, counted = tonumber(counted_bytes), tonumber(counted)
   local is_exact = is_tracked and not recount and counted == count and (count > 0 or counted_bytes == 0)
   return {
     messages = messages, letters = letters, count = count, bytes = is_exact and counted_bytes or count * (size or 0),
     is_exact = is_exact, is_tracked = is_tracked, counted_bytes = counted_bytes, counted = counted, recount = recount,
-    sequence = sequence, size = size, lanes = lanes
+    sequence = sequence, size = size, lanes = lanes, paged = paged
   }
 end
 
-local function start_at_zero(p, sequence)
-  redis.call('HSET', p.COUNTS, 'bytes', '0', 'counted', '0', 'dead_bytes', '0', 'dead_counted', '0',
-    'counted_to', sequence, 'mixed', '1')
+-- The catalog of pages has exact sums of its own, so a recount begins with those.
+local function start_at_zero(p, sequence, paged)
+  redis.call('HSET', p.COUNTS, 'bytes', paged and redis.call('HGET', p.COUNTS, 'paged_bytes') or '0',
+    'counted', paged or '0', 'dead_bytes', '0', 'dead_counted', '0', 'counted_to', sequence, 'mixed', '1')
   redis.call('HDEL', p.COUNTS, 'recount')
   redis.call('UNLINK', p.COUNTED)
 end
@@ -46,6 +49,13 @@ end
 local function is_counted(p, seq, recount)
   return not recount or tonumber(seq) > tonumber(string.match(recount, '^%d+'))
     or redis.call('SISMEMBER', p.COUNTED, seq) == 1
+end
+
+-- Tells a running recount that it has counted these messages already, since they were paged when it began.
+function bytes.leave_page(p, seqs)
+  if redis.call('HEXISTS', p.COUNTS, 'recount') == 1 then
+    require('store/call-with-all')('SADD', p.COUNTED, seqs)
+  end
 end
 
 -- whose  '' for the sums of all, or 'dead_' for those of the dead letters
@@ -57,6 +67,9 @@ end
 -- Counts new messages, and records the sequence of the last one.
 function bytes.add(p, usage, count, size, last)
   local mean_size = mean(usage.bytes + size, usage.count + count)
+  if usage.bytes % GROWTH_STEP + size >= GROWTH_STEP then -- the pager would look too late for a fast sender
+    redis.call('PUBLISH', 'selaras:q:grown', string.match(p.prefix, '{(.+)}'))
+  end
   if usage.count == 0 and not usage.is_exact then
     start_at_zero(p, last)
   elseif usage.is_tracked then
@@ -151,7 +164,7 @@ function bytes.recount(p)
   local had_begun = last ~= nil
   if not had_begun then
     last, part, cursor = usage.sequence, 'messages', '0'
-    start_at_zero(p, last)
+    start_at_zero(p, last, usage.paged)
   end
   local page = math.ceil(math.min(100, RECOUNT_BYTES / 4 / (usage.size or OVERHEAD)))
   local messages_left, bytes_left = RECOUNT_MESSAGES + 2 * page, RECOUNT_BYTES
@@ -191,6 +204,19 @@ function bytes.subtract_all(p, before, of_messages, of_letters)
     redis.call('HDEL', p.COUNTS, 'counted_to')
     bytes.recount(p)
   end
+end
+
+-- Returns the bytes that count against the limit in bytes.
+-- limits  see queue/append
+function bytes.limited(p, usage, limits)
+  return limits.is_share and usage.paged and require('pages/memory').used(p, usage) or usage.bytes
+end
+
+-- Keeps the time and what a partition or topic holds, from which queue/usage computes its growth.
+-- lasting  see pages/memory
+function bytes.sample(p, count, size, lasting)
+  redis.call('HSET', p.COUNTS, 'older_usage', redis.call('HGET', p.COUNTS, 'newer_usage') or '',
+    'newer_usage', string.format('%s:%d:%.0f:%.0f', p.now_text, count, size, lasting))
 end
 
 -- Returns for how many more messages there is room. While the bytes are below their limit, only the depth counts.

@@ -62,7 +62,7 @@ end
 -- Lets the time to live of a message apply again, which it does not during a lease. Returns the offset of its priority.
 local function resume_expiry(p, seq)
   note_if_plain(p)
-  local offset, expires = message.options(p:has('HAS_OPTIONS') and texts.extras(p, seq))
+  local offset, expires = message.options(p:has('HAS_OPTIONS') and texts.extras_or_reference(p, seq))
   if expires then
     redis.call('ZADD', p.EXPIRIES, expires, seq)
   end
@@ -186,7 +186,8 @@ end
 -- deletion of the queue, they continue from the last one before it. If only the counter was lost, they continue from
 -- the time in ms, which is greater than any earlier number: else an old receipt could acknowledge another message.
 function states.start_sequence(p)
-  local has_messages = redis.call('EXISTS', p.FRESH, p.AGAIN, p.LEASED, p.DELAYED, p.BODY, p.META, p.DEAD) > 0
+  local has_messages =
+    redis.call('EXISTS', p.FRESH, p.AGAIN, p.LEASED, p.DELAYED, p.BODY, p.PAGES, p.META, p.DEAD) > 0
   local base = has_messages and p.now_text or redis.call('GET', p.GONE)
   redis.call('HSET', p.COUNTS, 'sequence', base or '0')
   if base then
@@ -247,15 +248,25 @@ end
 
 -- Ready messages
 
--- ready -> ready: moves the first messages of FRESH to AGAIN, where any of them can be taken. That changes no order.
--- seqs  the beginning of FRESH
-function states.move_to_sorted(p, seqs)
+local function add_to_sorted(p, seqs)
   local scored = {}
   for i, seq in ipairs(seqs) do
     scored[2 * i - 1], scored[2 * i] = seq, seq
   end
   call_with_all('ZADD', p.AGAIN, scored)
+end
+
+-- ready -> ready: moves the first messages of FRESH to AGAIN, where any of them can be taken. That changes no order.
+-- seqs  the beginning of FRESH
+function states.move_to_sorted(p, seqs)
+  add_to_sorted(p, seqs)
   states.take_first(p, #seqs)
+end
+
+-- ready -> ready: does the same for those of some messages that are anywhere in FRESH.
+-- seqs  in ascending order
+function states.move_to_sorted_if_fresh(p, seqs)
+  add_to_sorted(p, states.take_if_fresh(p, seqs))
 end
 
 -- ready -> ready: moves a returned message behind all others of its priority. Its score has a fraction, so that it
@@ -274,11 +285,30 @@ function states.take_first(p, count)
   end
 end
 
--- ready -> taken, for a message anywhere in FRESH. Returns whether it was there. The search begins at the nearer end.
-function states.take_if_fresh(p, seq)
-  local first, last = redis.call('LINDEX', p.FRESH, 0), redis.call('LINDEX', p.FRESH, -1)
-  local behind, ahead = first and seq - first, first and last - seq
-  return first and behind >= 0 and ahead >= 0 and redis.call('LREM', p.FRESH, behind < ahead and 1 or -1, seq) == 1
+-- ready -> taken, for messages anywhere in FRESH. Returns those that were there. Redis has to go through the list from
+-- its nearer end, so they are marked first and removed together. If that would hold it up for longer than the nodes wait
+-- for it, the script ends with an error before this function has written anything.
+-- seqs  in ascending order
+function states.take_if_fresh(p, seqs)
+  local DISTANCE_MAX = 5000000
+  local fresh_up_to, length = require('queue/listing').fresh_up_to, redis.call('LLEN', p.FRESH)
+  local taken, places, passed, before = {}, {}, 0, -math.huge
+  for _, seq in ipairs(seqs) do
+    passed, before = fresh_up_to(p, tonumber(seq), passed, math.min(length, passed + seq - before)), seq
+    if passed > 0 and passed - 1 ~= places[#places] and redis.call('LINDEX', p.FRESH, passed - 1) == seq then
+      taken[#taken + 1], places[#places + 1] = seq, passed - 1
+    end
+  end
+  if taken[1] and math.min(places[#places], length - places[1]) > DISTANCE_MAX then
+    error({err = 'TOO_FAR from the ends of the list'})
+  end
+  for _, place in ipairs(places) do
+    redis.call('LSET', p.FRESH, place, '0')
+  end
+  if taken[1] then
+    redis.call('LREM', p.FRESH, places[1] + places[#places] < length and #taken or -#taken, '0')
+  end
+  return taken
 end
 
 -- ready -> taken, for a message in AGAIN; or waiting -> taken, for one that keeps its place behind a leased leader.
@@ -356,7 +386,7 @@ local function leave_chain(p, seq, key, leader, waiting)
   if waiting then
     redis.call('HDEL', p.NEXT, seq)
     redis.call('HSET', p.NEXT, leader, waiting)
-    redis.call('ZADD', p.FOLLOWS, 'XX', leader, string.match(waiting, '^%d+'))
+    redis.call('ZADD', p.FOLLOWS, leader, string.match(waiting, '^%d+'))
   else
     redis.call('HDEL', p.NEXT, leader)
     redis.call('HSET', p.TAILS, key, leader)
@@ -570,7 +600,7 @@ function states.remove(p, seqs, total)
       states.take_first(p, 1)
     end
     if p:has('TAILS') then
-      states.release_next(p, seq, message.key(texts.get(p, seq)))
+      states.release_next(p, seq, message.key(texts.head(p, seq)))
     end
   end
   if seqs[1] then
@@ -675,7 +705,7 @@ function states.remove_leftovers(p)
   redis.call('PERSIST', p.DUE) -- release 0.5 lets it expire
   call_with_all('HDEL', p.DUE, texts.leftovers_in(p, p.DUE))
   call_with_all('HDEL', p.EXCUSED, texts.leftovers_in(p, p.EXCUSED))
-  if texts.count(p) == 0 then
+  if bytes.usage(p).messages == 0 then
     redis.call('UNLINK', p.HAS_OPTIONS, p.EXPIRIES)
   end
 end

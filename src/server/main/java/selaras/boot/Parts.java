@@ -45,6 +45,7 @@ import selaras.lock.ReplicatedLocks;
 import selaras.lock.SeriesStarter;
 import selaras.lock.TableRoom;
 import selaras.lock.redis.RedisMirror;
+import selaras.page.MemberCopies;
 import selaras.queue.HiddenQueue;
 import selaras.queue.Housekeeper;
 import selaras.queue.MessageCountLimit;
@@ -62,6 +63,8 @@ import selaras.queue.members.redis.RedisLiveNodes;
 import selaras.queue.members.redis.RedisUpgradeGate;
 import selaras.queue.pace.QueueControls;
 import selaras.queue.pace.redis.RedisQueueControls;
+import selaras.queue.paging.LostPages;
+import selaras.queue.paging.PagingHealth;
 import selaras.queue.policy.MemoryBudget;
 import selaras.queue.redis.MessageCounter;
 import selaras.queue.redis.PartitionCalls;
@@ -94,6 +97,7 @@ import selaras.topic.UnportableMessages;
 import selaras.topic.redis.RedisTopicLog;
 import selaras.topic.redis.RedisTopics;
 import selaras.topic.redis.UnportableValues;
+import selaras.web.cluster.PageSetup;
 import selaras.web.grizzly.GrizzlyThreads;
 import selaras.web.sns.SnsCopyRule;
 import selaras.webhook.AllowedHosts;
@@ -229,10 +233,17 @@ final class Parts {
   final RedisUpgradeGate upgradeGate = new RedisUpgradeGate(liveNodes, store, this::members);
 
   @Produces @Singleton final PartitionOwners partitionOwners = new PartitionOwners(self, liveNodes);
-  final PartitionScripts partitions = new PartitionScripts(store.scripts(), settings.queueCallsMax);
+  final PageParts pages = new PageParts(this);
+  @Produces @Singleton final PagingHealth pagingHealth = pages.health;
+  @Produces @Singleton final PageSetup pageSetup = pages.setup;
+  @Produces @Singleton final LostPages lostPages = pages.lost;
+  @Produces @Singleton final MemberCopies memberCopies = pages.copies;
+  final PartitionScripts partitions =
+      new PartitionScripts(store.scripts(), settings.queueCallsMax, pages.reader);
 
   private final MemoryBudget memory =
-      new MemoryBudget(store::usage, settings.queueMemoryPercent, settings.reservePercent);
+      new MemoryBudget(
+          store::usage, settings.queueMemoryPercent, settings.reservePercent, pages.room);
 
   @Produces @Singleton
   final RedisQueueCatalog queueCatalog =

@@ -35,6 +35,8 @@ final class PendingRestore {
     this.restore =
         new RedisRestore(
             parts.store,
+            parts.pages.store,
+            () -> parts.pages.catalog.newName().catalogId(),
             file,
             writer.equals(parts.topology.self()),
             text -> HistoryTasks.note(parts, text));

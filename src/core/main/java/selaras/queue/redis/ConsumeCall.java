@@ -3,6 +3,7 @@ package selaras.queue.redis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,6 +15,7 @@ import selaras.queue.MessageId;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
+import selaras.queue.paging.FarMessages;
 import selaras.queue.policy.StandbyException;
 import selaras.queue.search.Searches;
 import selaras.queue.search.Searches.Offer;
@@ -57,6 +59,7 @@ final class ConsumeCall {
   private boolean isRepeated;
 
   private boolean isOperator;
+  private int fetches;
 
   /** What all consume calls of a node share. */
   record Parts(
@@ -187,12 +190,15 @@ final class ConsumeCall {
       Partition partition, int max, Offer found, WaitingMatches waiting) {
     return found.names().isEmpty() && waiting.matches().isEmpty() && !request.sent()
         ? CompletableFuture.completedFuture(new Offered(0, true))
-        : lease(
-            partition,
-            call(partition, max)
-                .with("selection", found.epoch() + "," + String.join(",", found.names()))
-                .with("waiting_matches", WaitingMatches.sequences(waiting.matches()))
-                .with("unmatched_leaders", WaitingMatches.sequences(waiting.unmatchedLeaders())));
+        : FarMessages.explained(
+            lease(
+                partition,
+                call(partition, max)
+                    .with("selection", found.epoch() + "," + String.join(",", found.names()))
+                    .with("waiting_matches", WaitingMatches.sequences(waiting.matches()))
+                    .with(
+                        "unmatched_leaders",
+                        WaitingMatches.sequences(waiting.unmatchedLeaders()))));
   }
 
   private CompletableFuture<Offered> lease(Partition partition, ScriptCall call) {
@@ -294,14 +300,27 @@ final class ConsumeCall {
             reply -> {
               List<?> answer = (List<?>) reply;
               boolean hasMadeDeadLetters = answer.get(2).equals(1L);
-              CompletableFuture<Offered> result =
-                  answer.getFirst().equals("later")
-                      ? ask(partition, call)
-                      : CompletableFuture.completedFuture(read(partition, answer));
+              CompletableFuture<Offered> result = readOrAskAgain(partition, call, answer);
               return hasMadeDeadLetters
                   ? parts.deadLetters.move(partition, definition).thenCompose(moved -> result)
                   : result;
             });
+  }
+
+  private CompletableFuture<Offered> readOrAskAgain(
+      Partition partition, ScriptCall call, List<?> answer) {
+    String outcome = (String) answer.getFirst();
+    Optional<String> paged = PagedReplies.wantedBy(outcome);
+    if (paged.isPresent()) {
+      return parts
+          .partitions
+          .paged()
+          .bringIn(partition, paged.get(), !isOperator, ++fetches <= ROUNDS_MAX)
+          .thenCompose(done -> ask(partition, call));
+    }
+    return outcome.equals("later")
+        ? ask(partition, call)
+        : CompletableFuture.completedFuture(read(partition, answer));
   }
 
   private Offered read(Partition partition, List<?> answer) {

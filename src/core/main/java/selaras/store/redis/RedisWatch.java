@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -51,8 +52,9 @@ final class RedisWatch implements AutoCloseable {
     RepeatedTask.every(CLEANING, "the deletion of old libraries in Redis", round, timer);
   }
 
-  void include(Supplier<List<StoreWarning>> more) {
-    others = more;
+  synchronized void include(Supplier<List<StoreWarning>> more) {
+    Supplier<List<StoreWarning>> earlier = others;
+    others = () -> Stream.concat(earlier.get().stream(), more.get().stream()).toList();
   }
 
   List<StoreWarning> warnings() {
@@ -113,15 +115,15 @@ final class RedisWatch implements AutoCloseable {
       if (before.stream()
           .noneMatch(
               it -> isAboutTheSame(it, warning) && it.stopsCalls() == warning.stopsCalls())) {
-        LOG.log(Level.WARNING, "Redis at {0}: {1}", warning.server(), warning.detail());
+        LOG.log(Level.WARNING, "{0}: {1}", warning.subject(), warning.detail());
       }
     }
     for (StoreWarning warning : before) {
       if (now.stream().noneMatch(it -> isAboutTheSame(it, warning))) {
         LOG.log(
             Level.INFO,
-            "Redis at {0}: the warning about {1} has ended",
-            warning.server(),
+            "{0}: the warning about {1} has ended",
+            warning.subject(),
             warning.setting());
       }
     }
