@@ -286,8 +286,8 @@ function states.take_first(p, count)
 end
 
 -- ready -> taken, for messages anywhere in FRESH. Returns those that were there. Redis has to go through the list from
--- its nearer end, so they are marked first and removed together. If that would hold it up for longer than the nodes wait
--- for it, the script ends with an error before this function has written anything.
+-- its nearer end, so they are marked first and removed together. If that would take longer than the nodes wait for
+-- Redis, the script ends with an error before this function has written anything.
 -- seqs  in ascending order
 function states.take_if_fresh(p, seqs)
   local DISTANCE_MAX = 5000000

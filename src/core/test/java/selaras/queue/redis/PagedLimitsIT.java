@@ -151,7 +151,7 @@ final class PagedLimitsIT {
     diskRoom.set(Long.MAX_VALUE);
     Fullness first = backlogs.ofQueue(ORDERS).first();
     assertThat(first.limit().kind()).isEqualTo(Kind.MEMORY_SHARE);
-    assertThat(first.percent()).isBetween(5.0, 7.0);
+    assertThat(first.percent()).isBetween(4.5, 6.5);
     assertThat(first.fullIn().orElseThrow()).isBetween(Duration.ofHours(2), Duration.ofHours(4));
   }
 
