@@ -54,7 +54,8 @@ function createRow({ schedule }) {
 function updateRow(line, schedule) {
   const put = (name, text) => write(line.querySelector(`.${name}`), text);
   const late = schedule.late_ms > LATE_MILLIS && `late by ${duration(schedule.late_ms)}`;
-  put('why', [late, schedule.error].filter(Boolean).join(': ') || (schedule.warning ?? ''));
+  const trouble = [late, schedule.error].filter(Boolean).join(': ');
+  put('why', [trouble, schedule.warning].filter(Boolean).join('; '));
   put('when', schedule.cron ? `${schedule.cron} (${schedule.zone})` : `every ${time(schedule.every_ms)}`);
   put('to', schedule.queue ?? `topic ${schedule.topic}`);
   put('next', schedule.paused ? 'paused' : date(schedule.next_at));

@@ -377,6 +377,17 @@ final class ConsoleIT {
   }
 
   @Test
+  void schedule_withAnExpressionOfQuartz_showsItsWarning() {
+    String name = fresh("friday");
+    String definition = "{\"cron\":\"0 15 10 ? * 6L\",\"queue\":\"" + name + "\",\"message\":1}";
+    api.send("PUT", here, "/schedule/" + name, "application/json", definition).ok();
+
+    browser.await("#schedules [data-key='" + name + "'] .why", "Quartz, where 6L is FRIL");
+
+    api.send("DELETE", here, "/schedule/" + name, "application/json", "").ok();
+  }
+
+  @Test
   void schedule_isShown_paused_run_andDeleted() {
     String name = fresh("nightly" + "w".repeat(150));
     String definition = "{\"cron\":\"30 2 1 1 *\",\"queue\":\"" + name + "\",\"message\":1}";
