@@ -21,6 +21,7 @@ COPY pom.xml .
 COPY --from=poms /src src
 RUN mkdir -p src/server/main/resources/META-INF \
  && mvn -q -B -Dquick -pl :selaras -am package
+COPY README.md CHANGELOG.md ./
 COPY docs docs
 COPY payara payara
 COPY src src

@@ -29,14 +29,14 @@ unpack_application() {
 }
 
 copy_scripts() {
-  mkdir -p "$release/bin" "$release/conf" "$release/systemd" "$release/docs"
+  mkdir -p "$release/bin" "$release/conf" "$release/systemd"
   cp payara/selaras.sh "$release/bin/selaras"
   cp payara/leave-sentinels.sh "$release/bin/leave-sentinels"
   cp payara/release/selaras.conf "$release/conf/"
   cp payara/release/selaras.service "$release/systemd/"
   cp -R payara/node payara/*.options payara/compiler.json payara/logging.properties payara/*.asadmin payara/redis.conf \
     "$release/payara/"
-  cp docs/*.md docs/*.py "$release/docs/"
+  cp -R docs README.md CHANGELOG.md "$release/"
   chmod +x "$release/bin/selaras" "$release/bin/leave-sentinels"
 }
 

@@ -19,7 +19,7 @@ changelog() {
   cat <<EOF
 selaras ($version) unstable; urgency=medium
 
-  * The changes of each release are in upgrade.md, under "Versions".
+  * The changes of each release are in CHANGELOG.md.
 
  -- $(sed -n 's/^Maintainer: //p' payara/release/debian/control)  $(date -R)
 EOF
@@ -27,14 +27,14 @@ EOF
 
 umask 022
 rm -rf $root
-mkdir -p $root/DEBIAN $root/etc/selaras $root/lib/systemd/system $root/usr/bin $root/usr/share/doc
+mkdir -p $root/DEBIAN $root/etc/selaras $root/lib/systemd/system $root/usr/bin $root/usr/share/doc/selaras
 cp -Rp "$release" $root/usr/share/selaras
 # each directory where Debian has it
 cp $root/usr/share/selaras/conf/selaras.conf $root/etc/selaras/
-sed -e '/^#/d' -e 's|/opt/selaras/docs|/usr/share/doc/selaras|; s|/opt/selaras/bin|/usr/bin|' \
+sed -e '/^#/d' -e 's|/opt/selaras/docs|/usr/share/doc/selaras/docs|; s|/opt/selaras/bin|/usr/bin|' \
   -e 's|^Environment=|Environment=SELARAS_CONF=/etc/selaras/selaras.conf |' \
   $root/usr/share/selaras/systemd/selaras.service >$root/lib/systemd/system/selaras.service
-mv $root/usr/share/selaras/docs $root/usr/share/doc/selaras
+mv $root/usr/share/selaras/docs $root/usr/share/selaras/*.md $root/usr/share/doc/selaras/
 copyright >$root/usr/share/doc/selaras/copyright
 changelog | gzip -9n >$root/usr/share/doc/selaras/changelog.gz
 mkdir -p $root/usr/share/bash-completion/completions

@@ -158,7 +158,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- the two files of each WebJar that the pages use -->
+            <!-- the files of each WebJar that the pages use -->
             <id>webjars</id>
             <phase>prepare-package</phase>
             <goals>
@@ -186,6 +186,26 @@
                   </fileMappers>
                   <outputDirectory>${finished}/webjars/console/uplot</outputDirectory>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>marked</artifactId>
+                  <version>18.1.3</version>
+                  <includes>**/marked.esm.js,**/LICENSE</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                  </fileMappers>
+                  <outputDirectory>${finished}/webjars/manual/marked</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>lunr</artifactId>
+                  <version>2.3.9</version>
+                  <includes>**/lunr.min.js,**/LICENSE</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                  </fileMappers>
+                  <outputDirectory>${finished}/webjars/manual/lunr</outputDirectory>
+                </artifactItem>
               </artifactItems>
             </configuration>
           </execution>
@@ -208,6 +228,19 @@
                 <include>openapi.yaml</include>
               </includes>
               <targetPath>docs</targetPath>
+            </resource>
+            <!-- the manual, with the paths that it has in the repository, so that its links stay right -->
+            <resource>
+              <directory>${root}</directory>
+              <includes>
+                <include>README.md</include>
+                <include>CHANGELOG.md</include>
+                <include>docs/**/*.md</include>
+                <include>docs/selaras.py</include>
+                <include>docs/pictures/*</include>
+                <include>src/server/main/resources/META-INF/microprofile-config.properties</include>
+              </includes>
+              <targetPath>manual/files</targetPath>
             </resource>
           </webResources>
         </configuration>

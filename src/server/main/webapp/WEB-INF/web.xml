@@ -21,6 +21,19 @@
     <servlet-name>api</servlet-name>
     <url-pattern>/*</url-pattern>
   </servlet-mapping>
+  <!-- the files of the manual that the server has no type for -->
+  <mime-mapping>
+    <extension>md</extension>
+    <mime-type>text/plain;charset=UTF-8</mime-type>
+  </mime-mapping>
+  <mime-mapping>
+    <extension>properties</extension>
+    <mime-type>text/plain;charset=UTF-8</mime-type>
+  </mime-mapping>
+  <mime-mapping>
+    <extension>py</extension>
+    <mime-type>text/plain;charset=UTF-8</mime-type>
+  </mime-mapping>
   <!-- errors of the container itself are problem documents too, never HTML -->
   <error-page>
     <location>/.container-problem</location>

@@ -7,7 +7,7 @@ import { refreshAll } from './polling.js';
 
 export const shownQueue = new URLSearchParams(location.search).get('queue') || null;
 
-const links = [...document.querySelectorAll('#pages a')];
+const links = [...document.querySelectorAll('#pages a[data-page]')];
 let node = null;
 
 export function addressOfQueue(queue) {

@@ -13,6 +13,9 @@ import jakarta.servlet.annotation.WebListener;
 public class PageMappings implements ServletContextListener {
   @Override
   public void contextInitialized(ServletContextEvent event) {
-    event.getServletContext().getServletRegistration("default").addMapping("/console/*", "/docs/*");
+    event
+        .getServletContext()
+        .getServletRegistration("default")
+        .addMapping("/console/*", "/docs/*", "/manual/*");
   }
 }

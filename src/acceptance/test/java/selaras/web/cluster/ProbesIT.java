@@ -27,6 +27,7 @@ final class ProbesIT {
         "/status",
         "/openapi",
         "/docs/index.html",
+        "/manual/index.html",
         "/console/index.html"
       })
   void headAndOptions_wherePagesAreRead_answeredWithoutABody(String path) {

@@ -31,7 +31,11 @@ enum PathKind {
     if (isUnder("/health", path)) {
       return PROBE;
     }
-    boolean page = path.equals("/openapi") || isUnder("/docs", path) || isUnder("/console", path);
+    boolean page =
+        path.equals("/openapi")
+            || isUnder("/docs", path)
+            || isUnder("/console", path)
+            || isUnder("/manual", path);
     return page ? PAGE : API;
   }
 

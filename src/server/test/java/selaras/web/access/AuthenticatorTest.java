@@ -213,7 +213,8 @@ final class AuthenticatorTest {
 
   @Test
   void bearer_pagesAndProbes_needNoToken() {
-    for (String path : List.of("/health", "/docs/index.html", "/openapi", "/console/")) {
+    for (String path :
+        List.of("/health", "/docs/index.html", "/openapi", "/console/", "/manual/")) {
       assertThat(admit(guarded, request(path, ELSEWHERE, Map.of()))).as(path).isEmpty();
     }
     Map<String, String> good = Map.of("Authorization", "Bearer alice");
