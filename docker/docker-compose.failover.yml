@@ -11,7 +11,7 @@
 # Run `down` before you add this file to a cluster, and `down -v` before you leave it out again.
 #
 # A cluster with the sentinels of release 0.4 keeps its messages. Stop it with `down --remove-orphans`, and start it as
-# above. Its queues then wait for `selaras redis recover`: docs/upgrade.md#move-from-sentinels.
+# above. Its queues then wait for `selaras redis recover`: docs/reference/sentinels.md.
 
 x-settings: &settings
   REDIS_OWN_CONFIG_FILE: /etc/selaras/redis.conf

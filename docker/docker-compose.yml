@@ -14,7 +14,7 @@
 #   docker network disconnect selaras selaras-node-1
 #   docker network connect --alias node-1 selaras selaras-node-1
 #
-# Restore a backup, with the file `restore` from docs/operations.md#restore, while all nodes are stopped:
+# Restore a backup, with the file `restore` from docs/operating/backup.md#restore, while all nodes are stopped:
 #   for n in 1 2 3; do
 #     docker run --rm --user root --entrypoint sh -v selaras-node-$n:/data -v "$PWD":/from:ro selaras -c \
 #       '{ [ ! -e /data/raft ] || mv /data/raft "/data/raft.before-$(date +%s)"; } &&

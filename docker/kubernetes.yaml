@@ -3,7 +3,7 @@
 #   kubectl create secret generic selaras --from-file=tokens --from-literal=redis-password=$(openssl rand -hex 32)
 #   kubectl apply -f docker/kubernetes.yaml
 #
-# Before that, name your image below. docs/install.md#kubernetes says where the file tokens comes from.
+# Before that, name your image below. docs/start/install.md#kubernetes says where the file tokens comes from.
 apiVersion: v1
 kind: Service
 metadata:

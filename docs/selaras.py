@@ -1,6 +1,7 @@
 """A client of Selaras for Python 3.8 or newer, without libraries: a lock that detects its loss, and a queue worker.
 
-New programs should install the package that python.md describes. This file has the same name, so use only one of them.
+New programs should install the package that docs/programming/python.md describes. This file has the same name, so use
+only one of them.
 To use the file, copy it beside your program. SELARAS_NODES has the nodes, and SELARAS_TOKEN the token.
 
 ```python

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Turns a results file of the load plan into the table of docs/benchmarks.md#everyday-load, from the samples alone.
+# Turns a results file of the load plan into the table of jmeter/README.md#everyday-load, from the samples alone.
 set -euo pipefail
 
 results=${1:-$(dirname "${BASH_SOURCE[0]}")/../target/jmeter/results/mixed-workload.csv}

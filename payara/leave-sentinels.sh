@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Moves one machine that "selaras init" of release 0.4 has set up, with a Redis and a sentinel as services of their own,
 # to one service for the node and its Redis. The release has this file as bin/leave-sentinels. Run it as root:
-# docs/upgrade.md#move-from-sentinels. If it is interrupted, run it again.
+# docs/reference/sentinels.md. If it is interrupted, run it again.
 set -euo pipefail
 
 say() { printf '%s\n' "$*"; }
@@ -97,7 +97,7 @@ start_service() {
   done
 }
 
-[ $# = 0 ] || fail 'this command takes no arguments: docs/upgrade.md#move-from-sentinels'
+[ $# = 0 ] || fail 'this command takes no arguments: docs/reference/sentinels.md'
 umask 022
 check_machine
 if [ -z "$(setting "$CONF/selaras.conf" redis.own.address)" ]; then

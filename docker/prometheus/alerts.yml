@@ -20,7 +20,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: no node leads
-          description: Lock calls answer 503. Are two of three nodes up, and can they reach each other? See docs/troubleshooting.md#lock-calls-answer-503.
+          description: Lock calls answer 503. Are two of three nodes up, and can they reach each other? See docs/operating/troubleshooting.md#lock-calls-answer-503.
 
       - alert: SelarasNodeWithoutLeader
         expr: selaras_raft_has_leader == 0
@@ -35,7 +35,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: the leader changes often
-          description: The machine is busy, the JVM has long pauses, or the network is bad. See docs/troubleshooting.md#the-leader-changes-often.
+          description: The machine is busy, the JVM has long pauses, or the network is bad. See docs/operating/troubleshooting.md#the-leader-changes-often.
 
       - alert: SelarasFollowerLags
         expr: max by (job, cluster, namespace, env, peer) (selaras_raft_peer_lag_entries) > 1000
@@ -58,7 +58,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the disk of {{ $labels.instance }} has {{ $value | humanizePercentage }} left"
-          description: A node whose disk is full takes no part in the cluster. Make room on the disk of raft.dir. See docs/operations.md#a-full-disk.
+          description: A node whose disk is full takes no part in the cluster. Make room on the disk of raft.dir. See docs/operating/cluster.md#a-full-disk.
 
       - alert: SelarasCertificateEnds
         expr: selaras_certificate_remaining_seconds < 14 * 86400
@@ -102,7 +102,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the lock table of {{ $labels.instance }} has {{ $value | humanizePercentage }} of its memory"
-          description: At 100% new locks, waits and sessions are answered with 429. See docs/troubleshooting.md#calls-answer-429.
+          description: At 100% new locks, waits and sessions are answered with 429. See docs/operating/troubleshooting.md#calls-answer-429.
 
       - alert: SelarasDeadLetters
         expr: sum by (job, cluster, namespace, env, queue) (selaras_queue_dead) > 0
@@ -111,7 +111,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.queue `a queue not shown by itself` }} has {{ $value }} dead letters"
-          description: Read them with GET /queue/dead/{queue}, fix the consumer, and redrive them. See docs/queue.md#dead-letters.
+          description: Read them with GET /queue/dead/{queue}, fix the consumer, and redrive them. See docs/programming/queues.md#dead-letters.
 
       - alert: SelarasQueueFillsUp
         # Nearly full, or full within six hours. A burst that ends within ten minutes does not count.
@@ -124,7 +124,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the queue {{ $labels.queue }} has used {{ $value | humanizePercentage }} of its limit"
-          description: The command selaras queue show names the limit, and says when it will be reached. See docs/queue.md#when-a-queue-is-full.
+          description: The command selaras queue show names the limit, and says when it will be reached. See docs/reference/limits.md#when-a-queue-is-full.
 
       - alert: SelarasQueueFull
         expr: max by (job, cluster, namespace, env, queue, limit) (selaras_queue_full_ratio) >= 1
@@ -133,7 +133,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the queue {{ $labels.queue }} refuses messages at its limit ({{ $labels.limit }})"
-          description: Consume messages, or raise the setting that selaras status names. See docs/queue.md#when-a-queue-is-full.
+          description: Consume messages, or raise the setting that selaras status names. See docs/reference/limits.md#when-a-queue-is-full.
 
       - alert: SelarasTopicFillsUp
         expr: max by (job, cluster, namespace, env, topic) (selaras_topic_full_ratio) > 0.8
@@ -142,7 +142,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the topic {{ $labels.topic }} has used {{ $value | humanizePercentage }} of its limit"
-          description: At 100% it refuses messages. Consume the queue that holds it up. See docs/topics.md#when-a-queue-is-full.
+          description: At 100% it refuses messages. Consume the queue that holds it up. See docs/programming/topics.md#when-a-queue-is-full.
 
       - alert: SelarasClusterFillsUp
         expr: max by (job, cluster, namespace, env, limit) (selaras_cluster_full_ratio) > 0.8 < 1
@@ -151,7 +151,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the cluster has used {{ $value | humanizePercentage }} of its limit ({{ $labels.limit }})"
-          description: At 100% all queues refuse messages. Consume some, or raise the setting that selaras status names. See docs/queue.md#when-a-queue-is-full.
+          description: At 100% all queues refuse messages. Consume some, or raise the setting that selaras status names. See docs/reference/limits.md#when-a-queue-is-full.
 
       - alert: SelarasClusterFull
         expr: max by (job, cluster, namespace, env, limit) (selaras_cluster_full_ratio) >= 1
@@ -160,7 +160,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "all queues refuse messages at the limit of the cluster ({{ $labels.limit }})"
-          description: Consume messages, or raise the setting that selaras status names. See docs/queue.md#when-a-queue-is-full.
+          description: Consume messages, or raise the setting that selaras status names. See docs/reference/limits.md#when-a-queue-is-full.
 
       - alert: SelarasMessagesDropped
         # The total moves between nodes with its queue, so increase() of each series would count it anew.
@@ -170,7 +170,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.queue `a queue not shown by itself` }} is full, and drops its oldest messages"
-          description: Consume the queue faster, or raise its depth_max. See docs/topics.md#when-a-queue-is-full.
+          description: Consume the queue faster, or raise its depth_max. See docs/programming/topics.md#when-a-queue-is-full.
 
       - alert: SelarasSubscriptionBlocked
         expr: max by (job, cluster, namespace, env, topic, queue) (selaras_topic_blocked_seconds) > 60
@@ -179,7 +179,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "messages of the topic {{ $labels.topic }} have waited {{ $value | humanizeDuration }} for the queue {{ $labels.queue }}"
-          description: Consume the queue before the topic is full too. See docs/topics.md#when-a-queue-is-full.
+          description: Consume the queue before the topic is full too. See docs/programming/topics.md#when-a-queue-is-full.
 
       - alert: SelarasScheduleLate
         expr: max by (job, cluster, namespace, env, schedule) (selaras_schedule_late_seconds) > 60
@@ -188,7 +188,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the schedule {{ $labels.schedule }} is late by {{ $value | humanizeDuration }}"
-          description: Read the error of the schedule; its queue may be full. See docs/pace.md#a-schedule-is-late.
+          description: Read the error of the schedule; its queue may be full. See docs/reference/pace.md#a-schedule-is-late.
 
       - alert: SelarasQueueNotConsumed
         expr: max by (job, cluster, namespace, env, queue) (selaras_queue_oldest_age_seconds) > 300
@@ -197,7 +197,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "a message of {{ or $labels.queue `a queue not shown by itself` }} has waited for {{ $value | humanizeDuration }}"
-          description: Is a consumer there? See docs/troubleshooting.md#a-queue-grows.
+          description: Is a consumer there? See docs/operating/troubleshooting.md#a-queue-grows.
 
       - alert: SelarasTransactionInDoubt
         expr: max by (job, cluster, namespace, env) (selaras_transactions_oldest_age_seconds) > 300
@@ -206,7 +206,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "a transaction has been prepared for {{ $value | humanizeDuration }} and has not ended"
-          description: GET /transactions names it. Start the server that prepared it, which recovers it, or commit or roll it back as the other systems have done. See docs/transactions.md#over-http.
+          description: GET /transactions names it. Start the server that prepared it, which recovers it, or commit or roll it back as the other systems have done. See docs/reference/transactions.md#over-http.
 
       - alert: SelarasCacheStale
         expr: >-
@@ -224,7 +224,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Redis does not answer {{ $labels.instance }}"
-          description: Queue and cache answer 503; locks keep working. See docs/troubleshooting.md#redis-is-gone.
+          description: Queue and cache answer 503; locks keep working. See docs/operating/redis-failures.md#redis-is-gone.
 
       - alert: SelarasRedisWaits
         expr: selaras_redis_failover_state{state="serving"} == 0
@@ -232,7 +232,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} waits for a master of Redis with a majority"
-          description: Queue and cache answer 503. Start the servers that selaras status calls awaited. See docs/troubleshooting.md#queues-wait-for-a-redis-server.
+          description: Queue and cache answer 503. Start the servers that selaras status calls awaited. See docs/operating/redis-failures.md#queues-wait-for-a-redis-server.
 
       - alert: SelarasRedisServerMissing
         expr: min by (job, cluster, namespace, env, member) (selaras_redis_failover_server_ready) == 0
@@ -240,7 +240,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the Redis of {{ $labels.member }} confirms no changes"
-          description: If one more of three servers fails, queue and cache answer 503. The command selaras status says why. See docs/troubleshooting.md#a-redis-server-is-missing.
+          description: If one more of three servers fails, queue and cache answer 503. The command selaras status says why. See docs/operating/redis-failures.md#a-redis-server-is-missing.
 
       - alert: SelarasRedisMasterChangesOften
         expr: >-
@@ -249,14 +249,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: the nodes have chosen a master of Redis {{ $value }} times in ten minutes
-          description: The log of the nodes has the reason for each change. See docs/troubleshooting.md#the-master-of-redis-changes-often.
+          description: The log of the nodes has the reason for each change. See docs/operating/redis-failures.md#the-master-of-redis-changes-often.
 
       - alert: SelarasRedisEvicts
         expr: selaras_redis_warnings{setting="maxmemory-policy"} > 0
         labels: {severity: critical}
         annotations:
           summary: "the Redis of {{ $labels.instance }} has a maxmemory-policy that deletes keys"
-          description: When Redis is full, stale fencing tokens are accepted, repeated requests take effect twice, and data can be lost. Set maxmemory-policy to noeviction. See docs/redis.md#warnings.
+          description: When Redis is full, stale fencing tokens are accepted, repeated requests take effect twice, and data can be lost. Set maxmemory-policy to noeviction. See docs/reference/redis.md#warnings.
 
       # Every node shows the losses of all, also after its restart, which resets selaras_redis_lost_round_trips_total.
       - alert: SelarasRedisLostData
@@ -264,7 +264,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Redis has lost changes that were acknowledged
-          description: Messages may be missing or be delivered again. selaras doctor says when and about how much. See docs/monitoring.md#lost-data-in-redis.
+          description: Messages may be missing or be delivered again. selaras doctor says when and about how much. See docs/operating/redis-failures.md#lost-data-in-redis.
 
       - alert: SelarasRedisLacksReplicas
         expr: >-
@@ -274,7 +274,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the Redis of {{ $labels.instance }} has fewer replicas than redis.wait_replicas or min-replicas-to-write demands"
-          description: Queue and cache answer 503; locks keep working. Start the missing replicas. See docs/redis.md#fail-over.
+          description: Queue and cache answer 503; locks keep working. Start the missing replicas. See docs/reference/redis.md#fail-over-of-an-external-redis.
 
       - alert: SelarasRedisDiskTooSmall
         expr: selaras_redis_warnings{setting="disk-space"} > 0
@@ -282,7 +282,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the Redis of {{ $labels.instance }} is short of room on its disk"
-          description: After a restart it may have no room for a copy of its data. Enlarge the disk before you restart a server; selaras doctor says by how much. See docs/redis.md#memory-and-disk.
+          description: After a restart it may have no room for a copy of its data. Enlarge the disk before you restart a server; selaras doctor says by how much. See docs/operating/redis.md#memory-and-disk.
 
       - alert: SelarasRedisAtRisk
         expr: selaras_redis_warnings{setting!~"maxmemory-policy|data-loss|disk-space"} > 0
@@ -290,4 +290,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} warns of {{ $labels.setting }} in Redis"
-          description: The node's /status and its log say what is wrong and what to do. See docs/redis.md#warnings.
+          description: The node's /status and its log say what is wrong and what to do. See docs/reference/redis.md#warnings.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Backup and restore; docs/operations.md#restore says what a restore means for holders of locks and for messages.
+# Backup and restore; docs/operating/backup.md#restore says what a restore means for holders of locks and for messages.
 
 backup() { cli "$NODES" backup save "$1"; } # FILE
 

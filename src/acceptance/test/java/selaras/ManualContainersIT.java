@@ -27,9 +27,9 @@ final class ManualContainersIT {
   private static final Path FILES = Path.of("docker");
   private static final String COMPOSE = "docker-compose.yml";
   private static final String COMPOSE_TLS = "docker-compose.tls.yml";
-  private static final ManualPage INSTALL = ManualPage.of(Path.of("docs", "install.md"));
-  private static final ManualPage OPERATIONS = ManualPage.of(Path.of("docs", "operations.md"));
-  private static final ManualPage SECURITY = ManualPage.of(Path.of("docs", "security.md"));
+  private static final ManualPage INSTALL = ManualPage.of("docs/start/install.md");
+  private static final ManualPage BACKUP = ManualPage.of("docs/operating/backup.md");
+  private static final ManualPage SECURITY = ManualPage.of("docs/operating/security.md");
 
   /**
    * Functions for the commands. A build only adds a label to the image, which is enough for an
@@ -107,8 +107,8 @@ final class ManualContainersIT {
         "\n",
         INSTALL.code("docker compose"),
         "await healthy $nodes && lock ann",
-        onThisMachine(OPERATIONS.code("backup save")),
-        onThisMachine(OPERATIONS.code("backup restore")),
+        onThisMachine(BACKUP.code("backup save")),
+        onThisMachine(BACKUP.code("backup restore")),
         commandsInTheHead(FILES.resolve(COMPOSE), "Upgrade"),
         "await healthy $nodes",
         "echo && echo upgraded: $(docker inspect -f '{{.Config.Labels.new}}' $NAME-node-1)",

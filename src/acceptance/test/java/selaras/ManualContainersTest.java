@@ -27,7 +27,7 @@ import selaras.testing.Processes;
  * files. A function stands in for Docker, so this needs neither its engine nor an image.
  */
 final class ManualContainersTest {
-  private static final ManualPage INSTALL = ManualPage.of(Path.of("docs", "install.md"));
+  private static final ManualPage INSTALL = ManualPage.of("docs/start/install.md");
   private static final Path COMPOSE = Path.of("docker", "docker-compose.yml");
   private static final Path COMPOSE_TLS = COMPOSE.resolveSibling("docker-compose.tls.yml");
   private static final Path MONITORS = COMPOSE.resolveSibling("docker-compose.observability.yml");

@@ -60,19 +60,19 @@ final class ManualExamplesIT {
   @ValueSource(
       strings = {
         "README.md",
-        "docs/api.md",
-        "docs/cache.md",
-        "docs/cli.md",
-        "docs/java.md",
-        "docs/locks.md",
-        "docs/pace.md",
-        "docs/queue.md",
+        "docs/reference/http-api.md",
+        "docs/programming/cache.md",
+        "docs/programming/command-line.md",
+        "docs/programming/java.md",
+        "docs/programming/locks.md",
+        "docs/programming/pace.md",
+        "docs/programming/queues.md",
         "docs/selaras.py",
-        "docs/sqs.md"
+        "docs/programming/sqs.md"
       })
   void examples_giveWhatThePageSays(String file) throws Exception {
     assumeTrue(!file.endsWith("sqs.md") || hasAws(), "the AWS command line is not installed");
-    ManualPage page = ManualPage.of(Path.of(file));
+    ManualPage page = ManualPage.of(file);
     for (Map.Entry<String, String> written : page.files().entrySet()) {
       Files.writeString(directory.resolve(written.getKey()), withPorts(written.getValue()));
     }

@@ -23,10 +23,11 @@ import selaras.testing.ServerProcess;
 @Tag("release")
 final class ManualInstallIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
-  private static final ManualPage INSTALL = ManualPage.of(Path.of("docs", "install.md"));
-  private static final ManualPage OPERATIONS = ManualPage.of(Path.of("docs", "operations.md"));
-  private static final ManualPage SECURITY = ManualPage.of(Path.of("docs", "security.md"));
-  private static final ManualPage HELP = ManualPage.of(Path.of("docs", "troubleshooting.md"));
+  private static final ManualPage INSTALL = ManualPage.of("docs/start/install.md");
+  private static final ManualPage CLUSTER = ManualPage.of("docs/operating/cluster.md");
+  private static final ManualPage BACKUP = ManualPage.of("docs/operating/backup.md");
+  private static final ManualPage SECURITY = ManualPage.of("docs/operating/security.md");
+  private static final ManualPage HELP = ManualPage.of("docs/operating/troubleshooting.md");
 
   /** Functions in place of systemd, which start and stop all nodes. */
   private static final String FUNCTIONS =
@@ -84,8 +85,8 @@ final class ManualInstallIT {
             "selaras config check && selaras wait-ready",
             SECURITY.code("token create") + " >new.token",
             "echo anonymous command: && { SELARAS_TOKEN= selaras locks list || echo $?; }",
-            OPERATIONS.code("backup save"),
-            OPERATIONS.code("backup restore"),
+            BACKUP.code("backup save"),
+            BACKUP.code("backup restore"),
             "stop && rm -r data-*/raft && start env RAFT_RESTORE_FILE=$PWD/restore",
             "echo && echo restored: && curl -s 10.0.0.13:8001/lock/file1",
             "lock file2",
@@ -100,20 +101,20 @@ final class ManualInstallIT {
             HELP.code("locks watch") + " >watched & watcher=$!",
             "until grep -q granted watched; do selaras lock file1 --wait 2m -- true; done",
             "kill $watcher; wait $watcher || true",
-            ManualPage.of(Path.of("docs", "upgrade.md")).code("selaras.upgrade"),
+            ManualPage.of("docs/operating/upgrade.md").code("selaras.upgrade"),
             "lock upgraded",
             SECURITY.code("openssl req"),
             "cp ca.crt selaras/conf/",
             "for end in key crt; do cp 10.0.0.11.$end selaras/conf/node.$end; done",
             settings(">>", SECURITY.code("raft.tls.key=")),
             "export SELARAS_NODES=https://10.0.0.11:8443,https://10.0.0.12:8443 SELARAS_AUTHORITY=ca.crt",
-            OPERATIONS.code("systemctl restart"),
+            CLUSTER.code("systemctl restart"),
             "lock encrypted",
             "echo && echo secured: && " + SECURITY.code("--cacert"),
             "all=$(sed -n 's/^cluster.nodes=//p' selaras/conf/selaras.conf),node-4=10.0.0.14:8001:9001",
             "run 4 env CLUSTER_JOIN=true CLUSTER_NODES=$all",
             "until curl -fso /dev/null 10.0.0.14:8001/health/live; do sleep 1; done",
-            "echo && echo members: && " + OPERATIONS.code("member add"),
+            "echo && echo members: && " + CLUSTER.code("member add"),
             INSTALL.code("userdel"),
             "echo && echo left: && ls . systemd");
 

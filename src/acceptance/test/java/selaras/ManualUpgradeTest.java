@@ -58,9 +58,7 @@ final class ManualUpgradeTest {
 
   private String upgrade(String... releases) throws Exception {
     String commands =
-        ManualPage.of(Path.of("docs", "upgrade.md"))
-            .code("selaras.upgrade")
-            .replace("/opt/", "opt/");
+        ManualPage.of("docs/operating/upgrade.md").code("selaras.upgrade").replace("/opt/", "opt/");
     StringBuilder script = new StringBuilder(INSTALLATION);
     for (String release : releases) {
       script.append(release).append('\n').append(commands);

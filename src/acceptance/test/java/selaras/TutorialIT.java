@@ -78,7 +78,7 @@ final class TutorialIT {
   }
 
   private ManualPage page() {
-    ManualPage page = ManualPage.of(Path.of("docs", "tutorial.md"));
+    ManualPage page = ManualPage.of("docs/start/tutorial.md");
     assertThat(page.text()).contains(INSTALL);
     String text =
         page.text()

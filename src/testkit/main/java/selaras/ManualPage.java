@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import selaras.testing.Modules;
 
 /**
  * A page of the manual: its text, its headings and the examples in it.
@@ -25,11 +26,10 @@ import java.util.stream.Stream;
  * Blocks with the language {@code shell} are not run.
  */
 public record ManualPage(Path file, String text) {
-  private static final Path README = Path.of("README.md");
-  private static final Path HOW_TO_MEASURE = Path.of("jmeter", "README.md");
   private static final Pattern BLOCK =
       Pattern.compile("^```(\\w*)\\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
   private static final Pattern CODE_SPAN = Pattern.compile("`([^`\\n]+)`");
+  private static final Pattern CELL_BORDER = Pattern.compile("(?<!\\\\)\\|");
   private static final Pattern HEADING = Pattern.compile("^#+ (.+)$", Pattern.MULTILINE);
   private static final Pattern FILE_NAME =
       Pattern.compile("(?:#|//) (\\w+\\.(?:py|java))\\n.*", Pattern.DOTALL);
@@ -52,7 +52,7 @@ public record ManualPage(Path file, String text) {
     }
   }
 
-  public static ManualPage of(Path file) {
+  static ManualPage of(Path file) {
     try {
       return new ManualPage(file, Files.readString(file));
     } catch (IOException e) {
@@ -60,30 +60,50 @@ public record ManualPage(Path file, String text) {
     }
   }
 
-  static ManualPage readme() {
-    return of(README);
+  /** Returns a page by its path from the root of the project. */
+  public static ManualPage of(String file) {
+    return of(Path.of(file));
   }
 
-  /** Returns the README, all pages under docs/, and the page beside the measuring scripts. */
-  static List<ManualPage> all() {
-    try (Stream<Path> pages = Files.list(Path.of("docs"))) {
-      return Stream.concat(
-              Stream.of(README, HOW_TO_MEASURE),
-              pages.filter(page -> page.toString().endsWith(".md")))
-          .sorted()
-          .map(ManualPage::of)
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** Returns all Markdown files of the project. */
+  public static List<ManualPage> all() {
+    return Modules.projectFiles().stream()
+        .filter(file -> file.toString().endsWith(".md"))
+        .map(ManualPage::of)
+        .toList();
+  }
+
+  /** Returns the text without its code blocks. */
+  String sentences() {
+    return BLOCK.matcher(text).replaceAll("");
+  }
+
+  /** Returns the cells of each row of all tables, including their heads. */
+  public List<List<String>> rows() {
+    return sentences()
+        .lines()
+        .filter(line -> line.startsWith("| "))
+        .map(line -> Stream.of(CELL_BORDER.split(line.substring(1))).map(String::strip).toList())
+        .toList();
+  }
+
+  /** Returns all that a text has in backticks. */
+  public static List<String> spans(String text) {
+    return CODE_SPAN.matcher(text).results().map(span -> span.group(1)).toList();
+  }
+
+  /** Returns the code blocks, and then the code in sentences. */
+  public List<String> allCode() {
+    Stream<String> blocks = BLOCK.matcher(text).results().map(block -> block.group(2));
+    return Stream.concat(blocks, spans(sentences()).stream()).toList();
   }
 
   /** Returns the anchors of all headings of this page, as GitHub derives them from the headings. */
   Set<String> anchors() {
     Set<String> anchors = new HashSet<>();
-    Matcher heading = HEADING.matcher(BLOCK.matcher(text).replaceAll(""));
+    Matcher heading = HEADING.matcher(sentences());
     while (heading.find()) {
-      String words = heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\w\\- ]", "");
+      String words = heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}_ -]", "");
       anchors.add(words.strip().replace(' ', '-'));
     }
     return anchors;
@@ -91,13 +111,10 @@ public record ManualPage(Path file, String text) {
 
   /** Returns the first code block that contains a text, or else the first code in a sentence. */
   public String code(String part) {
-    Stream<String> blocks = BLOCK.matcher(text).results().map(block -> block.group(2));
-    String sentences = BLOCK.matcher(text).replaceAll("");
-    Stream<String> spans = CODE_SPAN.matcher(sentences).results().map(span -> span.group(1));
-    return Stream.concat(blocks, spans)
+    return allCode().stream()
         .filter(code -> code.contains(part))
         .findFirst()
-        .orElseThrow();
+        .orElseThrow(() -> new AssertionError(file + " has no code with " + part));
   }
 
   /** Returns the contents of all code blocks of a language, in their order. */

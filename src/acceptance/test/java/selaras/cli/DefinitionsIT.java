@@ -261,7 +261,7 @@ final class DefinitionsIT {
 
   @Test
   void exampleOfTheManual_isApplied() throws IOException {
-    assertThat(apply(ManualPage.of(Path.of("docs", "definitions.md")).code("x-patient")).ok())
+    assertThat(apply(ManualPage.of("docs/operating/definitions.md").code("x-patient")).ok())
         .contains("create queue mails");
   }
 }

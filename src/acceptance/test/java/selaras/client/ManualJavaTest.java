@@ -83,17 +83,17 @@ final class ManualJavaTest {
   /** The adapter, which the pages of Jakarta EE use, needs a newer Java than the client. */
   @ParameterizedTest
   @CsvSource({
-    "../README.md, 17",
-    "java.md, 17",
-    "cache.md, 17",
-    "pace.md, 17",
-    "spring.md, 17",
-    "jms.md, 17",
-    "jakarta-ee.md, 21",
-    "transactions.md, 21"
+    "README.md, 17",
+    "docs/programming/java.md, 17",
+    "docs/programming/cache.md, 17",
+    "docs/programming/pace.md, 17",
+    "docs/programming/spring.md, 17",
+    "docs/programming/jms.md, 17",
+    "docs/programming/jakarta-ee.md, 21",
+    "docs/programming/transactions.md, 21"
   })
   void examples_compile(String page, String release) throws IOException {
-    Matcher found = EXAMPLE.matcher(Files.readString(Path.of("docs", page)));
+    Matcher found = EXAMPLE.matcher(Files.readString(Path.of(page)));
     List<String> examples = found.results().map(example -> example.group(1)).toList();
     assertThat(examples).isNotEmpty();
     List<JavaFileObject> programs = new ArrayList<>();

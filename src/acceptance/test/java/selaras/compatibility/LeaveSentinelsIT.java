@@ -38,7 +38,7 @@ import selaras.testing.ServerProcess;
 final class LeaveSentinelsIT {
   private static final List<String> HOSTS = List.of("127.0.0.21", "127.0.0.22", "127.0.0.23");
   private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final ManualPage UPGRADE = ManualPage.of(Path.of("docs", "upgrade.md"));
+  private static final ManualPage MANUAL = ManualPage.of("docs/reference/sentinels.md");
   private static final String WAIT_READY = "selaras wait-ready --timeout 5m";
 
   private final int port = Ports.free(5);
@@ -125,13 +125,13 @@ final class LeaveSentinelsIT {
         upgrade(machine);
       }
       numbers.awaitMore();
-      String move = UPGRADE.code("bin/leave-sentinels").replace("/opt/", "opt/");
+      String move = MANUAL.code("bin/leave-sentinels").replace("/opt/", "opt/");
       assertThat(machines.getFirst().run(move)).contains("error: the sentinel at");
       // the first replica falls behind, so the nodes have to tell the servers apart
       machines.get(1).run("systemctl stop selaras-redis");
       numbers.awaitMore();
       for (SystemdMachine machine : machines) {
-        machine.run(UPGRADE.code("disable --now selaras-sentinel"));
+        machine.run(MANUAL.code("disable --now selaras-sentinel"));
       }
       for (SystemdMachine machine : machines) {
         assertThat(machine.run(move)).contains("This machine is done");

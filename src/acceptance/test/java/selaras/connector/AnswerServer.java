@@ -18,10 +18,11 @@ import selaras.testing.Processes;
 
 /**
  * The files and the process of an application server other than Payara, which runs the bean {@link
- * Answers} and the {@link DeskApplication}. A test configures it as docs/jakarta-ee.md describes.
+ * Answers} and the {@link DeskApplication}. A test configures it as docs/reference/jakarta-ee.md
+ * describes.
  */
 final class AnswerServer implements AutoCloseable {
-  private static final ManualPage MANUAL = ManualPage.of(Path.of("docs", "jakarta-ee.md"));
+  private static final ManualPage MANUAL = ManualPage.of("docs/reference/jakarta-ee.md");
 
   private static final String WEB_XML =
       """

@@ -21,7 +21,10 @@ import selaras.testing.Ports;
 import selaras.testing.Processes;
 import selaras.testing.ServerProcess;
 
-/** A Payara Micro that runs an application with the command files of docs/transactions.md. */
+/**
+ * A Payara Micro that runs an application with the command files of
+ * docs/programming/transactions.md.
+ */
 final class RecipeServer implements AutoCloseable {
   /** How long the server lets its resources list their transactions, unless the adapter objects. */
   static final Duration RECOVERY_LIMIT = Duration.ofSeconds(1);
@@ -98,7 +101,7 @@ final class RecipeServer implements AutoCloseable {
     String commands =
         application
             .commands()
-            .apply(ManualPage.of(Path.of("docs", "transactions.md")).code("# before-boot\n"))
+            .apply(ManualPage.of("docs/programming/transactions.md").code("# before-boot\n"))
             .replace("/var/lib/shop", home.toAbsolutePath().toString())
             .replace("selaras.rar", Path.of("target", "selaras.rar").toAbsolutePath().toString());
     String[] files = commands.split("(?m)^# "); // the first part is empty

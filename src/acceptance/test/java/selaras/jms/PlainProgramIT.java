@@ -18,7 +18,7 @@ final class PlainProgramIT {
   @Test
   void program_getsItsMessageAndEnds(@TempDir Path directory) throws Exception {
     String source =
-        ManualPage.of(Path.of("docs", "jms.md"))
+        ManualPage.of("docs/programming/jms.md")
             .code("class Hello")
             .replaceAll("localhost:800\\d", "127.0.0.1:" + TestCluster.shared().httpPort(1));
     Path api = Path.of(Message.class.getProtectionDomain().getCodeSource().getLocation().toURI());

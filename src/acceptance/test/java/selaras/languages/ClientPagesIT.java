@@ -3,7 +3,6 @@ package selaras.languages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,14 +25,13 @@ final class ClientPagesIT {
 
   @ParameterizedTest
   @CsvSource({
-    "docs/python.md, python3 -u, invoices.py",
-    "docs/python.md, python3 -u, invoices_async.py",
-    "docs/node.md, node, invoices.mjs"
+    "docs/programming/python.md, python3 -u, invoices.py",
+    "docs/programming/python.md, python3 -u, invoices_async.py",
+    "docs/programming/node.md, node, invoices.mjs"
   })
   void firstProgram_handlesItsMessageAndStops(String page, String command, String file)
       throws Exception {
-    Files.writeString(
-        Packages.place().resolve(file), ManualPage.of(Path.of(page)).code(" " + file + "\n"));
+    Files.writeString(Packages.place().resolve(file), ManualPage.of(page).code(" " + file + "\n"));
     ProcessBuilder shell = new ProcessBuilder("bash", "-c", RUN, command, file);
     shell.directory(Packages.place().toFile());
     shell.environment().put("SELARAS_NODES", TestCluster.shared().addresses());

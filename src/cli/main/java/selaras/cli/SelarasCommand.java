@@ -50,7 +50,9 @@ import selaras.cli.transfer.SaveCommand;
     name = "selaras",
     description = "Uses and operates the locks, queues and cache of a Selaras cluster.",
     synopsisSubcommandLabel = "COMMAND",
-    footer = "%nselaras COMMAND --help describes a command. The manual is docs/cli.md.")
+    footer =
+        "%nselaras COMMAND --help describes a command. See also docs/programming/command-line.md.%n"
+            + "Each node serves the manual at /manual/.")
 public final class SelarasCommand {
   private final Terminal terminal;
   private final LocalSettings local;
@@ -137,7 +139,8 @@ public final class SelarasCommand {
     }
   }
 
-  private CommandLine parser(String[] arguments) {
+  /** Returns the parser for these arguments. Without any, it has all commands. */
+  CommandLine parser(String... arguments) {
     CommandLine parser = new CommandLine(this);
     Map<String, Supplier<Object>> commands = commands();
     String first = arguments.length == 0 ? "" : arguments[0];

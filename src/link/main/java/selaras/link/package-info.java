@@ -1,5 +1,6 @@
 /**
- * The frames of the link, for the nodes and the client. {@code docs/link.md} describes them.
+ * The frames of the link, for the nodes and the client. {@code docs/reference/link.md} describes
+ * them.
  *
  * <p>Each {@link selaras.link.Frame} is one binary message of WebSocket, so that proxies pass it.
  * The few rules of RFC 6455 that this needs are written here: on the node, Tyrus took about 50 µs

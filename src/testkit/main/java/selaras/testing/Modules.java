@@ -2,15 +2,22 @@ package selaras.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The folders of the modules below {@code src/}, for tests that read the project itself. */
 public final class Modules {
   private static final Path SOURCES = Path.of("src");
   private static final Path TESTKIT = SOURCES.resolve("testkit");
+
+  /** The folders that builds, tools and clusters make. */
+  private static final Pattern GENERATED =
+      Pattern.compile("target|build|dist|node_modules|__pycache__|.*\\.egg-info|\\.(?!ci$).*");
 
   private Modules() {}
 
@@ -32,6 +39,37 @@ public final class Modules {
   /** Returns all files in these {@linkplain #folders folders}. */
   public static List<Path> files(String folder) {
     return folders(folder).stream().flatMap(root -> filesIn(root).stream()).toList();
+  }
+
+  /** Returns all files of the project that are not generated, also those outside the modules. */
+  public static List<Path> projectFiles() {
+    return writtenFilesIn(Path.of(""));
+  }
+
+  private static List<Path> writtenFilesIn(Path folder) {
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries
+          .sorted()
+          .filter(entry -> Files.isRegularFile(entry) || isWrittenFolder(entry))
+          .flatMap(it -> Files.isDirectory(it) ? writtenFilesIn(it).stream() : Stream.of(it))
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean isWrittenFolder(Path entry) {
+    return Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+        && !GENERATED.matcher(entry.getFileName().toString()).matches();
+  }
+
+  /** Reads a file as ISO 8859-1, in which any sequence of bytes is valid. */
+  public static String read(Path file) {
+    try {
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns all files in a folder and below it. */

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import selaras.testing.RealRedis;
 
 /**
- * Upgrades Redis 7.0 as docs/redis.md says, under load and with a power cut after each of the first
- * two machines. Each parameter is a system property that names the newer program.
+ * Upgrades Redis 7.0 as docs/operating/redis.md says, under load and with a power cut after each of
+ * the first two machines. Each parameter is a system property that names the newer program.
  */
 @Tag("release")
 class RedisUpgradeLedgerIT {

@@ -23,7 +23,8 @@ import selaras.cli.terminal.Terminal;
 
 /** Drains queues of another broker into Selaras, each on a thread of its own. */
 @Command(
-    description = "Moves the messages of another JMS provider into Selaras. See docs/moving.md.",
+    description =
+        "Moves the messages of another JMS provider into Selaras. See docs/operating/moving.md.",
     sortOptions = false)
 public final class BridgeCommand implements Callable<Integer> {
   private static final int MAX_QUEUES = 100;

@@ -175,7 +175,7 @@ final class QueueBridge {
     JsonObject properties =
         JsonFields.object(sent.get(Integer.parseInt(entry.group(1))), "properties");
     return new CommandFailure(
-        "%s refuses the message %s: %s. See docs/moving.md#a-message-that-cannot-move"
+        "%s refuses the message %s: %s. See docs/reference/moving.md#a-message-that-cannot-move"
             .formatted(
                 target, JsonFields.text(properties, "JMSMessageID"), entry.replaceFirst("")));
   }

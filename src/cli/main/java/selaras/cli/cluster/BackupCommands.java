@@ -82,7 +82,7 @@ public final class BackupCommands {
       terminal.note(
           "warning: only the locks are saved. Queues, topics, schedules, fences and all messages are missing ("
               + cause
-              + "). See docs/backup.md#a-redis-of-others");
+              + "). See docs/reference/backup.md#an-external-redis");
       return calls.download(node, PATH);
     }
   }
@@ -132,7 +132,7 @@ public final class BackupCommands {
     terminal.result(facts, file + " is a complete backup of " + contents(facts));
     if (JsonFields.number(facts, "snapshots") > 1) {
       terminal.note(
-          "Each master of the Redis Cluster was saved as of its own moment. See docs/backup.md#a-redis-of-others");
+          "Each master of the Redis Cluster was saved as of its own moment. See docs/reference/backup.md#an-external-redis");
     }
   }
 

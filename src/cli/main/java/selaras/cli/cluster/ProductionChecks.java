@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import selaras.cli.terminal.JsonFields;
 
-/** Judges what the nodes say by docs/configuration.md#check-list-for-production. */
+/** Judges what the nodes say by docs/operating/production.md#check-list-for-production. */
 final class ProductionChecks {
   static final String CHANGE = "change";
 
@@ -67,7 +67,7 @@ final class ProductionChecks {
     add(
         NOTE,
         "operation",
-        "No node can tell whether you have alerts and backups: docs/monitoring.md#alerts, docs/operations.md#back-up");
+        "No node can tell whether you have alerts and backups: docs/operating/monitoring.md#alerts, docs/operating/backup.md#back-up");
     return findings;
   }
 
@@ -153,7 +153,12 @@ final class ProductionChecks {
         .map(redis -> RISKS_OF_FORMS.get(JsonFields.text(redis, "form")))
         .filter(Objects::nonNull)
         .distinct()
-        .forEach(risk -> add(NOTE, "redis", risk + ": docs/redis.md#fail-over"));
+        .forEach(
+            risk ->
+                add(
+                    NOTE,
+                    "redis",
+                    risk + ": docs/reference/redis.md#fail-over-of-an-external-redis"));
     statuses.stream()
         .flatMap(status -> FailoverReport.of(status).stream())
         .max(Comparator.comparingLong(FailoverReport::epoch))
@@ -183,13 +188,14 @@ final class ProductionChecks {
       add(
           CHANGE,
           "fail-over",
-          "Queues work, but %s: docs/troubleshooting.md#a-redis-server-is-missing"
+          "Queues work, but %s: docs/operating/redis-failures.md#a-redis-server-is-missing"
               .formatted(String.join(", and ", failover.problems())));
     } else {
       add(
           CHANGE,
           "fail-over",
-          failover.summary() + " (docs/troubleshooting.md#queues-wait-for-a-redis-server)");
+          failover.summary()
+              + " (docs/operating/redis-failures.md#queues-wait-for-a-redis-server)");
     }
   }
 
@@ -208,7 +214,7 @@ final class ProductionChecks {
                   known.stream()
                       .map(server -> server.node() + " has " + server.version())
                       .collect(Collectors.joining(", ")),
-                  "docs/redis.md#upgrade-redis"));
+                  "docs/operating/redis.md#upgrade-redis"));
     }
   }
 
@@ -216,17 +222,17 @@ final class ProductionChecks {
     check(
         "tokens",
         "Callers need a token.",
-        "callers without a token have all rights. Set security.mode=token: docs/security.md#tokens",
+        "callers without a token have all rights. Set security.mode=token: docs/operating/security.md#tokens",
         setup -> !Set.of("token", "jwt").contains(JsonFields.text(setup, "security_mode")));
     check(
         "https",
         "Callers on other machines must use HTTPS.",
-        "tokens and data can travel unencrypted. Set api.tls.key, api.tls.certificate and api.tls.required=true: docs/security.md#tls",
+        "tokens and data can travel unencrypted. Set api.tls.key, api.tls.certificate and api.tls.required=true: docs/operating/security.md#tls",
         setup -> !JsonFields.text(setup, "https").equals("required"));
     check(
         "raft-tls",
         "The nodes accept each other only with TLS.",
-        "whoever reaches the port of Raft can change the locks. Set the files of raft.tls, and no raft.tls.mode: docs/security.md#tls",
+        "whoever reaches the port of Raft can change the locks. Set the files of raft.tls, and no raft.tls.mode: docs/operating/security.md#tls",
         setup -> !JsonFields.text(setup, "raft_tls").equals("require"));
     if (!nodesWhere(setup -> setup.has("certificates_end_in_ms")).isEmpty()) {
       check(

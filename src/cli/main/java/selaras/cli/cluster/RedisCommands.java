@@ -74,7 +74,7 @@ public final class RedisCommands {
             () ->
                 new CommandFailure(
                     "nothing to recover: the nodes do not choose the master of this Redis."
-                        + " See docs/troubleshooting.md#redis-is-gone"));
+                        + " See docs/operating/redis-failures.md#redis-is-gone"));
   }
 
   /** Any node that runs may come to lead. */

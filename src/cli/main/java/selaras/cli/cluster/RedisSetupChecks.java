@@ -16,7 +16,8 @@ import selaras.client.http.Target;
 final class RedisSetupChecks {
   private static final String UNPORTABLE = "/cluster/redis/unportable";
   private static final String UPGRADE = "redis-upgrade";
-  private static final String HELP = ": docs/redis.md#messages-that-a-newer-redis-cannot-read";
+  private static final String HELP =
+      ": docs/reference/redis.md#messages-that-a-newer-redis-cannot-read";
   private static final int MAX_STEPS = 2_000;
   private static final int MAX_NAMED_TOPICS = 10;
 
@@ -45,7 +46,7 @@ final class RedisSetupChecks {
               "overcommit",
               "At "
                   + strict
-                  + ", Linux may refuse Redis the memory to write a copy. Set vm.overcommit_memory=1: docs/redis.md#memory-and-disk"));
+                  + ", Linux may refuse Redis the memory to write a copy. Set vm.overcommit_memory=1: docs/operating/redis.md#memory-and-disk"));
     }
     findings.add(upgrade(nodes));
     return findings;

@@ -71,12 +71,14 @@ public final class Remedies {
           new CommandFailure(
               ExitStatus.NOT_ALLOWED,
               text + ". Give a valid token in SELARAS_TOKEN or with --token-file.");
-      case 403 -> new CommandFailure(ExitStatus.NOT_ALLOWED, text + ". See docs/security.md#roles");
+      case 403 ->
+          new CommandFailure(
+              ExitStatus.NOT_ALLOWED, text + ". See docs/operating/security.md#roles");
       case 404 -> new CommandFailure(ExitStatus.NOT_FOUND, text);
       case 429 ->
           new CommandFailure(
               ExitStatus.FAILED,
-              text + ". See docs/troubleshooting.md#calls-answer-429",
+              text + ". See docs/operating/troubleshooting.md#calls-answer-429",
               !problem.has("never_fits"));
       case 503 -> new CommandFailure(ExitStatus.UNAVAILABLE, status + " " + text);
       default -> new CommandFailure(text);

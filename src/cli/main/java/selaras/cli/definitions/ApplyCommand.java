@@ -21,7 +21,9 @@ import selaras.cli.terminal.TextFiles;
 import selaras.client.http.Target;
 
 /** Shows what a file of definitions would change, and then changes it. */
-@Command(description = "Creates and changes what a file of YAML defines. See docs/definitions.md.")
+@Command(
+    description =
+        "Creates and changes what a file of YAML defines. See docs/operating/definitions.md.")
 public final class ApplyCommand implements Runnable {
   private static final int MAX_BYTES = 3 << 20;
 

@@ -22,7 +22,7 @@ final class ExistingRedis implements RedisSetup {
   public String nodeSettings(Machine machine) {
     return "redis.uri='%s'\n".formatted(uri)
         + (password.isPresent() ? "redis.password.file=redis.password\n" : "")
-        + "# If this Redis has two replicas, let a call wait for one: docs/redis.md#fail-over\n"
+        + "# If this Redis has two replicas, let a call wait for one: docs/reference/redis.md#fail-over-of-an-external-redis\n"
         + "#redis.wait_replicas=1";
   }
 

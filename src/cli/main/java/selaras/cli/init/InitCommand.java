@@ -95,7 +95,7 @@ public final class InitCommand implements Runnable {
     reportFolders(cluster.machines());
     terminal.note(
         "These folders are for new machines. To move those that run:"
-            + " docs/upgrade.md#move-from-sentinels");
+            + " docs/reference/sentinels.md");
   }
 
   private void write(Consumer<PrivateFolder> writer) {
@@ -148,7 +148,8 @@ public final class InitCommand implements Runnable {
             .formatted(out, Machine.list(machines, it -> "https://" + it.at(ports.https))));
     terminal.note("Keep ca.key and operator.token secret.");
     if (redis != null) {
-      terminal.note("Messages are only as safe as your Redis: docs/redis.md#managed-services");
+      terminal.note(
+          "Messages are only as safe as your Redis: docs/reference/redis.md#managed-services");
     }
   }
 }

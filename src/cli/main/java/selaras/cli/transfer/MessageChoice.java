@@ -79,7 +79,7 @@ final class MessageChoice {
     }
     if (!left.isEmpty()) {
       terminal.note(
-          "These messages of %s were not taken: %s. See docs/moving.md#what-is-not-taken"
+          "These messages of %s were not taken: %s. See docs/reference/moving.md#what-is-not-taken"
               .formatted(queue, String.join("; ", left)));
     }
     return status;

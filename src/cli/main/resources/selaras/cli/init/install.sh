@@ -14,7 +14,7 @@ find_selaras() {
   elif [ -x /opt/selaras/bin/selaras ]; then
     CONF=/opt/selaras/conf NODE_UNIT=/opt/selaras/systemd/selaras.service
   else
-    fail 'install Selaras first: docs/install.md#on-three-machines'
+    fail 'install Selaras first: docs/start/install.md#on-three-machines'
   fi
 }
 
@@ -26,9 +26,9 @@ find_redis() {
 
 check_machine() {
   [ "$(id -u)" = 0 ] || fail 'run this as root'
-  command -v systemctl >/dev/null || fail 'this machine has no systemd: docs/install.md#without-systemd'
+  command -v systemctl >/dev/null || fail 'this machine has no systemd: docs/start/install.md#without-systemd'
   check_host
-  [ ! -e $UNITS/selaras-sentinel.service ] || fail 'this machine has a sentinel: docs/upgrade.md#move-from-sentinels'
+  [ ! -e $UNITS/selaras-sentinel.service ] || fail 'this machine has a sentinel: docs/reference/sentinels.md'
   # the file that comes with Selaras has only comments
   if grep -qs '^[[:space:]]*[^#[:space:]]' "$CONF/selaras.conf"; then
     fail "$CONF/selaras.conf has settings already; move it away if this folder is to replace them"

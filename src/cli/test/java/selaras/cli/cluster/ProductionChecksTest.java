@@ -60,7 +60,7 @@ final class ProductionChecksTest {
   void ownServers_areFit_withoutAdviceForOtherForms() {
     assertThat(findings(withOwnServers(FakeNode.SERVING)))
         .anyMatch(it -> it.startsWith("ok") && it.contains("2 of 3 servers"))
-        .noneMatch(it -> it.startsWith("change") || it.contains("docs/redis.md"));
+        .noneMatch(it -> it.startsWith("change") || it.contains("/redis.md"));
   }
 
   @Test

@@ -296,7 +296,7 @@ final class RedisBackupIT {
   void tlsAndTheUserOfTheManual_suffice_andLessIsNamed() throws IOException {
     Certificate certificate = Certificate.in(directory);
     int port = Ports.free(1);
-    String rules = ManualPage.of(Path.of("docs", "redis.md")).code("ACL SETUSER").strip();
+    String rules = ManualPage.of("docs/reference/redis.md").code("ACL SETUSER").strip();
     try (RealRedis guarded =
             RealRedis.with(
                 "--tls-port",

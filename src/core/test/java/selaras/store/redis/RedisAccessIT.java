@@ -37,7 +37,7 @@ import selaras.testing.RealRedis;
 class RedisAccessIT {
   private static final String SECRET = "s3cret";
 
-  private static final ManualPage MANUAL = ManualPage.of(Path.of("docs", "redis.md"));
+  private static final ManualPage MANUAL = ManualPage.of("docs/reference/redis.md");
 
   /** The rules in the manual, which must allow everything that a node does. */
   private static final String RULES =

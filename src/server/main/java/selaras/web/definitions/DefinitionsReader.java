@@ -84,7 +84,7 @@ public final class DefinitionsReader {
             name
                 + ": "
                 + member.key()
-                + " does not belong in a file; see docs/definitions.md#secrets");
+                + " does not belong in a file; see docs/operating/definitions.md#secrets");
       } else if (!readIfChild(member, children, name.names())) {
         definition.members().add(member.key(), yaml.json(member.value()));
         definition.lines().put(member.key(), member.line());

@@ -24,7 +24,7 @@ class FailoverMetrics {
 
   /** Registers the metrics. This is called once; the values are read at each scrape. */
   void describe(MetricSet<?> metrics) {
-    var status = metrics.of("redis_failover_", failover::status);
+    var status = metrics.of("redis_failover_", () -> failover.status());
     status.gauge(
         "epoch",
         "Rises with each choice of a master of Redis.",

@@ -48,7 +48,7 @@ class LimitMetrics {
             List.of("queue", LIMIT),
             fullest(it -> it.fullIn().map(Duration::toSeconds).map(Long::doubleValue)));
     metrics
-        .of("cluster_", backlogs::ofCluster)
+        .of("cluster_", () -> backlogs.ofCluster())
         .gauge(
             "full_ratio",
             "Used part of a limit that all queues share. At 1 they all refuse messages.",

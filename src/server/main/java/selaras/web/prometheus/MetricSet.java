@@ -26,7 +26,12 @@ record MetricSet<S>(
     PrometheusRegistry registry, NodeState state, String prefix, Supplier<S> source) {
   private static final System.Logger LOG = System.getLogger(MetricSet.class.getName());
 
-  /** Returns a set for metrics from another source, whose names begin with this prefix too. */
+  /**
+   * Returns a set for metrics from another source, whose names begin with this prefix too.
+   *
+   * @param other a lambda that touches no part of the node before it is called, so that the metrics
+   *     can be listed without a node
+   */
   <T> MetricSet<T> of(String more, Supplier<T> other) {
     return new MetricSet<>(registry, state, prefix + more, other);
   }

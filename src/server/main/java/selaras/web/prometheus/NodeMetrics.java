@@ -53,11 +53,11 @@ class NodeMetrics {
     describeAccess(metrics);
     describeFiles(metrics);
     describeLocks(metrics);
-    describeCache(metrics.of("cache_", cache::stats));
+    describeCache(metrics.of("cache_", () -> cache.stats()));
     describeRedis(metrics);
     describeTransactions(metrics.of("transactions_", () -> transactions.list(Optional.empty())));
     metrics
-        .of("webhook_", webhooks::counts)
+        .of("webhook_", () -> webhooks.counts())
         .counter(
             "calls",
             "Calls of webhooks by this node: accepted with 2xx, or failed.",
@@ -81,14 +81,14 @@ class NodeMetrics {
   }
 
   private void describeFiles(MetricSet<?> metrics) {
-    var disk = metrics.of("disk_", files.state()::toFile);
+    var disk = metrics.of("disk_", () -> files.state().toFile());
     disk.gauge(
         "free_bytes",
         "Space on the disk of raft.dir that this node can still use.",
         File::getUsableSpace);
     disk.gauge("size_bytes", "Size of the disk of raft.dir.", File::getTotalSpace);
     metrics
-        .of("certificate_", files::certificates)
+        .of("certificate_", () -> files.certificates())
         .gauge(
             "remaining_seconds",
             "Time until a certificate in use ends, by its configuration key.",
@@ -197,7 +197,7 @@ class NodeMetrics {
         "lost_round_trips",
         "Round trips that Redis had acknowledged to this node, and has lost.",
         Store::lostTrips);
-    var pool = metrics.of("redis_", store::pool);
+    var pool = metrics.of("redis_", () -> store.pool());
     pool.counter("failures", "Round trips to Redis that failed.", PoolStats::failures);
     pool.gauge(
         "pool_connections",

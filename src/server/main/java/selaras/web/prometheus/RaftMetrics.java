@@ -23,7 +23,7 @@ class RaftMetrics {
 
   /** Registers the metrics. This is called once; the values are read at each scrape. */
   void describe(MetricSet<?> metrics) {
-    var view = metrics.of("raft_", consensus::view);
+    var view = metrics.of("raft_", () -> consensus.view());
     view.gauge(
         "is_leader",
         "1 on the leader, 0 on the other nodes.",
@@ -50,7 +50,7 @@ class RaftMetrics {
         "peer",
         its -> known(its, PeerView::lastContactMillis, MILLIS));
 
-    var work = metrics.of("raft_", consensus::metrics);
+    var work = metrics.of("raft_", () -> consensus.metrics());
     work.counter("batches", "Log entries this node proposed.", ConsensusMetrics::batches);
     work.counter("commands", "Commands in those entries.", ConsensusMetrics::commands);
     work.gauge(

@@ -1,6 +1,6 @@
 /**
  * Internal: the client's side of the link, a WebSocket that carries many calls at a time. {@code
- * docs/link.md} describes it.
+ * docs/reference/link.md} describes it.
  *
  * <p>{@code LinkPool -> NodeLink}. The pool opens links in the background ({@code LinkHandshake}),
  * and sends by HTTP what none of them takes.

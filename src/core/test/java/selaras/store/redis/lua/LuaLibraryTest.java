@@ -95,7 +95,7 @@ class LuaLibraryTest {
 
   @Test
   void pictureOfTheStates_namesEachTransition_andNoOther() throws IOException {
-    String manual = Files.readString(Path.of("docs", "architecture.md"));
+    String manual = Files.readString(Path.of("docs/internals/architecture.md"));
     String picture = matches("(?s)## The states of a message.*?```text(.*?)```", 1, manual).get(0);
 
     String states = Files.readString(FILES.resolve("queue").resolve("states.lua"));
