@@ -282,7 +282,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the Redis of {{ $labels.instance }} is short of room on its disk"
-          description: After a restart it may have no room for a copy of its data. Enlarge the disk before you restart a server; selaras doctor says by how much. See docs/operating/redis.md#memory-and-disk.
+          description: After a restart it may have no room for a copy of its data. Enlarge the disk before you restart a server; selaras doctor says by how much. See docs/operating/sizing.md.
 
       - alert: SelarasRedisAtRisk
         expr: selaras_redis_warnings{setting!~"maxmemory-policy|data-loss|disk-space"} > 0

@@ -46,7 +46,7 @@ final class RedisSetupChecks {
               "overcommit",
               "At "
                   + strict
-                  + ", Linux may refuse Redis the memory to write a copy. Set vm.overcommit_memory=1: docs/operating/redis.md#memory-and-disk"));
+                  + ", Linux may refuse Redis the memory to write a copy. Set vm.overcommit_memory=1: docs/operating/sizing.md"));
     }
     findings.add(upgrade(nodes));
     return findings;
