@@ -16,6 +16,7 @@ lunr.tokenizer.separator = /[^\p{L}\p{N}]+/u;
 export async function createSearch(parts) {
   const sections = await loadSections(parts.flatMap((part) => part.pages.map((page) => ({ ...page, part: part.title }))));
   const index = lunr((builder) => {
+    builder.pipeline.remove(lunr.stopWordFilter);
     builder.field('heading', { boost: 3 });
     builder.field('page');
     builder.field('text');
@@ -48,7 +49,10 @@ function sectionsOf(page, content) {
 
 function search(index, sections, query) {
   const phrase = query.toLowerCase().trim();
-  const words = lunr.tokenizer(phrase).filter((word) => lunr.stopWordFilter(word)).map(String);
+  const words = wordsOf(phrase);
+  if (words.length === 0) {
+    return [];
+  }
   const matches = index.query((terms) => {
     terms.term(words, { boost: 10 });
     // the last word may not be complete yet
@@ -64,6 +68,13 @@ function search(index, sections, query) {
     .sort((one, other) => other.score - one.score)
     .slice(0, MAX_RESULTS)
     .map(({ section, stems }) => ({ ...section, excerpt: excerptOf(section, stems, phrase) }));
+}
+
+/** Leaves out words such as "the", unless the phrase has no others, as --at-least. */
+function wordsOf(phrase) {
+  const all = lunr.tokenizer(phrase);
+  const telling = all.filter((word) => lunr.stopWordFilter(word));
+  return (telling.length > 0 ? telling : all).map(String);
 }
 
 /** Returns the paragraph that matches best, as pieces of text that are either found words or not. */

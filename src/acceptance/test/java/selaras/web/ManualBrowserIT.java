@@ -85,6 +85,8 @@ final class ManualBrowserIT {
     browser.value("history.back()");
     browser.await(".results li:first-child a", "Replace a disk");
 
+    browser.open(origin + "/manual/?search=--at-least");
+    browser.await(".results li:first-child p", "--at-least");
     browser.open(origin + "/manual/?search=zzzzq");
     browser.await(".results", "No section has these words");
     assertThat(browser.complaints(origin)).isEmpty();
