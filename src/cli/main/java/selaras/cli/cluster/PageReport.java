@@ -14,7 +14,7 @@ import selaras.cli.terminal.JsonFields;
 
 /** What the nodes say about the pages of deep queues. */
 final class PageReport {
-  private static final String HELP = ": docs/pages.md";
+  private static final String HELP = ": docs/operating/backlogs.md";
 
   private final List<JsonObject> statuses;
 

@@ -19,7 +19,7 @@ class PageMetrics {
     own.counter("_written", "Pages that this node has made.", PagingHealth::written);
     own.counter("_read", "Pages whose texts this node has read.", PagingHealth::read);
     metrics
-        .of("pages_", setup::room)
+        .of("pages_", () -> setup.room())
         .gauge(
             "room_bytes",
             "Space that pages may still take on the disk of this node; missing if none go there.",
