@@ -113,7 +113,7 @@ public final class MajorityPages implements PageStore {
     failedAt.values().removeIf(at -> System.nanoTime() - at > ASKED_LAST_FOR.toNanos());
     Set<NodeId> last = Set.copyOf(failedAt.keySet());
     List<NodeId> order = new ArrayList<>(disks.keySet());
-    order.sort(Comparator.comparing(id -> last.contains(id) ? 2 : id.equals(self) ? 0 : 1));
+    order.sort(Comparator.comparingInt(id -> last.contains(id) ? 2 : id.equals(self) ? 0 : 1));
     List<String> failures = new ArrayList<>();
     boolean isSure = true;
     for (NodeId id : order) {
