@@ -330,7 +330,7 @@ final class ClientCasesIT {
                   driver.failure(driver.start("send", "to:'$',message:1"), "QueueFullError");
 
               assertThat(text(partly)).contains("2 of 3");
-              assertThat(text(full)).contains("at most 2 messages");
+              assertThat(text(full)).contains("limit of 2 messages", "depth_max");
               assertThat(full.get("may_have_been_applied").getAsBoolean()).isFalse();
             });
   }
