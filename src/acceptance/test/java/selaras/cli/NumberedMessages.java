@@ -59,7 +59,8 @@ final class NumberedMessages {
   List<String> send(String queue, int from, int to) {
     List<String> ids = new ArrayList<>();
     for (int first = from; first < to; first += BATCH) {
-      for (JsonObject result : offer(queue, first, Math.min(to, first + BATCH), 20_000)) {
+      Answer answer = offer(queue, first, Math.min(to, first + BATCH), 20_000);
+      for (JsonObject result : objects(answer, "results")) {
         assertThat(result.getBoolean("success")).as("%s", result).isTrue();
         ids.add(result.getString("message_id"));
       }
@@ -67,14 +68,14 @@ final class NumberedMessages {
     return ids;
   }
 
-  /** Sends one batch, and returns the result for each message. */
-  List<JsonObject> offer(String queue, int from, int to, int waitMillis) {
+  /** Sends one batch. */
+  Answer offer(String queue, int from, int to, int waitMillis) {
     String all =
         IntStream.range(from, to)
             .mapToObj(number -> "{" + members(number) + "}")
             .collect(Collectors.joining(","));
     String body = "{\"messages\":[%s],\"wait_ms\":%d}".formatted(all, waitMillis);
-    return objects(api.post(1, "/queue/produce/" + queue, body), "results");
+    return api.post(1, "/queue/produce/" + queue, body);
   }
 
   /** Asks a node for the next messages, which it removes. */
@@ -97,9 +98,10 @@ final class NumberedMessages {
   }
 
   static List<Integer> numbersIn(Answer answer) {
-    return objects(answer, "messages").stream()
-        .map(message -> numberOf(message.getString("message")))
-        .toList();
+    JsonObject json = answer.ok().json();
+    // the answer to a call for one message has no list
+    return (json.containsKey("messages") ? objects(answer, "messages") : List.of(json))
+        .stream().map(message -> numberOf(message.getString("message"))).toList();
   }
 
   private static List<JsonObject> objects(Answer answer, String member) {

@@ -106,7 +106,7 @@ final class PagedBacklogIT {
 
     Answer stats = api.get(2, "/queue/stats/deep").ok();
     assertThat(stats.number("bytes")).isGreaterThan(3L * REDIS_MB << 20);
-    assertThat(stats.number("full_percent")).isLessThan(100);
+    assertThat(stats.json().getInt("full_percent")).isLessThan(100);
     awaitPages("deep", 150);
     await("status", "Deep queues have");
     await("doctor", "Deep queues have", "No queue or topic is near a limit");
@@ -216,7 +216,7 @@ final class PagedBacklogIT {
     disk.fill(GIGABYTES_FOR_PAGES);
     int taken = 0;
     try {
-      while (messages.offer("crowded", taken, taken + 10, 0).getFirst().getBoolean("success")) {
+      while (messages.offer("crowded", taken, taken + 10, 0).status() == 200) {
         taken += 10;
         assertThat(taken * NumberedMessages.BYTES).isLessThan(REDIS_MB << 20);
       }
