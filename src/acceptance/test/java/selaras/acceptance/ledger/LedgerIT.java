@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests that no fault makes the cluster lose or repeat what it has acknowledged. By default it
- * strikes with a few faults. The queues move all but a few of their texts into pages. Properties
- * select the long form:
+ * strikes with a few faults that need no new start of a node. The queues move all but a few of
+ * their texts into pages. Properties select the long form:
  *
  * <ul>
  *   <li>{@code selaras.ledger.faults}: the number of faults, of all kinds. As root, each machine
@@ -36,8 +36,7 @@ class LedgerIT {
           Fault.PAUSE_LEADER_IN_FAILOVER,
           Fault.EMPTY_DISK_AND_STALE_REPLICA,
           Fault.DAMAGE_PAGES_ON_TWO_DISKS,
-          Fault.EMPTY_PAGE_DISK,
-          Fault.KILL_NODE_IN_MOVE);
+          Fault.EMPTY_PAGE_DISK);
 
   @Test
   void cluster_underFaults_keepsWhatItHasAcknowledged() {
