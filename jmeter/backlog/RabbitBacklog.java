@@ -57,7 +57,10 @@ record RabbitBacklog(ConnectionFactory factory) implements DeepBacklog.Broker {
         (tag, message) -> {
           // first, since the load closes the connection once it has seen its last message
           channel.basicAck(message.getEnvelope().getDeliveryTag(), false);
-          onText.accept(new String(message.getBody(), UTF_8));
+          // the last acknowledgements of the listener before can be lost with its connection
+          if (!message.getEnvelope().isRedeliver()) {
+            onText.accept(new String(message.getBody(), UTF_8));
+          }
         },
         tag -> {});
     return channel.getConnection();
