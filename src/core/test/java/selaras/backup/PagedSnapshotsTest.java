@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import selaras.backup.KeyChunk.Type;
 import selaras.consensus.Backup;
 import selaras.page.DiskPages;
 import selaras.page.PageFile;
@@ -38,16 +37,16 @@ final class PagedSnapshotsTest implements StoreSnapshot {
 
   @Override
   public void copyTo(KeyChunk.Sink sink) throws IOException {
-    sink.accept(chunk(Type.SORTED_SET, "pages", "1", needed.name().text()));
-    sink.accept(chunk(Type.SORTED_SET, "dedup:0::}:pages", "1", "no page"));
-    sink.accept(chunk(Type.SORTED_SET, "pages:thin", "1", needed.name().text()));
-    sink.accept(chunk(Type.HASH, "pages:index", needed.name().text(), "index"));
-    sink.accept(chunk(Type.HASH, "pages:out", needed.name().text(), "1:1"));
-    sink.accept(chunk(Type.HASH, "counts", "paged", "7"));
-    sink.accept(chunk(Type.HASH, "body", "8", "text"));
+    sink.accept(chunk(KeyChunk.Type.SORTED_SET, "pages", "1", needed.name().text()));
+    sink.accept(chunk(KeyChunk.Type.SORTED_SET, "dedup:0::}:pages", "1", "no page"));
+    sink.accept(chunk(KeyChunk.Type.SORTED_SET, "pages:thin", "1", needed.name().text()));
+    sink.accept(chunk(KeyChunk.Type.HASH, "pages:index", needed.name().text(), "index"));
+    sink.accept(chunk(KeyChunk.Type.HASH, "pages:out", needed.name().text(), "1:1"));
+    sink.accept(chunk(KeyChunk.Type.HASH, "counts", "paged", "7"));
+    sink.accept(chunk(KeyChunk.Type.HASH, "body", "8", "text"));
   }
 
-  private static KeyChunk chunk(Type type, String name, String... words) {
+  private static KeyChunk chunk(KeyChunk.Type type, String name, String... words) {
     List<byte[]> bytes = Stream.of(words).map(it -> it.getBytes(US_ASCII)).toList();
     return new KeyChunk(type, "selaras:q:{orders/0}:" + name, 0, 0, 1, bytes);
   }
