@@ -37,7 +37,7 @@ final class ManualTest {
           .collect(Collectors.joining());
 
   private static final Set<String> LITERALS =
-      groups(Pattern.compile("\"([a-zA-Z_. ]+)\""), CODE).collect(Collectors.toSet());
+      groups(Pattern.compile("\"([a-zA-Z0-9_. ]+)\""), CODE).collect(Collectors.toSet());
 
   private static final Pattern STATUS_AND_TITLE =
       Pattern.compile("\\bof\\(\\s*([45]\\d\\d),\\s*\"(?!too many)([a-z ]+)\",");
@@ -57,7 +57,7 @@ final class ManualTest {
   private static final Pattern COMPOSED_END =
       Pattern.compile("(?<=store)\\.password(\\.file)?$|(?<=password)\\.file$|(?<=groups\\.)\\w+$");
 
-  private static final Pattern KEY = Pattern.compile("`([a-z]+(?:\\.(?!conf`)[a-z_]+)+)`");
+  private static final Pattern KEY = Pattern.compile("`([a-z]+(?:\\.(?!conf`)[a-z_][a-z0-9_]*)+)`");
   private static final Pattern KEY_AND_DEFAULT = Pattern.compile(KEY + "\\s\\(([\\d,]+)\\)");
   private static final Pattern TEST =
       Pattern.compile("\\b([A-Z][a-z][A-Za-z]*(?:Test|IT|Benchmark))\\b");

@@ -90,7 +90,7 @@ public final class Backlogs {
     String queue = parts.getFirst().partition().queue();
     PartitionUsage.Limits limits = parts.getFirst().limits();
     long bytes = parts.stream().mapToLong(PartitionUsage::bytes).sum();
-    MessageSize size = MessageSize.in(parts, MessageSize.USUAL_BYTES);
+    ExpectedSize size = ExpectedSize.in(parts, ExpectedSize.USUAL_BYTES);
 
     Comparator<Fullness> nearness = byNearness(size, limits.partitions());
     List<Fullness> ofCreator = messageCount.fullnessOfCreator(queue).stream().toList();
@@ -112,7 +112,7 @@ public final class Backlogs {
    * evenly over its partitions. The rate decides only between equals: it changes from moment to
    * moment, and a partition that stands just below its limit matters more than one that grows.
    */
-  private static Comparator<Fullness> byNearness(MessageSize size, int partitions) {
+  private static Comparator<Fullness> byNearness(ExpectedSize size, int partitions) {
     return Comparator.comparingDouble(
             (Fullness it) -> size.room(it) * (it.limit().isPerPartition() ? partitions : 1))
         .thenComparing(it -> it.fullIn().orElse(Duration.ofSeconds(Long.MAX_VALUE)));
@@ -135,7 +135,7 @@ public final class Backlogs {
           .map(it -> warning(own.get(), Limit.bytesText(wanted), "more than", it));
     }
     long wanted = inAll(limits.depth(), limits);
-    MessageSize size = MessageSize.in(parts, MessageSize.SMALLEST_BYTES);
+    ExpectedSize size = ExpectedSize.in(parts, ExpectedSize.SMALLEST_BYTES);
     ToLongFunction<Limit> fitting = it -> (long) Math.ceil(inAll(it, limits) / size.countedBy(it));
     return Stream.concat(limits.disk().stream(), limits.size().or(memory::total).stream())
         .min(Comparator.comparingLong(fitting))

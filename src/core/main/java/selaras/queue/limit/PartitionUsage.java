@@ -72,7 +72,7 @@ public record PartitionUsage(
    * since, that is the nearest limit.
    */
   public Limit limitThatRefused(int count) {
-    MessageSize size = MessageSize.in(List.of(this), MessageSize.USUAL_BYTES);
+    ExpectedSize size = ExpectedSize.in(List.of(this), ExpectedSize.USUAL_BYTES);
     return messages + count > limits.depth.value()
         ? limits.depth
         : fullness().stream().min(Comparator.comparingDouble(size::room)).orElseThrow().limit();

@@ -9,7 +9,7 @@ import selaras.queue.policy.Limit;
  *
  * @param inMemory the bytes of it that stay in Redis
  */
-record MessageSize(double bytes, double inMemory) {
+record ExpectedSize(double bytes, double inMemory) {
   static final int USUAL_BYTES = 1 << 10;
 
   /** About what a message without any text counts. */
@@ -21,15 +21,15 @@ record MessageSize(double bytes, double inMemory) {
   /**
    * @param whileEmpty the bytes that messages are taken to have while there is none
    */
-  static MessageSize in(List<PartitionUsage> parts, int whileEmpty) {
+  static ExpectedSize in(List<PartitionUsage> parts, int whileEmpty) {
     long messages = parts.stream().mapToLong(PartitionUsage::messages).sum();
     long bytes = parts.stream().mapToLong(PartitionUsage::bytes).sum();
     double mean = messages == 0 || bytes == 0 ? whileEmpty : (double) bytes / messages;
     if (parts.getFirst().memory().orderBytes().isEmpty()) {
-      return new MessageSize(mean, mean);
+      return new ExpectedSize(mean, mean);
     }
     double order = parts.stream().mapToLong(it -> it.memory().orderBytes().orElse(0)).sum();
-    return new MessageSize(mean, Math.max(SMALLEST_ORDER_BYTES, order / Math.max(1, messages)));
+    return new ExpectedSize(mean, Math.max(SMALLEST_ORDER_BYTES, order / Math.max(1, messages)));
   }
 
   /** Returns about how many more messages fit below a limit. */
