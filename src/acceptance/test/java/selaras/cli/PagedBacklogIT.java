@@ -105,7 +105,7 @@ final class PagedBacklogIT {
     idsOfDeep = messages.send("deep", 0, MESSAGES);
 
     Answer stats = api.get(2, "/queue/stats/deep").ok();
-    assertThat(stats.number("bytes")).isGreaterThan(3L * REDIS_MB << 20);
+    assertThat(stats.number("bytes")).isGreaterThan((3L * REDIS_MB) << 20);
     assertThat(stats.json().getInt("full_percent")).isLessThan(100);
     awaitPages("deep", 150);
     await("status", "Deep queues have");
