@@ -49,6 +49,7 @@ import selaras.queue.property.MessageProperty;
 import selaras.selector.Selector;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.pubsub.SubscriptionSettings;
+import selaras.testing.Eventually;
 import selaras.testing.RealRedis;
 
 /** What {@code QueueModelIT} cannot see of pages: memory, crashes, races and lost files. */
@@ -255,9 +256,8 @@ final class PagingIT {
     var rules = new PagingRules(() -> true, () -> BUDGET, 1 << 20, 50);
     try (var pager = new Pager(pages.parts(rules), () -> List.of(partition), any -> true)) {
       pager.start(Duration.ofMillis(10));
-      for (int i = 0; i < 3_000 && pages.paged(partition) < 290; i++) {
-        Thread.sleep(10);
-      }
+      Eventually.holds(
+          "the backlog is paged", Duration.ofSeconds(30), () -> pages.paged(partition) >= 290);
       assertThat(pages.paged(partition)).isGreaterThanOrEqualTo(290);
       assertThat(drain()).isEqualTo(numbers(0, 300));
     }
@@ -413,15 +413,15 @@ final class PagingIT {
         var news = new QueueNotifications(queues.store, pauses, new Settlements(() -> 0))) {
       news.onGrown(pager::noteGrowth);
       news.start(null);
-      for (int i = 0; i < 3_000 && redis.pubsubChannels("*:grown").isEmpty(); i++) {
-        Thread.sleep(10);
-      }
+      Eventually.holds(
+          "the node listens for growth",
+          Duration.ofSeconds(30),
+          () -> !redis.pubsubChannels("*:grown").isEmpty());
 
       send(25, i -> plain('"' + "-".repeat(100_000) + '"'));
 
-      for (int i = 0; i < 3_000 && pages.paged(partition) == 0; i++) {
-        Thread.sleep(10);
-      }
+      Eventually.holds(
+          "a message is paged", Duration.ofSeconds(30), () -> pages.paged(partition) > 0);
       assertThat(pages.paged(partition)).isPositive();
     }
   }
