@@ -36,7 +36,7 @@ local function state_of(seq, meta, lease_end)
   if ends and ends >= p.now then
     return lease_end and 'in_flight' or 'delayed', ends
   elseif ends or not p:has('NEXT') or redis.call('ZSCORE', p.AGAIN, seq)
-    or require('queue/listing').fresh_after(p, seq - 1, 1)[1] == seq then
+    or require('queue/fresh').after(p, seq - 1, 1)[1] == seq then
     return 'ready'
   end
   local due = tonumber(redis.call('HGET', p.DUE, seq) or 0)

@@ -7,8 +7,10 @@
 --   leases  the cursor in LEASED; missing when all leases are counted
 --   rank    the score in AGAIN up to which the older messages are filed; missing when all are
 --   sorted  the sequence up to which the newer messages are filed
--- Of a paged backlog, only as much is filed as the memory has room for. The rest follows as messages are delivered.
+-- Of a paged backlog, only the first new message of each key gets a place, and the others go to pace/backlog. If it has
+-- more keys than the memory has room for, the rest follows as messages are delivered.
 local call_with_all = require 'store/call-with-all'
+local fresh = require 'queue/fresh'
 local lanes = require 'pace/lanes'
 local states = require 'queue/states'
 
@@ -56,22 +58,57 @@ local function file_older(p, rank, sorted)
   return count < #seqs and scores[count] or page[2 * FILED_AT_ONCE] or false
 end
 
+-- Does for a paged backlog what lanes.file does.
+-- plain  those of the messages that are in FRESH
+local function file_sparingly(p, seqs, plain)
+  local placed, sorted, keys, later, bytes, count, at = {}, {}, {}, {}, 0, 0, 1 -- later: by key, for pace/backlog
+  while seqs[count + 1] and bytes < FILED_BYTES do
+    count = count + 1
+    local seq = seqs[count]
+    local key, read = lanes.key_of(p, seq)
+    local is_plain, waits = seq == plain[at], later[key]
+    if is_plain and not waits then
+      keys[#keys + 1], later[key], waits = key, {}, lanes.first_lined(p, key)
+    end
+    if is_plain and waits then
+      table.insert(later[key], seq)
+    else
+      placed[#placed + 1], sorted[#sorted + 1] = seq, is_plain and seq or nil
+    end
+    at, bytes = is_plain and at + 1 or at, bytes + read
+  end
+  states.move_to_sorted_if_fresh(p, sorted)
+  lanes.file(p, placed, math.huge)
+  for _, key in ipairs(keys) do
+    if later[key][1] then
+      require('pace/backlog').add(p, key, later[key])
+      lanes.line_up(p, key)
+    end
+  end
+  return count
+end
+
 -- Files new messages. Returns the next value of sorted, and whether there are more.
 local function file_newer(p, sorted)
   local sequence, base = unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'base'))
   local from, last = math.max(sorted, tonumber(base or 0)), tonumber(sequence or 0)
-  local to, seqs, fresh = math.min(last, from + FILED_AT_ONCE), {}, {}
+  local to, seqs, plain = math.min(last, from + FILED_AT_ONCE), {}, {}
   if to <= from then
     return sorted, false
   end
-  for _, seq in ipairs(redis.call('LRANGE', p.FRESH, 0, to - from - 1)) do
-    fresh[#fresh + 1] = tonumber(seq) <= to and seq or nil
+  local is_deep = p:has('PAGES') or p:has('BACKLOG')
+  for _, seq in ipairs(is_deep and fresh.after(p, from, to - from) or fresh.oldest(p, 0, to - from)) do
+    plain[#plain + 1] = tonumber(seq) <= to and seq or nil
   end
-  states.move_to_sorted(p, fresh)
   for seq = from + 1, to do
     seqs[#seqs + 1] = string.format('%.0f', seq)
   end
-  sorted = from + lanes.file(p, seqs, FILED_BYTES)
+  if is_deep then
+    sorted = from + file_sparingly(p, seqs, plain)
+  else
+    states.move_to_sorted(p, plain)
+    sorted = from + lanes.file(p, seqs, FILED_BYTES)
+  end
   redis.call('HSET', p.LANES, 'sorted', sorted)
   return sorted, sorted < last
 end
@@ -114,7 +151,8 @@ function filing.advance(p, wanted)
   local leases, rank, sorted = unpack(redis.call('HMGET', p.LANES, 'leases', 'rank', 'sorted'))
   local filed = {sorted = tonumber(sorted)}
   filed.leases = leases and write_cursor(p, 'leases', lanes.limits(p).leases_max > 0 and file_leases(p, leases))
-  local has_room = not (p:has('PAGES') and require('pages/memory').is_filled_by(p, redis.call('ZCARD', p.LINED)))
+  local has_room = not (p:has('PAGES') and require('pages/memory')
+    .is_filled_by(p, redis.call('ZCARD', p.LINED) + redis.call('ZCARD', p.BACKLOG)))
   filed.rank = rank and tonumber(not has_room and rank or write_cursor(p, 'rank', file_older(p, rank, filed.sorted)))
   if has_room and not filed.rank then
     filed.sorted, filed.has_newer = file_newer(p, filed.sorted)

@@ -2,7 +2,7 @@
 -- nothing. Messages without a key share a lane, which has no limits.
 --
 -- The lanes are only an index, which can be dropped at any time: a ready message stays in AGAIN. The transitions of
--- queue/states keep it, and pace/filing finds the new messages.
+-- queue/states keep it, and pace/filing finds the new messages. In a paged backlog, a lane goes on in pace/backlog.
 --   LANES   hash with the fields limits, ticket and the cursors of pace/filing
 --   LINED   sorted set: the place of each ready message, all with score 0
 --   PLACES  hash: sequence -> its place
@@ -36,7 +36,8 @@ end
 
 -- Forgets all messages of the lanes. The holds and buckets of the keys stay.
 function lanes.empty(p)
-  redis.call('UNLINK', p.LINED, p.PLACES, p.BUSY, p.TURNS, p.WAKES, p.SOUGHT)
+  redis.call('UNLINK', p.LINED, p.PLACES, p.BUSY, p.TURNS, p.WAKES, p.SOUGHT, p.BACKLOG)
+  p.exists.BACKLOG = false
 end
 
 function lanes.place_of(key, seq, score)
@@ -63,8 +64,43 @@ function lanes.key_of(p, seq, place)
   return message.key(packed), #(packed or '')
 end
 
-function lanes.first_place(p, key)
+local function level_and_order_of(place)
+  local level, order = string.match(place, '\1(%d)(%d+%.%d%d%d%d%d)')
+  return (level - 5) * LEVEL, order
+end
+
+local function score_in(place)
+  local level, order = level_and_order_of(place)
+  return level + order
+end
+
+function lanes.first_lined(p, key)
   return redis.call('ZRANGEBYLEX', p.LINED, '[' .. key .. '\1', '(' .. key .. '\2', 'LIMIT', '0', '1')[1]
+end
+
+-- Returns the first place of a lane, if any. A message of pace/backlog that comes before all others gets its place
+-- now. If that has to wait for another call, it returns the place that the next one there would have, and true.
+function lanes.first_place(p, key)
+  local GONE_AT_ONCE = 1000
+  local first, is_unfinished = lanes.first_lined(p, key), false
+  local next_seq = p:has('BACKLOG') and require('pace/backlog').remove_while(p, key, function(seq)
+    if first and score_in(first) <= tonumber(seq) then
+      return false
+    elseif p.is_fresh_in_use or (p.gone_in_backlog or 0) >= GONE_AT_ONCE then
+      is_unfinished = true
+      return false
+    end
+    require('queue/states').move_to_sorted_if_fresh(p, {seq})
+    local score = redis.call('HEXISTS', p.PLACES, seq) == 0 and redis.call('ZSCORE', p.AGAIN, seq)
+    if score then
+      lanes.move(p, seq, key, false, lanes.place_of(key, seq, score))
+      first = lanes.first_lined(p, key)
+    else
+      p.gone_in_backlog = (p.gone_in_backlog or 0) + 1
+    end
+    return true
+  end)
+  return is_unfinished and lanes.place_of(key, next_seq, next_seq) or first, is_unfinished
 end
 
 -- Returns when the hold of a key ends, and its bucket.
@@ -95,12 +131,12 @@ end
 
 -- Returns the score of a key in TURNS: that of its first message, or else its priority and a ticket, which it may draw.
 local function draw_turn(p, key, first, has_had_turn)
-  local level, order = string.match(first, '\1(%d)(%d+%.%d%d%d%d%d)')
+  local level, order = level_and_order_of(first)
   if lanes.limits(p).takes_turns then
     local before = not has_had_turn and redis.call('ZSCORE', p.TURNS, key)
     order = before and before % LEVEL or redis.call('HINCRBY', p.LANES, 'ticket', '1')
   end
-  return (level - 5) * LEVEL + order
+  return level + order
 end
 
 -- Puts a key into TURNS or WAKES, or takes it out, after anything about it has changed.

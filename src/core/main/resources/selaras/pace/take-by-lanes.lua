@@ -27,7 +27,10 @@ return function(p, wanted)
         chooser.is_behind = filed.has_more
         return false
       end
-      local place = lanes.first_place(p, key)
+      local place, is_unfinished = lanes.first_place(p, key)
+      if is_unfinished then
+        break
+      end
       local seq = place and select(2, lanes.unpack_place(place))
       local score = seq and tonumber(redis.call('ZSCORE', p.AGAIN, seq))
       if score and not is_in_reach(seq, score) then

@@ -25,7 +25,7 @@ local function add_scattered(some)
 end
 
 local first_sorted = add_scattered(redis.call('ZRANGE', p.AGAIN, '0', integer(count - 1)))
-local first_fresh = add(redis.call('LRANGE', p.FRESH, '0', integer(count - 1)))
+local first_fresh = add(require('queue/fresh').oldest(p, 0, count))
 add_scattered(redis.call('ZRANGEBYSCORE', p.DELAYED, '-inf', integer(p.now + SOON_MS), 'LIMIT', '0', integer(count)))
 
 -- The messages that wait in chains follow their leaders in about the order of their sequences.

@@ -2,13 +2,14 @@
 -- the texts that cannot leave. The field share of COUNTS has the bytes that its order may take, while it has pages.
 local memory = {}
 local IN_LIST, IN_INDEX, IN_HASH, IN_SORTED_SET = 5, 3, 60, 100
+local PER_RUN = 4 -- a run of pace/backlog takes as much as so many members of a sorted set
 
 local function sorted_bytes(p)
   if redis.call('EXISTS', p.AGAIN, p.DELAYED, p.TAILS, p.NAMED) == 0 then
     return 0
   end
   local sorted = redis.call('ZCARD', p.AGAIN) + redis.call('ZCARD', p.DELAYED) + redis.call('ZCARD', p.EXPIRIES)
-    + redis.call('ZCARD', p.LINED) + redis.call('ZCARD', p.FOLLOWS)
+    + redis.call('ZCARD', p.LINED) + redis.call('ZCARD', p.FOLLOWS) + PER_RUN * redis.call('ZCARD', p.BACKLOG)
   local hashed = redis.call('HLEN', p.NEXT) + redis.call('HLEN', p.TAILS) + redis.call('HLEN', p.NAMED)
     + redis.call('HLEN', p.PLACES)
   return sorted * IN_SORTED_SET + hashed * IN_HASH

@@ -14,6 +14,7 @@ return function(p, limits)
   local usage = bytes.recount_if_full(p, limits.bytes_max)
   local room = limits.only_if_used and not usage.size and 0
     or bytes.room(usage.count, bytes.limited(p, usage, limits), limits.depth_max, limits.bytes_max)
+  usage.share = limits.is_share and limits.bytes_max > 0 and limits.bytes_max or nil
   local messages, last, latest_id = {}, nil, nil
 
   local function append(random, extras, content, due)

@@ -14,7 +14,7 @@ local OVERHEAD = require('queue/message').OVERHEAD
 
 local bytes = {SAMPLE_MS = 10000}
 local RECOUNT_MESSAGES, RECOUNT_BYTES = 1000, 4000000 -- how much one step of a recount reads
-local GROWTH_STEP = 2000000
+local GROWTH_STEP, GROWTH_STEPS_PER_SHARE = 2000000, 8
 
 local function mean(size, count)
   return integer(math.max(OVERHEAD, math.floor(size / count)))
@@ -24,8 +24,9 @@ end
 -- exact. Since every writer needs them too, it also has the fields sequence, size and lanes of COUNTS.
 function bytes.usage(p)
   local messages, letters = require('queue/texts').count_residents(p), redis.call('ZCARD', p.DEAD)
-  local sequence, size, lanes, counted_bytes, counted, counted_to, recount, paged = unpack(
-    redis.call('HMGET', p.COUNTS, 'sequence', 'size', 'lanes', 'bytes', 'counted', 'counted_to', 'recount', 'paged'))
+  local sequence, size, lanes, counted_bytes, counted, counted_to, recount, paged, in_parts = unpack(redis.call('HMGET',
+    p.COUNTS, 'sequence', 'size', 'lanes', 'bytes', 'counted', 'counted_to', 'recount', 'paged', 'in_parts'))
+  p.in_parts = tonumber(in_parts or 0)
   messages = messages + (paged or 0)
   local count, is_tracked = messages + letters, counted_to and counted_to == sequence
   counted_bytes, counted = tonumber(counted_bytes), tonumber(counted)
@@ -65,9 +66,11 @@ local function add_to_sums(p, whose, size, count)
 end
 
 -- Counts new messages, and records the sequence of the last one.
+-- usage  with the field share, if the partition has a share of the memory
 function bytes.add(p, usage, count, size, last)
   local mean_size = mean(usage.bytes + size, usage.count + count)
-  if usage.bytes % GROWTH_STEP + size >= GROWTH_STEP then -- the pager would look too late for a fast sender
+  local step = math.min(GROWTH_STEP, (usage.share or math.huge) / GROWTH_STEPS_PER_SHARE)
+  if usage.bytes % step + size >= step then -- the pager would look too late for a fast sender
     redis.call('PUBLISH', 'selaras:q:grown', string.match(p.prefix, '{(.+)}'))
   end
   if usage.count == 0 and not usage.is_exact then

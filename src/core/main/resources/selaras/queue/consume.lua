@@ -62,9 +62,10 @@ if not open[1] then
   return out
 end
 
-local counts = redis.call('HMGET', p.COUNTS, 'batched', 'batch_end', 'stopped', 'lanes', 'size', 'delivered')
+local counts =
+  redis.call('HMGET', p.COUNTS, 'batched', 'batch_end', 'stopped', 'lanes', 'size', 'delivered', 'in_parts')
 local stopped, has_lanes, mean_size = counts[3], counts[4], counts[5]
-p.exists.LANES = has_lanes and true
+p.exists.LANES, p.in_parts = has_lanes and true, tonumber(counts[7] or 0)
 
 -- Due messages are made ready first, and at least as many as may be delivered, so that no new message is delivered
 -- before one whose lease has ended.

@@ -29,26 +29,6 @@ function listing.page(p, sorted, most)
   return page, nil
 end
 
--- Returns how many messages of FRESH do not come after a score. FRESH is sorted, so halving finds that.
--- low, high  what that number is known to be at least and at most
-function listing.fresh_up_to(p, score, low, high)
-  while low < high do
-    local middle = math.floor((low + high) / 2)
-    if tonumber(redis.call('LINDEX', p.FRESH, middle)) > score then
-      high = middle
-    else
-      low = middle + 1
-    end
-  end
-  return low
-end
-
--- Returns at most so many messages of FRESH that come after a score.
-function listing.fresh_after(p, score, most)
-  local from = listing.fresh_up_to(p, score, 0, score > 0 and redis.call('LLEN', p.FRESH) or 0)
-  return redis.call('LRANGE', p.FRESH, from, from + most - 1)
-end
-
 -- Returns the first messages that wait behind one, in their order; or none if one of them is leased or delayed.
 function listing.waiting_behind(p, leader, most)
   local seqs = {}
@@ -66,7 +46,7 @@ end
 
 -- Returns the sequence and the score of at most so many ready messages after a score, in the order of their delivery.
 function listing.ready_after(p, score, most)
-  local fresh = listing.fresh_after(p, tonumber(score) or -math.huge, most)
+  local fresh = require('queue/fresh').after(p, tonumber(score) or -math.huge, most)
   local again = redis.call('ZRANGEBYSCORE', p.AGAIN, '(' .. score, '+inf', 'WITHSCORES', 'LIMIT', 0, most)
   local f, a, sorted = 1, 1, {}
   while #sorted < 2 * most and (fresh[f] or again[a]) do

@@ -12,7 +12,7 @@
 -- A message is known by its sequence number, seq. Its id is <partition>-<sequence>-<random>. Each script takes
 -- O(log n) time for each message that it touches, in a queue of n messages.
 --
--- COUNTS is a hash with these fields, and those that queue/bytes, queue/leases and the modules in pace describe:
+-- COUNTS is a hash with these fields, and those that queue/bytes, queue/fresh, queue/leases and pace/ describe:
 --   sequence      the last sequence number
 --   base          the sequence number before the first message, if the queue was deleted before
 --   purged        the last sequence number when messages and dead letters were purged together
@@ -30,16 +30,17 @@ local partition = {}
 -- The ends of the keys, which all begin with p.prefix. Each is described in the module that owns it.
 local ENDINGS = {
   -- queue/states
-  FRESH = 'fresh', AGAIN = 'again', DELAYED = 'delayed', LEASED = 'leased', META = 'meta', BATCHES = 'batches',
-  TAILS = 'tails', NEXT = 'next', FOLLOWS = 'follows', DEAD = 'dead', DUE = 'due', EXCUSED = 'excused',
-  HAS_OPTIONS = 'terms', EXPIRIES = 'expiries', GONE = 'gone',
+  FRESH = 'fresh', PARTS = 'parts', AGAIN = 'again', DELAYED = 'delayed', LEASED = 'leased', META = 'meta',
+  BATCHES = 'batches', TAILS = 'tails', NEXT = 'next', FOLLOWS = 'follows', DEAD = 'dead', DUE = 'due',
+  EXCUSED = 'excused', HAS_OPTIONS = 'terms', EXPIRIES = 'expiries', GONE = 'gone',
   -- queue/texts
   BODY = 'body', EXTRAS = 'traces', LETTERS = 'grave', ERRORS = 'errors',
   -- queue/bytes, queue/names, queue/search, queue/turns and pace/limits
   COUNTED = 'counted', NAMED = 'names', RETURNS = 'returns', ACTIVE = 'active', ASKED = 'knocked', PERMITS = 'permits',
-  -- pace/lanes
+  -- pace/lanes and pace/backlog
   LANES = 'lanes', LINED = 'lanes:ready', PLACES = 'lanes:places', BUSY = 'lanes:leased', TURNS = 'lanes:turns',
   WAKES = 'lanes:wakes', SOUGHT = 'lanes:sought', CLOCKS = 'lanes:clocks', IDLE = 'lanes:idle',
+  BACKLOG = 'lanes:backlog',
   -- pages/pages
   PAGES = 'pages', PAGE_INDEX = 'pages:index', PAGE_OUT = 'pages:out', PAGES_THIN = 'pages:thin',
   -- topic/log
@@ -70,7 +71,7 @@ function partition.open_without_clock(args)
   end
   return setmetatable({
     now = false, now_text = false, time = false, exists = {}, has_announced = false, has_split = false,
-    has_buried = false, key_limits = false
+    has_buried = false, in_parts = false
   }, names)
 end
 

@@ -15,6 +15,7 @@
 --   sequence   the last sequence that the node has seen
 --   index      the first index in RETURNS that it has not seen
 --   new_epoch  a random text
+local fresh = require 'queue/fresh'
 local listing = require 'queue/listing'
 
 local p = require('queue/partition').open(args)
@@ -33,7 +34,7 @@ local epoch = redis.call('LINDEX', p.RETURNS, 0)
 local was_in_place = listing.is_in_place(epoch)
 local is_in_place = was_in_place or is_paged and redis.call('ZCARD', p.AGAIN) >= SORTED_MAX
 
-local moved = is_in_place and {} or redis.call('LRANGE', p.FRESH, 0, AT_ONCE - 1)
+local moved = is_in_place and {} or fresh.oldest(p, 0, AT_ONCE)
 require('queue/states').move_to_sorted(p, moved)
 local first_fresh = moved[AT_ONCE] and tonumber(redis.call('LINDEX', p.FRESH, 0))
 
@@ -47,7 +48,7 @@ local length, depth = redis.call('LLEN', p.RETURNS), redis.call('ZCARD', p.AGAIN
 local last = tonumber(last_text or 0)
 local unseen = last - sequence + length - index
 local is_anew = epoch ~= args.epoch or last < sequence or length < index
-  or unseen > AT_ONCE and unseen > AT_ONCE + depth + redis.call('LLEN', p.FRESH) -- a new search reads less
+  or unseen > AT_ONCE and unseen > AT_ONCE + depth + fresh.count(p) -- a new search reads less
 if is_anew then
   sequence, index, after = last, length, '-inf'
 end
@@ -75,7 +76,7 @@ for seq = sequence + 1, newest do
   new[#new + 1] = string.format('%.0f', seq)
 end
 local is_fresh = {}
-for _, seq in ipairs(is_in_place and new[1] and listing.fresh_after(p, sequence, #new) or {}) do
+for _, seq in ipairs(is_in_place and new[1] and fresh.after(p, sequence, #new) or {}) do
   is_fresh[seq] = true
 end
 sequence = sequence + list_arrived(new, is_fresh)

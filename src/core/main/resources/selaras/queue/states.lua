@@ -2,7 +2,8 @@
 -- picture. A transition also keeps the counts, the indexes and the texts, and notifies the waiting consumers.
 --
 -- A message is in exactly one state:
---   ready    FRESH    list: the messages that have been ready since they were produced, oldest first
+--   ready    FRESH    list: the messages that have been ready since they were produced, oldest first. In a paged
+--                     backlog, PARTS names further such lists, which count as FRESH (queue/fresh)
 --            AGAIN    sorted set: all others, scored by the sequence plus the offset of the priority (queue/message). A
 --                     message with options is never in FRESH, since it could not be taken from the middle of a list
 --   delayed  DELAYED  sorted set, scored by the ms when the delay ends
@@ -25,6 +26,7 @@
 --   GONE         the last sequence of a deleted queue, for as long as a deduplication id may be remembered
 local bytes = require 'queue/bytes'
 local call_with_all = require 'store/call-with-all'
+local fresh = require 'queue/fresh'
 local integer = require 'store/integer'
 local leases = require 'queue/leases'
 local message = require 'queue/message'
@@ -210,6 +212,31 @@ local function index_options(p, it, leader)
   return offset
 end
 
+local function add_to_parts(p, name, count)
+  p.in_parts = redis.call('HINCRBY', p.COUNTS, 'in_parts', integer(count))
+  if count > 0 then
+    redis.call('ZADD', p.PARTS, name, name)
+  elseif redis.call('EXISTS', fresh.list(p, name)) == 0 then
+    redis.call('ZREM', p.PARTS, name)
+    if redis.call('EXISTS', p.PARTS) == 0 then
+      redis.call('HDEL', p.COUNTS, 'in_parts')
+      p.in_parts = 0
+    end
+  end
+end
+
+-- Only a partition with pages begins parts, since release 0.5 knows neither.
+local function append_to_fresh(p, seqs, is_paged)
+  local part = fresh.part_at(p, math.huge)
+  if (part or is_paged) and redis.call('LLEN', fresh.list(p, part)) >= fresh.PART_LENGTH then
+    part = seqs[1]
+  end
+  call_with_all('RPUSH', fresh.list(p, part), seqs)
+  if part then
+    add_to_parts(p, part, #seqs)
+  end
+end
+
 -- new -> ready, delayed or waiting. A message that had the name of a new one is removed, unless it is leased.
 -- messages  tables with seq, packed, extras or '', and due, the ms when the delay ends; in the order of their sequences
 -- usage     what bytes.usage has returned before
@@ -219,7 +246,7 @@ function states.store(p, messages, usage, by_key, new_id)
   if by_key and usage.messages == 0 then
     redis.call('DEL', p.TAILS, p.NEXT) -- these exist only if texts were lost; no message must wait for a lost one
   end
-  local fresh, now = {}, p.now
+  local plain, now = {}, p.now
   for _, it in ipairs(messages) do
     local key = by_key and message.key(it.packed) or ''
     local leader = key ~= '' and states.append_to_chain(p, it.seq, key, redis.call('HGET', p.TAILS, key), it.due)
@@ -230,15 +257,15 @@ function states.store(p, messages, usage, by_key, new_id)
       redis.call('ZADD', p.AGAIN, offset + it.seq, it.seq)
       p:announce()
     elseif not leader then
-      fresh[#fresh + 1] = it.seq
+      plain[#plain + 1] = it.seq
     end
     local earlier = it.name and require('queue/names').give(p, it.seq, it.name)
     if earlier and not redis.call('ZSCORE', p.LEASED, earlier) and texts.exists(p, earlier) then
       states.remove(p, {earlier}, 'cancelled')
     end
   end
-  if fresh[1] then
-    call_with_all('RPUSH', p.FRESH, fresh)
+  if plain[1] then
+    append_to_fresh(p, plain, usage.paged)
     p:announce(new_id)
   end
   if usage.lanes then
@@ -278,35 +305,77 @@ function states.move_to_back(p, seq, offset)
   update_lanes(p, {seq})
 end
 
--- ready -> taken, for the first messages of FRESH.
+-- ready -> ready: cuts parts from the end of FRESH, which has grown long before the partition got pages. Returns
+-- whether there is more to cut.
+function states.cut_into_parts(p)
+  local AT_ONCE, length = 5, fresh.PART_LENGTH
+  for _ = 1, AT_ONCE do
+    if redis.call('LLEN', p.FRESH) < 2 * length then
+      return false
+    end
+    local seqs = redis.call('LRANGE', p.FRESH, -length, -1)
+    redis.call('RPUSH', fresh.list(p, seqs[1]), unpack(seqs))
+    redis.call('LTRIM', p.FRESH, 0, -length - 1)
+    add_to_parts(p, seqs[1], length)
+  end
+  return true
+end
+
+-- ready -> taken, for the first messages of FRESH. The first part takes the place of a FRESH that runs empty.
 function states.take_first(p, count)
+  while fresh.count_in_parts(p) > 0 do
+    local length = redis.call('LLEN', p.FRESH)
+    local part = count >= length and fresh.next_part(p, false)
+    if not part then
+      break
+    end
+    local moved = redis.call('LLEN', fresh.list(p, part))
+    if moved > 0 then -- unless Redis has lost the key
+      redis.call('RENAME', fresh.list(p, part), p.FRESH)
+      count = count - length
+    end
+    add_to_parts(p, part, 0 - moved)
+  end
   if count > 0 then
     redis.call('LTRIM', p.FRESH, integer(count), '-1')
   end
 end
 
--- ready -> taken, for messages anywhere in FRESH. Returns those that were there. Redis has to go through the list from
--- its nearer end, so they are marked first and removed together. If that would take longer than the nodes wait for
--- Redis, the script ends with an error before this function has written anything.
--- seqs  in ascending order
-function states.take_if_fresh(p, seqs)
-  local DISTANCE_MAX = 5000000
-  local fresh_up_to, length = require('queue/listing').fresh_up_to, redis.call('LLEN', p.FRESH)
-  local taken, places, passed, before = {}, {}, 0, -math.huge
-  for _, seq in ipairs(seqs) do
-    passed, before = fresh_up_to(p, tonumber(seq), passed, math.min(length, passed + seq - before)), seq
-    if passed > 0 and passed - 1 ~= places[#places] and redis.call('LINDEX', p.FRESH, passed - 1) == seq then
+-- Removes those of some messages that a list has, and adds them to taken. Redis has to go through the list from its
+-- nearer end, so they are marked first and removed together. Returns their number.
+local function take_from(list, seqs, from, to, taken)
+  local length, places, passed, before = redis.call('LLEN', list), {}, 0, -math.huge
+  for i = from, to do
+    local seq = seqs[i]
+    passed, before = fresh.count_up_to(list, tonumber(seq), passed, math.min(length, passed + seq - before)), seq
+    if passed > 0 and passed - 1 ~= places[#places] and redis.call('LINDEX', list, passed - 1) == seq then
       taken[#taken + 1], places[#places + 1] = seq, passed - 1
     end
   end
-  if taken[1] and math.min(places[#places], length - places[1]) > DISTANCE_MAX then
-    error({err = 'TOO_FAR from the ends of the list'})
-  end
   for _, place in ipairs(places) do
-    redis.call('LSET', p.FRESH, place, '0')
+    redis.call('LSET', list, place, '0')
+  end
+  return places[1] and redis.call('LREM', list, places[1] + places[#places] < length and #places or -#places, '0') or 0
+end
+
+-- ready -> taken, for messages anywhere in FRESH. Returns those that were there.
+-- seqs  in ascending order
+function states.take_if_fresh(p, seqs)
+  local taken, from = {}, 1
+  while seqs[from] do
+    local part, to = fresh.part_at(p, tonumber(seqs[from])), from
+    local next_part = tonumber(seqs[from + 1] and fresh.next_part(p, part) or math.huge)
+    while seqs[to + 1] and tonumber(seqs[to + 1]) < next_part do
+      to = to + 1
+    end
+    local count = take_from(fresh.list(p, part), seqs, from, to, taken)
+    if part and count > 0 then
+      add_to_parts(p, part, -count)
+    end
+    from = to + 1
   end
   if taken[1] then
-    redis.call('LREM', p.FRESH, places[1] + places[#places] < length and #taken or -#taken, '0')
+    states.take_first(p, 0)
   end
   return taken
 end
@@ -667,7 +736,12 @@ local function unlink_all(p, of_messages, of_letters)
   if of_messages then
     redis.call('UNLINK', p.FRESH, p.AGAIN, p.DELAYED, p.LEASED, p.META, p.BATCHES, p.TAILS, p.NEXT, p.FOLLOWS, p.DUE,
       p.EXCUSED, p.HAS_OPTIONS, p.EXPIRIES, p.NAMED)
-    redis.call('HDEL', p.COUNTS, 'batched')
+    for _, part in ipairs(redis.call('ZRANGE', p.PARTS, '0', '-1')) do
+      redis.call('UNLINK', fresh.list(p, part))
+    end
+    redis.call('UNLINK', p.PARTS)
+    redis.call('HDEL', p.COUNTS, 'batched', 'in_parts')
+    p.in_parts = 0
     require('pace/lanes').empty(p)
   end
   if of_letters then

@@ -18,8 +18,8 @@ local seconds = at ~= '0' and p.now - at > 0 and (p.now - at) / 1000 or math.hug
 local is_paused = total(stopped) == require('pace/limits').PAUSED
 
 return cjson.encode({
-  depth = redis.call('LLEN', p.FRESH) + redis.call('ZCARD', p.AGAIN) + due, inFlight = in_flight, delayed = delayed,
-  waiting = redis.call('HLEN', p.NEXT) - redis.call('ZINTERCARD', 2, p.FOLLOWS, p.LEASED),
+  depth = require('queue/fresh').count(p) + redis.call('ZCARD', p.AGAIN) + due, inFlight = in_flight,
+  delayed = delayed, waiting = redis.call('HLEN', p.NEXT) - redis.call('ZINTERCARD', 2, p.FOLLOWS, p.LEASED),
   dead = redis.call('ZCARD', p.DEAD), oldestAgeMs = math.max(0, p.now - oldest_at),
   produced = total(sequence) - total(base), producedPerSecond = (total(sequence) - a) / seconds,
   delivered = total(delivered), deliveredPerSecond = (total(delivered) - b) / seconds,

@@ -36,6 +36,9 @@ local work = require('queue/retry').release_due(p, args.max, args.max_deliveries
 if (args.key_limits or has_lanes) and require('pace/filing').catch_up(p, args.key_limits or '') then
   work = work + 1
 end
+if is_paged and require('queue/states').cut_into_parts(p) then
+  work = work + 1
+end
 -- A send by release 0.5 makes a recount void, so one begins anew only with a sample.
 local is_recount_due = is_sampled or sequence and not counted_to or recount and counted_to == sequence
 if is_recount_due and bytes.recount(p) then

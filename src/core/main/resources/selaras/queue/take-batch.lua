@@ -1,4 +1,5 @@
 -- Chooses the oldest messages of FRESH, as a batch for each call (queue/leases).
+local fresh = require 'queue/fresh'
 local leases = require 'queue/leases'
 local message = require 'queue/message'
 local texts = require 'queue/texts'
@@ -9,7 +10,7 @@ local texts = require 'queue/texts'
 -- args, plan  see queue/consume
 -- most           how many messages all calls get at most
 return function(p, args, plan, tokens, most)
-  local seqs = redis.call('LRANGE', p.FRESH, '0', string.format('%d', most)) -- one more shows whether any is left
+  local seqs = fresh.oldest(p, 0, most + 1) -- one more shows whether any is left
   local is_used = seqs[1] and redis.call('HMGET', p.BATCHES, unpack(tokens))
   local bytes_max, batches, taken = args.bytes_max, {}, 0
   local bodies, all_extras, before, read = nil, nil, 0, 0 -- the texts of the messages after before, up to read

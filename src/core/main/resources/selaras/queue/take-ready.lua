@@ -53,6 +53,7 @@ return function(p, args, plan)
   -- Some messages of FRESH with their texts, the position of the next one among them, and the number before them.
   local fresh, bodies, all_extras, at, before = {}, nil, nil, 1, 0
   local at_once = (selected or lanes) and 0 or plan.first_read -- it doubles with each read
+  p.is_fresh_in_use = at_once > 0 -- so that the lanes take nothing from it
   local back, back_score -- the oldest message in AGAIN; false if there is none, and nil if that is not known
 
   -- No message may pass a paged one. Those behind it are asked for too, since they will be wanted next.
@@ -71,7 +72,7 @@ return function(p, args, plan)
   local function read_more()
     local FRESH_AT_ONCE = 128
     before = before + #fresh
-    fresh, at = redis.call('LRANGE', p.FRESH, before, before + at_once - 1), 1
+    fresh, at = require('queue/fresh').oldest(p, before, at_once), 1
     if fresh[1] then
       bodies, all_extras = texts.get_all(p, fresh, 1, #fresh)
     end
@@ -195,12 +196,13 @@ return function(p, args, plan)
 
   function ready.has_more()
     return (not selected or ready.has_selected)
-      and (redis.call('LLEN', p.FRESH) > before + at - 1 or redis.call('EXISTS', p.AGAIN) == 1)
+      and (require('queue/fresh').count(p) > before + at - 1 or redis.call('EXISTS', p.AGAIN) == 1)
   end
 
   -- Removes from FRESH what was taken of it.
   function ready.close()
     states.take_first(p, before + at - 1)
+    p.is_fresh_in_use = false
   end
 
   return ready

@@ -76,7 +76,8 @@ final class PageParts implements AutoCloseable {
     PageSettings settings = parts.settings.pages;
     var self = parts.topology.self();
     var budget =
-        new PageBudget(parts.store::usage, settings.budgetBytes, parts.settings.queueMemoryPercent);
+        new PageBudget(
+            parts.store::usage, settings.budgetBytes, it -> parts.queueCatalog.shareOf(it));
     var disk =
         new DiskPages(
             settings.directory,

@@ -1,8 +1,9 @@
 package selaras.queue.paging;
 
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import selaras.queue.Partition;
 import selaras.store.MasterUsage;
 
 /**
@@ -10,12 +11,19 @@ import selaras.store.MasterUsage;
  *
  * @param usage returns the latest figures of the masters, without blocking
  * @param maxBytes the budget while Redis has memory to spare
- * @param queuePercent the share of the memory at which a queue refuses messages; 0 for all
+ * @param share returns the bytes at which a partition refuses messages; 0 for no limit
  */
-public record PageBudget(Supplier<List<MasterUsage>> usage, long maxBytes, int queuePercent)
-    implements LongSupplier {
+public record PageBudget(
+    Supplier<List<MasterUsage>> usage, long maxBytes, ToLongFunction<Partition> share)
+    implements PagingRules.Budget {
   /** The rest of the share takes what arrives before the pager has noticed, and the order. */
-  private static final int SHARE_PER_BUDGET = 8;
+  private static final int SHARE_PER_BUDGET = 4;
+
+  /** A partition that has pages needs only its front, and leaves the memory to its order. */
+  private static final int CUT_WHEN_PAGED = 2;
+
+  /** The pager lists all texts in Redis for each move, which a short script does for so many. */
+  private static final long MAX_PAGED_BYTES = 16 << 20;
 
   /** Many queues that are each below the budget can fill Redis together. */
   private static final int CUT_WHEN_HALF_FULL = 16;
@@ -29,15 +37,15 @@ public record PageBudget(Supplier<List<MasterUsage>> usage, long maxBytes, int q
   private static final int COPIES_ON_DISK = 3;
 
   @Override
-  public long getAsLong() {
-    long budget = maxBytes;
-    boolean isHalfFull = false;
-    for (MasterUsage master : usage.get()) {
-      long memory = master.maxBytes().orElse(Long.MAX_VALUE);
-      long share = memory / 100 * (queuePercent == 0 ? 100 : queuePercent);
-      budget = Math.min(budget, share / SHARE_PER_BUDGET);
-      isHalfFull |= master.usedBytes().orElse(0) > memory / 2;
+  public long bytes(Partition partition, boolean hasPages) {
+    long ofShare = share.applyAsLong(partition) / SHARE_PER_BUDGET;
+    long budget = Math.min(maxBytes, ofShare == 0 ? Long.MAX_VALUE : ofShare);
+    if (hasPages) {
+      budget = Math.min(budget / CUT_WHEN_PAGED, MAX_PAGED_BYTES);
     }
+    boolean isHalfFull =
+        usage.get().stream()
+            .anyMatch(it -> it.usedBytes().orElse(0) > it.maxBytes().orElse(Long.MAX_VALUE) / 2);
     return isHalfFull
         ? Math.min(budget, Math.max(MIN_CUT_BYTES, budget / CUT_WHEN_HALF_FULL))
         : budget;

@@ -51,7 +51,7 @@ public final class PageWriter {
    * @param after the sequence after which it begins
    * @return the sequence after which the next call has to go on, or 0 if all is done
    */
-  long pageOut(Partition partition, int frontCount, long after) {
+  long pageOut(Partition partition, int frontCount, long budgetBytes, long after) {
     long[] residents = catalog.residents(partition);
     Set<Long> front = catalog.front(partition, frontCount);
     Deque<CompletableFuture<Void>> moves = new ArrayDeque<>();
@@ -63,7 +63,7 @@ public final class PageWriter {
       List<Long> hot = run.stream().filter(front::contains).toList();
       Choice choice = catalog.dropOrChoose(partition, run, hot, rules.pageBytes());
       boolean mayGrow = !choice.isComplete() && run.size() < rules.pageMessages();
-      if (!choice.chosen().isEmpty() && !(mayGrow && isTooSmall(choice))) {
+      if (!choice.chosen().isEmpty() && !(mayGrow && isTooSmall(choice, budgetBytes))) {
         moves.add(CompletableFuture.runAsync(() -> move(partition, choice, hot), threads));
       }
       if (moves.size() == PAGES_AT_ONCE) {
@@ -76,8 +76,8 @@ public final class PageWriter {
     return at < residents.length ? done : 0;
   }
 
-  private boolean isTooSmall(Choice choice) {
-    return choice.bytes() < Math.min(rules.pageBytes(), rules.budgetBytes().getAsLong()) / 4;
+  private boolean isTooSmall(Choice choice, long budgetBytes) {
+    return choice.bytes() < Math.min(rules.pageBytes(), budgetBytes) / 4;
   }
 
   private static int firstColdAfter(long sequence, long[] residents, Set<Long> front) {

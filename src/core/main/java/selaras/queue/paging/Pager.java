@@ -75,7 +75,7 @@ public final class Pager implements AutoCloseable {
   }
 
   private void lookAt(Partition partition, boolean isThorough) {
-    if (PartitionPager.isDeep(parts.catalog().depth(partition), parts.rules())) {
+    if (PartitionPager.isDeep(partition, parts.catalog().depth(partition), parts.rules())) {
       workers.computeIfAbsent(partition, Worker::new).wake(isThorough);
     } else {
       workers.remove(partition);

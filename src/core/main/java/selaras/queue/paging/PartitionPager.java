@@ -46,9 +46,9 @@ public final class PartitionPager {
   }
 
   /** Returns whether a partition needs a pager. */
-  static boolean isDeep(Depth depth, PagingRules rules) {
+  static boolean isDeep(Partition partition, Depth depth, PagingRules rules) {
     return depth.paged() > 0
-        || (depth.residentBytes() > rules.budgetBytes().getAsLong()
+        || (depth.residentBytes() > rules.budget().bytes(partition, false)
             && rules.mayPageOut().getAsBoolean());
   }
 
@@ -63,7 +63,7 @@ public final class PartitionPager {
     Depth depth = catalog.depth(partition);
     boolean hasChanged = !seen.equals(Optional.of(depth));
     seen = Optional.of(depth);
-    long budget = parts.rules().budgetBytes().getAsLong();
+    long budget = parts.rules().budget().bytes(partition, depth.paged() > 0);
     int front = Math.clamp(budget / 4 / Math.max(1, depth.meanBytes()), 1, MAX_FRONT);
     unpageable = Math.min(unpageable, depth.residentBytes());
     boolean isLookDue = isThorough && (hasChanged || thoroughSteps % IDLE_STEPS_PER_LOOK == 0);
@@ -83,7 +83,7 @@ public final class PartitionPager {
       long allowed = isRetryDue ? budget : Math.max(budget, unpageable + budget / 2);
       boolean isOver = depth.residentBytes() > allowed;
       if ((isOver || pagedOutTo > 0) && parts.rules().mayPageOut().getAsBoolean()) {
-        pageOut(front, depth);
+        pageOut(front, budget, depth);
       }
     }
     return hasChanged || pagedOutTo > 0;
@@ -93,8 +93,8 @@ public final class PartitionPager {
     parts.reader().bringInAndWait(partition, slices);
   }
 
-  private void pageOut(int front, Depth before) {
-    pagedOutTo = parts.writer().pageOut(partition, front, pagedOutTo);
+  private void pageOut(int front, long budget, Depth before) {
+    pagedOutTo = parts.writer().pageOut(partition, front, budget, pagedOutTo);
     if (pagedOutTo == 0) {
       Depth after = catalog.depth(partition);
       long arrived = (after.sequence() - before.sequence()) * after.meanBytes();

@@ -15,7 +15,6 @@ import selaras.queue.MessageId;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
-import selaras.queue.paging.FarMessages;
 import selaras.queue.policy.StandbyException;
 import selaras.queue.search.Searches;
 import selaras.queue.search.Searches.Offer;
@@ -190,15 +189,12 @@ final class ConsumeCall {
       Partition partition, int max, Offer found, WaitingMatches waiting) {
     return found.names().isEmpty() && waiting.matches().isEmpty() && !request.sent()
         ? CompletableFuture.completedFuture(new Offered(0, true))
-        : FarMessages.explained(
-            lease(
-                partition,
-                call(partition, max)
-                    .with("selection", found.epoch() + "," + String.join(",", found.names()))
-                    .with("waiting_matches", WaitingMatches.sequences(waiting.matches()))
-                    .with(
-                        "unmatched_leaders",
-                        WaitingMatches.sequences(waiting.unmatchedLeaders()))));
+        : lease(
+            partition,
+            call(partition, max)
+                .with("selection", found.epoch() + "," + String.join(",", found.names()))
+                .with("waiting_matches", WaitingMatches.sequences(waiting.matches()))
+                .with("unmatched_leaders", WaitingMatches.sequences(waiting.unmatchedLeaders())));
   }
 
   private CompletableFuture<Offered> lease(Partition partition, ScriptCall call) {

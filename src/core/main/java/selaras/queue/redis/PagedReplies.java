@@ -11,7 +11,6 @@ import selaras.page.PageName;
 import selaras.page.PagedText;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
-import selaras.queue.paging.FarMessages;
 import selaras.queue.paging.PageSlice;
 import selaras.queue.paging.PagedTexts;
 import selaras.store.redis.StoredText;
@@ -30,7 +29,7 @@ record PagedReplies(PagedTexts texts) {
   /** Makes a call again after it has met a paged message in {@code texts.find}. */
   CompletableFuture<Object> fetching(
       Partition partition, Supplier<CompletableFuture<Object>> call) {
-    return FarMessages.explained(fetching(partition, call, 0));
+    return fetching(partition, call, 0);
   }
 
   private CompletableFuture<Object> fetching(

@@ -63,7 +63,7 @@ public final class RedisMessageMoves implements MoveTasks {
   private static final long TURN_NANOS = Duration.ofMillis(500).toNanos();
 
   /**
-   * The part of the memory above which tasks slow down. The target remembers each origin for
+   * The part of the memory above which moves slow down. The target remembers each origin for
    * minutes, so a paged backlog that moves at full speed would fill Redis.
    */
   private static final double CROWDED = 0.7;
@@ -99,7 +99,7 @@ public final class RedisMessageMoves implements MoveTasks {
    */
   public void start(
       Duration interval, Supplier<List<Partition>> owned, ScheduledExecutorService timer) {
-    queues.deadLetters().start(this::moveAllDeadLetters, timer);
+    queues.deadLetters().start(this::moveNewDeadLetters, timer);
     RepeatedTask.every(
         interval,
         "the move of dead letters",
@@ -112,9 +112,21 @@ public final class RedisMessageMoves implements MoveTasks {
         timer);
   }
 
-  private void moveAllDeadLetters(Partition from) {
+  private boolean isCrowded() {
+    return catalog.memory().fullness().filter(it -> it.ratio() > CROWDED).isPresent();
+  }
+
+  /** In a crowded Redis, they wait for the next interval. */
+  void moveNewDeadLetters(Partition from) {
+    if (!isCrowded()) {
+      moveAllDeadLetters(from);
+    }
+  }
+
+  void moveAllDeadLetters(Partition from) {
+    int rounds = isCrowded() ? PER_TURN_WHEN_CROWDED / AT_ONCE : ROUNDS;
     int round = 0;
-    while (round < ROUNDS && moveDeadLetters(from) > 0) {
+    while (round < rounds && moveDeadLetters(from) > 0) {
       round++;
     }
   }
@@ -265,7 +277,7 @@ public final class RedisMessageMoves implements MoveTasks {
   private void proceed(MoveTask begun) {
     long start = System.nanoTime();
     int left = begun.perSecond() == 0 ? Integer.MAX_VALUE : begun.perSecond();
-    if (catalog.memory().fullness().filter(it -> it.ratio() > CROWDED).isPresent()) {
+    if (isCrowded()) {
       left = Math.min(left, PER_TURN_WHEN_CROWDED);
     }
     MoveTask task = begun;

@@ -123,6 +123,12 @@ public final class RedisQueueCatalog implements QueueCatalog {
     return usages;
   }
 
+  /** Returns a partition's share of the memory in bytes, or 0 for no limit. Does not block. */
+  public long shareOf(Partition partition) {
+    QueueDefinition definition = lastKnown(partition.queue()).orElse(limits.defaults());
+    return memory.partitionBytes(definition.partitions());
+  }
+
   MemoryBudget memory() {
     return memory;
   }

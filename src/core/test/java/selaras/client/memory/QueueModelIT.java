@@ -78,7 +78,15 @@ final class QueueModelIT {
       throws Exception {
     ClassLoader loader =
         new RewrittenLua(
-            Map.of(RedisClock.REAL, RedisClock.VIRTUAL, "SORTED_MAX = 20000", "SORTED_MAX = 2"));
+            Map.of(
+                RedisClock.REAL,
+                RedisClock.VIRTUAL,
+                "SORTED_MAX = 20000",
+                "SORTED_MAX = 2",
+                "PART_LENGTH = 2000",
+                "PART_LENGTH = 2",
+                "RUN_BYTES = 300",
+                "RUN_BYTES = 22"));
     Constructor<?> type =
         loader.loadClass(SeedRunner.class.getName()).getConstructor(List.class, boolean.class);
     Callable<?> runner = () -> type.newInstance(options, hasPages);

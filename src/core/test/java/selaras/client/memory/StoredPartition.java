@@ -67,6 +67,7 @@ final class StoredPartition {
   /** By sequence: the end of the lease of each message that is leased, singly or in a batch. */
   private final Map<String, Long> leases = new HashMap<>();
 
+  private final List<String> fresh = new ArrayList<>();
   private final List<String> batched = new ArrayList<>();
 
   /** By sequence: the message before it in its chain. */
@@ -78,6 +79,8 @@ final class StoredPartition {
     Stream.of(text.split("\3", -1))
         .filter(it -> !it.isEmpty())
         .forEach(it -> addKey(it.split("\2", -1)));
+    fresh.addAll(key("fresh").values());
+    key("parts").keySet().forEach(name -> fresh.addAll(key("fresh:" + name).values()));
     key("body").forEach((sequence, it) -> packed.put(sequence, it.split(":", 4)));
     key("grave").forEach((sequence, it) -> packed.put(sequence, it.split(":", 6)[5].split(":", 4)));
     sequences =
@@ -184,6 +187,7 @@ final class StoredPartition {
    */
   void checkInvariants(Predicate<String> wasPurged) {
     checkStates();
+    checkParts();
     checkChains();
     checkTerms();
     checkNames();
@@ -200,7 +204,7 @@ final class StoredPartition {
   }
 
   private void checkStates() {
-    List<String> placed = new ArrayList<>(key("fresh").values());
+    List<String> placed = new ArrayList<>(fresh);
     Stream.of("again", "leased", "delayed", "dead").forEach(it -> placed.addAll(key(it).keySet()));
     placed.addAll(batched);
     key("next").values().stream()
@@ -210,16 +214,28 @@ final class StoredPartition {
     placed.sort(Comparator.comparingLong(Long::parseLong));
     require(placed.equals(sequences()), "each message is in exactly one state");
     require(key("dead").keySet().equals(key("grave").keySet()), "dead letters have their texts");
-    List<Long> fresh = key("fresh").values().stream().map(Long::valueOf).toList();
-    require(fresh.equals(fresh.stream().sorted().toList()), "new messages are in order");
+    List<Long> numbers = fresh.stream().map(Long::valueOf).toList();
+    require(numbers.equals(numbers.stream().sorted().toList()), "new messages are in order");
     require(key("meta").keySet().containsAll(key("leased").keySet()), "a lease has a delivery");
     require(
-        Stream.concat(batched.stream(), key("fresh").values().stream())
-            .noneMatch(key("meta")::containsKey),
+        Stream.concat(batched.stream(), fresh.stream()).noneMatch(key("meta")::containsKey),
         "new messages and those of batches have no single delivery");
     require(number(key("counts").get("batched")) == batched.size(), "batches are counted");
     long batchEnd = number(key("counts").get("batch_end"));
     require(batched.stream().allMatch(it -> leases.get(it) >= batchEnd), "no batch ends unseen");
+  }
+
+  private void checkParts() {
+    Set<String> lists = new HashSet<>(keys.keySet());
+    lists.removeIf(name -> !name.startsWith("fresh:"));
+    require(lists.size() == key("parts").size(), "each part is named");
+    require(
+        key("parts").keySet().stream().allMatch(it -> lists.contains("fresh:" + it)),
+        "no part is empty");
+    require(lists.isEmpty() || keys.containsKey("fresh"), "the first list is not empty");
+    require(
+        number(key("counts").get("in_parts")) == fresh.size() - key("fresh").size(),
+        "parts are counted");
   }
 
   private void checkBytes() {
@@ -304,6 +320,15 @@ final class StoredPartition {
             });
     require(counted.equals(key("lanes:leased")), "the slots of keys are counted");
     require(ready.equals(key("lanes:ready").keySet()), "lanes have the messages with places");
+    Set<String> listed = new HashSet<>();
+    for (String run : key("lanes:backlog").keySet()) {
+      String[] words = run.substring(run.indexOf('\1') + 1).split(" ", -1);
+      Stream.of(words).skip(1).forEach(it -> listed.add("" + (number(words[0]) + number(it))));
+    }
+    long sorted = number(key("lanes").get("sorted"));
+    require(
+        fresh.stream().allMatch(it -> number(it) > sorted || listed.contains(it)),
+        "lanes know the new messages that they have passed");
   }
 
   void checkThatNothingIsLeft() {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,6 +37,7 @@ import selaras.queue.QueueLimits;
 import selaras.queue.limit.Backlogs;
 import selaras.queue.limit.LimitEvents;
 import selaras.queue.limit.LimitFinding;
+import selaras.queue.paging.PageBudget;
 import selaras.queue.policy.Fullness;
 import selaras.queue.policy.Limit;
 import selaras.queue.policy.Limit.Kind;
@@ -248,6 +250,35 @@ final class PagedLimitsIT {
     assertThat(queues.admin.stats("target").depth()).isBetween(100L, 500L);
   }
 
+  @Test
+  void deadLetters_moveSlowlyInACrowdedRedis() {
+    QueueDefinition roomy = DEEP.withPolicy(DEEP.policy().withBytesMax(300_000));
+    queues.define("dead", roomy);
+    queues.define(
+        ORDERS,
+        new QueueDefinition(
+            1,
+            Ordering.FIFO,
+            3,
+            HOUR,
+            1_000,
+            1_000,
+            1 << 20,
+            HOUR,
+            Duration.ZERO,
+            Optional.of("dead"),
+            Map.of(),
+            roomy.policy()));
+    sendAndPage(600, i -> TopicNode.message(1));
+    IntStream.range(0, 600).forEach(i -> queues.reject(ORDERS, queues.take(ORDERS)));
+    used.set(300_000);
+
+    queues.moves.moveNewDeadLetters(PARTITION);
+    assertThat(queues.admin.stats("dead").depth()).isZero();
+    queues.moves.moveAllDeadLetters(PARTITION);
+    assertThat(queues.admin.stats("dead").depth()).isEqualTo(500);
+  }
+
   private List<String> drain() {
     List<String> bodies = new ArrayList<>();
     for (List<Delivery> some = take(250, true); !some.isEmpty(); some = take(250, true)) {
@@ -256,17 +287,85 @@ final class PagedLimitsIT {
     return bodies;
   }
 
-  @Test
-  void keyLimits_onADeepQueue_sortOnlyWhatFits_andAllIsDeliveredInOrder() {
-    sendAndPage(2_500, i -> RedisQueues.message("" + i, "k"));
+  private void takeTurns() {
     var turns = new PacePolicy(Optional.empty(), Optional.empty(), 0, true);
     queues.define(ORDERS, DEEP.withPolicy(DEEP.policy().withPace(turns)));
+    for (int sweeps = 0; queues.work.sweep(PARTITION) > 0; sweeps++) {
+      assertThat(sweeps).isLessThan(20);
+    }
+  }
 
+  private static List<String> numbers(int from, int to) {
+    return IntStream.range(from, to).mapToObj(Integer::toString).toList();
+  }
+
+  private long places() {
+    return queues.store.call(it -> it.zcard(key("lanes:ready")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void quietKey_getsItsTurn_behindMoreMessagesThanTheLanesHavePlacesFor(boolean isFairAtFirst) {
+    sendAndPage(1, i -> RedisQueues.message("0", "loud"));
+    if (isFairAtFirst) {
+      takeTurns();
+    }
+    sendAndPage(4_999, i -> RedisQueues.message("" + (i + 1), "loud"));
+    takeTurns();
+
+    sendAndPage(1, i -> RedisQueues.message("-1", "quiet"));
+
+    assertThat(places()).isEqualTo(2);
+    assertThat(drain()).startsWith("0", "-1").hasSize(5_001).containsSequence(numbers(1, 5_000));
+    assertThat(queues.store.<Boolean>call(it -> it.exists(key("lanes:backlog")))).isFalse();
+  }
+
+  @Test
+  void heldKey_ofADeepQueue_keepsNoOtherWaiting() {
+    sendAndPage(3_001, i -> RedisQueues.message("" + i, i < 3_000 ? "held" : "free"));
     queues.work.sweep(PARTITION);
 
-    assertThat(queues.work.sweep(PARTITION)).isZero();
-    assertThat(queues.store.<Long>call(it -> it.zcard(key("lanes:ready")))).isEqualTo(1_000);
-    assertThat(drain()).isEqualTo(IntStream.range(0, 2_500).mapToObj(Integer::toString).toList());
+    queues.controls.hold(ORDERS, Optional.of("held"), HOUR);
+
+    assertThat(drain()).containsExactly("3000");
+    queues.controls.hold(ORDERS, Optional.of("held"), Duration.ZERO);
+    assertThat(drain()).isEqualTo(numbers(0, 3_000));
+  }
+
+  @Test
+  void lane_whoseMessagesAnOperatorHasTaken_goesOnWithTheOthers() {
+    sendAndPage(3_000, i -> RedisQueues.message("" + i, "k"));
+    takeTurns();
+    var some = new Consume(250, Optional.empty(), true, Optional.empty());
+    List<String> taken = new ArrayList<>();
+
+    while (taken.size() < 2_500) {
+      taken.addAll(RedisQueues.bodies(queues.work.leaseForOperator(ORDERS, some)));
+    }
+    taken.addAll(drain());
+
+    assertThat(taken).isEqualTo(numbers(0, 3_000));
+  }
+
+  @Test
+  void turns_ofMoreKeysThanFit_sortOnlySome_andAllIsDeliveredInOrder() {
+    sendAndPage(2_500, i -> RedisQueues.message("" + i, "k" + i));
+
+    takeTurns();
+
+    assertThat(places()).isEqualTo(1_000);
+    assertThat(drain()).isEqualTo(numbers(0, 2_500));
+  }
+
+  @Test
+  void partition_getsPagesLongBeforeItsShare_howeverManyTheQueueHas() {
+    queues.define(ORDERS, DEEP.placed(16, Ordering.FIFO));
+    queues.work.partitions(); // as the housekeeping does
+    var budget = new PageBudget(this::usage, 64 << 20, queues.catalog::shareOf);
+
+    assertThat(memory.partitionBytes(16)).isEqualTo(6_250);
+    assertThat(budget.bytes(PARTITION, false)).isEqualTo(1_562);
+    assertThat(budget.bytes(PARTITION, true)).isEqualTo(781);
   }
 
   @Test
@@ -281,7 +380,7 @@ final class PagedLimitsIT {
 
     assertThat(queues.admin.stats(ORDERS).waiting()).isBetween(385L, 700L);
     queues.ack(ORDERS, first);
-    assertThat(drain()).isEqualTo(IntStream.range(1, 1_500).mapToObj(Integer::toString).toList());
+    assertThat(drain()).isEqualTo(numbers(1, 1_500));
   }
 
   @Test

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,7 +169,9 @@ final class PagingIT {
   void pager_beforeAllNodesAreUpgraded_writesNoPage() {
     send(300);
 
-    pages.pager(partition, new PagingRules(() -> false, () -> BUDGET, 1 << 20, 50)).step(true);
+    pages
+        .pager(partition, new PagingRules(() -> false, (any, hasPages) -> BUDGET, 1 << 20, 50))
+        .step(true);
 
     assertThat(catalog()).isEmpty();
   }
@@ -253,7 +254,7 @@ final class PagingIT {
   @Test
   void pager_onItsOwnThreads_findsADeepQueue() throws InterruptedException {
     send(300);
-    var rules = new PagingRules(() -> true, () -> BUDGET, 1 << 20, 50);
+    var rules = new PagingRules(() -> true, (any, hasPages) -> BUDGET, 1 << 20, 50);
     try (var pager = new Pager(pages.parts(rules), () -> List.of(partition), any -> true)) {
       pager.start(Duration.ofMillis(10));
       Eventually.holds(
@@ -407,7 +408,7 @@ final class PagingIT {
 
   @Test
   void pager_findsAGrowingQueue_withoutLookingAtAllOfThem() throws InterruptedException {
-    var rules = new PagingRules(() -> true, () -> BUDGET, 1 << 20, 50);
+    var rules = new PagingRules(() -> true, (any, hasPages) -> BUDGET, 1 << 20, 50);
     var pauses = new SubscriptionSettings(Duration.ofSeconds(1), HOUR, Duration.ofMillis(100));
     try (var pager = new Pager(pages.parts(rules), List::of, partition::equals);
         var news = new QueueNotifications(queues.store, pauses, new Settlements(() -> 0))) {
@@ -500,26 +501,24 @@ final class PagingIT {
   }
 
   @Test
-  @Tag("release")
-  void message_tooFarFromBothEnds_isNotCancelled() {
-    String id = ((ProduceOutcome.Produced) send(1).getFirst()).messageId();
-    redis.del(key("fresh"));
-    addFiveMillion("0");
-    redis.rpush(key("fresh"), "1");
-    addFiveMillion("2");
+  void order_ofAPagedBacklog_isInShortLists_fromWhoseMiddleAMessageCanGo() {
+    List<ProduceOutcome> sent = new ArrayList<>(send(6_500));
+    settle(2_000);
+    queues.work.sweep(partition);
+    sent.addAll(send(3_000, i -> plain("" + (6_500 + i))));
 
-    assertThatThrownBy(
-            () ->
-                queues.controls.cancel(orders, MessageId.parse(id).orElseThrow(), Optional.empty()))
-        .isInstanceOf(StoreUnavailableException.class)
-        .hasMessageContaining("from both ends");
-    assertThat(redis.hlen(key("body"))).isOne();
-    redis.del(key("fresh"));
-  }
+    assertThat(redis.keys(key("fresh*")).stream().map(redis::llen))
+        .containsExactlyInAnyOrder(2_500L, 2_000L, 2_000L, 2_000L, 1_000L);
 
-  private void addFiveMillion(String sequence) {
-    String[] part = Collections.nCopies(50_001, sequence).toArray(String[]::new);
-    IntStream.range(0, 100).forEach(any -> redis.rpush(key("fresh"), part));
+    List<String> others = new ArrayList<>(numbers(0, 9_500));
+    for (int number : List.of(0, 2_499, 2_500, 5_000, 9_499)) {
+      String id = ((ProduceOutcome.Produced) sent.get(number)).messageId();
+      queues.controls.cancel(orders, MessageId.parse(id).orElseThrow(), Optional.empty());
+      others.remove("" + number);
+    }
+    assertThat(queues.admin.stats(orders).depth()).isEqualTo(9_495);
+    assertThat(drain()).isEqualTo(others);
+    assertThat(redis.exists(key("parts"))).isFalse();
   }
 
   @Test

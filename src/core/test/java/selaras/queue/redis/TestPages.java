@@ -45,7 +45,9 @@ public final class TestPages implements PageStore {
   }
 
   public PartitionPager pager(Partition partition, long budgetBytes, int pageMessages) {
-    return pager(partition, new PagingRules(() -> true, () -> budgetBytes, 1 << 20, pageMessages));
+    return pager(
+        partition,
+        new PagingRules(() -> true, (any, hasPages) -> budgetBytes, 1 << 20, pageMessages));
   }
 
   PartitionPager pager(Partition partition, PagingRules rules) {

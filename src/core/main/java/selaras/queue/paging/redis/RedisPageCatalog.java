@@ -13,7 +13,6 @@ import selaras.async.Futures;
 import selaras.page.PageName;
 import selaras.page.PagedText;
 import selaras.queue.Partition;
-import selaras.queue.paging.FarMessages;
 import selaras.queue.paging.PageCatalog;
 import selaras.queue.paging.PageSlice;
 import selaras.queue.redis.PartitionKeys;
@@ -193,8 +192,7 @@ public final class RedisPageCatalog implements PageCatalog {
   }
 
   private Object run(Partition partition, ScriptCall call) {
-    return Futures.await(
-        FarMessages.explained(store.scripts().runWithRetries(PartitionKeys.add(partition, call))));
+    return Futures.await(store.scripts().runWithRetries(PartitionKeys.add(partition, call)));
   }
 
   private static List<Long> numbers(Object words) {

@@ -27,11 +27,12 @@ class LuaLibraryTest {
 
   private static final String STATE_KEYS =
       "FRESH|AGAIN|DELAYED|LEASED|META|BATCHES|TAILS|NEXT|FOLLOWS|DEAD|DUE|EXCUSED|HAS_OPTIONS"
-          + "|EXPIRIES|GONE";
+          + "|EXPIRIES|GONE|PARTS";
   private static final String TEXT_KEYS = "BODY|EXTRAS|LETTERS|ERRORS";
   private static final String READS =
       "EXISTS|GET|HEXISTS|HGET|HGETALL|HLEN|HMGET|HSCAN|HVALS|LINDEX|LLEN|LRANGE|ZCARD|ZCOUNT"
-          + "|ZINTERCARD|ZRANGE|ZRANGEBYSCORE|ZSCAN|ZSCORE|ZRANDMEMBER|ZMSCORE";
+          + "|ZINTERCARD|ZRANGE|ZRANGEBYSCORE|ZSCAN|ZSCORE|ZRANDMEMBER|ZMSCORE"
+          + "|ZREVRANGEBYSCORE";
 
   /** The text of each file without its comments, by its name. */
   private static final Map<String, String> CODE = new TreeMap<>();
@@ -71,7 +72,10 @@ class LuaLibraryTest {
 
   @Test
   void stateKeys_areWrittenOnlyByTheStates() {
-    assertThat(usesBeyond(READS, STATE_KEYS)).containsOnlyKeys("queue/states");
+    assertThat(usesBeyond(READS, STATE_KEYS)).containsOnlyKeys("queue/states", "queue/fresh");
+    assertThat(found("\\.list\\(p")).containsOnlyKeys("queue/states", "queue/fresh");
+    assertThat(matches("redis\\.call\\((.*?),", 1, CODE.get("queue/fresh")))
+        .allMatch(command -> command.matches("'(" + READS + ")'"));
   }
 
   @Test
