@@ -29,6 +29,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import redis.clients.jedis.Jedis;
 import selaras.testing.Answer;
 import selaras.testing.Api;
+import selaras.testing.Certificate;
 import selaras.testing.Directories;
 import selaras.testing.DiskFiller;
 import selaras.testing.Eventually;
@@ -38,7 +39,8 @@ import selaras.testing.TestCluster;
 
 /**
  * Takes one backlog through its life, on a cluster whose Redis and whose heaps are smaller than it.
- * No setting switches the pages on. Each test goes on where the one before has ended.
+ * No setting switches the pages on, and the nodes exchange them by TLS. Each test goes on where the
+ * one before has ended.
  */
 @Tag("release")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -53,6 +55,7 @@ final class PagedBacklogIT {
 
   private final Path directory = Directories.own("paged-backlog-files");
   private final Path backup = directory.resolve("backup");
+  private final Path tls = Directories.fresh("paged-backlog-tls");
   private final DiskFiller disk = new DiskFiller(directory);
   private final TestCluster cluster = TestCluster.own("paged-backlog", settings());
   private final Api api = cluster.api(PATIENCE);
@@ -72,6 +75,10 @@ final class PagedBacklogIT {
     settings.put("REDIS_OPTS", "--maxmemory " + REDIS_MB + "mb");
     settings.put("JAVA_OPTS", String.join(" ", Processes.jvmOptions()) + " -Xmx" + HEAP_MB + "m");
     settings.put("PAGES_KEEP_MS", "" + KEEP.toMillis());
+    Certificate certificate = Certificate.in(tls);
+    settings.put("RAFT_TLS_KEY", certificate.key().toString());
+    settings.put("RAFT_TLS_CERTIFICATE", certificate.pem().toString());
+    settings.put("RAFT_TLS_AUTHORITY", certificate.pem().toString());
     return settings;
   }
 
@@ -174,6 +181,11 @@ final class PagedBacklogIT {
         PATIENCE,
         () -> cli.run("wait-ready", "--timeout", "1s", "node-3").err().contains("lacks 1 of"));
     assertThat(cluster.pages(3).names()).containsAll(catalogOf("deep"));
+    assertThat(
+            api.send("DELETE", 2, "/cluster/members/node-1", "application/json", "")
+                .problem(409)
+                .string("title"))
+        .isEqualTo("pages not copied");
     List<Integer> before = takeUntilRefused("stuck", page);
     assertThat(before).isNotEmpty().hasSizeLessThan(1_000).isEqualTo(range(0, before.size()));
     await("status", "unreadable-pages", "node-3 lacks 1 page");

@@ -19,7 +19,7 @@ public final class Directories {
   }
 
   /** Creates a new directory that no other test uses. */
-  static Path fresh(String name) {
+  public static Path fresh(String name) {
     try {
       return Files.createTempDirectory(Files.createDirectories(own(name)), "");
     } catch (IOException e) {
