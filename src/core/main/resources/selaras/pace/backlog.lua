@@ -1,6 +1,6 @@
 -- The messages of each key that a lane has no place for yet, in the order of their sequences. A place takes 260 bytes,
 -- which a paged backlog does not have. So its messages stay in FRESH until they are the first of their lanes, and take
--- a few bytes here. Messages that have gone meanwhile stay listed until they are the first too.
+-- a few bytes here. Messages that have gone meanwhile may still be listed.
 --   BACKLOG  sorted set of runs, all with score 0: <key>\1<a sequence, in 16 digits>, and then for each message a space
 --            and how much greater its sequence is
 local integer = require 'store/integer'
@@ -56,6 +56,24 @@ function backlog.remove_while(p, key, removes)
     end
     redis.call('ZREM', p.BACKLOG, run)
   end
+end
+
+-- Offers some random runs to a function, as a key and a list of sequences, and removes those for which it returns true.
+-- Returns their keys.
+function backlog.remove_some(p, count, removes)
+  local keys = {}
+  for _, run in ipairs(redis.call('ZRANDMEMBER', p.BACKLOG, count)) do
+    local key, seqs = string.sub(run, 1, string.find(run, '\1', 1, true) - 1), {}
+    local _, base, first_at = unpack_run(key, run)
+    for offset in string.gmatch(string.sub(run, first_at), '%d+') do
+      seqs[#seqs + 1] = integer(base + offset)
+    end
+    if removes(key, seqs) then
+      redis.call('ZREM', p.BACKLOG, run)
+      keys[#keys + 1] = key
+    end
+  end
+  return keys
 end
 
 return backlog

@@ -62,17 +62,20 @@ end
 -- plain  those of the messages that are in FRESH
 local function file_sparingly(p, seqs, plain)
   local placed, sorted, keys, later, bytes, count, at = {}, {}, {}, {}, 0, 0, 1 -- later: by key, for pace/backlog
+  local is_sorted = redis.call('ZMSCORE', p.AGAIN, unpack(seqs))
   while seqs[count + 1] and bytes < FILED_BYTES do
     count = count + 1
-    local seq = seqs[count]
-    local key, read = lanes.key_of(p, seq)
-    local is_plain, waits = seq == plain[at], later[key]
+    local seq, is_plain, key, read = seqs[count], seqs[count] == plain[at], nil, 0
+    if is_plain or is_sorted[count] then
+      key, read = lanes.key_of(p, seq)
+    end
+    local waits = later[key]
     if is_plain and not waits then
       keys[#keys + 1], later[key], waits = key, {}, lanes.first_lined(p, key)
     end
     if is_plain and waits then
       table.insert(later[key], seq)
-    else
+    elseif key then
       placed[#placed + 1], sorted[#sorted + 1] = seq, is_plain and seq or nil
     end
     at, bytes = is_plain and at + 1 or at, bytes + read
@@ -96,17 +99,18 @@ local function file_newer(p, sorted)
   if to <= from then
     return sorted, false
   end
-  local is_deep = p:has('PAGES') or p:has('BACKLOG')
-  for _, seq in ipairs(is_deep and fresh.after(p, from, to - from) or fresh.oldest(p, 0, to - from)) do
+  local may_have_passed = p:has('PAGES') or p:has('BACKLOG') -- some messages of FRESH
+  for _, seq in ipairs(may_have_passed and fresh.after(p, from, to - from) or fresh.oldest(p, 0, to - from)) do
     plain[#plain + 1] = tonumber(seq) <= to and seq or nil
   end
   for seq = from + 1, to do
     seqs[#seqs + 1] = string.format('%.0f', seq)
   end
-  if is_deep then
+  if p:has('PAGES') then
     sorted = from + file_sparingly(p, seqs, plain)
   else
-    states.move_to_sorted(p, plain)
+    local move = may_have_passed and states.move_to_sorted_if_fresh or states.move_to_sorted
+    move(p, plain)
     sorted = from + lanes.file(p, seqs, FILED_BYTES)
   end
   redis.call('HSET', p.LANES, 'sorted', sorted)
@@ -159,6 +163,29 @@ function filing.advance(p, wanted)
   end
   filed.has_more = wake_and_forget_keys(p) or filed.leases or has_room and filed.rank or filed.has_newer
   return filed
+end
+
+-- Removes some runs of pace/backlog: those whose messages have all gone; or any, once the pages have gone, whose
+-- messages then get their places. Returns whether that is worth repeating.
+function filing.tidy_backlog(p)
+  local AT_ONCE = 10
+  local keys = p:has('BACKLOG') and require('pace/backlog').remove_some(p, AT_ONCE, function(key, seqs)
+    if not p:has('PAGES') then
+      states.move_to_sorted_if_fresh(p, seqs)
+    end
+    for _, seq in ipairs(seqs) do
+      if not p:has('PAGES') then
+        lanes.place_listed(p, key, seq)
+      elseif require('queue/texts').exists(p, seq) then
+        return false
+      end
+    end
+    return true
+  end) or {}
+  for _, key in ipairs(keys) do
+    lanes.line_up(p, key)
+  end
+  return #keys > 1
 end
 
 function filing.announce_next_wake(p)

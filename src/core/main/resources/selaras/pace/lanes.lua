@@ -78,29 +78,40 @@ function lanes.first_lined(p, key)
   return redis.call('ZRANGEBYLEX', p.LINED, '[' .. key .. '\1', '(' .. key .. '\2', 'LIMIT', '0', '1')[1]
 end
 
--- Returns the first place of a lane, if any. A message of pace/backlog that comes before all others gets its place
--- now. If that has to wait for another call, it returns the place that the next one there would have, and true.
+-- Gives a message of pace/backlog its place. Returns false if it is not ready, or has one already.
+function lanes.place_listed(p, key, seq)
+  local score = redis.call('HEXISTS', p.PLACES, seq) == 0 and redis.call('ZSCORE', p.AGAIN, seq)
+  return score and lanes.move(p, seq, key, false, lanes.place_of(key, seq, score))
+end
+
+-- Returns the first place of a lane, if any. A message of pace/backlog that comes before all others gets its place now,
+-- and a second value then says 'changed'. If that has to wait for another call, it returns the place that the next one
+-- there would have, and 'unfinished'.
 function lanes.first_place(p, key)
   local GONE_AT_ONCE = 1000
-  local first, is_unfinished = lanes.first_lined(p, key), false
+  local first, outcome = lanes.first_lined(p, key), nil
   local next_seq = p:has('BACKLOG') and require('pace/backlog').remove_while(p, key, function(seq)
     if first and score_in(first) <= tonumber(seq) then
       return false
     elseif p.is_fresh_in_use or (p.gone_in_backlog or 0) >= GONE_AT_ONCE then
-      is_unfinished = true
+      outcome = 'unfinished'
       return false
     end
     require('queue/states').move_to_sorted_if_fresh(p, {seq})
-    local score = redis.call('HEXISTS', p.PLACES, seq) == 0 and redis.call('ZSCORE', p.AGAIN, seq)
-    if score then
-      lanes.move(p, seq, key, false, lanes.place_of(key, seq, score))
+    if lanes.place_listed(p, key, seq) then
       first = lanes.first_lined(p, key)
     else
       p.gone_in_backlog = (p.gone_in_backlog or 0) + 1
     end
+    outcome = 'changed'
     return true
   end)
-  return is_unfinished and lanes.place_of(key, next_seq, next_seq) or first, is_unfinished
+  return outcome == 'unfinished' and lanes.place_of(key, next_seq, next_seq) or first, outcome
+end
+
+-- Returns whether a lane has more than one place.
+function lanes.has_second_place(p, key)
+  return redis.call('ZLEXCOUNT', p.LINED, '[' .. key .. '\1', '(' .. key .. '\2') > 1
 end
 
 -- Returns when the hold of a key ends, and its bucket.

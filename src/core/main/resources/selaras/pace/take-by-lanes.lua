@@ -4,14 +4,16 @@ local lanes = require 'pace/lanes'
 local rates = require 'pace/rate'
 
 -- Returns false if the partition has no lanes, or else a table with the functions below. Its field is_behind says
--- whether a message may be ready although correct_and_choose has returned none.
+-- whether a message may be ready although correct_and_choose has returned none. The caller may set has_to_wait, a
+-- function of a sequence and its key: a lane whose only place has such a message is passed by.
 -- wanted  see filing.advance
 return function(p, wanted)
   local filed = filing.advance(p, wanted)
   if not filed then
     return false
   end
-  local chooser = {is_behind = false}
+  local PASSED_MAX = 1000
+  local chooser, passed = {is_behind = false}, 0
 
   -- Returns whether no earlier message of a lane can be missing in it.
   local function is_in_reach(seq, score)
@@ -21,26 +23,30 @@ return function(p, wanted)
   -- Returns the first message of the key whose turn it is, and its score in AGAIN; or false. It corrects the places
   -- that it finds outdated.
   function chooser.correct_and_choose()
-    for _ = 1, filing.KEYS_AT_ONCE do
-      local key = redis.call('ZRANGE', p.TURNS, '0', '0')[1]
+    local corrected = 0
+    while corrected < filing.KEYS_AT_ONCE do
+      local key = passed < PASSED_MAX and redis.call('ZRANGE', p.TURNS, passed, passed)[1]
       if not key or filed.leases then
         chooser.is_behind = filed.has_more
         return false
       end
-      local place, is_unfinished = lanes.first_place(p, key)
-      if is_unfinished then
-        break
-      end
-      local seq = place and select(2, lanes.unpack_place(place))
+      local place, outcome = lanes.first_place(p, key)
+      local seq = place and not outcome and select(2, lanes.unpack_place(place))
       local score = seq and tonumber(redis.call('ZSCORE', p.AGAIN, seq))
-      if score and not is_in_reach(seq, score) then
-        lanes.move(p, seq, key, place, false) -- pace/filing files it again, after the earlier ones
-      elseif score and place == lanes.place_of(key, seq, score) then
+      local is_right = score and is_in_reach(seq, score) and place == lanes.place_of(key, seq, score)
+      if outcome == 'unfinished' then
+        break
+      elseif not is_right then
+        if seq then -- pace/filing files one that is out of reach again, after the earlier ones
+          lanes.move(p, seq, key, place, score and is_in_reach(seq, score) and lanes.place_of(key, seq, score))
+        end
+        lanes.line_up(p, key)
+        corrected = corrected + 1
+      elseif chooser.has_to_wait and chooser.has_to_wait(seq, key) and not lanes.has_second_place(p, key) then
+        passed = passed + 1
+      else
         return seq, score
-      elseif seq then
-        lanes.move(p, seq, key, place, score and lanes.place_of(key, seq, score))
       end
-      lanes.line_up(p, key)
     end
     chooser.is_behind = true
     return false

@@ -10,7 +10,7 @@ return function(p, args, plan)
   local is_auto, may_lease, lanes = args.lease_ms == 0, plan.may_lease, plan.lanes
   local releases_keys = is_auto and p:has('TAILS')
   local ready = require('queue/take-ready')(p, args, plan)
-  local groups = args.groups and require('queue/groups')(p, args, ready)
+  local groups = args.groups and require('queue/groups')(p, args, ready, lanes)
   local removed, leased = {}, {}
 
   local function note_outcome(messages)

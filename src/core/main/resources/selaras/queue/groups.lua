@@ -23,7 +23,8 @@ end
 -- Returns a table with the functions begin_call and take.
 -- args   see queue/consume
 -- ready  see queue/take-ready
-return function(p, args, ready)
+-- lanes  see pace/take-by-lanes; or false
+return function(p, args, ready, lanes)
   local follows, consumer = string.sub(args.groups, 1, 1) == ',', args.consumer or ''
   local is_match = set_of(ready.is_search_current and args.waiting_matches)
   local held = {} -- by sequence: whether the consumer holds a message
@@ -32,6 +33,16 @@ return function(p, args, ready)
   local are_chains_full = not args.selection and p:has('PAGES')
     and require('pages/memory').is_filled_by(p, redis.call('HLEN', p.NEXT))
   local groups, has_taken = {}, false
+
+  -- When the chains of a paged backlog have filled the memory, lanes keep back those groups that have one waiting.
+  if are_chains_full and lanes then
+    are_chains_full = false
+    function lanes.has_to_wait(seq, key)
+      local last = redis.call('HGET', p.TAILS, key)
+      return last and last ~= seq and redis.call('HEXISTS', p.NEXT, seq) == 0
+        and not redis.call('ZSCORE', p.LEASED, last)
+    end
+  end
 
   -- Returns the messages that the consumer wants of those behind one, in their order.
   local function wanted_behind(leader)

@@ -184,10 +184,33 @@ end
 
 -- New messages
 
+local function add_to_parts(p, name, count)
+  p.in_parts = redis.call('HINCRBY', p.COUNTS, 'in_parts', integer(count))
+  if count > 0 then
+    redis.call('ZADD', p.PARTS, name, name)
+  elseif redis.call('EXISTS', fresh.list(p, name)) == 0 then
+    redis.call('ZREM', p.PARTS, name)
+    if redis.call('EXISTS', p.PARTS) == 0 then
+      redis.call('HDEL', p.COUNTS, 'in_parts')
+      p.in_parts = 0
+    end
+  end
+end
+
+-- Counts the messages of the parts again, after Redis has lost COUNTS.
+function states.count_parts(p)
+  local parts = redis.call('HEXISTS', p.COUNTS, 'in_parts') == 0 and redis.call('ZRANGE', p.PARTS, '0', '-1') or {}
+  for _, part in ipairs(parts) do
+    add_to_parts(p, part, redis.call('LLEN', fresh.list(p, part)))
+  end
+  states.take_first(p, 0)
+end
+
 -- Starts the sequence numbers of a partition that has none, and returns the one before its first message. After a
 -- deletion of the queue, they continue from the last one before it. If only the counter was lost, they continue from
 -- the time in ms, which is greater than any earlier number: else an old receipt could acknowledge another message.
 function states.start_sequence(p)
+  states.count_parts(p)
   local has_messages =
     redis.call('EXISTS', p.FRESH, p.AGAIN, p.LEASED, p.DELAYED, p.BODY, p.PAGES, p.META, p.DEAD) > 0
   local base = has_messages and p.now_text or redis.call('GET', p.GONE)
@@ -210,19 +233,6 @@ local function index_options(p, it, leader)
     states.record_leader(p, it.seq, leader)
   end
   return offset
-end
-
-local function add_to_parts(p, name, count)
-  p.in_parts = redis.call('HINCRBY', p.COUNTS, 'in_parts', integer(count))
-  if count > 0 then
-    redis.call('ZADD', p.PARTS, name, name)
-  elseif redis.call('EXISTS', fresh.list(p, name)) == 0 then
-    redis.call('ZREM', p.PARTS, name)
-    if redis.call('EXISTS', p.PARTS) == 0 then
-      redis.call('HDEL', p.COUNTS, 'in_parts')
-      p.in_parts = 0
-    end
-  end
 end
 
 -- Only a partition with pages begins parts, since release 0.5 knows neither.
@@ -317,6 +327,23 @@ function states.cut_into_parts(p)
     redis.call('RPUSH', fresh.list(p, seqs[1]), unpack(seqs))
     redis.call('LTRIM', p.FRESH, 0, -length - 1)
     add_to_parts(p, seqs[1], length)
+  end
+  return true
+end
+
+-- ready -> ready: joins parts to FRESH once the pages have gone, so that release 0.5 would find all messages. Returns
+-- whether there is more to join.
+function states.join_parts(p)
+  local AT_ONCE = 5
+  for _ = 1, AT_ONCE do
+    local part = fresh.next_part(p, false)
+    if not part then
+      return false
+    end
+    local seqs = redis.call('LRANGE', fresh.list(p, part), '0', '-1')
+    call_with_all('RPUSH', p.FRESH, seqs)
+    redis.call('UNLINK', fresh.list(p, part))
+    add_to_parts(p, part, 0 - #seqs)
   end
   return true
 end

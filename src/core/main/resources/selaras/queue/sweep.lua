@@ -9,13 +9,18 @@
 --         partition had reached: 'depth' for depth_max, 'bytes' for a bytes_max above 0 (queue/append), or ''
 local bytes = require 'queue/bytes'
 local expiry = require 'queue/expiry'
+local states = require 'queue/states'
 
 local p = require('queue/partition').open(args)
 
 local counts = redis.call('HMGET', p.COUNTS, 'batched', 'batch_end', 'sequence', 'delivered', 'acknowledged', 'newer',
-  'lanes', 'counted_to', 'recount', 'counted', 'bytes', 'paged', 'share')
-local sequence, delivered, acknowledged, newer, has_lanes, counted_to, recount, count, size, is_paged, share =
+  'lanes', 'counted_to', 'recount', 'counted', 'bytes', 'paged', 'share', 'in_parts')
+local sequence, delivered, acknowledged, newer, has_lanes, counted_to, recount, count, size, is_paged, share, in_parts =
   unpack(counts, 3)
+p.in_parts = tonumber(in_parts or 0)
+if not sequence then
+  states.count_parts(p)
+end
 if is_paged then
   size = bytes.limited(p, bytes.usage(p), args)
   if tonumber(share) ~= args.share then
@@ -28,7 +33,7 @@ if is_sampled then
   local usage = bytes.usage(p)
   redis.call('HSET', p.COUNTS, 'older', newer or '', 'newer', sample)
   bytes.sample(p, usage.count, usage.bytes, (require('pages/memory').lasting(p, usage)))
-  require('queue/states').remove_leftovers(p)
+  states.remove_leftovers(p)
 end
 
 local work = require('queue/retry').release_due(p, args.max, args.max_deliveries, counts)
@@ -36,7 +41,10 @@ local work = require('queue/retry').release_due(p, args.max, args.max_deliveries
 if (args.key_limits or has_lanes) and require('pace/filing').catch_up(p, args.key_limits or '') then
   work = work + 1
 end
-if is_paged and require('queue/states').cut_into_parts(p) then
+if has_lanes and require('pace/filing').tidy_backlog(p) then
+  work = work + 1
+end
+if (is_paged and states.cut_into_parts or states.join_parts)(p) then
   work = work + 1
 end
 -- A send by release 0.5 makes a recount void, so one begins anew only with a sample.

@@ -45,6 +45,8 @@ import selaras.queue.policy.MemoryBudget;
 import selaras.queue.policy.PacePolicy;
 import selaras.queue.policy.QueuePolicy;
 import selaras.queue.policy.RetryPolicy;
+import selaras.queue.property.MessageProperty;
+import selaras.selector.Selector;
 import selaras.store.MasterUsage;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RedisSettings;
@@ -59,6 +61,8 @@ final class PagedLimitsIT {
       new QueueDefinition(1, Ordering.FIFO, 3, HOUR, 1_000_000, 100_000, 1 << 20, HOUR);
   private static final QueueLimits LIMITS =
       new QueueLimits(DEEP, HOUR, 4, 1_000, 1 << 20, 250, 100, HOUR, HOUR);
+  private static final PacePolicy TURNS =
+      new PacePolicy(Optional.empty(), Optional.empty(), 0, true);
   private static final String ORDERS = "orders";
   private static final Partition PARTITION = new Partition(ORDERS, 0);
   private static final String KILOBYTE = '"' + "-".repeat(865) + '"';
@@ -288,8 +292,11 @@ final class PagedLimitsIT {
   }
 
   private void takeTurns() {
-    var turns = new PacePolicy(Optional.empty(), Optional.empty(), 0, true);
-    queues.define(ORDERS, DEEP.withPolicy(DEEP.policy().withPace(turns)));
+    queues.define(ORDERS, DEEP.withPolicy(DEEP.policy().withPace(TURNS)));
+    sweep();
+  }
+
+  private void sweep() {
     for (int sweeps = 0; queues.work.sweep(PARTITION) > 0; sweeps++) {
       assertThat(sweeps).isLessThan(20);
     }
@@ -345,6 +352,68 @@ final class PagedLimitsIT {
     taken.addAll(drain());
 
     assertThat(taken).isEqualTo(numbers(0, 3_000));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void lanes_forgetWhatHasGoneBehindTheirFirstMessage_andKeepTheOrderOfTheOthers(boolean isSwept) {
+    sendAndPage(1, i -> RedisQueues.message("0", "a"));
+    queues.controls.hold(ORDERS, Optional.of("other"), HOUR);
+    var unwanted = Map.of("unwanted", MessageProperty.string("yes"));
+    sendAndPage(1_500, i -> RedisQueues.message("-1", "a").withProperties(unwanted));
+    sendAndPage(2, i -> RedisQueues.message("" + (i + 1), i == 0 ? "b" : "a"));
+    var some =
+        new Consume(250, Optional.empty(), true, Optional.empty())
+            .selecting(Optional.of(Selector.of("unwanted = 'yes'")));
+    for (int calls = 0; queues.admin.stats(ORDERS).depth() > 3; calls++) {
+      assertThat(calls).isLessThan(100);
+      queues.queue.consume(ORDERS, some);
+    }
+
+    if (isSwept) {
+      IntStream.range(0, 30).forEach(any -> sweep());
+      assertThat(queues.store.<Long>call(it -> it.zcard(key("lanes:backlog")))).isOne();
+    }
+
+    assertThat(drain()).containsExactly("0", "1", "2");
+  }
+
+  @Test
+  void order_afterTheLastPage_isStoredAsTheEarlierReleaseReadsIt() {
+    sendAndPage(1, i -> RedisQueues.message("0", "k"));
+    takeTurns();
+    queues.define(ORDERS, DEEP.withPolicy(DEEP.policy().withPace(TURNS).withBytesMax(1 << 20)));
+    sendAndPage(2_999, i -> RedisQueues.message("" + (i + 1), "k"));
+    assertThat(queues.store.<Long>call(it -> it.exists(key("parts"), key("lanes:backlog"))))
+        .isEqualTo(2);
+
+    queues.pages.bringInAll(PARTITION);
+    sweep();
+
+    assertThat(queues.store.<Long>call(it -> it.exists(key("parts"), key("lanes:backlog"))))
+        .isZero();
+    assertThat(places()).isEqualTo(3_000);
+    assertThat(drain()).isEqualTo(numbers(0, 3_000));
+  }
+
+  @Test
+  void busyGroup_thatHasFilledItsChain_leavesOtherKeysTheirTurns() {
+    queues.define(
+        ORDERS, DEEP.withPolicy(new QueuePolicy(RetryPolicy.fixed(HOUR), true, false, 0, TURNS)));
+    sendAndPage(1, i -> RedisQueues.ofGroup("0", "g"));
+    sendAndPage(1_499, i -> RedisQueues.ofGroup("" + (i + 1), "g"));
+    sendAndPage(1, i -> RedisQueues.ofGroup("-1", "quiet"));
+    queues.controls.hold(ORDERS, Optional.of("quiet"), HOUR);
+    sweep();
+    Delivery first = queues.take(ORDERS);
+    IntStream.range(0, 8).forEach(i -> assertThat(take(1, false)).isEmpty());
+
+    queues.controls.resume(ORDERS, Optional.of("quiet"));
+
+    assertThat(RedisQueues.bodies(take(1, true))).containsExactly("-1");
+    assertThat(queues.admin.stats(ORDERS).waiting()).isBetween(385L, 700L);
+    queues.ack(ORDERS, first);
+    assertThat(drain()).isEqualTo(numbers(1, 1_500));
   }
 
   @Test

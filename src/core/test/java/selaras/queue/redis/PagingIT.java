@@ -522,6 +522,18 @@ final class PagingIT {
   }
 
   @Test
+  void shortLists_afterRedisHasLostTheCounts_areFoundAgain() {
+    send(4_500);
+    settle(2_000);
+    queues.work.sweep(partition);
+    redis.del(key("counts"));
+
+    queues.work.sweep(partition);
+
+    assertThat(drain()).isEqualTo(numbers(0, 4_500));
+  }
+
+  @Test
   void page_thatASilentNodeMayHave_isNotGivenUp() {
     send(10);
     pages.pageOutAll(partition, 10);
