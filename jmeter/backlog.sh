@@ -18,7 +18,7 @@ the part rabbitmq needs Maven, RabbitMQ 4 with epmd on the PATH, and 4 GB for ea
 environment (default)
   PARTS ($ALL_PARTS)
   MESSAGES (10000000)  of 1 KB
-  MAX_SECONDS (1200)   after which filling or draining ends early; the table says how far it has come
+  MAX_SECONDS (3000)   after which filling or draining ends early; the table says how far it has come
   WARM_UP (40)         seconds of load before anything is measured
   SHORT_SECONDS (15)   how long a short queue is measured
   TURNS (3)            how often each fault is measured
@@ -34,7 +34,7 @@ EOF
 . "$HERE/backlog/bytes.sh"
 ALL_PARTS='rates faults bytes rabbitmq'
 if [ -n "${QUICK:-}" ]; then MESSAGES=${MESSAGES:-100000} WARM_UP=2 SHORT_SECONDS=2 TURNS=1 OF_EACH_KIND=12000; fi
-PARTS=${PARTS:-$ALL_PARTS} MESSAGES=${MESSAGES:-10000000} MAX_SECONDS=${MAX_SECONDS:-1200} WARM_UP=${WARM_UP:-40}
+PARTS=${PARTS:-$ALL_PARTS} MESSAGES=${MESSAGES:-10000000} MAX_SECONDS=${MAX_SECONDS:-3000} WARM_UP=${WARM_UP:-40}
 SHORT_SECONDS=${SHORT_SECONDS:-15} TURNS=${TURNS:-3} OF_EACH_KIND=${OF_EACH_KIND:-50000}
 REDIS_MB=256
 export REDIS_FAILOVER=yes REDIS_OPTS="--maxmemory ${REDIS_MB}mb"

@@ -27,6 +27,7 @@ end
 
 local function start_lanes(p, limits)
   drop_lanes(p)
+  states.mend_lost_counts(p)
   states.split_batches(p, math.huge)
   local first_fresh = redis.call('LINDEX', p.FRESH, 0)
   local sorted = first_fresh and first_fresh - 1 or redis.call('HGET', p.COUNTS, 'sequence') or 0
@@ -95,6 +96,9 @@ end
 local function file_newer(p, sorted)
   local sequence, base = unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'base'))
   local from, last = math.max(sorted, tonumber(base or 0)), tonumber(sequence or 0)
+  if from > sorted then -- there are messages before the base if COUNTS was lost
+    from = math.min(from, (fresh.after(p, sorted, 1)[1] or math.huge) - 1)
+  end
   local to, seqs, plain = math.min(last, from + FILED_AT_ONCE), {}, {}
   if to <= from then
     return sorted, false
@@ -168,20 +172,32 @@ end
 -- Removes some runs of pace/backlog: those whose messages have all gone; or any, once the pages have gone, whose
 -- messages then get their places. Returns whether that is worth repeating.
 function filing.tidy_backlog(p)
-  local AT_ONCE = 10
-  local keys = p:has('BACKLOG') and require('pace/backlog').remove_some(p, AT_ONCE, function(key, seqs)
-    if not p:has('PAGES') then
-      states.move_to_sorted_if_fresh(p, seqs)
-    end
+  local TRIED_WHILE_PAGED, left = 10, FILED_AT_ONCE
+
+  local function remove_if_gone(_, seqs)
     for _, seq in ipairs(seqs) do
-      if not p:has('PAGES') then
-        lanes.place_listed(p, key, seq)
-      elseif require('queue/texts').exists(p, seq) then
+      if require('queue/texts').exists(p, seq) then
         return false
       end
     end
+    return states.take_if_fresh(p, seqs) -- they are still there if their texts were lost
+  end
+
+  local function place_all(key, seqs)
+    if left <= 0 then
+      return false
+    end
+    states.move_to_sorted_if_fresh(p, seqs)
+    for _, seq in ipairs(seqs) do
+      lanes.place_listed(p, key, seq)
+    end
+    left = left - #seqs
     return true
-  end) or {}
+  end
+
+  local remove_some = require('pace/backlog').remove_some
+  local keys = not p:has('BACKLOG') and {} or p:has('PAGES') and remove_some(p, TRIED_WHILE_PAGED, remove_if_gone)
+    or remove_some(p, filing.KEYS_AT_ONCE, place_all)
   for _, key in ipairs(keys) do
     lanes.line_up(p, key)
   end

@@ -109,9 +109,20 @@ function lanes.first_place(p, key)
   return outcome == 'unfinished' and lanes.place_of(key, next_seq, next_seq) or first, outcome
 end
 
--- Returns whether a lane has more than one place.
-function lanes.has_second_place(p, key)
-  return redis.call('ZLEXCOUNT', p.LINED, '[' .. key .. '\1', '(' .. key .. '\2') > 1
+-- Returns the sequences of at most so many first places of a lane.
+function lanes.first_sequences(p, key, most)
+  local places = redis.call('ZRANGEBYLEX', p.LINED, '[' .. key .. '\1', '(' .. key .. '\2', 'LIMIT', '0', most)
+  for i, place in ipairs(places) do
+    places[i] = select(2, lanes.unpack_place(place))
+  end
+  return places
+end
+
+-- Takes a key out of TURNS until something about it changes, and for a few seconds at most.
+function lanes.put_off(p, key)
+  local PUT_OFF_MS = 5000
+  redis.call('ZREM', p.TURNS, key)
+  redis.call('ZADD', p.WAKES, p.now + PUT_OFF_MS, key)
 end
 
 -- Returns when the hold of a key ends, and its bucket.

@@ -4,16 +4,15 @@ local lanes = require 'pace/lanes'
 local rates = require 'pace/rate'
 
 -- Returns false if the partition has no lanes, or else a table with the functions below. Its field is_behind says
--- whether a message may be ready although correct_and_choose has returned none. The caller may set has_to_wait, a
--- function of a sequence and its key: a lane whose only place has such a message is passed by.
+-- whether a message may be ready although correct_and_choose has returned none. The caller may set instead_of, a
+-- function of the chosen message and its key. It returns a ready message of that lane, or false to put the lane off.
 -- wanted  see filing.advance
 return function(p, wanted)
   local filed = filing.advance(p, wanted)
   if not filed then
     return false
   end
-  local PASSED_MAX = 1000
-  local chooser, passed = {is_behind = false}, 0
+  local chooser = {is_behind = false}
 
   -- Returns whether no earlier message of a lane can be missing in it.
   local function is_in_reach(seq, score)
@@ -23,9 +22,8 @@ return function(p, wanted)
   -- Returns the first message of the key whose turn it is, and its score in AGAIN; or false. It corrects the places
   -- that it finds outdated.
   function chooser.correct_and_choose()
-    local corrected = 0
-    while corrected < filing.KEYS_AT_ONCE do
-      local key = passed < PASSED_MAX and redis.call('ZRANGE', p.TURNS, passed, passed)[1]
+    for _ = 1, filing.KEYS_AT_ONCE do
+      local key = redis.call('ZRANGE', p.TURNS, '0', '0')[1]
       if not key or filed.leases then
         chooser.is_behind = filed.has_more
         return false
@@ -33,19 +31,20 @@ return function(p, wanted)
       local place, outcome = lanes.first_place(p, key)
       local seq = place and not outcome and select(2, lanes.unpack_place(place))
       local score = seq and tonumber(redis.call('ZSCORE', p.AGAIN, seq))
-      local is_right = score and is_in_reach(seq, score) and place == lanes.place_of(key, seq, score)
+      score = score and is_in_reach(seq, score) and score -- else pace/filing files it again, after the earlier ones
       if outcome == 'unfinished' then
         break
-      elseif not is_right then
-        if seq then -- pace/filing files one that is out of reach again, after the earlier ones
-          lanes.move(p, seq, key, place, score and is_in_reach(seq, score) and lanes.place_of(key, seq, score))
+      elseif not (score and place == lanes.place_of(key, seq, score)) then
+        if seq then
+          lanes.move(p, seq, key, place, score and lanes.place_of(key, seq, score))
         end
         lanes.line_up(p, key)
-        corrected = corrected + 1
-      elseif chooser.has_to_wait and chooser.has_to_wait(seq, key) and not lanes.has_second_place(p, key) then
-        passed = passed + 1
       else
-        return seq, score
+        local chosen = not chooser.instead_of and seq or chooser.instead_of(seq, key)
+        if chosen then
+          return chosen, chosen == seq and score or tonumber(redis.call('ZSCORE', p.AGAIN, chosen))
+        end
+        lanes.put_off(p, key)
       end
     end
     chooser.is_behind = true

@@ -21,10 +21,10 @@ local function set_of(text)
 end
 
 -- Returns a table with the functions begin_call and take.
--- args   see queue/consume
--- ready  see queue/take-ready
--- lanes  see pace/take-by-lanes; or false
-return function(p, args, ready, lanes)
+-- args     see queue/consume
+-- ready    see queue/take-ready
+-- chooser  see pace/take-by-lanes; false without lanes
+return function(p, args, ready, chooser)
   local follows, consumer = string.sub(args.groups, 1, 1) == ',', args.consumer or ''
   local is_match = set_of(ready.is_search_current and args.waiting_matches)
   local held = {} -- by sequence: whether the consumer holds a message
@@ -34,14 +34,28 @@ return function(p, args, ready, lanes)
     and require('pages/memory').is_filled_by(p, redis.call('HLEN', p.NEXT))
   local groups, has_taken = {}, false
 
-  -- When the chains of a paged backlog have filled the memory, lanes keep back those groups that have one waiting.
-  if are_chains_full and lanes then
-    are_chains_full = false
-    function lanes.has_to_wait(seq, key)
-      local last = redis.call('HGET', p.TAILS, key)
-      return last and last ~= seq and redis.call('HEXISTS', p.NEXT, seq) == 0
-        and not redis.call('ZSCORE', p.LEASED, last)
+  -- Chains that have filled the memory stay as they are for as long as some message is under way.
+  local function may_chains_grow()
+    return not (are_chains_full and (has_taken or redis.call('EXISTS', p.LEASED, p.DELAYED) > 0))
+  end
+
+  -- Returns a message of a lane that would not lengthen a chain in which one waits already; or false.
+  local function instead_of(seq, key)
+    local SOUGHT_MAX = 20
+    local last = not may_chains_grow() and redis.call('HGET', p.TAILS, key)
+    if not last or redis.call('ZSCORE', p.LEASED, last) or not texts.exists(p, last) then
+      return seq
     end
+    for _, other in ipairs(require('pace/lanes').first_sequences(p, key, SOUGHT_MAX)) do
+      if (other == last or redis.call('HEXISTS', p.NEXT, other) == 1) and redis.call('ZSCORE', p.AGAIN, other) then
+        return other
+      end
+    end
+    return false
+  end
+
+  if chooser and are_chains_full then
+    chooser.instead_of = instead_of
   end
 
   -- Returns the messages that the consumer wants of those behind one, in their order.
@@ -130,11 +144,9 @@ return function(p, args, ready, lanes)
     return it
   end
 
-  -- Returns the greatest score that may be taken. When the chains of a paged backlog have filled the memory, FRESH
-  -- stays as it is for as long as some message is under way.
+  -- Returns the greatest score that may be taken. Without lanes, FRESH stays as it is while the chains may not grow.
   local function last_in_reach()
-    local first_fresh = are_chains_full and (has_taken or redis.call('EXISTS', p.LEASED, p.DELAYED) > 0)
-      and redis.call('LINDEX', p.FRESH, '0')
+    local first_fresh = not chooser and not may_chains_grow() and redis.call('LINDEX', p.FRESH, '0')
     return first_fresh and first_fresh - 1 or math.huge
   end
 

@@ -197,10 +197,9 @@ local function add_to_parts(p, name, count)
   end
 end
 
--- Counts the messages of the parts again, after Redis has lost COUNTS.
-function states.count_parts(p)
-  local parts = redis.call('HEXISTS', p.COUNTS, 'in_parts') == 0 and redis.call('ZRANGE', p.PARTS, '0', '-1') or {}
-  for _, part in ipairs(parts) do
+local function count_parts(p)
+  redis.call('HDEL', p.COUNTS, 'in_parts')
+  for _, part in ipairs(redis.call('ZRANGE', p.PARTS, '0', '-1')) do
     add_to_parts(p, part, redis.call('LLEN', fresh.list(p, part)))
   end
   states.take_first(p, 0)
@@ -210,7 +209,7 @@ end
 -- deletion of the queue, they continue from the last one before it. If only the counter was lost, they continue from
 -- the time in ms, which is greater than any earlier number: else an old receipt could acknowledge another message.
 function states.start_sequence(p)
-  states.count_parts(p)
+  count_parts(p)
   local has_messages =
     redis.call('EXISTS', p.FRESH, p.AGAIN, p.LEASED, p.DELAYED, p.BODY, p.PAGES, p.META, p.DEAD) > 0
   local base = has_messages and p.now_text or redis.call('GET', p.GONE)
@@ -219,6 +218,13 @@ function states.start_sequence(p)
     redis.call('HSET', p.COUNTS, 'base', base)
   end
   return base or '0'
+end
+
+-- Does the same at once if there are ready messages, which else would wait for the next send.
+function states.mend_lost_counts(p)
+  if redis.call('HEXISTS', p.COUNTS, 'sequence') == 0 and redis.call('EXISTS', p.FRESH, p.PARTS, p.AGAIN) > 0 then
+    states.start_sequence(p)
+  end
 end
 
 -- Enters the options of a new message in their indexes. Returns the offset of its priority.

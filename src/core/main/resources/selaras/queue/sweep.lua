@@ -19,7 +19,7 @@ local sequence, delivered, acknowledged, newer, has_lanes, counted_to, recount, 
   unpack(counts, 3)
 p.in_parts = tonumber(in_parts or 0)
 if not sequence then
-  states.count_parts(p)
+  states.mend_lost_counts(p)
 end
 if is_paged then
   size = bytes.limited(p, bytes.usage(p), args)

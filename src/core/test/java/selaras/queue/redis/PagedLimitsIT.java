@@ -26,6 +26,7 @@ import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseOutcome;
 import selaras.queue.MessageCountLimit;
+import selaras.queue.MessageTerms;
 import selaras.queue.NewMessage;
 import selaras.queue.Ordering;
 import selaras.queue.Partition;
@@ -402,6 +403,8 @@ final class PagedLimitsIT {
         ORDERS, DEEP.withPolicy(new QueuePolicy(RetryPolicy.fixed(HOUR), true, false, 0, TURNS)));
     sendAndPage(1, i -> RedisQueues.ofGroup("0", "g"));
     sendAndPage(1_499, i -> RedisQueues.ofGroup("" + (i + 1), "g"));
+    sendAndPage(
+        1, i -> RedisQueues.ofGroup("1500", "g").withTerms(MessageTerms.of(1, Duration.ZERO)));
     sendAndPage(1, i -> RedisQueues.ofGroup("-1", "quiet"));
     queues.controls.hold(ORDERS, Optional.of("quiet"), HOUR);
     sweep();
@@ -413,7 +416,19 @@ final class PagedLimitsIT {
     assertThat(RedisQueues.bodies(take(1, true))).containsExactly("-1");
     assertThat(queues.admin.stats(ORDERS).waiting()).isBetween(385L, 700L);
     queues.ack(ORDERS, first);
-    assertThat(drain()).isEqualTo(numbers(1, 1_500));
+    assertThat(drain()).isEqualTo(numbers(1, 1_501));
+  }
+
+  @Test
+  void lanes_afterRedisHasLostTheCounts_findTheirMessagesAgain() {
+    sendAndPage(1, i -> RedisQueues.message("0", "k"));
+    takeTurns();
+    sendAndPage(2_999, i -> RedisQueues.message("" + (i + 1), "k"));
+    queues.store.call(it -> it.del(key("counts")));
+
+    sweep();
+
+    assertThat(drain()).isEqualTo(numbers(0, 3_000));
   }
 
   @Test
