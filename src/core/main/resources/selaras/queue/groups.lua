@@ -39,23 +39,21 @@ return function(p, args, ready, chooser)
     return not (are_chains_full and (has_taken or redis.call('EXISTS', p.LEASED, p.DELAYED) > 0))
   end
 
-  -- Returns a message of a lane that would not lengthen a chain in which one waits already; or false.
-  local function instead_of(seq, key)
-    local SOUGHT_MAX = 20
-    local last = not may_chains_grow() and redis.call('HGET', p.TAILS, key)
-    if not last or redis.call('ZSCORE', p.LEASED, last) or not texts.exists(p, last) then
-      return seq
-    end
-    for _, other in ipairs(require('pace/lanes').first_sequences(p, key, SOUGHT_MAX)) do
-      if (other == last or redis.call('HEXISTS', p.NEXT, other) == 1) and redis.call('ZSCORE', p.AGAIN, other) then
-        return other
-      end
-    end
-    return false
-  end
-
   if chooser and are_chains_full then
-    chooser.instead_of = instead_of
+    -- Returns a message of a lane that would not lengthen a chain in which one waits already; or false.
+    function chooser.instead_of(seq, key)
+      local SOUGHT_MAX = 20
+      local last = not may_chains_grow() and redis.call('HGET', p.TAILS, key)
+      if not last or redis.call('ZSCORE', p.LEASED, last) or not texts.exists(p, last) then
+        return seq
+      end
+      for _, other in ipairs(require('pace/lanes').first_sequences(p, key, SOUGHT_MAX)) do
+        if (other == last or redis.call('HEXISTS', p.NEXT, other) == 1) and redis.call('ZSCORE', p.AGAIN, other) then
+          return other
+        end
+      end
+      return false
+    end
   end
 
   -- Returns the messages that the consumer wants of those behind one, in their order.
