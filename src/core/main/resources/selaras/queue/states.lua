@@ -197,9 +197,10 @@ local function add_to_parts(p, name, count)
   end
 end
 
+-- It writes nothing without parts: after one write, a full Redis would take all others of a script too.
 local function count_parts(p)
-  redis.call('HDEL', p.COUNTS, 'in_parts')
-  for _, part in ipairs(redis.call('ZRANGE', p.PARTS, '0', '-1')) do
+  local parts = redis.call('HEXISTS', p.COUNTS, 'in_parts') == 0 and redis.call('ZRANGE', p.PARTS, '0', '-1') or {}
+  for _, part in ipairs(parts) do
     add_to_parts(p, part, redis.call('LLEN', fresh.list(p, part)))
   end
   states.take_first(p, 0)
