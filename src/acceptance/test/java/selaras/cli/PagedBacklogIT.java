@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -171,7 +172,12 @@ final class PagedBacklogIT {
     messages.send("stuck", 0, 1_000);
     awaitPages("stuck", 5);
     cli.run("wait-ready").ok();
-    String page = List.copyOf(catalogOf("stuck")).get(3);
+    // A small page could be read ahead whole once it is sound, and no node would need it any more.
+    String page =
+        catalogOf("stuck").stream()
+            .skip(3)
+            .max(Comparator.comparingLong(it -> cluster.pages(1).file(it).toFile().length()))
+            .orElseThrow();
     cluster.loseMachine(3);
     List.of(1, 2).forEach(node -> cluster.pages(node).flipBit(page));
     cluster.up();
@@ -196,6 +202,7 @@ final class PagedBacklogIT {
 
     cluster.pages(2).flipBit(page);
     cli.run("wait-ready").ok();
+    assertThat(catalogOf("stuck")).contains(page);
     assertThat(cluster.pages(3).file(page)).hasSameBinaryContentAs(cluster.pages(2).file(page));
     assertThat(messages.drain("stuck")).isEqualTo(range(before.size(), 1_000));
   }
