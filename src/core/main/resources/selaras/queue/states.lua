@@ -319,6 +319,7 @@ function states.move_to_back(p, seq, offset)
   local newest = offset + (redis.call('HGET', p.COUNTS, 'sequence') or seq)
   local last = redis.call('ZREVRANGEBYSCORE', p.AGAIN, offset + message.LEVEL, newest, 'WITHSCORES', 'LIMIT', 0, 1)[2]
   redis.call('ZADD', p.AGAIN, string.format('%.17g', (last or newest) + (offset == 0 and 1 / 1024 or 1 / 128)), seq)
+  redis.call('UNLINK', p.RETURNS) -- all searches start anew, since they may know the message at its old place
   update_lanes(p, {seq})
 end
 

@@ -44,6 +44,17 @@ class SelectorsIT extends QueueOnOneNode {
   }
 
   @Test
+  void match_thatAnotherConsumerHasMovedToTheBack_comesThere() {
+    List.of("a", "b", "c", "d").forEach(it -> queues.produce(orders, Sent.colored(it, "", "red")));
+    assertThat(bodies(red(1))).containsExactly("a");
+    queues.nack(orders, queues.take(orders), Duration.ZERO);
+    var passing = new Consume(1, Optional.empty(), false, Optional.empty()).inOrder(1, 1);
+    assertThat(bodies(queues.queue.consume(orders, passing))).containsExactly("c");
+
+    assertThat(bodies(red(2))).containsExactly("d", "b");
+  }
+
+  @Test
   void match_behindABacklog_isFoundAndTheBacklogIsReadOnce() {
     queues.define(orders, Sent.roomy(1, Ordering.FIFO));
     backlog(5_000);
