@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import selaras.client.memory.StoredMessage.State;
 import selaras.selector.Selector;
 
@@ -38,9 +39,15 @@ final class DeadLetterMoves {
   /**
    * Moves the ready messages back that have an origin, and returns their number. One whose origin
    * is full or gone stays, with the later ones of its key or group.
+   *
+   * @param beginsBatch whether the room of its origin is looked at anew before a message. A node
+   *     may cut its batches anywhere, and a batch that begins below a limit of bytes is taken whole
    */
   static int toOrigins(
-      InMemoryQueue source, Function<String, Optional<InMemoryQueue>> queues, long now) {
+      InMemoryQueue source,
+      Function<String, Optional<InMemoryQueue>> queues,
+      Predicate<StoredMessage> beginsBatch,
+      long now) {
     List<StoredMessage> staying = new ArrayList<>();
     int moved = 0;
     for (List<StoredMessage> batch;
@@ -48,6 +55,9 @@ final class DeadLetterMoves {
       Map<InMemoryQueue, Long> rooms = new HashMap<>();
       for (StoredMessage message : batch) {
         InMemoryQueue origin = message.content.origin().flatMap(queues).orElse(null);
+        if (beginsBatch.test(message)) {
+          rooms.remove(origin);
+        }
         if (origin != null && rooms.computeIfAbsent(origin, InMemoryQueue::room) > 0) {
           rooms.merge(origin, -1L, Long::sum);
           origin.add(message.content.revivedAtOrigin(), now);

@@ -75,7 +75,7 @@ final class DeliveryOrder {
             ? states.behind(latest).stream().findFirst().filter(this::mayFollow)
             : Optional.empty();
     ofLatestKey = follower.isPresent() ? ofLatestKey + 1 : 1;
-    latest = follower.or(() -> firstReady(Long.MAX_VALUE)).orElse(null);
+    latest = follower.or(this::firstReady).orElse(null);
     return Optional.ofNullable(latest);
   }
 
@@ -84,14 +84,22 @@ final class DeliveryOrder {
     do {
       Optional<Follower> follower = oldestFollower();
       next =
-          firstReady(follower.map(it -> it.message.rankAtDefaultPriority()).orElse(Long.MAX_VALUE));
+          firstInTurn(
+              follower.map(it -> it.message.rankAtDefaultPriority()).orElse(Long.MAX_VALUE));
       if (next.isEmpty()) {
         follower.ifPresent(it -> states.moveAhead(it.message, it.leader));
         next = follower.map(Follower::message);
       }
-    } while (next.filter(it -> it.isOfGroup() && !it.isChained && !joinGroup(it)).isPresent());
+    } while (next.filter(this::isPassed).isPresent());
     next.filter(it -> request.followsGroups()).ifPresent(held::add);
     return next;
+  }
+
+  /** Sets a ready message aside or lets it wait, if it must. Either may change the followers. */
+  private boolean isPassed(StoredMessage message) {
+    return message.state == State.READY
+        && (setAside(message)
+            || (message.isOfGroup() && !message.isChained && !joinGroup(message)));
   }
 
   private Optional<Follower> oldestFollower() {
@@ -132,10 +140,10 @@ final class DeliveryOrder {
         && pace.admits(message, states.in(State.LEASED), now);
   }
 
-  private Optional<StoredMessage> firstReady(long maxRank) {
-    Optional<StoredMessage> first = firstInTurn(maxRank);
+  private Optional<StoredMessage> firstReady() {
+    Optional<StoredMessage> first = firstInTurn(Long.MAX_VALUE);
     while (first.filter(this::setAside).isPresent()) {
-      first = firstInTurn(maxRank);
+      first = firstInTurn(Long.MAX_VALUE);
     }
     return first;
   }

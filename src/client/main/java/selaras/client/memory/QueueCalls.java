@@ -251,7 +251,7 @@ final class QueueCalls {
     Optional<String> id = call.optionalName("message_id");
     JsonObject body = new JsonObject();
     if (call.optionalName("to").equals(Optional.of("origin"))) {
-      body.addProperty("redriven", DeadLetterMoves.toOrigins(queue, this::find, now));
+      body.addProperty("redriven", DeadLetterMoves.toOrigins(queue, this::find, any -> false, now));
       return Reply.success(body);
     }
     int redriven = queue.redrive(letter -> id.map(letter.id::equals).orElse(true), now).size();

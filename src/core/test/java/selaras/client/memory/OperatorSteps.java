@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import selaras.access.Owner;
@@ -187,9 +188,12 @@ final class OperatorSteps {
     public void run(Trial trial) {
       trial.catchUp();
       InMemoryQueue model = trial.model(queue);
+      MessageInspector inspector = trial.node().inspector;
+      Predicate<StoredMessage> hasStayed =
+          it -> inspector.find(trial.name(queue), trial.idOf(queue, it)).isPresent();
       assertThat(trial.node().moves.redriveToOrigins(trial.name(queue)))
           .as("the messages that have moved")
-          .isEqualTo(DeadLetterMoves.toOrigins(model, trial.queues::find, trial.now()));
+          .isEqualTo(DeadLetterMoves.toOrigins(model, trial.queues::find, hasStayed, trial.now()));
       trial.forgetTurns();
     }
   }
