@@ -9,12 +9,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,15 +22,10 @@ import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseOutcome;
 import selaras.queue.MessageCountLimit;
-import selaras.queue.MessageTerms;
-import selaras.queue.NewMessage;
 import selaras.queue.Ordering;
-import selaras.queue.Partition;
 import selaras.queue.Produce;
-import selaras.queue.ProduceOutcome;
 import selaras.queue.ProduceOutcome.QueueFull;
 import selaras.queue.QueueDefinition;
-import selaras.queue.QueueLimits;
 import selaras.queue.limit.Backlogs;
 import selaras.queue.limit.LimitEvents;
 import selaras.queue.limit.LimitFinding;
@@ -42,39 +33,14 @@ import selaras.queue.paging.PageBudget;
 import selaras.queue.policy.Fullness;
 import selaras.queue.policy.Limit;
 import selaras.queue.policy.Limit.Kind;
-import selaras.queue.policy.MemoryBudget;
-import selaras.queue.policy.PacePolicy;
-import selaras.queue.policy.QueuePolicy;
-import selaras.queue.policy.RetryPolicy;
-import selaras.queue.property.MessageProperty;
-import selaras.selector.Selector;
-import selaras.store.MasterUsage;
 import selaras.store.StoreUnavailableException;
-import selaras.store.redis.RedisSettings;
-import selaras.testing.RealRedis;
 import selaras.topic.SubscriptionDefinition;
 
-/** The limits and the memory of a paged queue. Its share is 100,000 bytes here. */
+/** The limits and the memory of a paged queue. */
 @Tag("faults")
-final class PagedLimitsIT {
-  private static final Duration HOUR = Duration.ofHours(1);
-  private static final QueueDefinition DEEP =
-      new QueueDefinition(1, Ordering.FIFO, 3, HOUR, 1_000_000, 100_000, 1 << 20, HOUR);
-  private static final QueueLimits LIMITS =
-      new QueueLimits(DEEP, HOUR, 4, 1_000, 1 << 20, 250, 100, HOUR, HOUR);
-  private static final PacePolicy TURNS =
-      new PacePolicy(Optional.empty(), Optional.empty(), 0, true);
-  private static final String ORDERS = "orders";
-  private static final Partition PARTITION = new Partition(ORDERS, 0);
+final class PagedLimitsIT extends PagedQueueFixture {
   private static final String KILOBYTE = '"' + "-".repeat(865) + '"';
 
-  private final AtomicLong diskRoom = new AtomicLong(10_000_000);
-  private final AtomicLong used = new AtomicLong();
-  private final RealRedis redis = RealRedis.inMemory();
-  private final RedisSettings settings = new RedisSettings(redis.uri(), Duration.ofSeconds(30), 2);
-  private final MemoryBudget memory =
-      new MemoryBudget(this::usage, 25, 10, () -> OptionalLong.of(diskRoom.get()));
-  private final RedisQueues queues = new RedisQueues(settings, LIMITS, memory);
   private final Backlogs backlogs =
       new Backlogs(
           queues.catalog.usages(),
@@ -88,29 +54,6 @@ final class PagedLimitsIT {
     queues.catalog.usages().reportTo(new LimitEvents(events::add, () -> 0));
   }
 
-  @AfterEach
-  void close() {
-    queues.close();
-    redis.close();
-  }
-
-  private List<MasterUsage> usage() {
-    return List.of(
-        new MasterUsage(
-            "a", OptionalLong.of(used.get()), OptionalLong.of(400_000), OptionalLong.empty()));
-  }
-
-  /** Sends messages, and pages all of them. */
-  private void sendAndPage(int count, IntFunction<NewMessage> message) {
-    for (int from = 0; from < count; from += 500) {
-      var some = IntStream.range(from, Math.min(count, from + 500)).mapToObj(message).toList();
-      assertThat(
-              queues.queue.produce(ORDERS, new Produce(some, Optional.empty(), Optional.empty())))
-          .hasOnlyElementsOfType(ProduceOutcome.Produced.class);
-      queues.pages.pageOutAll(PARTITION, 100);
-    }
-  }
-
   private void sendAndPage(int kilobytes) {
     sendAndPage(kilobytes, i -> TopicNode.message(KILOBYTE));
   }
@@ -122,15 +65,6 @@ final class PagedLimitsIT {
             .filter(QueueFull.class::isInstance)
             .findFirst()
             .orElseThrow();
-  }
-
-  private List<Delivery> take(int max, boolean isRemoved) {
-    return queues.queue.consume(
-        ORDERS, new Consume(max, Optional.empty(), isRemoved, Optional.empty()));
-  }
-
-  private static String key(String name) {
-    return PartitionKeys.part(PARTITION, name);
   }
 
   @Test
@@ -284,163 +218,6 @@ final class PagedLimitsIT {
     assertThat(queues.admin.stats("dead").depth()).isEqualTo(500);
   }
 
-  private List<String> drain() {
-    List<String> bodies = new ArrayList<>();
-    for (List<Delivery> some = take(250, true); !some.isEmpty(); some = take(250, true)) {
-      bodies.addAll(RedisQueues.bodies(some));
-    }
-    return bodies;
-  }
-
-  private void takeTurns() {
-    queues.define(ORDERS, DEEP.withPolicy(DEEP.policy().withPace(TURNS)));
-    sweep();
-  }
-
-  private void sweep() {
-    for (int sweeps = 0; queues.work.sweep(PARTITION) > 0; sweeps++) {
-      assertThat(sweeps).isLessThan(20);
-    }
-  }
-
-  private static List<String> numbers(int from, int to) {
-    return IntStream.range(from, to).mapToObj(Integer::toString).toList();
-  }
-
-  private long places() {
-    return queues.store.call(it -> it.zcard(key("lanes:ready")));
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void quietKey_getsItsTurn_behindMoreMessagesThanTheLanesHavePlacesFor(boolean isFairAtFirst) {
-    sendAndPage(1, i -> RedisQueues.message("0", "loud"));
-    if (isFairAtFirst) {
-      takeTurns();
-    }
-    sendAndPage(4_999, i -> RedisQueues.message("" + (i + 1), "loud"));
-    takeTurns();
-
-    sendAndPage(1, i -> RedisQueues.message("-1", "quiet"));
-
-    assertThat(places()).isEqualTo(2);
-    assertThat(drain()).startsWith("0", "-1").hasSize(5_001).containsSequence(numbers(1, 5_000));
-    assertThat(queues.store.<Boolean>call(it -> it.exists(key("lanes:backlog")))).isFalse();
-  }
-
-  @Test
-  void heldKey_ofADeepQueue_keepsNoOtherWaiting() {
-    sendAndPage(3_001, i -> RedisQueues.message("" + i, i < 3_000 ? "held" : "free"));
-    queues.work.sweep(PARTITION);
-
-    queues.controls.hold(ORDERS, Optional.of("held"), HOUR);
-
-    assertThat(drain()).containsExactly("3000");
-    queues.controls.hold(ORDERS, Optional.of("held"), Duration.ZERO);
-    assertThat(drain()).isEqualTo(numbers(0, 3_000));
-  }
-
-  @Test
-  void lane_whoseMessagesAnOperatorHasTaken_goesOnWithTheOthers() {
-    sendAndPage(3_000, i -> RedisQueues.message("" + i, "k"));
-    takeTurns();
-    var some = new Consume(250, Optional.empty(), true, Optional.empty());
-    List<String> taken = new ArrayList<>();
-
-    while (taken.size() < 2_500) {
-      taken.addAll(RedisQueues.bodies(queues.work.leaseForOperator(ORDERS, some)));
-    }
-    taken.addAll(drain());
-
-    assertThat(taken).isEqualTo(numbers(0, 3_000));
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void lanes_forgetWhatHasGoneBehindTheirFirstMessage_andKeepTheOrderOfTheOthers(boolean isSwept) {
-    sendAndPage(1, i -> RedisQueues.message("0", "a"));
-    queues.controls.hold(ORDERS, Optional.of("other"), HOUR);
-    var unwanted = Map.of("unwanted", MessageProperty.string("yes"));
-    sendAndPage(1_500, i -> RedisQueues.message("-1", "a").withProperties(unwanted));
-    sendAndPage(2, i -> RedisQueues.message("" + (i + 1), i == 0 ? "b" : "a"));
-    var some =
-        new Consume(250, Optional.empty(), true, Optional.empty())
-            .selecting(Optional.of(Selector.of("unwanted = 'yes'")));
-    for (int calls = 0; queues.admin.stats(ORDERS).depth() > 3; calls++) {
-      assertThat(calls).isLessThan(100);
-      queues.queue.consume(ORDERS, some);
-    }
-
-    if (isSwept) {
-      IntStream.range(0, 30).forEach(any -> sweep());
-      assertThat(queues.store.<Long>call(it -> it.zcard(key("lanes:backlog")))).isOne();
-    }
-
-    assertThat(drain()).containsExactly("0", "1", "2");
-  }
-
-  @Test
-  void order_afterTheLastPage_isStoredAsTheEarlierReleaseReadsIt() {
-    sendAndPage(1, i -> RedisQueues.message("0", "k"));
-    takeTurns();
-    queues.define(ORDERS, DEEP.withPolicy(DEEP.policy().withPace(TURNS).withBytesMax(1 << 20)));
-    sendAndPage(2_999, i -> RedisQueues.message("" + (i + 1), "k"));
-    assertThat(queues.store.<Long>call(it -> it.exists(key("parts"), key("lanes:backlog"))))
-        .isEqualTo(2);
-
-    queues.pages.bringInAll(PARTITION);
-    sweep();
-
-    assertThat(queues.store.<Long>call(it -> it.exists(key("parts"), key("lanes:backlog"))))
-        .isZero();
-    assertThat(places()).isEqualTo(3_000);
-    assertThat(drain()).isEqualTo(numbers(0, 3_000));
-  }
-
-  @Test
-  void busyGroup_thatHasFilledItsChain_leavesOtherKeysTheirTurns() {
-    queues.define(
-        ORDERS, DEEP.withPolicy(new QueuePolicy(RetryPolicy.fixed(HOUR), true, false, 0, TURNS)));
-    sendAndPage(1, i -> RedisQueues.ofGroup("0", "g"));
-    sendAndPage(1_499, i -> RedisQueues.ofGroup("" + (i + 1), "g"));
-    sendAndPage(
-        1, i -> RedisQueues.ofGroup("1500", "g").withTerms(MessageTerms.of(1, Duration.ZERO)));
-    sendAndPage(1, i -> RedisQueues.ofGroup("-1", "quiet"));
-    queues.controls.hold(ORDERS, Optional.of("quiet"), HOUR);
-    sweep();
-    Delivery first = queues.take(ORDERS);
-    IntStream.range(0, 8).forEach(i -> assertThat(take(1, false)).isEmpty());
-
-    queues.controls.resume(ORDERS, Optional.of("quiet"));
-
-    assertThat(RedisQueues.bodies(take(1, true))).containsExactly("-1");
-    assertThat(queues.admin.stats(ORDERS).waiting()).isBetween(385L, 700L);
-    queues.ack(ORDERS, first);
-    assertThat(drain()).isEqualTo(numbers(1, 1_501));
-  }
-
-  @Test
-  void lanes_afterRedisHasLostTheCounts_findTheirMessagesAgain() {
-    sendAndPage(1, i -> RedisQueues.message("0", "k"));
-    takeTurns();
-    sendAndPage(2_999, i -> RedisQueues.message("" + (i + 1), "k"));
-    queues.store.call(it -> it.del(key("counts")));
-
-    sweep();
-
-    assertThat(drain()).isEqualTo(numbers(0, 3_000));
-  }
-
-  @Test
-  void turns_ofMoreKeysThanFit_sortOnlySome_andAllIsDeliveredInOrder() {
-    sendAndPage(2_500, i -> RedisQueues.message("" + i, "k" + i));
-
-    takeTurns();
-
-    assertThat(places()).isEqualTo(1_000);
-    assertThat(drain()).isEqualTo(numbers(0, 2_500));
-  }
-
   @Test
   void partition_getsPagesLongBeforeItsShare_howeverManyTheQueueHas() {
     queues.define(ORDERS, DEEP.placed(16, Ordering.FIFO));
@@ -450,21 +227,6 @@ final class PagedLimitsIT {
     assertThat(memory.partitionBytes(16)).isEqualTo(6_250);
     assertThat(budget.bytes(PARTITION, false)).isEqualTo(1_562);
     assertThat(budget.bytes(PARTITION, true)).isEqualTo(781);
-  }
-
-  @Test
-  void busyGroup_inADeepQueue_doesNotPutAllOfItIntoItsChain() {
-    var groups = new QueuePolicy(RetryPolicy.fixed(HOUR), true, false, 0, PacePolicy.FREE);
-    queues.define(ORDERS, DEEP.withPolicy(groups));
-    sendAndPage(1_500, i -> RedisQueues.ofGroup("" + i, "g"));
-    queues.work.sweep(PARTITION);
-    Delivery first = queues.take(ORDERS);
-
-    IntStream.range(0, 8).forEach(i -> assertThat(take(1, false)).isEmpty());
-
-    assertThat(queues.admin.stats(ORDERS).waiting()).isBetween(385L, 700L);
-    queues.ack(ORDERS, first);
-    assertThat(drain()).isEqualTo(numbers(1, 1_500));
   }
 
   @Test

@@ -2,6 +2,7 @@ package selaras.queue.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static selaras.queue.redis.PagedQueueFixture.numbers;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -94,10 +95,6 @@ final class PagingIT {
 
   private static NewMessage plain(String body) {
     return new NewMessage(body, Optional.empty(), Duration.ZERO, Optional.empty());
-  }
-
-  private static List<String> numbers(int from, int to) {
-    return IntStream.range(from, to).mapToObj(Integer::toString).toList();
   }
 
   private List<ProduceOutcome> send(int count, IntFunction<NewMessage> message) {
