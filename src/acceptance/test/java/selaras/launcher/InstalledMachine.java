@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import selaras.testing.Processes;
 import selaras.testing.ServerProcess;
 
@@ -23,10 +22,7 @@ public final class InstalledMachine {
 
   /** Skips the test on a machine without the distribution's Redis. */
   public static void assumeRedisIsInstalled() {
-    boolean hasRedis =
-        Stream.of(System.getenv("PATH").split(":"))
-            .anyMatch(path -> Files.isExecutable(Path.of(path, "redis-server")));
-    assumeTrue(hasRedis, "redis-server is not installed");
+    assumeTrue(Processes.onPath("redis-server").isPresent(), "redis-server is not installed");
   }
 
   void switchOn() throws IOException {

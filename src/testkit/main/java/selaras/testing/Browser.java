@@ -1,6 +1,7 @@
 package selaras.testing;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static selaras.testing.Processes.onPath;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,9 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.logging.Level;
-import java.util.stream.Stream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
@@ -51,13 +50,6 @@ public final class Browser implements AutoCloseable {
 
   private static boolean isInstalled() {
     return onPath("chromium").isPresent() && onPath("chromedriver").isPresent();
-  }
-
-  private static Optional<Path> onPath(String program) {
-    return Stream.of(System.getenv("PATH").split(":"))
-        .map(directory -> Path.of(directory, program))
-        .filter(Files::isExecutable)
-        .findFirst();
   }
 
   private static ChromeOptions options() {

@@ -2,7 +2,6 @@ package selaras.testing;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** SeaweedFS on this machine, with one bucket of S3. Its program {@code weed} is on the PATH. */
 public final class RealBucket implements AutoCloseable {
@@ -37,11 +35,7 @@ public final class RealBucket implements AutoCloseable {
 
   /** Skips the test if the program is missing. */
   public RealBucket(Path directory) throws IOException {
-    Optional<Path> weed =
-        Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .map(it -> Path.of(it, "weed"))
-            .filter(Files::isExecutable)
-            .findFirst();
+    Optional<Path> weed = Processes.onPath("weed");
     assumeTrue(weed.isPresent(), "weed of SeaweedFS is not on the PATH");
     List<String> command = new ArrayList<>(List.of(weed.get().toString(), "server", "-s3"));
     command.addAll(List.of("-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-dir=" + directory));

@@ -2,7 +2,6 @@ package selaras.testing;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -73,7 +72,7 @@ public final class RealPostgres implements AutoCloseable {
         versions.sorted(Comparator.reverseOrder()).forEach(it -> places.add(it.resolve("bin")));
       }
     }
-    Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(Path::of).forEach(places::add);
+    Processes.onPath("initdb").map(Path::getParent).ifPresent(places::add);
     return places.stream().filter(it -> Files.isExecutable(it.resolve("initdb"))).findFirst();
   }
 

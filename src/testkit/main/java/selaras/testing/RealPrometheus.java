@@ -56,17 +56,12 @@ public final class RealPrometheus implements AutoCloseable {
   }
 
   public static boolean isInstalled() {
-    return isOnThePath("prometheus");
+    return Processes.onPath("prometheus").isPresent();
   }
 
   /** Returns whether {@code promtool}, which is part of Prometheus, is installed. */
   public static boolean hasPromtool() {
-    return isOnThePath("promtool");
-  }
-
-  private static boolean isOnThePath(String program) {
-    return Stream.of(System.getenv("PATH").split(":"))
-        .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
+    return Processes.onPath("promtool").isPresent();
   }
 
   private static String configuration(List<Integer> httpPorts) throws IOException {

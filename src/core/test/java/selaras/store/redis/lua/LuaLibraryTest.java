@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import selaras.testing.Processes;
 
 /** Checks the Lua files of the server, and who may use which key. */
 class LuaLibraryTest {
@@ -168,7 +169,9 @@ class LuaLibraryTest {
   /** Skipped without luacheck, except in continuous integration. */
   @Test
   void luacheck_findsNothing() throws Exception {
-    assumeTrue(System.getenv("CI") != null || hasLuacheck(), "luacheck is not on the PATH");
+    assumeTrue(
+        System.getenv("CI") != null || Processes.onPath("luacheck").isPresent(),
+        "luacheck is not on the PATH");
     Process luacheck =
         new ProcessBuilder(LUACHECK.split(" "))
             .directory(FILES.toFile())
@@ -181,11 +184,6 @@ class LuaLibraryTest {
 
   private static List<String> matches(String regex, int group, String text) {
     return Pattern.compile(regex).matcher(text).results().map(it -> it.group(group)).toList();
-  }
-
-  private static boolean hasLuacheck() {
-    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .anyMatch(directory -> Files.isExecutable(Path.of(directory, "luacheck")));
   }
 
   private static List<Path> filesIn(Path root, String suffix) throws IOException {
