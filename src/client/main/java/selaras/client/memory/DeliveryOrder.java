@@ -148,9 +148,11 @@ final class DeliveryOrder {
     return first;
   }
 
-  /** Buries a message or moves it to the back, if that is due. Returns whether it has done so. */
+  /** Removes, buries or moves back a message, if that is due. Returns whether it has done so. */
   private boolean setAside(StoredMessage message) {
-    if (exhausted == Exhausted.BURIED && message.failures() >= terms.deliveries()) {
+    if (message.expires <= now) {
+      states.expire(message, now); // during its lease, which a take-over has just ended
+    } else if (exhausted == Exhausted.BURIED && message.failures() >= terms.deliveries()) {
       states.bury(message, "max_deliveries", now);
     } else if (losesItsPlace(message)) {
       states.moveToBack(message);

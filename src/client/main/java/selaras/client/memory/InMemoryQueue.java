@@ -29,7 +29,6 @@ final class InMemoryQueue {
   private long lastSequence;
   private long delivered;
   private long acknowledged;
-  private long expired;
   private long cancelled;
   private long dropped;
 
@@ -354,8 +353,7 @@ final class InMemoryQueue {
     }
     for (StoredMessage message :
         mortal().filter(it -> it.expires <= now).sorted(StoredMessage.BY_EXPIRY).toList()) {
-      states.remove(message, now);
-      expired++;
+      states.expire(message, now);
     }
   }
 
@@ -364,8 +362,7 @@ final class InMemoryQueue {
     List<StoredMessage> old;
     do {
       old = retained().filter(it -> endOfRetention(it) <= now).toList();
-      old.forEach(it -> states.remove(it, now));
-      expired += old.size();
+      old.forEach(it -> states.expire(it, now));
     } while (!old.isEmpty());
   }
 
@@ -408,7 +405,7 @@ final class InMemoryQueue {
     all.addProperty("produced", lastSequence);
     all.addProperty("delivered", delivered);
     all.addProperty("acknowledged", acknowledged);
-    all.addProperty("expired", expired);
+    all.addProperty("expired", states.expired());
     all.addProperty("dropped", dropped);
     all.addProperty("paused", pace.isPaused());
     all.addProperty("cancelled", cancelled);

@@ -36,6 +36,7 @@ final class MessageStates {
 
   private long bytes;
   private long lastPlace;
+  private long expired;
 
   /** Returns the messages in a state: ready ones in their order, and dead ones oldest first. */
   Collection<StoredMessage> in(State state) {
@@ -147,6 +148,17 @@ final class MessageStates {
     bytes += message.content.bytes();
     message.reason = reason;
     move(message, State.DEAD);
+  }
+
+  /** Removes a message whose time to live or retention is over. */
+  void expire(StoredMessage message, long now) {
+    remove(message, now);
+    expired++;
+  }
+
+  /** Returns how many messages have expired. */
+  long expired() {
+    return expired;
   }
 
   /** Removes a message or a dead letter, and lets the next one of its chain go on. */

@@ -7,7 +7,7 @@ import selaras.selector.Selector;
 
 /** The subscription of a queue to a topic, with the copies that wait for room. Not thread-safe. */
 final class SubscribedQueue {
-  private record Copy(MessageContent content, long published) {}
+  private record Copy(MessageContent content, long published, int version) {}
 
   private final String queue;
   private final Deque<Copy> backlog = new ArrayDeque<>();
@@ -15,6 +15,9 @@ final class SubscribedQueue {
   private Selector filter = Selector.of("TRUE");
   private boolean dropsOldest;
   private boolean hasEnded;
+
+  /** Counts the changes. The copies of two versions are never stored in one call. */
+  private int version;
 
   SubscribedQueue(String queue) {
     this.queue = queue;
@@ -29,11 +32,13 @@ final class SubscribedQueue {
   }
 
   void setFilter(String text, Selector condition) {
+    version += text.equals(filterText) ? 0 : 1;
     filterText = text;
     filter = condition;
   }
 
   void setDropsOldest(boolean drops) {
+    version += drops == dropsOldest ? 0 : 1;
     dropsOldest = drops;
   }
 
@@ -44,7 +49,7 @@ final class SubscribedQueue {
 
   /** Keeps a copy of a message if the filter lets it through, and returns whether it does. */
   boolean offer(MessageContent message, long now) {
-    return message.matches(filter) && backlog.add(new Copy(message, now));
+    return message.matches(filter) && backlog.add(new Copy(message, now, version));
   }
 
   /** Returns whether the queue has taken or dropped a copy. */
@@ -56,9 +61,12 @@ final class SubscribedQueue {
         backlog.remove();
       }
     }
-    for (long room = hasEnded ? before : target.room(); room > 0 && !backlog.isEmpty(); room--) {
+    long room = hasEnded ? before : target.room();
+    while (room > 0 && !backlog.isEmpty()) {
       Copy copy = backlog.remove();
       target.add(copy.content().after(now - copy.published()), now);
+      boolean endsCall = !backlog.isEmpty() && backlog.element().version() != copy.version();
+      room = endsCall && !hasEnded ? target.room() : room - 1;
     }
     return backlog.size() < before;
   }

@@ -187,6 +187,7 @@ final class OperatorSteps {
     @Override
     public void run(Trial trial) {
       trial.catchUp();
+      trial.compareAll(); // which reads the ids of the messages that have just arrived
       InMemoryQueue model = trial.model(queue);
       MessageInspector inspector = trial.node().inspector;
       Predicate<StoredMessage> hasStayed =

@@ -19,6 +19,8 @@ import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Drives all features of the queue together with random steps, on Redis and on the queue of the
@@ -40,6 +42,14 @@ final class QueueModelIT {
                 Long.getLong("selaras.model.first", 0),
                 Integer.getInteger("selaras.model.seeds", 12)))
         .isEmpty();
+  }
+
+  /** Each has a meeting of features that only one seed in several hundred has. */
+  @ParameterizedTest
+  @ValueSource(longs = {7016, 7265, 7339, 7695, 7871})
+  @Tag("faults")
+  void rareSeed_redisBehavesAsTheModel(long seed) throws Exception {
+    assertThat(failures(seed, 1)).isEmpty();
   }
 
   /** A script for {@code EVAL} has only a part of the library. */
