@@ -24,6 +24,7 @@ RUN mkdir -p src/server/main/resources/META-INF \
 COPY README.md CHANGELOG.md ./
 COPY docs docs
 COPY payara payara
+COPY docker/prometheus/alerts.yml docker/prometheus/
 COPY src src
 RUN mvn -q -B -Dquick -Drelease.skip=false -pl :selaras -am package \
  && mv target/release/selaras-* /selaras

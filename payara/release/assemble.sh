@@ -29,11 +29,12 @@ unpack_application() {
 }
 
 copy_scripts() {
-  mkdir -p "$release/bin" "$release/conf" "$release/systemd"
+  mkdir -p "$release/bin" "$release/conf" "$release/systemd" "$release/prometheus"
   cp payara/selaras.sh "$release/bin/selaras"
   cp payara/leave-sentinels.sh "$release/bin/leave-sentinels"
   cp payara/release/selaras.conf "$release/conf/"
   cp payara/release/selaras.service "$release/systemd/"
+  cp docker/prometheus/alerts.yml "$release/prometheus/"
   cp -R payara/node payara/*.options payara/compiler.json payara/logging.properties payara/*.asadmin payara/redis.conf \
     "$release/payara/"
   cp -R docs README.md CHANGELOG.md "$release/"

@@ -32,6 +32,7 @@ final class ReleaseIT {
   void release_unpackedAnywhere_runsANodeWithItsSettings() throws Exception {
     run("tar", "xzf", "" + ReleaseArchive.copyInto(directory), "-C", "" + directory);
     Path release = Files.move(directory.resolve(ReleaseArchive.NAME), directory.resolve("my node"));
+    assertThat(release.resolve("prometheus/alerts.yml")).content().contains("SelarasNoLeader");
     int port = Ports.free(2);
     try (RealRedis redis = RealRedis.inMemory()) {
       // as an editor on Windows saves it
