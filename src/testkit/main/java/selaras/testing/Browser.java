@@ -8,9 +8,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.logging.Level;
+import java.util.regex.Pattern;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
@@ -29,9 +32,12 @@ import org.openqa.selenium.logging.LoggingPreferences;
 public final class Browser implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Path PICTURES = Path.of("target", "console-it");
+  private static final String NETWORK_CHANGED = "ERR_NETWORK_CHANGED";
+  private static final Pattern LOST_FILE = Pattern.compile("\\.(js|css) .*" + NETWORK_CHANGED);
 
   private final ChromeDriverService service;
   private final ChromeDriver driver;
+  private final List<String> logged = new ArrayList<>();
 
   public Browser() {
     service =
@@ -121,7 +127,35 @@ public final class Browser implements AutoCloseable {
     return Eventually.found(
         () -> "'" + words + "' in " + css + ", where there is " + texts(css),
         TIMEOUT,
-        () -> all(css).stream().filter(found -> found.getText().contains(words)).findFirst());
+        () ->
+            all(css).stream()
+                .filter(found -> found.getText().contains(words))
+                .findFirst()
+                .or(this::reloadIfInterrupted));
+  }
+
+  /**
+   * Chromium drops all its requests when an interface of the machine comes or goes, as those of
+   * another test's containers do. A page that loses one of its files then stays empty.
+   */
+  private Optional<WebElement> reloadIfInterrupted() {
+    if (readLog().stream().anyMatch(LOST_FILE.asPredicate())
+        || texts(".error-code").contains(NETWORK_CHANGED)) {
+      System.out.println("browser: the network has changed, so the page is loaded again");
+      driver.navigate().refresh();
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the new warnings and errors, and keeps them for {@link #complaints}. */
+  private List<String> readLog() {
+    List<String> messages =
+        driver.manage().logs().get(LogType.BROWSER).getAll().stream()
+            .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
+            .map(LogEntry::getMessage)
+            .toList();
+    messages.stream().filter(it -> !it.contains(NETWORK_CHANGED)).forEach(logged::add);
+    return messages;
   }
 
   /** Waits until the page shows no element that matches the selector and contains the words. */
@@ -154,11 +188,10 @@ public final class Browser implements AutoCloseable {
    * and that mention this origin.
    */
   public List<String> complaints(String origin) {
-    return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
-        .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
-        .map(LogEntry::getMessage)
-        .filter(message -> message.contains(origin))
-        .toList();
+    readLog();
+    List<String> its = logged.stream().filter(message -> message.contains(origin)).toList();
+    logged.clear();
+    return its;
   }
 
   /**
