@@ -46,6 +46,8 @@ final class DashboardIT {
     open.remove("selaras_cluster_full_ratio"); // nor a maxmemory; see FullQueuesIT
     open.removeIf(query -> query.contains("selaras_redis_failover_")); // see RedisRecoveryIT
     assertThat(open).hasSizeGreaterThan(70);
+    String withinReach = "{\"depth_max\":1000000}"; // so that it has a time until it is full
+    cluster.api().send("PUT", 1, "/queue/seen-growing", "application/json", withinReach).ok();
     List<Integer> ports = TestCluster.NODES.stream().map(cluster::httpPort).toList();
     try (RealPrometheus prometheus = new RealPrometheus(ports);
         Load load = new Load()) {
@@ -54,7 +56,7 @@ final class DashboardIT {
       }
       prometheus.awaitTargets(2 * ports.size());
       Eventually.holds(
-          "every query has an answer, also: " + open,
+          () -> "every query has an answer, also: " + open,
           TIMEOUT,
           () -> {
             open.removeIf(prometheus::answers);
