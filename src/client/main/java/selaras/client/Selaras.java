@@ -470,10 +470,9 @@ public final class Selaras implements AutoCloseable {
    * block: the handler runs on the threads of {@link Options#withWorkers}.
    *
    * <p>A message is acknowledged when the handler returns. When it throws, the message is delivered
-   * again after a delay, which doubles from one second to about four minutes. The lease of the
-   * message is extended while the handler runs, so that no other consumer gets it. If the lease is
-   * lost, the thread of the handler is interrupted. Delivery is at least once: a message can be
-   * delivered twice.
+   * again as the retry policy of the queue says. The lease of the message is extended while the
+   * handler runs, so that no other consumer gets it. If the lease is lost, the thread of the
+   * handler is interrupted. Delivery is at least once: a message can be delivered twice.
    *
    * <p>The client requests only as many messages as it has free handlers, and its own threads do
    * not keep the program running. The log has each exception of a handler, with its stack trace at
