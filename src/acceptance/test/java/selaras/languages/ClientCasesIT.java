@@ -248,7 +248,8 @@ final class ClientCasesIT {
     each(
         driver -> {
           driver.run("worker", "queue:'$',lease_ms:3000");
-          driver.run("send", "to:'$',message:{work:{block_ms:7000}}");
+          // a send of the driver itself could be answered only after the block
+          post(driver, "/queue/produce/$", "message:{work:{block_ms:7000}}").ok();
           driver.event("began", 1);
 
           Answer taken =
