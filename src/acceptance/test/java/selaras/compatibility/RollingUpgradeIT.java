@@ -62,7 +62,7 @@ class RollingUpgradeIT {
     Path release = ReleaseBuild.LAST.build();
     Directories.delete(HOME);
     NODES.forEach(node -> nodes.add(start(node, release)));
-    nodes.forEach(NodeProcess::awaitReady);
+    NodeProcess.awaitReady(nodes);
     String kept = lock(0, "kept").string("lock_id");
     numberedIdsAreSeries();
     api(0).send("PUT", 1, "/topic/news", "application/json", "{}").ok();
@@ -77,7 +77,7 @@ class RollingUpgradeIT {
       assertThat(hasPages()).as("the release would take paged messages for lost").isFalse();
       nodes.get(node).close();
       nodes.set(node, start(node, Path.of("")));
-      nodes.get(node).awaitReady();
+      NodeProcess.awaitReady(nodes);
 
       NODES.forEach(this::worksWithTheOthers);
       Answer renewed =

@@ -1,5 +1,7 @@
 package selaras.testing;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -9,7 +11,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A node in its own process: a built WAR on Payara Micro, started with the options of its own
@@ -17,13 +24,15 @@ import java.util.concurrent.TimeUnit;
  */
 public final class NodeProcess implements AutoCloseable {
   private static final Duration READY_TIMEOUT = Duration.ofSeconds(180);
+  private static final Pattern ERROR = Pattern.compile("SEVERE|^Caused by|^[\\w.]+Exception");
+  private static final int QUOTED_LINES = 8;
 
   private final Path home;
   private final int port;
   private final Process process;
 
   /**
-   * Starts the node and returns before it is {@linkplain #awaitReady() ready}.
+   * Starts the node and returns before it is {@linkplain #awaitReady ready}.
    *
    * @param build the project directory whose {@code target} has the WAR
    * @param home the directory for the files of the node; its {@code raft} may already have a log
@@ -94,31 +103,55 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /**
-   * Waits until the node is ready. If it does not start, throws an exception with its log or, after
-   * the timeout, with its thread dump.
+   * Waits until all these nodes are ready, and fails as soon as one cannot start. A failure
+   * describes each of them, since a sound node is not ready either while it waits for another.
    */
-  public void awaitReady() {
-    try {
-      Eventually.holds("the node is ready", READY_TIMEOUT, () -> isReady() || hasFailedToStart());
-    } catch (AssertionError late) {
-      String threads = String.join("\n", Processes.threads(process.pid()));
-      throw new AssertionError(late.getMessage() + "\n" + threads, late);
-    }
-    if (hasFailedToStart()) {
-      throw new IllegalStateException(log());
+  public static void awaitReady(List<NodeProcess> nodes) {
+    Supplier<String> states = () -> nodes.stream().map(NodeProcess::state).collect(joining());
+    BooleanSupplier hasFailure = () -> nodes.stream().anyMatch(NodeProcess::hasFailedToStart);
+    Eventually.holds(
+        () -> "the nodes are ready" + states.get(),
+        READY_TIMEOUT,
+        () -> nodes.stream().allMatch(NodeProcess::isReady) || hasFailure.getAsBoolean());
+    if (hasFailure.getAsBoolean()) {
+      throw new IllegalStateException("a node cannot start" + states.get());
     }
   }
 
   private boolean hasFailedToStart() {
-    return log().contains("Exception while loading the app");
+    return !process.isAlive() || log().contains("Exception while loading the app");
   }
 
   private boolean isReady() {
+    return readiness().filter(answer -> answer.status() == 200).isPresent();
+  }
+
+  private Optional<Answer> readiness() {
     try {
-      return api().get(1, "/health/ready").status() == 200;
+      return Optional.of(api().get(1, "/health/ready"));
     } catch (UncheckedIOException notYet) {
-      return false;
+      return Optional.empty();
     }
+  }
+
+  /** Is kept short, since the report of a build may be all that remains of a failure. */
+  private String state() {
+    String now =
+        process.isAlive()
+            ? readiness().map(it -> "answers " + it.text()).orElseGet(this::whereItsStartStands)
+            : "has ended with the status " + process.exitValue();
+    List<String> lines = log().lines().filter(line -> !line.isBlank()).toList();
+    Stream<String> errors = lines.stream().filter(ERROR.asPredicate()).limit(QUOTED_LINES);
+    Stream<String> last = lines.stream().skip(Math.max(0, lines.size() - 2));
+    return Stream.concat(errors, last)
+        .collect(joining("\n", "\n\n" + home + " " + now + "\nFrom its log:\n", ""));
+  }
+
+  private String whereItsStartStands() {
+    return Processes.threads(process.pid()).stream()
+        .dropWhile(line -> !line.startsWith("\"main\""))
+        .limit(2 * QUOTED_LINES)
+        .collect(joining("\n", "does not answer\n", ""));
   }
 
   /** Returns a client for this node, which has number 1. */
