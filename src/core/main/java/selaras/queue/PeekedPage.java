@@ -1,5 +1,6 @@
 package selaras.queue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -12,6 +13,12 @@ import java.util.regex.Pattern;
  * @param next where the next page begins; empty if this is the last one
  */
 public record PeekedPage(List<PeekedMessage> messages, Optional<Cursor> next) {
+  /**
+   * The time after which a call that searches a queue returns its cursor. Clients take a node for
+   * silent after a second, and would let another one do the same work.
+   */
+  public static final Duration SEARCH_TIME = Duration.ofMillis(300);
+
   /**
    * A place in a queue, which stays valid while messages come and go.
    *

@@ -14,6 +14,7 @@ import selaras.cli.terminal.ExitStatus;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
 import selaras.cli.terminal.TextTable;
+import selaras.client.http.ApiCall;
 import selaras.client.http.Target;
 
 /** The commands that find a message in any state, and give it back or delete it. */
@@ -73,13 +74,14 @@ final class MessageCommands {
       String cursor = "";
       do {
         int max = Math.min(left, MAX_PAGE);
-        JsonObject page =
-            cluster.get(
-                path(queue)
-                    .with("state", state)
-                    .with("message_id", id)
-                    .with("max", max)
-                    .with("cursor", cursor));
+        Target list =
+            path(queue)
+                .with("state", state)
+                .with("message_id", id)
+                .with("max", max)
+                .with("cursor", cursor);
+        // an id of JMS or SQS is searched for in one long call
+        JsonObject page = id == null ? cluster.get(list) : cluster.repeatable(ApiCall.get(list));
         List<JsonObject> messages = JsonFields.objects(page, "messages");
         if (id != null && messages.isEmpty()) {
           throw new CommandFailure(

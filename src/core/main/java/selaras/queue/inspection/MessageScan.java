@@ -1,5 +1,6 @@
 package selaras.queue.inspection;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,8 +80,13 @@ public final class MessageScan {
         .findFirst();
   }
 
-  /** Searches on from a place, and finds at most {@code max} messages. */
-  public Step step(Place from, int max) {
+  /**
+   * Searches on from a place, and finds at most {@code max} messages.
+   *
+   * @param time after which the step ends, once it has passed a page of a list that has more
+   */
+  public Step step(Place from, int max, Duration time) {
+    long end = System.nanoTime() + time.toNanos();
     List<InspectedMessage> found = new ArrayList<>();
     Optional<Place> at = Optional.of(from);
     int searched = 0;
@@ -99,6 +105,9 @@ public final class MessageScan {
         searched += read.size();
         at = after(at.get().state(), page);
         size = PAGE_SIZE;
+        if (page.next().isPresent() && System.nanoTime() - end >= 0) {
+          break;
+        }
       }
     }
     return new Step(found, searched, at);

@@ -2,6 +2,7 @@ package selaras.queue.inspection;
 
 import static selaras.queue.inspection.MessageFilter.JMS_PREFIX;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import selaras.queue.MessageId;
@@ -21,6 +22,9 @@ public record MessageSearch(Optional<InspectedMessage> found, boolean isPartial)
           MessageState.DEAD,
           MessageState.WAITING,
           MessageState.READY);
+
+  /** Long enough for all pages of a step, since the caller has no cursor to go on with. */
+  private static final Duration TIME_PER_STATE = Duration.ofSeconds(10);
 
   /** Returns whether a text has the form of an id of the queue, of JMS or of SQS. */
   public static boolean isId(String text) {
@@ -43,7 +47,7 @@ public record MessageSearch(Optional<InspectedMessage> found, boolean isPartial)
     boolean isPartial = false;
     for (MessageState state : STATES) {
       var scan = new MessageScan(inspector, queue, List.of(state), MessageFilter.foreignId(id));
-      MessageScan.Step step = scan.step(scan.start(), 1);
+      MessageScan.Step step = scan.step(scan.start(), 1, TIME_PER_STATE);
       if (!step.found().isEmpty()) {
         return new MessageSearch(Optional.of(step.found().getFirst()), false);
       }

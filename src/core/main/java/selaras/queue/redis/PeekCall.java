@@ -1,5 +1,6 @@
 package selaras.queue.redis;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,11 +44,16 @@ final class PeekCall {
     this.bytesLeft = bytesMax;
   }
 
-  PeekedPage run(Cursor from) {
+  /**
+   * @param searchTime after which a selector gets no further list of a long queue
+   */
+  PeekedPage run(Cursor from, Duration searchTime) {
+    long end = System.nanoTime() + searchTime.toNanos();
     Cursor at = from;
     int lists = 0;
     while (at.partition() < definition.partitions()) {
-      if (left == 0 || bytesLeft <= 0 || lists > LISTS_MAX) {
+      boolean isLate = selector.isPresent() && lists > 0 && System.nanoTime() - end >= 0;
+      if (left == 0 || bytesLeft <= 0 || lists > LISTS_MAX || isLate) {
         return new PeekedPage(seen, Optional.of(at));
       }
       double passed = read(new Partition(queue, at.partition()), at.after());

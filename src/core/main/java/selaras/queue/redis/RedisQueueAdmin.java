@@ -56,7 +56,9 @@ public final class RedisQueueAdmin implements QueueAdmin {
     return catalog
         .definition(queue)
         .map(
-            it -> new PeekCall(partitions, queue, it, selector, max, limits.batchBytes()).run(from))
+            it ->
+                new PeekCall(partitions, queue, it, selector, max, limits.batchBytes())
+                    .run(from, PeekedPage.SEARCH_TIME))
         .orElse(new PeekedPage(List.of(), Optional.empty()));
   }
 

@@ -14,6 +14,7 @@ import selaras.queue.MessageOrigin;
 import selaras.queue.MessageTerms;
 import selaras.queue.NewMessage;
 import selaras.queue.Ordering;
+import selaras.queue.PeekedPage;
 import selaras.queue.Produce;
 import selaras.queue.inspection.InspectedMessage;
 import selaras.queue.inspection.MessageFilter;
@@ -23,6 +24,7 @@ import selaras.queue.inspection.MessageScan.Place;
 import selaras.queue.inspection.MessageScan.Step;
 import selaras.queue.inspection.MessageState;
 import selaras.queue.inspection.redis.RedisMessageInspector;
+import selaras.selector.Selector;
 
 /** Searches a queue on a real Redis, step by step. */
 final class MessageScanIT extends QueueOnOneNode {
@@ -44,11 +46,15 @@ final class MessageScanIT extends QueueOnOneNode {
 
   /** Passes each place through its text, as a caller of the API does. */
   private List<Step> steps(Predicate<InspectedMessage> filter, int max) {
+    return steps(filter, max, Duration.ofMinutes(1));
+  }
+
+  private List<Step> steps(Predicate<InspectedMessage> filter, int max, Duration time) {
     var scan = new MessageScan(inspector, orders, MessageScan.ALL_STATES, filter);
     List<Step> steps = new ArrayList<>();
     for (Optional<Place> at = Optional.of(scan.start()); at.isPresent(); ) {
       assertThat(steps).hasSizeLessThan(100);
-      steps.add(scan.step(scan.place(at.get().toString()).orElseThrow(), max));
+      steps.add(scan.step(scan.place(at.get().toString()).orElseThrow(), max, time));
       at = steps.getLast().next();
     }
     return steps;
@@ -76,6 +82,36 @@ final class MessageScanIT extends QueueOnOneNode {
     assertThat(steps.stream().mapToInt(Step::searched).sum()).isEqualTo(6_000);
     assertThat(steps.getFirst().found()).isEmpty();
     assertThat(steps.stream().flatMap(step -> step.found().stream())).hasSize(1);
+  }
+
+  @Test
+  void searchAndSelector_withoutTime_passOnePageInEachCall() {
+    define(1, Ordering.FIFO);
+    send(
+        IntStream.range(0, 1_200)
+            .mapToObj(i -> Sent.colored("" + i, "", i == 1_100 ? "blue" : "red"))
+            .toList());
+
+    List<Step> steps = steps(MessageFilter.property("color=blue"), 100, Duration.ZERO);
+
+    var page = inspector.list(orders, MessageState.READY, Optional.empty(), 500);
+    assertThat(steps.getFirst().searched()).isEqualTo(page.messages().size());
+    assertThat(steps.stream().mapToInt(Step::searched).sum()).isEqualTo(1_200);
+    assertThat(steps.stream().flatMap(step -> step.found().stream())).hasSize(1);
+
+    PeekedPage first = peekBlueWithoutTime(PeekedPage.Cursor.START);
+    PeekedPage second = peekBlueWithoutTime(first.next().orElseThrow());
+
+    assertThat(first.messages()).isEmpty();
+    assertThat(second.messages()).extracting(it -> it.message().body()).containsExactly("1100");
+    assertThat(second.next()).isEmpty();
+  }
+
+  private PeekedPage peekBlueWithoutTime(PeekedPage.Cursor from) {
+    var definition = queues.catalog.definition(orders).orElseThrow();
+    var blue = Optional.of(Selector.of("color = 'blue'"));
+    return new PeekCall(queues.scripts, orders, definition, blue, 10, 1 << 20)
+        .run(from, Duration.ZERO);
   }
 
   @Test

@@ -209,11 +209,7 @@ final class PagingIT {
     send(300, i -> plain("" + i).withProperties(Map.of("n", MessageProperty.string("v" + i))));
     pages.pageOutAll(partition, 50);
 
-    PeekedPage seen =
-        queues.admin.peek(
-            orders, 10, Optional.of(Selector.of("n = 'v280'")), PeekedPage.Cursor.START);
-
-    assertThat(seen.messages()).singleElement().matches(it -> it.message().body().equals("280"));
+    assertThat(Sent.browse(queues, orders, 10, "n = 'v280'")).containsExactly("280");
     assertThat(pages.paged(partition)).isEqualTo(300);
     assertThat(RedisQueues.bodies(select("n = 'v290'"))).containsExactly("290");
     assertThat(pages.paged(partition)).isEqualTo(299);

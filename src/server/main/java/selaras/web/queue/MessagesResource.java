@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import selaras.access.Role;
 import selaras.queue.MessageId;
+import selaras.queue.PeekedPage;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueStats;
 import selaras.queue.consumer.RecentConsumers;
@@ -96,13 +97,13 @@ public class MessagesResource {
     return largeResponses.ofList(
         () -> {
           if (from.isPresent()) {
-            return answer(queue, scan.step(from.get(), max));
+            return answer(queue, scan.step(from.get(), max, PeekedPage.SEARCH_TIME));
           }
           Step first =
               search
                   .lookUp(inspector, queue, states)
                   .map(it -> new Step(List.of(it), 0, Optional.of(scan.start())))
-                  .orElseGet(() -> scan.step(scan.start(), max));
+                  .orElseGet(() -> scan.step(scan.start(), max, PeekedPage.SEARCH_TIME));
           QueueStats stats = admin.stats(queue);
           return answer(queue, first)
               .with("total", states.stream().mapToLong(it -> it.countIn(stats)).sum());
