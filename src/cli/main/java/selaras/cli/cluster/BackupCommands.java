@@ -118,7 +118,8 @@ public final class BackupCommands {
           facts,
           "wrote "
               + to
-              + ". Within an hour, start all nodes with this same file as raft.restore.file and with an empty raft.dir."
+              + ". Within an hour, start all nodes with this same file as raft.restore.file."
+              + " They restore the locks if raft.dir is empty, and otherwise keep theirs."
               + (facts.has("saved_at")
                   ? " They restore the messages if Redis has no queues or topics."
                   : ""));
