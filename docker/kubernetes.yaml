@@ -12,6 +12,7 @@ spec:
   selector: {app: selaras}
   ports:
     - {name: http, port: 8001}
+    - {name: https, port: 8443} # only with TLS; see docs/operating/kubernetes.md#tls
 ---
 # the names of the nodes and their Redis servers; they have to find each other before they are ready
 apiVersion: v1

@@ -11,13 +11,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.Yaml;
 
-/** Checks that {@code docker/kubernetes.yaml} fits the image and the settings of a node. */
+/** Checks that the files and the page for Kubernetes fit the image and the settings of a node. */
 final class KubernetesTest {
   private static final Path RESOURCES = Path.of("src/server/main/resources/META-INF");
+  private static final Path PAGE = Path.of("docs/operating/kubernetes.md");
+  private static final Path VOLUME_POD = Path.of("docker/kubernetes-volume.yaml");
   private static final List<String> OF_THE_SCRIPTS = List.of("LOG_FORMAT", "REDIS_OWN_CONFIG_FILE");
 
   private final KubernetesManifest manifest = new KubernetesManifest();
@@ -58,6 +64,8 @@ final class KubernetesTest {
 
   @Test
   void settings_exist() throws IOException {
+    List<String> ofThePage = variablesOfThePage();
+    assertThat(ofThePage).contains("RAFT_TLS_KEY", "RAFT_RESTORE_FILE");
     Properties known = new Properties();
     try (var text = Files.newBufferedReader(RESOURCES.resolve("microprofile-config.properties"))) {
       known.load(text);
@@ -70,6 +78,31 @@ final class KubernetesTest {
       String name = (String) one.get("name");
       assertThat(OF_THE_SCRIPTS.contains(name) || names.contains(name)).as(name).isTrue();
     }
+    assertThat(ofThePage).isSubsetOf(names);
+  }
+
+  @Test
+  void certificateOfThePage_namesTheServiceAndEachNode() throws IOException {
+    String nodes = (String) environment("CLUSTER_NODES").get("value");
+    String hosts = nodes.replaceAll("[^=,]+=([^:]+):[0-9:]+", "DNS:$1");
+    assertThat(Files.readString(PAGE)).contains("names=DNS:selaras," + hosts + "\n");
+    assertThat(list(at(manifest.object("Service", "selaras"), "spec"), "ports"))
+        .anyMatch(port -> port.get("port").equals(8443));
+  }
+
+  @Test
+  void podForAVolume_hasTheFirstClaim_asTheUserOfTheNodes() throws IOException {
+    Map<String, Object> file = new Yaml().load(Files.readString(VOLUME_POD));
+    Map<String, Object> pod = at(file, "spec");
+    Object template = at(first(at(set, "spec"), "volumeClaimTemplates"), "metadata").get("name");
+    String claim = "%s-%s-0".formatted(template, at(set, "metadata").get("name"));
+
+    assertThat(at(first(pod, "volumes"), "persistentVolumeClaim"))
+        .containsEntry("claimName", claim);
+    assertThat(Files.readString(PAGE)).contains("s/" + claim + "/", VOLUME_POD.toString());
+    assertThat(at(pod, "securityContext")).isEqualTo(at(manifest.pod, "securityContext"));
+    assertThat(first(first(pod, "containers"), "volumeMounts"))
+        .isEqualTo(first(container, "volumeMounts"));
   }
 
   @Test
@@ -92,6 +125,18 @@ final class KubernetesTest {
     assertThat(Files.readString(Path.of("docker/Dockerfile")))
         .contains("SELARAS_DATA=" + mount.get("mountPath"));
     assertThat(at(container, "securityContext")).containsEntry("readOnlyRootFilesystem", true);
+  }
+
+  /** Returns the variables that the page sets in the pods, with {A,B}_C as A_C and B_C. */
+  private static List<String> variablesOfThePage() throws IOException {
+    return Pattern.compile(" (?:\\{([A-Z,]+)}|([A-Z]+))(_[A-Z_]+)=")
+        .matcher(Files.readString(PAGE))
+        .results()
+        .flatMap(
+            found ->
+                Stream.of(Objects.requireNonNullElse(found.group(1), found.group(2)).split(","))
+                    .map(head -> head + found.group(3)))
+        .toList();
   }
 
   private Map<String, Object> environment(String name) {
