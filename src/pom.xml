@@ -49,6 +49,12 @@
     <unit.forks>1</unit.forks>
     <it.forks>1</it.forks>
     <order>alphabetical</order>
+    <!-- after this time a test fails, and shows where it waits -->
+    <unit.timeout>5m</unit.timeout>
+    <it.timeout>15m</it.timeout>
+    <!-- the seconds after which a JVM of the tests is ended, for what hangs outside the methods of a test -->
+    <surefire.timeout>1200</surefire.timeout>
+    <failsafe.timeout>3600</failsafe.timeout>
     <!-- whether a test fails that would be skipped; see LeftOutTests -->
     <strict>false</strict>
     <skipLinters>true</skipLinters>
@@ -327,6 +333,9 @@
             <forkCount>${unit.forks}</forkCount>
             <runOrder>${order}</runOrder>
             <argLine>${argLine} @${root}/src/testkit/jvm.options</argLine>
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${unit.timeout}</junit.jupiter.execution.timeout.default>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -346,6 +355,7 @@
               <!-- with this sign, Maven does not treat the value as an empty property -->
               <selaras.jvm>+${surefire.forkNumber}</selaras.jvm>
               <selaras.version>${project.version}</selaras.version>
+              <junit.jupiter.execution.timeout.default>${it.timeout}</junit.jupiter.execution.timeout.default>
             </systemPropertyVariables>
             <!-- the tests tell Selenium where the browser and its driver are, so it need not search or download -->
             <environmentVariables>
@@ -487,6 +497,8 @@
         <strict>true</strict>
         <skipServers>false</skipServers>
         <maven.javadoc.skip>false</maven.javadoc.skip>
+        <it.timeout>1h</it.timeout>
+        <failsafe.timeout>21600</failsafe.timeout>
       </properties>
     </profile>
     <profile>
@@ -501,6 +513,16 @@
         <excludedGroups/>
         <skipUnitTests>true</skipUnitTests>
         <skipServers>false</skipServers>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Plong gives the longer forms of tests a day -->
+      <id>long</id>
+      <properties>
+        <unit.timeout>1d</unit.timeout>
+        <it.timeout>1d</it.timeout>
+        <surefire.timeout>86400</surefire.timeout>
+        <failsafe.timeout>86400</failsafe.timeout>
       </properties>
     </profile>
     <profile>

@@ -221,7 +221,7 @@ final class SelectorTest {
   }
 
   @Test
-  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Timeout(30)
   void matches_atTheLimits_isQuick() {
     var many = Map.of("a", MessageProperty.string("a".repeat(200_000)));
 

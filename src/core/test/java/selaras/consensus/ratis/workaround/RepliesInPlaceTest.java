@@ -14,11 +14,12 @@ import org.junit.jupiter.api.Test;
 import selaras.testing.Eventually;
 
 final class RepliesInPlaceTest {
-  private final Thread network = Thread.currentThread();
   private final List<String> handled = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Void> refusalMayEnd = new CompletableFuture<>();
 
   private final class OfRatis extends ClientCall.Listener<AppendEntriesReplyProto> {
+    private final Thread network = Thread.currentThread();
+
     @Override
     public void onMessage(AppendEntriesReplyProto reply) {
       if (reply.getResult() != AppendResult.SUCCESS) {
