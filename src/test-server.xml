@@ -54,7 +54,7 @@
               <skip>${skipITs}</skip>
               <executable>${java.program}</executable>
               <classpathScope>test</classpathScope>
-              <commandlineArgs>-cp %classpath selaras.testing.SharedServer</commandlineArgs>
+              <commandlineArgs>-cp %classpath selaras.testing.cluster.SharedServer</commandlineArgs>
             </configuration>
           </execution>
         </executions>

@@ -18,7 +18,7 @@ import selaras.ManualPage.Step;
 import selaras.testing.CommandStub;
 import selaras.testing.Directories;
 import selaras.testing.Processes;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /**
  * Runs the examples of the manual as a reader would, each page in one shell, and compares the

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.testing.Ports;
 import selaras.testing.Processes;
-import selaras.testing.RealRedis;
-import selaras.testing.ServerProcess;
+import selaras.testing.cluster.ServerProcess;
+import selaras.testing.neighbour.RealRedis;
 
 /**
  * Installs three nodes, restores their locks, upgrades them, turns on TLS, adds a node and removes

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import selaras.ManualPage.Step;
 import selaras.testing.CommandStub;
 import selaras.testing.Ports;
-import selaras.testing.SharedServer;
+import selaras.testing.cluster.SharedServer;
 
 /**
  * Runs the commands of the tutorial in one shell, with a cluster of their own on free ports. Their

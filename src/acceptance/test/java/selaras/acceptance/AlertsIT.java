@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.testing.RealPrometheus;
+import selaras.testing.neighbour.RealPrometheus;
 
 /**
  * Tests that the alerts fire in the failure scenarios that {@code alerts.test.yml} describes, and

@@ -5,10 +5,10 @@ import static selaras.acceptance.Calls.fresh;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * Clients that each write their own cache keys, with a record of the last acknowledged value of

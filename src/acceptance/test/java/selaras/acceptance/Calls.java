@@ -1,8 +1,8 @@
 package selaras.acceptance;
 
 import java.util.UUID;
-import selaras.testing.Answer;
-import selaras.testing.Api;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * Sends the requests of the core API, each to the given node. {@link #fresh} returns unique names,

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import redis.clients.jedis.Jedis;
-import selaras.testing.Answer;
 import selaras.testing.Eventually;
-import selaras.testing.SingleNode;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.SingleNode;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
 
 /** Tests the overview of the console, and its pages of locks, the cache and the cluster. */
 @Tag("release")

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 class DeploymentIT {
   /** The message that Payara logs after it has closed the libraries of the application. */

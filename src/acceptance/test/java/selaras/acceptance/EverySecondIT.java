@@ -14,11 +14,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Answer;
 import selaras.testing.Eventually;
-import selaras.testing.OwnNode;
 import selaras.testing.Pause;
-import selaras.testing.RealRedis;
+import selaras.testing.cluster.OwnNode;
+import selaras.testing.http.Answer;
+import selaras.testing.neighbour.RealRedis;
 
 /**
  * Tests that Redis with {@code appendfsync everysec} loses no message that was acknowledged at

@@ -13,9 +13,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import selaras.acceptance.GuardedCounter.Guard;
 import selaras.acceptance.GuardedCounter.Turn;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
 
 /**
  * Tests lock holders that continue after their lease has expired, as in Jepsen's analysis of etcd

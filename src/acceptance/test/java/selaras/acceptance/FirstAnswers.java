@@ -8,9 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Pause;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * Sends several requests in parallel to a node that is starting, again and again, and records wrong

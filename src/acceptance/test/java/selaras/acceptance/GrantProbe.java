@@ -3,8 +3,8 @@ package selaras.acceptance;
 import static selaras.acceptance.Calls.fresh;
 
 import java.time.Duration;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
+import selaras.testing.http.Api;
 
 /**
  * Measures how long a client of one node cannot acquire a lock. It acquires a new, free lock again

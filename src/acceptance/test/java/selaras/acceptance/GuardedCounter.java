@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static selaras.acceptance.Calls.fresh;
 
 import java.util.Optional;
-import selaras.testing.Answer;
-import selaras.testing.Api;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * A counter in the cache that clients read, increment and write back while they hold a lock. The

@@ -5,8 +5,8 @@ import static selaras.acceptance.Calls.fresh;
 
 import java.util.ArrayList;
 import java.util.List;
-import selaras.testing.Answer;
-import selaras.testing.Api;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /** Locks with a long lease that must stay as they were acknowledged, whatever happens. */
 final class KeptLocks {

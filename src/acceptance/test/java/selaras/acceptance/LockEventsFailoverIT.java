@@ -12,12 +12,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.lock.EventId;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.Following;
-import selaras.testing.Following.Message;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.http.Following;
+import selaras.testing.http.Following.Message;
 
 /** Tests subscriptions to lock events while nodes and lock holders fail. */
 @Tag("release")

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import selaras.testing.Answer;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
 
 class MalformedRequestIT {
   private static final String JSON = "application/json";

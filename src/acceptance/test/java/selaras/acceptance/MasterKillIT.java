@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /**
  * Tests that no acknowledged message or cached value is lost when the master of Redis is killed

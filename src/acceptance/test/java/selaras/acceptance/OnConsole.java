@@ -9,9 +9,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.openqa.selenium.WebElement;
-import selaras.testing.Api;
-import selaras.testing.Browser;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
+import selaras.testing.http.Browser;
 
 /**
  * The base of the tests that use the console as an operator does: in a real browser, on the page of

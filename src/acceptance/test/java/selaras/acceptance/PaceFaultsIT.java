@@ -28,10 +28,10 @@ import selaras.client.queue.ReceivedMessage;
 import selaras.client.schedule.ManagedSchedules;
 import selaras.client.schedule.MissedTimes;
 import selaras.client.schedule.ScheduleSpec;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.Scrape;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.Scrape;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
 
 /**
  * Tests a rate and schedules on three nodes with a Redis beside each, while masters of Redis and

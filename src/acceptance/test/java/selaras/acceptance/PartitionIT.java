@@ -9,10 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Answer;
 import selaras.testing.Eventually;
-import selaras.testing.Links;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.Links;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
 
 @Tag("faults")
 class PartitionIT {

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Pause;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * A client that retries as the API requires: if the outcome of a request is unknown, it sends the

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import selaras.testing.Api;
 import selaras.testing.Certificate;
-import selaras.testing.Http2Greeting;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
+import selaras.testing.http.Http2Greeting;
 
 /** Turns on tokens, and TLS between the nodes, while clients work. */
 @Tag("release")

@@ -11,11 +11,11 @@ import selaras.acceptance.QueueBooks.Got;
 import selaras.acceptance.QueueBooks.Lost;
 import selaras.acceptance.QueueBooks.Settled;
 import selaras.acceptance.QueueBooks.Stored;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * Tests a queue ordered by key, with producers and consumers on all nodes, under faults. One node

@@ -8,9 +8,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /** Producers and consumers of one queue, with a record of the messages stored and received. */
 final class QueueLoad {

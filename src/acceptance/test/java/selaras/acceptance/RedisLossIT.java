@@ -6,9 +6,9 @@ import static selaras.acceptance.Calls.fresh;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Answer;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
 
 @Tag("faults")
 class RedisLossIT {

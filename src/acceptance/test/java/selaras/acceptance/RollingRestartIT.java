@@ -11,12 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.Following;
 import selaras.testing.Pause;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.http.Following;
 
 /** Tests a rolling restart of all nodes while clients work and wait. */
 @Tag("release")

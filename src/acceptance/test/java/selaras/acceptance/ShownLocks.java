@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import redis.clients.jedis.Jedis;
-import selaras.testing.Answer;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
 
 /**
  * Reads all resources in use by name, as a node lists them and as the mirror in Redis has them.

@@ -8,8 +8,8 @@ import java.net.http.HttpHeaders;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import selaras.testing.Answer;
-import selaras.testing.RawClient;
+import selaras.testing.http.Answer;
+import selaras.testing.http.RawClient;
 
 /**
  * Sends a request for a message exactly once, on its own connection, so that the test knows whether

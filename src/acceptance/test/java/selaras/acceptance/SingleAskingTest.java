@@ -6,7 +6,7 @@ import java.net.http.HttpHeaders;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Answer;
+import selaras.testing.http.Answer;
 
 class SingleAskingTest {
   private static boolean mayHaveLeased(String body) {

@@ -21,7 +21,7 @@ import selaras.client.exceptions.SelarasException;
 import selaras.client.queue.QueueSettings;
 import selaras.client.queue.ReceivedMessage;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /**
  * Publishes to five subscriptions while nodes and Redis are killed, and tests that no copy is lost,

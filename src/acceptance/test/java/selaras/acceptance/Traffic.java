@@ -1,7 +1,7 @@
 package selaras.acceptance;
 
-import selaras.testing.Api;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
 
 /**
  * Clients on all nodes that lock, produce, consume and write to the cache, with a check of the

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
-import selaras.testing.WallClocks;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.cluster.WallClocks;
 
 /**
  * Tests that a lease lasts as long as promised even if the wall clocks of the nodes are changed.

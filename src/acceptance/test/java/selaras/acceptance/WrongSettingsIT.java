@@ -6,7 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import selaras.testing.OwnNode;
+import selaras.testing.cluster.OwnNode;
 
 @Tag("release")
 class WrongSettingsIT {

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import selaras.jms.SelarasConnectionFactory;
 import selaras.testing.Eventually;
 import selaras.testing.Processes;
-import selaras.testing.SingleNode;
+import selaras.testing.cluster.SingleNode;
 
 /** Runs the real command between a real Artemis and a real node, and kills it. */
 @Tag("release")

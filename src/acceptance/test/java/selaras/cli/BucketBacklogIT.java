@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.OwnNode;
-import selaras.testing.RealBucket;
-import selaras.testing.RealRedis;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.OwnNode;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
+import selaras.testing.neighbour.RealBucket;
+import selaras.testing.neighbour.RealRedis;
 
 /** Keeps a backlog that is larger than Redis in a bucket of S3. */
 @Tag("release")

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * Destroys all disks of a cluster that chooses its master of Redis, and restores it from a backup.

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import selaras.link.Gateway;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /**
  * The commands that make many calls. They begin by HTTP, and change to the link on their way unless

@@ -30,7 +30,7 @@ import selaras.cli.terminal.Terminal;
 import selaras.client.Selaras;
 import selaras.testing.Eventually;
 import selaras.testing.Ports;
-import selaras.testing.SingleNode;
+import selaras.testing.cluster.SingleNode;
 
 /** Runs the commands that start no program inside this JVM, against a real node. */
 @Tag("faults")

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import selaras.ManualPage;
 import selaras.cli.Cli.Outcome;
-import selaras.testing.OwnNode;
+import selaras.testing.cluster.OwnNode;
 
 /** Exports and applies definitions on a node of its own, which has applied a file at its start. */
 @Tag("release")

@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import selaras.cli.Cli.Outcome;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /** An operator finds messages with the command line. */
 final class FindCommandIT {

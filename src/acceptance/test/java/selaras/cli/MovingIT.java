@@ -18,10 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import selaras.cli.Cli.Outcome;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
 import selaras.testing.Processes;
-import selaras.testing.SingleNode;
+import selaras.testing.cluster.SingleNode;
+import selaras.testing.http.Api;
 
 /** Moves messages to files, back, and to other queues, on a real node. */
 @Tag("faults")

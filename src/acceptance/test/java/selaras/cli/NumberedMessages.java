@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import selaras.testing.Answer;
-import selaras.testing.Api;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * Sends and consumes messages of 8 KB that hardly compress. Each has its number at its beginning

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import selaras.cli.Cli.Outcome;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /** Runs the commands for rates, pauses, names and schedules against a real node. */
 final class PaceCommandsIT {

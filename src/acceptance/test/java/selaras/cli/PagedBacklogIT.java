@@ -28,15 +28,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import redis.clients.jedis.Jedis;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Certificate;
 import selaras.testing.Directories;
-import selaras.testing.DiskFiller;
 import selaras.testing.Eventually;
 import selaras.testing.Processes;
-import selaras.testing.Scrape;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.DiskFiller;
+import selaras.testing.cluster.Scrape;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * Takes one backlog through its life, on a cluster whose Redis and whose heaps are smaller than it.

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.cli.connection.LocalSettings;
 import selaras.cli.terminal.Terminal;
-import selaras.testing.Api;
-import selaras.testing.Browser;
 import selaras.testing.Eventually;
-import selaras.testing.Scrape;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.Scrape;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
+import selaras.testing.http.Browser;
 
 /**
  * Tests what an operator sees and does when the nodes choose the master of Redis: with the command

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.UUID;
 import selaras.testing.CommandStub;
 import selaras.testing.Processes;
-import selaras.testing.SingleNode;
+import selaras.testing.cluster.SingleNode;
 
 /** Runs lines of bash, in which {@code selaras} is the real command for the {@link SingleNode}. */
 final class Shell {

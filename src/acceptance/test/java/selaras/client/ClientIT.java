@@ -19,10 +19,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.client.lease.LossReason;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
 
 /** Tests the client with a real cluster whose nodes are killed and paused. */
 @Tag("faults")

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
 import selaras.testing.Processes;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /**
  * Runs several processes that use the client while the nodes of the cluster fail in all ways. There

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Eventually;
 import selaras.testing.Listening;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /** A worker begins while a dead program holds the first message of its queue. */
 final class SuccessorIT {

@@ -26,7 +26,7 @@ import selaras.testing.Eventually;
 import selaras.testing.Pause;
 import selaras.testing.Ports;
 import selaras.testing.Processes;
-import selaras.testing.ServerProcess;
+import selaras.testing.cluster.ServerProcess;
 
 /**
  * Installs three machines with the sentinels that release 0.4 has set up, and with nodes of the

@@ -20,14 +20,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Directories;
 import selaras.testing.Eventually;
-import selaras.testing.NodeProcess;
 import selaras.testing.Pause;
 import selaras.testing.Ports;
-import selaras.testing.RealRedis;
+import selaras.testing.cluster.NodeProcess;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.neighbour.RealRedis;
 
 /**
  * Upgrades two nodes of the release while a backlog in their pages is filled and consumed at both.

@@ -20,13 +20,13 @@ import redis.clients.jedis.Jedis;
 import selaras.cli.Cli;
 import selaras.client.Options;
 import selaras.client.Selaras;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Directories;
 import selaras.testing.Eventually;
-import selaras.testing.NodeProcess;
 import selaras.testing.Ports;
-import selaras.testing.RealRedis;
+import selaras.testing.cluster.NodeProcess;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.neighbour.RealRedis;
 
 /**
  * Tests a rolling upgrade from the release to this build. All nodes are replaced one after the

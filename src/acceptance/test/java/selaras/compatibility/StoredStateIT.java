@@ -18,10 +18,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Answer;
-import selaras.testing.Api;
-import selaras.testing.OwnNode;
-import selaras.testing.RealRedis;
+import selaras.testing.cluster.OwnNode;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.neighbour.RealRedis;
 
 /**
  * Tests that a node of this build can continue with the data that a node of the release has stored.

@@ -11,10 +11,10 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.connector.sample.Forwarder;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
 import selaras.testing.Ports;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
 
 /**
  * Tests two applications with beans, one of which brings a configuration of the adapter. Payara

@@ -13,8 +13,8 @@ import java.util.zip.ZipEntry;
 import selaras.ManualPage;
 import selaras.connector.sample.Answers;
 import selaras.testing.Directories;
-import selaras.testing.OwnNode;
 import selaras.testing.Processes;
+import selaras.testing.cluster.OwnNode;
 
 /**
  * The files and the process of an application server other than Payara, which runs the bean {@link

@@ -20,7 +20,7 @@ import selaras.connector.sample.Orders;
 import selaras.testing.Directories;
 import selaras.testing.Eventually;
 import selaras.testing.Processes;
-import selaras.testing.ServerProcess;
+import selaras.testing.cluster.ServerProcess;
 
 /**
  * A separate Payara Micro with {@code selaras.rar} and the sample application, which contains the

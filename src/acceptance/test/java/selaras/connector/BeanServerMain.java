@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import selaras.testing.ServerProcess;
+import selaras.testing.cluster.ServerProcess;
 
 /**
  * Runs a Payara Micro. The first argument is the application, and the others are passed to Payara.

@@ -12,9 +12,9 @@ import selaras.connector.desk.Desk;
 import selaras.connector.desk.Display;
 import selaras.connector.desk.Echo;
 import selaras.connector.desk.Parcel;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * Gives commands to the application of {@link Desk} through a node, without the adapter. The

@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import selaras.testing.Answer;
-import selaras.testing.Api;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /** A proxy in front of a node that delays or loses the responses that contain messages. */
 final class FaultyGateway implements AutoCloseable {

@@ -14,9 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Pause;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * A proxy between a server and a node. If the messages of a transaction contain the name of a

@@ -32,7 +32,7 @@ import selaras.connector.desk.Timed;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
 import selaras.testing.Ports;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /**
  * Tests message-driven beans on a separate Payara Micro that consume queues of a cluster: no

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.testing.OwnNode;
 import selaras.testing.Ports;
+import selaras.testing.cluster.OwnNode;
 
 /** Tests the resource adapter on Open Liberty, which is configured by the file in the manual. */
 @Tag("release")

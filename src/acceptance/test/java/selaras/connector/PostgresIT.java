@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.connector.shop.Bookings;
 import selaras.connector.shop.JmsBookings;
-import selaras.testing.Answer;
 import selaras.testing.Eventually;
+import selaras.testing.http.Answer;
 
 /**
  * Tests commits during which PostgreSQL, a connection to it, or the server goes away. Each failure

@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * Asks the bean {@link selaras.connector.sample.Answers} through a node, without the adapter.

@@ -11,10 +11,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.connector.sample.Deposits;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
 
 /**
  * Tests a bean that writes a row for each message. Each message has one row in the end, even if the

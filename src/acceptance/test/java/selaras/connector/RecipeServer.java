@@ -14,12 +14,12 @@ import java.util.function.UnaryOperator;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
 import selaras.ManualPage;
-import selaras.testing.Api;
 import selaras.testing.Directories;
 import selaras.testing.Eventually;
 import selaras.testing.Ports;
 import selaras.testing.Processes;
-import selaras.testing.ServerProcess;
+import selaras.testing.cluster.ServerProcess;
+import selaras.testing.http.Api;
 
 /**
  * A Payara Micro that runs an application with the command files of

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Api;
 import selaras.testing.Directories;
 import selaras.testing.Eventually;
 import selaras.testing.Ports;
-import selaras.testing.RealRedis;
+import selaras.testing.http.Api;
+import selaras.testing.neighbour.RealRedis;
 
 /** Tests the service, the adapter and an application that uses both on the same server. */
 @Tag("release")

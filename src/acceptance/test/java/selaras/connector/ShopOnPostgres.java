@@ -17,11 +17,11 @@ import selaras.connector.shop.JmsBookings;
 import selaras.connector.shop.Ledger;
 import selaras.connector.shop.ShopApi;
 import selaras.connector.shop.Tables;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.RealPostgres;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.neighbour.RealPostgres;
 
 /** The sample shop on a server of the manual's recipe, with PostgreSQL and the shared cluster. */
 final class ShopOnPostgres implements AutoCloseable {

@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import selaras.jms.SelarasConnectionFactory;
-import selaras.testing.Answer;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
 
 /**
  * Plain JMS programs that pass numbered tokens round in transacted sessions. Each takes two from a

@@ -22,9 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import selaras.client.Options;
 import selaras.client.Selaras;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
 
 /**
  * A delivery that reaches no handler and no bean does not count. The queue allows one delivery, and

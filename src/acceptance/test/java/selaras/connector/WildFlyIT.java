@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.connector.desk.Archive;
-import selaras.testing.OwnNode;
 import selaras.testing.Ports;
 import selaras.testing.Processes;
+import selaras.testing.cluster.OwnNode;
 
 /** Tests the resource adapter on WildFly, which is configured by the commands in the manual. */
 @Tag("release")

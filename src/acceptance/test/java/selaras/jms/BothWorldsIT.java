@@ -26,7 +26,7 @@ import selaras.client.Selaras;
 import selaras.client.SendOptions;
 import selaras.client.queue.ReceivedMessage;
 import selaras.jms.destination.SelarasQueue;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 import selaras.web.sns.AwsClients;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;

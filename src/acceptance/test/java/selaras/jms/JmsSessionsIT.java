@@ -24,9 +24,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import selaras.jms.destination.SelarasQueue;
-import selaras.testing.Answer;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
 
 /** Tests what sessions leave to real nodes: TLS, limits, leases and failover. */
 @Timeout(180)

@@ -20,7 +20,7 @@ import selaras.client.queue.HoldException;
 import selaras.client.queue.QueuePace;
 import selaras.client.queue.QueueSettings;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 import selaras.web.sns.AwsClients;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.ManualPage;
 import selaras.testing.Processes;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /** Runs the program of the manual with only the finished jar and the API on its class path. */
 final class PlainProgramIT {

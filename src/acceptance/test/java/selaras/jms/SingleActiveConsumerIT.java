@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import selaras.jms.destination.SelarasQueue;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /** Tests how a session keeps and gives up its turn in a queue with a single active consumer. */
 final class SingleActiveConsumerIT {

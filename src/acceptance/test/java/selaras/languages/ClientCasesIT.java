@@ -22,10 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import selaras.client.Selaras;
 import selaras.jms.SelarasConnectionFactory;
 import selaras.jms.destination.SelarasQueue;
-import selaras.testing.Answer;
 import selaras.testing.Certificate;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
 import selaras.web.sns.AwsClients;
 import software.amazon.awssdk.services.sqs.SqsClient;
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import selaras.ManualPage;
 import selaras.testing.Processes;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /** Runs the manual's whole programs in Python and Node.js with the installed packages. */
 @Tag("release")

@@ -15,7 +15,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.opentest4j.MultipleFailuresError;
 import selaras.testing.Certificate;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /** One driver of each client, for one case. They take its steps side by side. */
 final class Clients implements AutoCloseable {

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.net.ServerSocketFactory;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /** The way from one client to the nodes, on which a test can lose responses and hide nodes. */
 final class FaultyNetwork implements AutoCloseable {

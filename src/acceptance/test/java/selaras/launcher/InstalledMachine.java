@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import selaras.testing.Processes;
-import selaras.testing.ServerProcess;
+import selaras.testing.cluster.ServerProcess;
 
 /** The service of a folder that {@code selaras init} has written, without systemd. */
 public final class InstalledMachine {

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /** Runs the image as {@code docker/kubernetes.yaml} says, in containers. */
 @Tag("release")

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.ReleaseArchive;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
 import selaras.testing.Ports;
-import selaras.testing.RealRedis;
+import selaras.testing.http.Api;
+import selaras.testing.neighbour.RealRedis;
 
 /** Unpacks the archive of the release and runs a node with nothing but its files. */
 @Tag("release")

@@ -31,7 +31,7 @@ import selaras.testing.Eventually;
 import selaras.testing.Pause;
 import selaras.testing.Ports;
 import selaras.testing.Processes;
-import selaras.testing.ServerProcess;
+import selaras.testing.cluster.ServerProcess;
 
 /**
  * Runs three machines from the folders of {@code selaras init}, with the distribution's Redis, and

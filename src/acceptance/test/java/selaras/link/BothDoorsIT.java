@@ -13,8 +13,8 @@ import selaras.client.http.Route;
 import selaras.client.http.Target;
 import selaras.client.http.wire.Payload;
 import selaras.content.Content;
-import selaras.testing.Api;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
 
 /** Each call that the link serves has the same successes and refusals there as by HTTP. */
 final class BothDoorsIT {

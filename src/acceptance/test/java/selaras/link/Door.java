@@ -21,8 +21,8 @@ import selaras.client.http.Target;
 import selaras.client.http.wire.Payload;
 import selaras.client.http.wire.Request;
 import selaras.client.messaging.TypedProperties;
-import selaras.testing.Answer;
-import selaras.testing.Api;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /** Makes calls by HTTP or over a link, and notes their answers without ids and times. */
 final class Door {

@@ -21,8 +21,8 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import selaras.client.Selaras;
 import selaras.client.SendOptions;
-import selaras.testing.Answer;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
 
 /**
  * Tests the starter in a program that has only its artefacts and Spring on its class path, with a

@@ -25,7 +25,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.messaging.handler.annotation.SendTo;
 import selaras.jms.SelarasConnectionFactory;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /**
  * A listener with the default settings books orders while a neighbour fails. The failure outlasts

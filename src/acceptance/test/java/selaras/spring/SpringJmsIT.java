@@ -27,7 +27,7 @@ import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.SendTo;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /** Runs applications of Spring's JMS support that define no bean for it, on a real cluster. */
 final class SpringJmsIT {

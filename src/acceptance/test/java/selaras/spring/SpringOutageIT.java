@@ -13,7 +13,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import selaras.client.ManagedQueue;
 import selaras.client.Selaras;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /** Tests a Spring application whose worker books orders while all nodes are down. */
 @Tag("release")

@@ -8,12 +8,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Answer;
-import selaras.testing.Api;
-import selaras.testing.BodyForm;
-import selaras.testing.RawClient;
-import selaras.testing.SingleNode;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.SingleNode;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.http.BodyForm;
+import selaras.testing.http.RawClient;
 
 /** Checks that the fast path returns the same responses as JAX-RS. */
 class FastPathIT {

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import selaras.testing.Answer;
-import selaras.testing.Api;
-import selaras.testing.BodyForm;
-import selaras.testing.Following;
-import selaras.testing.SingleNode;
+import selaras.testing.cluster.SingleNode;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.http.BodyForm;
+import selaras.testing.http.Following;
 
 /**
  * Sends each example of the document at {@code /openapi} to a real node. The response has to be a

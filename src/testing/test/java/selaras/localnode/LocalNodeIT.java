@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.client.Selaras;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
+import selaras.testing.http.Api;
 
 /**
  * Tests the artifact {@code selaras-testing} in a program that has nothing else of Selaras on its

@@ -34,7 +34,8 @@ public final class Eventually {
     return found(() -> what, timeout, search);
   }
 
-  static <T> T found(Supplier<String> what, Duration timeout, Supplier<Optional<T>> search) {
+  /** Does the same, and asks for the description only at the timeout. */
+  public static <T> T found(Supplier<String> what, Duration timeout, Supplier<Optional<T>> search) {
     long deadline = System.nanoTime() + timeout.toNanos();
     RuntimeException last = null;
     do {

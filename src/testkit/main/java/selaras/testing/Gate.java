@@ -7,17 +7,17 @@ import java.util.concurrent.locks.ReentrantLock;
  * One direction of a network link, which passes and counts bytes while it is open and holds them
  * back while it is shut. Thread-safe.
  */
-final class Gate {
+public final class Gate {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition opened = lock.newCondition();
   private boolean open = true;
   private long passed;
 
-  void open() {
+  public void open() {
     set(true);
   }
 
-  void shut() {
+  public void shut() {
     set(false);
   }
 
@@ -32,7 +32,7 @@ final class Gate {
   }
 
   /** Blocks until the gate is open, then counts the bytes. */
-  void pass(int bytes) {
+  public void pass(int bytes) {
     lock.lock();
     try {
       while (!open) {
@@ -44,7 +44,7 @@ final class Gate {
     }
   }
 
-  long passed() {
+  public long passed() {
     lock.lock();
     try {
       return passed;

@@ -74,7 +74,7 @@ public final class Processes {
   /**
    * Returns the thread dump of a JVM: its process id, its local time, and the stack of each thread.
    */
-  static List<String> threads(long pid) {
+  public static List<String> threads(long pid) {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     try {
       Process dump =

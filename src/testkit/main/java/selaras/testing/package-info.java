@@ -1,2 +1,2 @@
-/** Helpers shared by the tests, such as real servers that can be started, killed and restarted. */
+/** What tests of all kinds share: waiting, ports, processes, files and certificates. */
 package selaras.testing;

@@ -28,11 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisClient;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * Tests the cache of a real cluster with writers and readers on all nodes, both strict and plain

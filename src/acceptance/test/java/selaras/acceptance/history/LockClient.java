@@ -6,8 +6,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
-import selaras.testing.Answer;
-import selaras.testing.Api;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * A client of the locks of a real cluster that adds each of its calls, with the reply, to a

@@ -6,9 +6,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import selaras.testing.Links;
 import selaras.testing.Pause;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.Links;
+import selaras.testing.cluster.TestCluster;
 
 /**
  * Injects faults into a cluster, one after the other, so that two nodes always have a majority.

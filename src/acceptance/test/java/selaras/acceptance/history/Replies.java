@@ -1,7 +1,7 @@
 package selaras.acceptance.history;
 
 import jakarta.json.JsonObject;
-import selaras.testing.Answer;
+import selaras.testing.http.Answer;
 
 /** Converts responses of the API to replies. A response that does not fit the call is an error. */
 final class Replies {

@@ -1,6 +1,6 @@
 package selaras.acceptance.ledger;
 
-import selaras.testing.Answer;
+import selaras.testing.http.Answer;
 
 /** Writes and reads a cached value, and raises fences and tries to write under the old ones. */
 final class CacheTraffic {

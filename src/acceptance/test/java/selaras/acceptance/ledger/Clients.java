@@ -8,10 +8,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import selaras.acceptance.PersistentClient;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /** Runs the threads that call the cluster. Each repeats one step until the clients are closed. */
 final class Clients implements AutoCloseable {

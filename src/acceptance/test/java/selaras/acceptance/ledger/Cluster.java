@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import selaras.testing.Api;
-import selaras.testing.DiskFiller;
 import selaras.testing.Eventually;
+import selaras.testing.cluster.DiskFiller;
+import selaras.testing.http.Api;
 
 /** Three machines. The test learns their roles from the servers themselves. */
 final class Cluster implements AutoCloseable {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import selaras.acceptance.PersistentClient;
 import selaras.acceptance.ledger.JobLedger.Name;
-import selaras.testing.Answer;
+import selaras.testing.http.Answer;
 
 /** Makes the calls for jobs and joins, and notes their answers in the ledgers. Thread-safe. */
 record JobCalls(Clients clients, Ledger ledger, JobLedger jobs, JoinLedger joins) {

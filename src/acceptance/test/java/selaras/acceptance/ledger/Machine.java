@@ -5,10 +5,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import selaras.testing.PageDirectory;
 import selaras.testing.Ports;
 import selaras.testing.Processes;
-import selaras.testing.ServerProcess;
+import selaras.testing.cluster.PageDirectory;
+import selaras.testing.cluster.ServerProcess;
 
 /** One node and its Redis. Their disks and logs are in one directory. */
 final class Machine {

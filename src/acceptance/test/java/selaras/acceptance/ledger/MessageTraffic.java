@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import selaras.testing.Answer;
 import selaras.testing.Eventually;
+import selaras.testing.http.Answer;
 
 /**
  * Sends messages to queues, through a topic and in transactions, and consumes them.

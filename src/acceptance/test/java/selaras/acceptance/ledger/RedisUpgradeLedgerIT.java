@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /**
  * Upgrades Redis 7.0 as docs/operating/redis.md says, under load and with a power cut after each of

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import selaras.testing.Answer;
+import selaras.testing.http.Answer;
 
 /** The jobs and joins of a {@link BadQueue}. All may be refused, except for an acknowledgement. */
 final class BadJobs {

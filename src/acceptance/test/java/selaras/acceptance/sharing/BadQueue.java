@@ -9,9 +9,9 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Pause;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /** The senders, consumers and operators of one queue, who do their worst. They may be refused. */
 final class BadQueue {

@@ -20,15 +20,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import redis.clients.jedis.Jedis;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Directories;
 import selaras.testing.Eventually;
-import selaras.testing.NodeProcess;
 import selaras.testing.Pause;
 import selaras.testing.Ports;
-import selaras.testing.RealRedis;
-import selaras.testing.Scrape;
+import selaras.testing.cluster.NodeProcess;
+import selaras.testing.cluster.Scrape;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.neighbour.RealRedis;
 
 /**
  * Lets some queues do their worst to a small Redis, while an innocent one has to be served all the

@@ -9,13 +9,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
-import selaras.testing.Api;
 import selaras.testing.Directories;
 import selaras.testing.Eventually;
 import selaras.testing.Ports;
 import selaras.testing.Processes;
-import selaras.testing.ServerProcess;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.ServerProcess;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
 
 /** A Payara Micro with the sample application, which contains the client's jar. */
 final class SampleServer implements AutoCloseable {

@@ -12,7 +12,7 @@ import selaras.client.schedule.ManagedSchedules;
 import selaras.client.schedule.MissedTimes;
 import selaras.client.schedule.ScheduleSpec;
 import selaras.client.schedule.ScheduleStatus;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /** The schedules of the Java client, which need real nodes. */
 final class ClientSchedulesIT {

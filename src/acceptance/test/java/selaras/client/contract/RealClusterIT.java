@@ -8,7 +8,7 @@ import selaras.client.Options;
 import selaras.client.Selaras;
 import selaras.client.http.Target;
 import selaras.link.Gateway;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /**
  * Runs the contract against three nodes, and so shows how the in-memory cluster has to behave. Its

@@ -2,7 +2,7 @@ package selaras.client.shedlock;
 
 import org.junit.jupiter.api.parallel.Isolated;
 import selaras.client.Selaras;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
 
 /** Runs the ShedLock contract against a cluster of three nodes. */
 @Isolated

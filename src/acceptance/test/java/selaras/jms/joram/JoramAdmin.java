@@ -7,7 +7,7 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.objectweb.jtests.jms.admin.Admin;
 import selaras.jms.SelarasInitialContextFactory;
-import selaras.testing.SingleNode;
+import selaras.testing.cluster.SingleNode;
 
 /** Defines the names of one Joram test. Its destinations are its own, so tests can overlap. */
 public final class JoramAdmin implements Admin {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.objectweb.jtests.jms.framework.PubSubTestCase;
-import selaras.testing.SingleNode;
+import selaras.testing.cluster.SingleNode;
 
 /**
  * Runs the Joram tests, which were written for any provider of JMS, on a real node. Some of them

@@ -17,10 +17,10 @@ import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.Test;
 import selaras.client.Options;
 import selaras.client.Selaras;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.Following;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.http.Following;
 
 /** Changes the file of tokens while calls, streams, watches and links are open. */
 abstract class ChangingRightsCalls {

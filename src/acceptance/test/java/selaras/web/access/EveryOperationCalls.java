@@ -17,10 +17,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.Following;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.http.Following;
 
 /** Sends the requests of {@code right-cases.txt}, with allowed and with foreign names. */
 abstract class EveryOperationCalls {

@@ -1,7 +1,7 @@
 package selaras.web.access;
 
 import java.util.UUID;
-import selaras.testing.Api;
+import selaras.testing.http.Api;
 
 /**
  * The base class for tests with a {@link GuardedNode}. It has the callers, and a name that no other

@@ -9,11 +9,11 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Stream;
-import selaras.testing.Api;
 import selaras.testing.Certificate;
-import selaras.testing.Issuer;
-import selaras.testing.OwnNode;
-import selaras.testing.SpanReceiver;
+import selaras.testing.cluster.OwnNode;
+import selaras.testing.http.Api;
+import selaras.testing.neighbour.Issuer;
+import selaras.testing.neighbour.SpanReceiver;
 
 /**
  * A node with access control. It requires static or signed tokens, and certificates at its Raft

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /** Who may read the results of jobs and joins when several principals send to one queue. */
 abstract class JobRightsCalls {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import selaras.access.Owner;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /** Requests that use the locks, sessions, receipts and ids of another principal. */
 abstract class OwnerCalls extends GuardedCalls {

@@ -12,12 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import selaras.access.Role;
-import selaras.testing.Answer;
-import selaras.testing.Api;
-import selaras.testing.Browser;
 import selaras.testing.Eventually;
-import selaras.testing.Http2Greeting;
-import selaras.testing.Issuer;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.http.Browser;
+import selaras.testing.http.Http2Greeting;
+import selaras.testing.neighbour.Issuer;
 
 /** Requests without a token, with an invalid token and with each role. */
 abstract class RoleCalls extends GuardedCalls {

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.Issuer;
-import selaras.testing.OwnNode;
+import selaras.testing.cluster.OwnNode;
+import selaras.testing.http.Api;
+import selaras.testing.neighbour.Issuer;
 
 /** A node that several teams share, with a file of tokens that tests change. */
 final class SharedNode implements AutoCloseable {

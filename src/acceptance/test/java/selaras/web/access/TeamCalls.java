@@ -15,11 +15,11 @@ import org.openqa.selenium.Keys;
 import selaras.client.Options;
 import selaras.client.Selaras;
 import selaras.jms.SelarasConnectionFactory;
-import selaras.testing.Answer;
-import selaras.testing.Api;
-import selaras.testing.Browser;
 import selaras.testing.Eventually;
-import selaras.testing.Issuer;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.http.Browser;
+import selaras.testing.neighbour.Issuer;
 
 /** What limited principals do in several steps, or with names that a call does not mention. */
 abstract class TeamCalls {

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.Following;
-import selaras.testing.Following.Message;
-import selaras.testing.SingleNode;
+import selaras.testing.cluster.SingleNode;
+import selaras.testing.http.Api;
+import selaras.testing.http.Following;
+import selaras.testing.http.Following.Message;
 
 /** Follows the status of a node. */
 @Tag("faults")

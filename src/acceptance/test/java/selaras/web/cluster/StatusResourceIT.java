@@ -8,10 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.SingleNode;
+import selaras.testing.cluster.SingleNode;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /**
  * Checks status and health, and the responses of the container itself: metrics, OpenAPI and unknown

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.SingleNode;
+import selaras.testing.cluster.SingleNode;
+import selaras.testing.http.Api;
 
 /** A node writes the history of its queues and the events of the cluster by itself. */
 @Tag("faults")

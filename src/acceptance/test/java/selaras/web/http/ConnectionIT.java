@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import selaras.testing.RawClient;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.RawClient;
 
 /** Checks what clients see of their connection beside the responses. */
 final class ConnectionIT {

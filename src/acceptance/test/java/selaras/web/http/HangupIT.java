@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
-import selaras.testing.RawClient;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.http.RawClient;
 
 /**
  * Checks that a client that hangs up while it waits for a lock is removed from the wait queue, and

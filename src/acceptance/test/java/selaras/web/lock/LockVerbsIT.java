@@ -9,10 +9,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 /** Checks the operations on locks beyond acquiring and releasing a single lock. */
 final class LockVerbsIT {

@@ -8,11 +8,11 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.RawClient;
-import selaras.testing.Scrape;
-import selaras.testing.SingleNode;
+import selaras.testing.cluster.Scrape;
+import selaras.testing.cluster.SingleNode;
+import selaras.testing.http.Api;
+import selaras.testing.http.RawClient;
 
 /**
  * Checks the metrics in the format of Prometheus: names, types, help, values, and the number of

@@ -15,11 +15,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.Following;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.http.Following;
 
 /** An operator finds messages in every state, sees who holds them, and frees or deletes them. */
 final class MessagesIT {

@@ -16,7 +16,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import selaras.testing.SingleNode;
+import selaras.testing.cluster.SingleNode;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /** Runs an application of Spring Cloud AWS, which takes the endpoint from its configuration. */

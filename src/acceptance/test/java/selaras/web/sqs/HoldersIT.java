@@ -9,8 +9,8 @@ import jakarta.json.JsonObject;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import selaras.jms.SelarasConnectionFactory;
-import selaras.testing.Api;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Api;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import selaras.testing.SingleNode;
+import selaras.testing.cluster.SingleNode;
 
 /**
  * Runs programs in other languages against a node. A program whose libraries are not installed is

@@ -25,12 +25,12 @@ import org.junit.jupiter.api.parallel.Isolated;
 import selaras.client.HeldLock;
 import selaras.client.Options;
 import selaras.client.Selaras;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Certificate;
 import selaras.testing.Eventually;
-import selaras.testing.RawClient;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.http.RawClient;
 
 /** Sends requests to a node over TLS, also while its certificate is renewed. */
 @Isolated

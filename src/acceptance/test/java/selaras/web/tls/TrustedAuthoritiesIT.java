@@ -2,7 +2,7 @@ package selaras.web.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static selaras.testing.StandIn.answer;
+import static selaras.testing.neighbour.StandIn.answer;
 
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
@@ -28,15 +28,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.pem.PemFile;
-import selaras.testing.Api;
 import selaras.testing.Certificate;
 import selaras.testing.Eventually;
-import selaras.testing.Issuer;
-import selaras.testing.MemoryBucket;
-import selaras.testing.OwnNode;
 import selaras.testing.Ports;
-import selaras.testing.RealRedis;
-import selaras.testing.StandIn;
+import selaras.testing.cluster.OwnNode;
+import selaras.testing.http.Api;
+import selaras.testing.neighbour.Issuer;
+import selaras.testing.neighbour.MemoryBucket;
+import selaras.testing.neighbour.RealRedis;
+import selaras.testing.neighbour.StandIn;
 
 /**
  * A node whose Redis, bucket, STS, issuer of tokens and webhook all have a certificate of a

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import selaras.testing.Answer;
-import selaras.testing.Api;
 import selaras.testing.Eventually;
-import selaras.testing.Scrape;
-import selaras.testing.TestCluster;
+import selaras.testing.cluster.Scrape;
+import selaras.testing.cluster.TestCluster;
+import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
 
 class TopicResourceIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);

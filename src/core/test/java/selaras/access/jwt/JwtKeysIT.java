@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import selaras.access.Role;
 import selaras.access.TokensUnavailableException;
 import selaras.testing.Eventually;
-import selaras.testing.Issuer;
+import selaras.testing.neighbour.Issuer;
 
 /** Tests tokens whose keys are fetched from their issuer. */
 final class JwtKeysIT {

@@ -47,8 +47,8 @@ import selaras.store.redis.RedisStore;
 import selaras.testing.Certificate;
 import selaras.testing.Eventually;
 import selaras.testing.Ports;
-import selaras.testing.RealRedis;
-import selaras.testing.RedisCluster;
+import selaras.testing.neighbour.RealRedis;
+import selaras.testing.neighbour.RedisCluster;
 
 /** Takes the keys of one real Redis through a backup into another. */
 @Tag("faults")

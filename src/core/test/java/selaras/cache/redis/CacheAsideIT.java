@@ -12,7 +12,7 @@ import selaras.cache.ReadOutcome.Absent;
 import selaras.cache.WriteOutcome.VersionConflict;
 import selaras.cache.WriteOutcome.Written;
 import selaras.testing.Eventually;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /**
  * Tests of the cache-aside pattern: a reader finds a key absent, loads its value elsewhere, and

@@ -23,7 +23,7 @@ import selaras.store.redis.Fences;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.RedisStore;
 import selaras.testing.Eventually;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** The cache of one node with a real Redis, assembled as in the server. */
 final class CacheNode implements AutoCloseable {

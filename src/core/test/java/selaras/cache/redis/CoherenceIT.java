@@ -32,7 +32,7 @@ import selaras.cache.WriteOutcome.VersionConflict;
 import selaras.cache.WriteOutcome.Written;
 import selaras.store.StoreUnavailableException;
 import selaras.testing.Eventually;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 class CoherenceIT {
   private RealRedis redis;

@@ -22,7 +22,7 @@ import selaras.cache.WriteOutcome.Written;
 import selaras.store.Fence;
 import selaras.store.RequestSupersededException;
 import selaras.testing.Eventually;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 class FencedCacheIT {
   private static final Fence OLD = new Fence("file1", 17);

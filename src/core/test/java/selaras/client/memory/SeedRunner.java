@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 import selaras.queue.redis.QueueNode;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /**
  * Runs seeds on a Redis of its own, and shrinks those that fail. It is loaded by {@link

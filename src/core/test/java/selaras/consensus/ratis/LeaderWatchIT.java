@@ -16,9 +16,9 @@ import selaras.consensus.ConsensusView;
 import selaras.consensus.LeaderChanges;
 import selaras.consensus.LeaderLoss;
 import selaras.testing.Eventually;
-import selaras.testing.Links;
 import selaras.testing.Listening;
 import selaras.testing.Pause;
+import selaras.testing.cluster.Links;
 
 /** Three servers with an election timeout of many seconds. */
 @Tag("faults")

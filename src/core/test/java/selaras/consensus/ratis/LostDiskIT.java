@@ -25,9 +25,9 @@ import selaras.consensus.Backup;
 import selaras.consensus.GroupCommit;
 import selaras.consensus.MembershipOutcome;
 import selaras.testing.Eventually;
-import selaras.testing.Links;
 import selaras.testing.Pause;
 import selaras.testing.Ports;
+import selaras.testing.cluster.Links;
 
 /** Nodes in one process that start with empty disks, as new nodes and after a loss. */
 @Tag("faults")

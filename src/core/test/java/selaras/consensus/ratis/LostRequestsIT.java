@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import selaras.cluster.Peer;
 import selaras.consensus.MembershipOutcome.Changed;
 import selaras.testing.Eventually;
-import selaras.testing.Links;
+import selaras.testing.cluster.Links;
 
 /** Raft servers whose requests to each other fail or get no reply. */
 @Tag("faults")

@@ -24,8 +24,8 @@ import selaras.consensus.ConsensusView;
 import selaras.consensus.GroupCommit;
 import selaras.consensus.Replicated;
 import selaras.testing.Eventually;
-import selaras.testing.Links;
 import selaras.testing.Ports;
+import selaras.testing.cluster.Links;
 
 /**
  * Raft servers in one process, numbered from 1. They count commands, and take a snapshot after

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.consensus.ratis.RatisTls.Mode;
 import selaras.testing.Certificate;
-import selaras.testing.Http2Greeting;
+import selaras.testing.http.Http2Greeting;
 
 /** Raft servers that speak TLS with each other. */
 @Tag("faults")

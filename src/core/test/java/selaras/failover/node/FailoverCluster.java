@@ -27,7 +27,7 @@ import selaras.store.redis.RedisSettings;
 import selaras.store.redis.RedisStore;
 import selaras.testing.Eventually;
 import selaras.testing.Ports;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Three nodes in one process, with real Raft and a real Redis for each. */
 final class FailoverCluster implements AutoCloseable {

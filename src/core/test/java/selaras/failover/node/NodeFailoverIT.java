@@ -28,7 +28,7 @@ import selaras.store.Polling;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RedisStore;
 import selaras.testing.Eventually;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 @Tag("faults")
 final class NodeFailoverIT {

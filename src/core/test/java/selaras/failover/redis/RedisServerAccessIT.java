@@ -20,7 +20,7 @@ import selaras.failover.rules.Step;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.ServerInfo;
 import selaras.testing.Eventually;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Tests what the protocol assumes of Redis. */
 final class RedisServerAccessIT {

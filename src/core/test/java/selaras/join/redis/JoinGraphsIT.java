@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import selaras.queue.policy.MemoryBudget;
 import selaras.queue.redis.JobNode;
 import selaras.store.redis.ClusterSettings;
-import selaras.testing.RealRedis;
-import selaras.testing.RedisCluster;
+import selaras.testing.neighbour.RealRedis;
+import selaras.testing.neighbour.RedisCluster;
 
 /**
  * Runs {@link RandomGraph}s, several at a time, since each waits for deadlines. {@code

@@ -22,7 +22,7 @@ import selaras.lock.table.ResourceView;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.RedisStore;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 class RedisMirrorIT {
   private static final String KEY = "selaras:locks";

@@ -2,7 +2,7 @@ package selaras.page.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static selaras.testing.RealBucket.SECRET_KEY;
+import static selaras.testing.neighbour.RealBucket.SECRET_KEY;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import selaras.page.PageFile;
 import selaras.page.PageFolder;
 import selaras.page.PageFolderContract;
 import selaras.page.PageName;
-import selaras.testing.RealBucket;
+import selaras.testing.neighbour.RealBucket;
 
 @Tag("release")
 final class BucketPagesIT extends PageFolderContract {

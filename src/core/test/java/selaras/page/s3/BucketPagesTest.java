@@ -3,9 +3,9 @@ package selaras.page.s3;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static selaras.testing.MemoryBucket.kindOf;
-import static selaras.testing.MemoryBucket.refuse;
-import static selaras.testing.StandIn.answer;
+import static selaras.testing.neighbour.MemoryBucket.kindOf;
+import static selaras.testing.neighbour.MemoryBucket.refuse;
+import static selaras.testing.neighbour.StandIn.answer;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
@@ -40,8 +40,8 @@ import selaras.page.PageKeeper.Status;
 import selaras.page.PageKeeper.Trouble;
 import selaras.page.PageName;
 import selaras.testing.Certificate;
-import selaras.testing.MemoryBucket;
-import selaras.testing.StandIn;
+import selaras.testing.neighbour.MemoryBucket;
+import selaras.testing.neighbour.StandIn;
 
 /** A bucket that fails, or that is none. {@code BucketPagesIT} has a real one. */
 final class BucketPagesTest extends PageFolderContract implements NeededPages {

@@ -3,7 +3,7 @@ package selaras.page.s3;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static selaras.testing.StandIn.answer;
+import static selaras.testing.neighbour.StandIn.answer;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import selaras.testing.StandIn;
+import selaras.testing.neighbour.StandIn;
 
 /** Each variable with an address names a stand-in, so that no case can reach a real service. */
 final class BucketSettingsReaderTest {

@@ -39,7 +39,7 @@ import selaras.queue.transaction.TransactionId;
 import selaras.queue.transaction.TransactionOutcome.Refused;
 import selaras.store.MasterUsage;
 import selaras.store.redis.RedisSettings;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 import selaras.topic.SubscriptionDefinition;
 import selaras.topic.TopicDefinition;
 

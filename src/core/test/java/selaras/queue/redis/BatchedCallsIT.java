@@ -21,7 +21,7 @@ import selaras.queue.LeaseCommand;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.testing.Pause;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Many threads call one partition; each must get the answer to its own call. */
 class BatchedCallsIT {

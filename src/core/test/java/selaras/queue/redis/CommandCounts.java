@@ -9,7 +9,7 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.util.SafeEncoder;
 import selaras.store.redis.RedisStore;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Counts the commands that Redis runs, including those of scripts. */
 final class CommandCounts {

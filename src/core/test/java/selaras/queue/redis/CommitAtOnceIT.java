@@ -38,8 +38,8 @@ import selaras.queue.transaction.TransactionOutcome.RolledBack;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.ClusterSettings;
 import selaras.store.redis.RedisSettings;
-import selaras.testing.RealRedis;
-import selaras.testing.RedisCluster;
+import selaras.testing.neighbour.RealRedis;
+import selaras.testing.neighbour.RedisCluster;
 
 /** Tests local commits. Those with 1,001 messages take the way of a prepared transaction. */
 class CommitAtOnceIT {

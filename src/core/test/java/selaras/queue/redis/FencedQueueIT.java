@@ -12,7 +12,7 @@ import selaras.queue.ProduceOutcome;
 import selaras.queue.ProduceOutcome.Produced;
 import selaras.queue.ProduceOutcome.StaleFence;
 import selaras.store.Fence;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 class FencedQueueIT {
   private static final Fence OLD = new Fence("file1", 17);

@@ -23,7 +23,7 @@ import selaras.queue.transaction.TransactionOutcome.NotLatest;
 import selaras.queue.transaction.TransactionOutcome.Prepared;
 import selaras.queue.transaction.TransactionOutcome.RolledBack;
 import selaras.testing.Pause;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Tests transactions that acknowledge messages. */
 class HeldMessagesIT {

@@ -12,7 +12,7 @@ import selaras.queue.Partition;
 import selaras.queue.policy.MemoryBudget;
 import selaras.store.MasterUsage;
 import selaras.testing.Eventually;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** One Redis for the tests of a class, and new queues for each. */
 public abstract class JobFixture {

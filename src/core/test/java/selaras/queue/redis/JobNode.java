@@ -37,7 +37,7 @@ import selaras.queue.policy.JobPolicy;
 import selaras.queue.policy.MemoryBudget;
 import selaras.queue.transaction.Transactions;
 import selaras.store.redis.RedisSettings;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** The jobs and joins of a node, without its background tasks, and short names for the tests. */
 public final class JobNode implements AutoCloseable {

@@ -13,7 +13,7 @@ import selaras.queue.Delivery;
 import selaras.queue.Ordering;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Many consumers request at once more data than one script returns. */
 class LongAnswersIT {

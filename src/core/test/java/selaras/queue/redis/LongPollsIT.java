@@ -34,7 +34,7 @@ import selaras.queue.consumer.Subscriber;
 import selaras.store.StoreUnavailableException;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Long polls on two nodes with one Redis. */
 class LongPollsIT {

@@ -16,7 +16,7 @@ import selaras.queue.Delivery;
 import selaras.queue.Ordering;
 import selaras.queue.QueueStats;
 import selaras.queue.members.redis.RedisLiveNodes;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 import selaras.webhook.Webhook;
 import selaras.webhook.redis.RedisWebhooks;
 

@@ -22,7 +22,7 @@ import selaras.queue.move.MoveTask;
 import selaras.queue.move.MoveTask.Status;
 import selaras.queue.policy.QueuePolicy;
 import selaras.queue.property.MessageProperty;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Moves messages between queues, also when a node stops between two steps of a move. */
 final class MessageMovesIT {

@@ -16,7 +16,7 @@ import selaras.queue.Produce;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.testing.Pause;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /**
  * Measures the memory of a message in a queue with a million of them, and whether such a queue is

@@ -26,7 +26,7 @@ import selaras.queue.QueueLimits;
 import selaras.queue.QueueStats;
 import selaras.store.Fence;
 import selaras.testing.Pause;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /**
  * Random calls that share a script must have the same answers as when each has its own, and must

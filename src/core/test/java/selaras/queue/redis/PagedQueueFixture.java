@@ -23,7 +23,7 @@ import selaras.queue.QueueLimits;
 import selaras.queue.policy.MemoryBudget;
 import selaras.store.MasterUsage;
 import selaras.store.redis.RedisSettings;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** A queue whose texts a test moves into pages. Its share of Redis is 100,000 bytes. */
 abstract class PagedQueueFixture {

@@ -22,7 +22,7 @@ import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.selector.Selector;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** One Redis for the tests of a class, and a new queue for each, whose texts it may page. */
 abstract class PagingFixture {

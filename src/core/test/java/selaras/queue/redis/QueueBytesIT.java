@@ -19,7 +19,7 @@ import selaras.queue.policy.QueuePolicy;
 import selaras.store.MasterUsage;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RedisSettings;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** The limits of queues in bytes, and the memory that sends leave for other work. */
 final class QueueBytesIT {

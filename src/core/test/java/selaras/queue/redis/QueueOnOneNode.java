@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** One node on a real Redis, and a queue of its own for each test. */
 abstract class QueueOnOneNode {

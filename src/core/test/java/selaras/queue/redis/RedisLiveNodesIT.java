@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import selaras.cluster.NodeId;
 import selaras.queue.members.redis.RedisLiveNodes;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 class RedisLiveNodesIT {
   private static final NodeId ONE = new NodeId("node-1");

@@ -21,7 +21,7 @@ import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RedisSettings;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 class RedisQueueFailureIT {
   @Test

@@ -34,7 +34,7 @@ import selaras.queue.transaction.TransactionOutcome.Refused;
 import selaras.queue.transaction.TransactionOutcome.RolledBack;
 import selaras.queue.transaction.TransactionOutcome.Unknown;
 import selaras.testing.Eventually;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 class RedisTransactionsIT {
   private static final Duration REMEMBERED = Duration.ofMinutes(5);

@@ -23,7 +23,7 @@ import selaras.queue.Ordering;
 import selaras.queue.Produce;
 import selaras.queue.QueueStats;
 import selaras.store.RequestSupersededException;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /**
  * Tests numbered request ids with the queue. The simulation sends calls again at random later

@@ -24,7 +24,7 @@ import selaras.queue.property.MessageProperty;
 import selaras.queue.property.PropertyType;
 import selaras.queue.transaction.TransactedMessage;
 import selaras.queue.transaction.TransactionId;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Tests that the trace context of a message goes wherever the message goes, and ends with it. */
 final class TracedMessagesIT {

@@ -21,7 +21,7 @@ import selaras.queue.transaction.TransactedMessage;
 import selaras.queue.transaction.TransactionId;
 import selaras.queue.transaction.TransactionOutcome;
 import selaras.store.MasterUsage;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Transactions in a crowded Redis, which they must not fill for the other queues. */
 final class TransactionMemoryIT {

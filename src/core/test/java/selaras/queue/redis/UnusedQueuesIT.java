@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.unused.ImplicitNames;
 import selaras.queue.unused.UnusedNames;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** The removal of queues that nobody has defined. The cluster has eight places. */
 final class UnusedQueuesIT {

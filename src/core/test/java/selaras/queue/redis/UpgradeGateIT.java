@@ -18,7 +18,7 @@ import selaras.queue.members.redis.RedisLiveNodes;
 import selaras.queue.members.redis.RedisUpgradeGate;
 import selaras.store.UpgradeLevel;
 import selaras.store.UpgradePendingException;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 final class UpgradeGateIT {
   private static final List<NodeId> MEMBERS = List.of(new NodeId("one"), new NodeId("two"));

@@ -32,7 +32,7 @@ import selaras.queue.QueueBusyException;
 import selaras.queue.WorkQueue;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 import selaras.webhook.AllowedHosts;
 import selaras.webhook.RetryBackoff;
 import selaras.webhook.Webhook;

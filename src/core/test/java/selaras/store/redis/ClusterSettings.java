@@ -1,7 +1,7 @@
 package selaras.store.redis;
 
 import java.util.Map;
-import selaras.testing.RedisCluster;
+import selaras.testing.neighbour.RedisCluster;
 
 /** The settings with which the tests reach a Redis Cluster. */
 public final class ClusterSettings {

@@ -24,7 +24,7 @@ import redis.clients.jedis.Jedis;
 import selaras.store.StoreWarning;
 import selaras.testing.Eventually;
 import selaras.testing.Listening;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Lets one server go back to its snapshot. */
 final class DataLossWatchIT {

@@ -14,7 +14,7 @@ import selaras.failover.rules.MasterRecord;
 import selaras.failover.rules.MasterRecord.Phase;
 import selaras.failover.rules.MasterRecord.Reign;
 import selaras.store.StoreWarning;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Holds an election still in the moments that a real one passes too fast for a test. */
 final class ElectedServersIT {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import selaras.store.Fence;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 class FencesIT {
   private static final LuaScript SHOW = LuaScript.load("store/fence");

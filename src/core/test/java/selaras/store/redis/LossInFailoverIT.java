@@ -16,9 +16,9 @@ import redis.clients.jedis.params.ClientKillParams;
 import redis.clients.jedis.params.MigrateParams;
 import redis.clients.jedis.util.JedisClusterCRC16;
 import selaras.testing.Eventually;
-import selaras.testing.RealRedis;
-import selaras.testing.RedisCluster;
-import selaras.testing.WatchedRedis;
+import selaras.testing.neighbour.RealRedis;
+import selaras.testing.neighbour.RedisCluster;
+import selaras.testing.neighbour.WatchedRedis;
 
 /** Tests which fail-overs of sentinels and of a Redis Cluster are reported as a loss. */
 @Tag("faults")

@@ -28,7 +28,7 @@ import selaras.testing.Certificate;
 import selaras.testing.Eventually;
 import selaras.testing.Ports;
 import selaras.testing.Processes;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /**
  * Tests with a Redis that requires a user of its access control list, and another one that requires

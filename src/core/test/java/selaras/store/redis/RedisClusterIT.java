@@ -41,7 +41,7 @@ import selaras.store.Fence;
 import selaras.store.Store;
 import selaras.store.StoreUnavailableException;
 import selaras.testing.Eventually;
-import selaras.testing.RedisCluster;
+import selaras.testing.neighbour.RedisCluster;
 
 /** Tests all Redis features of a node on a real Redis Cluster with a password. */
 @Tag("release")

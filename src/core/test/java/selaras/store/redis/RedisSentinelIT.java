@@ -23,8 +23,8 @@ import selaras.queue.ProduceOutcome.StaleFence;
 import selaras.store.Fence;
 import selaras.store.StoreUnavailableException;
 import selaras.testing.Eventually;
-import selaras.testing.RealRedis;
-import selaras.testing.WatchedRedis;
+import selaras.testing.neighbour.RealRedis;
+import selaras.testing.neighbour.WatchedRedis;
 
 /**
  * Tests all Redis features of a node with real sentinels, and passwords for Redis and the

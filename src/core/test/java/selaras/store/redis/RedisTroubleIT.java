@@ -23,7 +23,7 @@ import selaras.queue.ProduceOutcome.Produced;
 import selaras.store.StoreUnavailableException;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Tests calls while Redis does not answer, is demoted or refuses commands. */
 class RedisTroubleIT {

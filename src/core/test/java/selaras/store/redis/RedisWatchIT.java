@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import selaras.testing.Eventually;
 import selaras.testing.Listening;
-import selaras.testing.RealRedis;
-import selaras.testing.RedisCluster;
-import selaras.testing.WatchedRedis;
+import selaras.testing.neighbour.RealRedis;
+import selaras.testing.neighbour.RedisCluster;
+import selaras.testing.neighbour.WatchedRedis;
 
 /** Tests that a node notices settings and states of real servers that break a promise. */
 class RedisWatchIT {

@@ -19,7 +19,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.resps.LibraryInfo;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.lua.LuaLibrary;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** Scripts run as functions where Redis allows that, and by EVAL everywhere else. */
 final class ServerScriptsIT {

@@ -30,7 +30,7 @@ import selaras.temporary.NamedSubscriptions.Terms;
 import selaras.temporary.TemporaryName;
 import selaras.temporary.TemporaryRefusedException;
 import selaras.testing.Eventually;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 import selaras.topic.SubscriptionDefinition;
 
 final class RedisTemporariesIT {

@@ -23,7 +23,7 @@ import selaras.queue.redis.TopicNode;
 import selaras.store.Fence;
 import selaras.store.redis.RedisSettings;
 import selaras.testing.Eventually;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 import selaras.topic.CopyRule;
 import selaras.topic.Forwarder;
 import selaras.topic.Forwarders;

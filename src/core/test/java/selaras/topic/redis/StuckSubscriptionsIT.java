@@ -22,7 +22,7 @@ import selaras.queue.policy.QueuePolicy;
 import selaras.queue.property.MessageProperty;
 import selaras.queue.redis.TopicNode;
 import selaras.store.redis.RedisSettings;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 import selaras.topic.CopyRule;
 import selaras.topic.Forwarder;
 import selaras.topic.SubscriptionDefinition;

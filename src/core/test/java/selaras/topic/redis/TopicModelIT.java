@@ -17,8 +17,8 @@ import selaras.queue.property.MessageProperty;
 import selaras.queue.redis.TopicNode;
 import selaras.store.redis.ClusterSettings;
 import selaras.store.redis.RedisSettings;
-import selaras.testing.RealRedis;
-import selaras.testing.RedisCluster;
+import selaras.testing.neighbour.RealRedis;
+import selaras.testing.neighbour.RedisCluster;
 import selaras.topic.TopicChange;
 
 /**

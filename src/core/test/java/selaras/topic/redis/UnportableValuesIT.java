@@ -19,7 +19,7 @@ import selaras.queue.Partition;
 import selaras.queue.redis.TopicNode;
 import selaras.queue.redis.TopicQueues;
 import selaras.store.redis.RedisSettings;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 import selaras.topic.UnportableMessages.Cursor;
 import selaras.topic.UnportableMessages.Found;
 

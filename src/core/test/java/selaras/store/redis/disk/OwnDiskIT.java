@@ -11,7 +11,7 @@ import redis.clients.jedis.Jedis;
 import selaras.store.StoreWarning;
 import selaras.store.redis.RedisSettings;
 import selaras.testing.Eventually;
-import selaras.testing.RealRedis;
+import selaras.testing.neighbour.RealRedis;
 
 /** The disk of a real server with the settings of {@code payara/redis.conf}. */
 final class OwnDiskIT {

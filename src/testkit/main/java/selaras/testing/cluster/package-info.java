@@ -1,0 +1,2 @@
+/** Real nodes for the tests, and the faults of their links, clocks and disks. */
+package selaras.testing.cluster;
