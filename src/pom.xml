@@ -25,7 +25,7 @@
     <module>core</module>
     <module>launcher</module>
     <module>server</module>
-    <module>testing</module>
+    <module>localnode</module>
   </modules>
 
   <properties>
@@ -69,6 +69,9 @@
     <embedded-redis.version>0.9.1</embedded-redis.version>
     <spring-boot.version>4.2.0</spring-boot.version>
     <surefire.version>3.6.1</surefire.version>
+    <!-- 1.28 is the last that runs on JDK 17, where it can read neither "case ... when" nor record patterns; see the
+         profile newer-jdk -->
+    <google-java-format.version>1.28.0</google-java-format.version>
     <!-- of the toolchain, if Maven runs on an older JDK; see the profile newer-jdk -->
     <java.program>java</java.program>
   </properties>
@@ -323,6 +326,23 @@
           </configuration>
         </plugin>
         <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <configuration>
+            <java>
+              <includes>
+                <include>main/java/**/*.java</include>
+                <include>test/java/**/*.java</include>
+                <!-- the shops are no modules, so this POM checks them -->
+                <include>example*/src/**/*.java</include>
+              </includes>
+              <googleJavaFormat>
+                <version>${google-java-format.version}</version>
+              </googleJavaFormat>
+            </java>
+          </configuration>
+        </plugin>
+        <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
@@ -443,10 +463,10 @@
       </activation>
       <modules>
         <module>testkit</module>
-        <module>core/test</module>
-        <module>client/test</module>
-        <module>linters.xml</module>
-        <module>test-server.xml</module>
+        <module>core-tests</module>
+        <module>client-tests</module>
+        <module>linters</module>
+        <module>test-server</module>
         <module>acceptance</module>
       </modules>
       <properties>
@@ -526,7 +546,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn verify -Plinters: Error Prone checks each compilation; linters.xml has the others -->
+      <!-- mvn verify -Plinters: Error Prone and Spotless check each module; the module linters has the others -->
       <id>linters</id>
       <properties>
         <skipLinters>false</skipLinters>
@@ -562,6 +582,18 @@
               </annotationProcessorPaths>
             </configuration>
           </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>check</id>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
         </plugins>
       </build>
     </profile>
@@ -573,6 +605,8 @@
       <properties>
         <!-- the JDK that runs the build, since the one on the PATH may be older -->
         <java.program>${java.home}/bin/java</java.program>
+        <!-- 1.37.0 does not work with this version of Spotless -->
+        <google-java-format.version>1.36.1</google-java-format.version>
       </properties>
     </profile>
   </profiles>

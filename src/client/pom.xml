@@ -14,8 +14,6 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- the module in test/ has the tests -->
-    <maven.test.skip>true</maven.test.skip>
   </properties>
 
   <dependencies>

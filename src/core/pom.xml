@@ -15,8 +15,6 @@
   <properties>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <!-- test/pom.xml runs them -->
-    <maven.test.skip>true</maven.test.skip>
   </properties>
 
   <dependencies>

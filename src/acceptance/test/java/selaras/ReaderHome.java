@@ -24,7 +24,7 @@ final class ReaderHome {
           "selaras-jms", "jms",
           "selaras-connector", "connector",
           "selaras-spring-boot-starter", "spring",
-          "selaras-testing", "testing");
+          "selaras-testing", "localnode");
 
   private final Path repository;
   private final Path checkout;

@@ -19,11 +19,7 @@ import org.xml.sax.SAXException;
 final class SlowestTests {
   private static final int SHOWN = 20;
   private static final List<String> REPORTS =
-      List.of(
-          "target/surefire-reports",
-          "target/failsafe-reports",
-          "target/tests/surefire-reports",
-          "target/tests/failsafe-reports");
+      List.of("target/surefire-reports", "target/failsafe-reports");
 
   private record Timed(String name, double seconds) {}
 

@@ -7,18 +7,11 @@
     <groupId>selaras</groupId>
     <artifactId>selaras-modules</artifactId>
     <version>${revision}</version>
-    <relativePath>pom.xml</relativePath>
   </parent>
   <artifactId>selaras-linters</artifactId>
   <packaging>pom</packaging>
   <name>Selaras linters</name>
-  <description>Checks the files of all modules, which are built meanwhile</description>
-
-  <properties>
-    <!-- 1.28 is the last that runs on JDK 17, where it can read neither "case ... when" nor record patterns; see the
-         profile newer-jdk -->
-    <google-java-format.version>1.28.0</google-java-format.version>
-  </properties>
+  <description>Checks the shell scripts and the console, while the modules are built</description>
 
   <dependencies>
     <!-- only for the order: most modules wait until core is compiled, so that gets the processors first -->
@@ -30,36 +23,7 @@
   </dependencies>
 
   <build>
-    <directory>target/linters</directory>
     <plugins>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <configuration>
-          <java>
-            <includes>
-              <include>*/main/java/**/*.java</include>
-              <include>*/test/java/**/*.java</include>
-              <include>example*/src/**/*.java</include>
-            </includes>
-            <googleJavaFormat>
-              <version>${google-java-format.version}</version>
-            </googleJavaFormat>
-          </java>
-        </configuration>
-        <executions>
-          <execution>
-            <id>check</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <configuration>
-              <skip>${skipLinters}</skip>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- contains ShellCheck, so that it need not be installed -->
       <plugin>
         <groupId>dev.dimlight</groupId>
@@ -86,7 +50,7 @@
                   <directory>${root}</directory>
                   <includes>
                     <include>.ci/*</include>
-                    <include>jmeter/*.sh</include>
+                    <include>jmeter/**/*.sh</include>
                     <include>docker/*.sh</include>
                     <include>payara/*.sh</include>
                     <include>payara/release/*.sh</include>
@@ -123,17 +87,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>newer-jdk</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <!-- 1.37.0 does not work with this version of Spotless -->
-        <google-java-format.version>1.36.1</google-java-format.version>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -7,7 +7,6 @@
     <groupId>selaras</groupId>
     <artifactId>selaras-modules</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>selaras-core-tests</artifactId>
   <name>Selaras core tests</name>
@@ -63,13 +62,6 @@
   </dependencies>
 
   <build>
-    <directory>../target/tests</directory>
-    <testSourceDirectory>java</testSourceDirectory>
-    <testResources>
-      <testResource>
-        <directory>resources</directory>
-      </testResource>
-    </testResources>
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

@@ -7,7 +7,6 @@
     <groupId>selaras</groupId>
     <artifactId>selaras-modules</artifactId>
     <version>${revision}</version>
-    <relativePath>pom.xml</relativePath>
   </parent>
   <artifactId>selaras-test-server</artifactId>
   <packaging>pom</packaging>
@@ -38,7 +37,6 @@
   </dependencies>
 
   <build>
-    <directory>target/test-server</directory>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

@@ -7,7 +7,6 @@
     <groupId>selaras</groupId>
     <artifactId>selaras-modules</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>selaras-client-tests</artifactId>
   <name>Selaras client tests</name>
@@ -81,13 +80,6 @@
   </dependencies>
 
   <build>
-    <directory>../target/tests</directory>
-    <testSourceDirectory>java</testSourceDirectory>
-    <testResources>
-      <testResource>
-        <directory>resources</directory>
-      </testResource>
-    </testResources>
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
