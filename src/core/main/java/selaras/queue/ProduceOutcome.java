@@ -6,6 +6,11 @@ import selaras.store.Fence;
 
 /** The result of producing one message. */
 public sealed interface ProduceOutcome {
+  /** Returns the refusal of a call that is beyond a limit now, and may fit later. */
+  static ProduceOutcome beyond(Limit limit) {
+    return new QueueFull(limit, false);
+  }
+
   /** Stored, as durably as Redis is configured to be. */
   record Produced(String messageId) implements ProduceOutcome {}
 

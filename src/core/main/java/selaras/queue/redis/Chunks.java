@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import selaras.queue.NewMessage;
 import selaras.queue.property.MessageProperty;
+import selaras.queue.transaction.TransactedMessage;
 
 /**
  * Splits the work of a large transaction into several scripts, so that Redis serves others between
@@ -21,6 +22,10 @@ final class Chunks {
   /** Returns about as many characters as a message takes in a script. */
   static long chars(NewMessage message) {
     return message.content().length() + (long) MessageProperty.bytes(message.properties());
+  }
+
+  static long chars(List<TransactedMessage> messages) {
+    return messages.stream().mapToLong(it -> chars(it.message())).sum();
   }
 
   /** Makes a call for each chunk of small entries, one after the other. */

@@ -92,8 +92,7 @@ final class DirectCommit {
 
   private boolean isSmall() {
     return messages.size() + receipts.size() <= ENTRIES_MAX
-        && messages.stream().mapToLong(it -> Chunks.chars(it.message())).sum()
-                + receipts.stream().mapToLong(it -> it.result().length()).sum()
+        && Chunks.chars(messages) + receipts.stream().mapToLong(it -> it.result().length()).sum()
             <= CHARS_MAX;
   }
 
@@ -111,7 +110,8 @@ final class DirectCommit {
   /** Returns false if a queue does not exist and cannot be created. */
   private CompletableFuture<Boolean> planMessages() {
     var commit = new TransactionCommit(id, messages);
-    Optional<ProduceOutcome> tooLarge = queues.admit(messages);
+    Optional<ProduceOutcome> tooLarge =
+        queues.admission().admitTransaction(Chunks.chars(messages)).map(ProduceOutcome::beyond);
     return commit
         .inTurn((queue, command) -> plan(commit, queue, command, tooLarge))
         .thenApply(Optional::isEmpty);

@@ -69,7 +69,7 @@ public final class PartitionCalls {
    * them, they count as sent.
    */
   public Optional<ProduceOutcome> admit(long bytes) {
-    return work.admit(bytes);
+    return work.admission().admitRecords(bytes).map(ProduceOutcome::beyond);
   }
 
   /** Returns the refusal by a partition that has no room. */

@@ -91,8 +91,9 @@ public final class RedisTransactions implements Transactions {
       List<TransactedMessage> messages,
       List<TransactedReceipt> receipts,
       Coordinator caller) {
-    Optional<ProduceOutcome> tooLarge = queues.admit(messages);
-    long share = messages.isEmpty() ? 0 : queues.crowdedShare();
+    Optional<ProduceOutcome> tooLarge =
+        queues.admission().admitTransaction(Chunks.chars(messages)).map(ProduceOutcome::beyond);
+    long share = messages.isEmpty() ? 0 : queues.admission().crowdedShare();
     ScriptCall call =
         preparing(messages, receipts, caller, share).with("is_too_large", tooLarge.isPresent());
     return run(id, Capacities.within(capacity, id.owner(), call))

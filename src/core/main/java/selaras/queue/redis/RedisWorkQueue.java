@@ -34,11 +34,8 @@ import selaras.queue.QueueMaintenance;
 import selaras.queue.WorkQueue;
 import selaras.queue.policy.ConsumerHeartbeats;
 import selaras.queue.policy.ConsumerName;
-import selaras.queue.policy.Limit;
-import selaras.queue.policy.MemoryBudget;
+import selaras.queue.policy.MemoryAdmission;
 import selaras.queue.search.Searches;
-import selaras.queue.transaction.TransactedMessage;
-import selaras.store.StoreUnavailableException;
 import selaras.store.redis.Fences;
 import selaras.store.redis.ScriptCall;
 import selaras.temporary.TemporaryName;
@@ -54,9 +51,6 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   /** The outcome of a promised message whose temporary queue has ended. */
   private static final ProduceOutcome DROPPED = new ProduceOutcome.Produced("0-0-0000000000000000");
 
-  private static final String DISKS_ARE_FULL =
-      " Texts stay in Redis since the disks are full, down to pages.disk.reserve.mb.";
-
   private final RedisQueueCatalog catalog;
   private final PartitionScripts partitions;
   private final QueueLimits limits;
@@ -64,6 +58,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   private final Fences fences;
   private final ResponseBacklog backlog;
   private final MessageCountLimit messageLimit;
+  private final MemoryAdmission admission;
   private final SettleCalls settling;
   private final HeldMessages held;
   private final DeadLetterTrigger deadLetters = new DeadLetterTrigger();
@@ -90,6 +85,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
             limits.batchBytes(), partitions, deadLetters, searches, catalog.memory());
     this.fences = fences;
     this.backlog = backlog;
+    this.admission = new MemoryAdmission(catalog.memory());
     this.settling = new SettleCalls(catalog, partitions, limits, deadLetters);
     this.held = new HeldMessages(catalog, partitions, limits);
   }
@@ -103,6 +99,10 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
 
   DeadLetterTrigger deadLetters() {
     return deadLetters;
+  }
+
+  MemoryAdmission admission() {
+    return admission;
   }
 
   PartitionScripts partitionScripts() {
@@ -125,44 +125,10 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
     if (catalog.memory().isDownToReserve()) {
       return ask(queue, command, request).thenApply(this::requireRepetition);
     }
-    return admitCall(command.messages().stream().mapToLong(Chunks::chars).sum())
-        .map(refusal -> refuseNew(queue, command, request, refusal))
+    return admission
+        .admitSend(command.messages().stream().mapToLong(Chunks::chars).sum())
+        .map(limit -> refuseNew(queue, command, request, ProduceOutcome.beyond(limit)))
         .orElseGet(() -> produce(queue, command, request));
-  }
-
-  private Optional<ProduceOutcome> admitCall(long bytes) {
-    Optional<Limit> limit = catalog.memory().limitOfCall(bytes);
-    if (limit.isEmpty()) {
-      catalog.memory().onSend().accept(bytes);
-    }
-    return limit.map(it -> new QueueFull(it, false));
-  }
-
-  /**
-   * Returns why Redis has no room for the messages of a transaction. A small one passes even in the
-   * reserve, since it may be what empties a queue.
-   */
-  Optional<ProduceOutcome> admit(List<TransactedMessage> messages) {
-    long bytes = messages.stream().mapToLong(it -> Chunks.chars(it.message())).sum();
-    if (bytes > catalog.memory().roomForMove()) {
-      return admitCall(bytes);
-    }
-    catalog.memory().onSend().accept(bytes);
-    return Optional.empty();
-  }
-
-  /** Returns the share of a queue in bytes while Redis is crowded, and else 0. */
-  long crowdedShare() {
-    MemoryBudget.Share share = catalog.memory().share(1, true);
-    return share.isCrowded() ? share.bytes() : 0;
-  }
-
-  /** Makes the same checks for what is stored in another way than as messages. */
-  Optional<ProduceOutcome> admit(long bytes) {
-    if (catalog.memory().isDownToReserve()) {
-      throw outOfMemory();
-    }
-    return admitCall(bytes);
   }
 
   /** A message that the request has stored before keeps its outcome. */
@@ -176,18 +142,9 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   private List<ProduceOutcome> requireRepetition(List<ProduceOutcome> asked) {
     if (asked.stream().anyMatch(QueueFull.class::isInstance)
         && asked.stream().noneMatch(ProduceOutcome.Produced.class::isInstance)) {
-      throw outOfMemory();
+      throw admission.outOfMemory();
     }
     return asked;
-  }
-
-  private StoreUnavailableException outOfMemory() {
-    return new StoreUnavailableException(
-        "Redis is nearly out of memory, and keeps the rest for the work that empties queues."
-            + catalog.memory().total().map(it -> it.reachedBy(" The cluster")).orElse("")
-            + (catalog.memory().pageRoom().get().orElse(1) > 0 ? "" : DISKS_ARE_FULL),
-        false,
-        null);
   }
 
   /**
