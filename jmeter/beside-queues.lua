@@ -1,11 +1,11 @@
--- Produce and consume as fast as the connections allow, of Selaras and of what it is compared with:
+-- Produce and consume as fast as the connections allow, for wrk:
 --
 --   LUA_PATH='jmeter/?.lua' wrk -t1 -c50 -d10 -s jmeter/beside-queues.lua http://127.0.0.1:8001 -- selaras produce
 --
--- First argument: selaras (with a request id in each call), sqs (Selaras by the protocol of Amazon SQS), elasticmq,
--- webdis (Redis over HTTP), empty (a call that does nothing).
+-- First argument: selaras (with a request id in each call), sqs (Selaras by the protocol of Amazon SQS),
+-- empty (a call that does nothing).
 -- Second: produce, consume, produce10, consume10; a consume takes messages and acknowledges them with
--- a second call, of which webdis has none. The queue "bulk" has to have messages enough: an answer
+-- a second call. The queue "bulk" has to have messages enough: an answer
 -- without one is a failure. Prints: calls/s, p50 and p99 in ms, failures.
 local calls = require("calls")
 local PAYLOAD = ("x"):rep(100)
@@ -45,42 +45,34 @@ local selaras = {
   message = '"message_id"',
 }
 
-local function sqs(action, members)
+local function sqs_call(action, members)
   local headers = {["Content-Type"] = "application/x-amz-json-1.0", ["X-Amz-Target"] = "AmazonSQS." .. action}
   return wrk.format("POST", "/", headers, '{"QueueUrl":"http://localhost/000000000000/bulk",' .. members .. "}")
 end
 
-local elasticmq = {
+local sqs = {
   produce = function(count)
     if count == 1 then
-      return sqs("SendMessage", '"MessageBody":"' .. PAYLOAD .. '"')
+      return sqs_call("SendMessage", '"MessageBody":"' .. PAYLOAD .. '"')
     end
-    return sqs("SendMessageBatch", '"Entries":[' .. repeated(count, '{"Id":"#","MessageBody":"' .. PAYLOAD .. '"}') .. "]")
+    local entries = repeated(count, '{"Id":"#","MessageBody":"' .. PAYLOAD .. '"}')
+    return sqs_call("SendMessageBatch", '"Entries":[' .. entries .. "]")
   end,
   consume = function(count)
-    return sqs("ReceiveMessage", '"VisibilityTimeout":3600,"MaxNumberOfMessages":' .. count)
+    return sqs_call("ReceiveMessage", '"VisibilityTimeout":3600,"MaxNumberOfMessages":' .. count)
   end,
   ack = function(list)
     if #list == 1 then
-      return sqs("DeleteMessage", '"ReceiptHandle":' .. quoted(list))
+      return sqs_call("DeleteMessage", '"ReceiptHandle":' .. quoted(list))
     end
     local entries = {}
     for i, receipt in ipairs(list) do
       entries[i] = '{"Id":"' .. i .. '","ReceiptHandle":"' .. receipt .. '"}'
     end
-    return sqs("DeleteMessageBatch", '"Entries":[' .. table.concat(entries, ",") .. "]")
+    return sqs_call("DeleteMessageBatch", '"Entries":[' .. table.concat(entries, ",") .. "]")
   end,
   receipt = '"ReceiptHandle":"([^"]+)"',
   message = '"MessageId"',
-}
-
-local webdis = {
-  produce = function(count)
-    return wrk.format("GET", "/LPUSH/bulk" .. ("/" .. PAYLOAD):rep(count))
-  end,
-  consume = function(count)
-    return wrk.format("GET", "/RPOP/bulk/" .. count)
-  end,
 }
 
 local empty = {
@@ -92,7 +84,7 @@ local empty = {
   end,
 }
 
-local systems = {selaras = selaras, elasticmq = elasticmq, sqs = elasticmq, webdis = webdis, empty = empty}
+local systems = {selaras = selaras, sqs = sqs, empty = empty}
 
 function setup(thread)
   threads[#threads + 1] = thread
@@ -124,9 +116,6 @@ end
 
 -- An answer to an acknowledgement has receipts too, but no message.
 function response(status, headers, body)
-  if body == '{"RPOP":null}' then
-    empties = empties + 1
-  end
   if receipt_pattern == nil or not body:find(message_pattern, 1, true) then
     return
   end

@@ -1,11 +1,9 @@
 #!/usr/bin/env bash
-# Measures the queue of Selaras beside an empty JAX-RS call on the same server (the ceiling), Redis
-# over HTTP (webdis, the limit of what is on Redis) and ElasticMQ (the SQS protocol on the JVM, its
-# messages on disk), in short turns that alternate, with the same load from the same clients. Each call to the API of
+# Measures the queue of Selaras over HTTP, by its own API and by that of SQS, beside an empty JAX-RS call on the same
+# server (the ceiling), in short turns that alternate, with the same load from the same clients. Each call to the API of
 # Selaras has a request id. The queues are emptied after each turn. The table is on stdout.
 #
-# All calls to Selaras go to one node of three, which all share the machine. The same node answers the empty
-# call, and webdis uses the same Redis (append-only file, appendfsync everysec).
+# All calls go to one node of three, which all share the machine and one Redis (append-only file, appendfsync everysec).
 #
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
@@ -13,58 +11,31 @@ set -euo pipefail
 usage() {
   cat <<EOF
 usage: jmeter/beside-queues.sh >table.md
-needs wrk, webdis, redis-server (Debian: apt install wrk webdis redis-server), curl, mvn, a JDK >= 21, and what
-payara/cluster.sh needs; the Redis that comes with the build is slower
+needs wrk, redis-server (Debian: apt install wrk redis-server), curl, a JDK >= 21, and what payara/cluster.sh needs;
+the Redis that comes with the build is slower
 environment (default)
-  QUICK=1     three minutes instead of fifteen, to see that it works; the figures mean little
+  QUICK=1     a few minutes, to see that it works; the figures mean little
   TURNS (5)  SECONDS_EACH (3)  of each load      FIRST_LOAD (90)  seconds in which a JVM warms up
-  BATCHES ('1 10')  messages in a call      CONNECTIONS ('50 1')      WAKES (300)  0 leaves the last row out
-  COMPARED ('empty webdis elasticmq sqs')   what is measured beside Selaras; with RELEASE, the absolute path
-              of another checkout, also release and release_sqs
-  MAY_FAIL    percent of the calls that may fail (0, to other systems 1); a busy machine needs more
-  HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399)  OTHER_PORT (8191): the first of each
+  BATCHES ('1 10')  messages in a call      CONNECTIONS ('50 1')
+  COMPARED ('empty sqs')  what is measured beside Selaras; with RELEASE, the absolute path of another checkout,
+              also release and release_sqs
+  MAY_FAIL    percent of the calls that may fail (0, to the release 1); a busy machine needs more
+  HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399): the first of each
 EOF
 }
 
 . "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
-OTHER_PORT=${OTHER_PORT:-8191}
 if [ -z "${QUICK:-}" ]; then
-  TURNS=${TURNS:-5} MEASURE=${SECONDS_EACH:-3} WARM_UPS=8 FIRST_LOAD=${FIRST_LOAD:-90} WAKES=${WAKES:-300}
+  TURNS=${TURNS:-5} MEASURE=${SECONDS_EACH:-3} WARM_UPS=8 FIRST_LOAD=${FIRST_LOAD:-90}
 else
-  TURNS=2 MEASURE=1 WARM_UPS=1 FIRST_LOAD=0 WAKES=20
+  TURNS=2 MEASURE=1 WARM_UPS=1 FIRST_LOAD=0
 fi
-BATCHES=${BATCHES:-1 10} CONNECTIONS=${CONNECTIONS:-50 1} ALL="${COMPARED:-empty webdis elasticmq sqs} selaras"
+BATCHES=${BATCHES:-1 10} CONNECTIONS=${CONNECTIONS:-50 1} ALL="${COMPARED:-empty sqs} selaras"
 export QUEUE_DEPTH_MAX=10000000 QUEUE_IN_FLIGHT_MAX=10000000
 
 # --- the systems: up, down, url -----------------------------------------------------------------------
 
-launch() { # SYSTEM COMMAND...: in the background; ends when its port answers
-  local name=$1 tries=600
-  shift
-  "$@" >"$HOME_DIR/$name.log" 2>&1 &
-  echo $! >"$HOME_DIR/$name.pid"
-  disown $!
-  until curl -s -m 2 -o /dev/null "$("${name}_url")/"; do
-    kill -0 "$(cat "$HOME_DIR/$name.pid")" 2>/dev/null || fail "$name ended: $(tail -1 "$HOME_DIR/$name.log")"
-    ((tries-- > 0)) || fail "$name does not answer"
-    sleep 0.1
-  done
-}
-end() { [ ! -s "$HOME_DIR/$1.pid" ] || kill -9 "$(cat "$HOME_DIR/$1.pid")" 2>/dev/null || true; }   # SYSTEM
-
 selaras_purge() { purge "$(selaras_url 1)" bulk; }
-
-webdis_up() {                    # in front of the Redis of Selaras, whose nodes are idle meanwhile
-  cat >"$HOME_DIR/webdis.json" <<EOF
-{"redis_host": "127.0.0.1", "redis_port": $REDIS_PORT, "http_host": "127.0.0.1", "http_port": $((OTHER_PORT + 1)),
- "threads": 2, "pool_size": 10, "daemonize": false, "verbosity": 0, "logfile": "$HOME_DIR/webdis.out"}
-EOF
-  need webdis webdis
-  launch webdis webdis "$HOME_DIR/webdis.json"
-}
-webdis_down() { end webdis; }
-webdis_url() { echo "http://127.0.0.1:$((OTHER_PORT + 1))"; }
-webdis_purge() { curl -s -m 60 -o /dev/null "$(webdis_url)/DEL/bulk"; }
 
 empty_up() { :; }
 empty_url() { selaras_url "$1"; }
@@ -82,31 +53,9 @@ release_sqs_up() { second sqs_up; }
 release_sqs_url() { release_url "$1"; }
 release_sqs_purge() { release_purge; }
 
-elasticmq_up() {
-  local dir=$HOME_DIR/elasticmq
-  need mvn maven
-  mkdir -p "$dir"
-  mvn -q -f "$HERE/elasticmq/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$dir/classpath" >&2
-  cat >"$dir/elasticmq.conf" <<EOF
-include classpath("application.conf")
-rest-sqs { bind-hostname = "127.0.0.1", bind-port = $OTHER_PORT }
-rest-stats.enabled = false
-queues { bulk {}, wake {} }
-queues-storage { enabled = true, path = "$dir/queues.conf" }
-messages-storage { enabled = true, driver-class-name = "org.h2.Driver", uri = "jdbc:h2:$dir/messages" }
-messages-storage { username = "sa", password = "" }
-EOF
-  # as much heap as three nodes of Selaras have
-  launch elasticmq "$JAVA" -Xmx1536m "-Dconfig.file=$dir/elasticmq.conf" -cp "$(cat "$dir/classpath")" \
-    org.elasticmq.server.Main
-}
-elasticmq_down() { end elasticmq; }
-elasticmq_url() { echo "http://127.0.0.1:$OTHER_PORT"; }
-elasticmq_purge() { curl -s -m 120 -o /dev/null -d Action=PurgeQueue "$(elasticmq_url)/000000000000/bulk"; }
-
 # --- what is measured ---------------------------------------------------------------------------------
 
-# One call in a hundred to another system may fail; the run then prints it and continues.
+# One call in a hundred to the release may fail; the run then prints it and continues.
 calls() { # SYSTEM VERB CONNECTIONS SECONDS: calls/s, p50 ms, p99 ms
   local protocol=${1#release_}
   case $1 in empty | selaras | sqs) ;; *) local MAY_FAIL=${MAY_FAIL:-1} ;; esac
@@ -128,7 +77,7 @@ throughput() { # BATCH
   local system c AT_LEAST
   for system in $ALL; do      # the first calls can take longer than wrk waits
     case "$system $1" in
-      "selaras ${BATCHES%% *}" | "elasticmq ${BATCHES%% *}" | "release ${BATCHES%% *}") AT_LEAST=$FIRST_LOAD ;;
+      "selaras ${BATCHES%% *}" | "release ${BATCHES%% *}") AT_LEAST=$FIRST_LOAD ;;
       *) AT_LEAST=0 ;;
     esac
     MAY_FAIL=100 warm_up $((2 * MEASURE + 1)) $WARM_UPS "$system: batches of $1" turn "$1" 50 "$system"
@@ -142,18 +91,11 @@ throughput() { # BATCH
   done
 }
 
-wake_up() { # SYSTEM
-  case $1 in empty | sqs | release*) return ;; esac
-  "$JAVA" "$HERE/BesideQueues.java" "$1" "$WAKES" "$("$1_url" 1)" "$("$1_url" 2)"
-}
-
 # --- the table ----------------------------------------------------------------------------------------
 
 title() {
   case $1 in
     empty) echo 'empty call' ;;
-    webdis) echo webdis ;;
-    elasticmq) echo ElasticMQ ;;
     sqs) echo 'Selaras by SQS' ;;
     selaras) echo Selaras ;;
     release) echo 'the release' ;;
@@ -174,8 +116,7 @@ row() { # VERB-BATCH CONNECTIONS
 
 table() {
   local batch verb c system head='| |' line='|---|'
-  echo "$(machine), ElasticMQ $(sed -n 's/.*<elasticmq.version>\(.*\)<.*/\1/p' "$HERE/elasticmq/pom.xml");" \
-    "messages of 100 characters; $TURNS turns of $MEASURE s; calls/s. $SPREAD"
+  echo "$(machine); messages of 100 characters; $TURNS turns of $MEASURE s; calls/s. $SPREAD"
   for system in $ALL; do head+=" $(title "$system") |" line+='---|'; done
   printf '\n%s Selaras / %s |\n%s---|\n' "$head" "$(title "${ALL%% *}")" "$line"
   for batch in $BATCHES; do
@@ -183,23 +124,15 @@ table() {
       for c in $CONNECTIONS; do row "$verb-$batch" "$c"; done
     done
   done
-  [ "$WAKES" != 0 ] || return 0
-  printf '| produced elsewhere until the waiting consumer has it: p50, p99 in ms |'
-  for system in $ALL; do
-    if [ ! -s "$RESULTS/wake-$system" ]; then printf ' – |'; continue; fi
-    printf ' %s |' "$(spread "$RESULTS/wake-$system" 99 | sed 's/^– | //; s/ | /, /')"
-  done
-  echo ' – |'
 }
 
 # --- the run ------------------------------------------------------------------------------------------
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 need redis-server redis-server
-prepare beside-queues webdis elasticmq release selaras
+prepare beside-queues release selaras
 with_empty_calls
 selaras_up
 for system in ${ALL% selaras}; do "${system}_up"; done
 for batch in $BATCHES; do throughput "$batch"; done
-[ "$WAKES" = 0 ] || in_turns 2 wake "$ALL" wake_up
 table
