@@ -28,8 +28,8 @@ environment (default)
 EOF
 }
 
-. "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
-. "$HERE/rabbitmq.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/common/beside.sh"
+. "$HERE/common/rabbitmq.sh"
 . "$HERE/backlog/faults.sh"
 . "$HERE/backlog/bytes.sh"
 ALL_PARTS='rates faults bytes rabbitmq'

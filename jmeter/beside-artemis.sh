@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures Jakarta Messaging beside Apache Artemis, with one program for both (JmsSpeed.java), in short turns that
+# Measures Jakarta Messaging beside Apache Artemis, with one program for both (jms/JmsSpeed.java), in short turns that
 # alternate. Artemis is one broker as `artemis create` sets it up, which tunes its journal to the disk. Selaras is three
 # nodes and a Redis. Either both sync each persistent message to disk before they confirm it, or neither does. The table
 # is on stdout.
@@ -21,7 +21,7 @@ environment (default)
 EOF
 }
 
-. "$(dirname "${BASH_SOURCE[0]}")/beside-broker.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/common/beside-broker.sh"
 SYNC=${SYNC:-yes}
 ARTEMIS_PORT=$((REDIS_PORT + 1))
 

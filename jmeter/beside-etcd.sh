@@ -29,7 +29,7 @@ environment (default)
 EOF
 }
 
-. "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/common/beside.sh"
 ETCD_PORT=${ETCD_PORT:-23791}     # the members talk to each other ten ports higher
 if [ -z "${QUICK:-}" ]; then
   ROUNDS=${ROUNDS:-5} TURNS=${TURNS:-7} MEASURE=${SECONDS_EACH:-3} WARM_UPS=10 FIRST_LOAD=150 CHAINS=20 COLD_QUARTERS=16
@@ -107,7 +107,7 @@ etcd_await() {
 # --- what is measured -------------------------------------------------------------------------------
 
 locks() { # SYSTEM NODE CONNECTIONS SECONDS: calls/s, p50 ms, p99 ms
-  load "$HERE/beside-etcd.lua" "$("$1_url" "$2")" "$3" "$4" "${1/protected/selaras}" "$3"
+  load "$HERE/common/locks.lua" "$("$1_url" "$2")" "$3" "$4" "${1/protected/selaras}" "$3"
 }
 
 node_at() { # PLACE SYSTEM
@@ -144,7 +144,7 @@ from_java() {
   local jars system threads
   mvn -q -f "$HERE/etcd/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$HOME_DIR/jars" >&2
   jars=$HOME_DIR/program:$HERE/../target/selaras-client.jar:$(cat "$HOME_DIR/jars")
-  "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$jars" "$HERE/LockSpeed.java"
+  "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$jars" "$HERE/etcd/LockSpeed.java"
   for system in selaras etcd; do
     start_program $system "$JAVA" -cp "$jars" LockSpeed $system "$("${system}_url" "$(leader $system)")"
   done
@@ -203,7 +203,7 @@ lone_calls() { # SYSTEM: the figures of one connection, then for_each_call on th
 switches() { in_turns "$TURNS" switches 'selaras etcd' lone_calls; }
 
 chains() { # SYSTEM
-  "$JAVA" "$HERE/BesideEtcd.java" hand-over "$1" $CHAINS "$("$1_url" 1)" "$("$1_url" 2)" "$("$1_url" 3)"
+  "$JAVA" "$HERE/etcd/BesideEtcd.java" hand-over "$1" $CHAINS "$("$1_url" 1)" "$("$1_url" 2)" "$("$1_url" 3)"
 }
 
 hand_over() { in_turns 2 hand-over 'selaras etcd' chains; }
@@ -211,7 +211,8 @@ hand_over() { in_turns 2 hand-over 'selaras etcd' chains; }
 fail_over() { # SIGNAL SYSTEM: what the signal does to the leader; one that was stopped goes on after 5 s
   local lead pause
   lead=$(leader "$2")
-  pause=$("$JAVA" "$HERE/BesideEtcd.java" fail-over "$2" "$("$2_pid" "$lead")" "$1" "$("$2_url" $((lead % 3 + 1)))")
+  pause=$("$JAVA" "$HERE/etcd/BesideEtcd.java" fail-over "$2" "$("$2_pid" "$lead")" "$1" \
+    "$("$2_url" $((lead % 3 + 1)))")
   if [ "$2" = selaras ] && [ "${pause%.*}" -ge 3000 ]; then keep_logs "$1-$SECONDS"; fi
   [ "$1" = STOP ] || "$2_start" "$lead"
   MAY_FAIL=100 locks "$2" "$lead" 10 4 >/dev/null     # warms it up, since it may be the next leader

@@ -24,7 +24,7 @@ environment (default)
 EOF
 }
 
-. "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/common/beside.sh"
 if [ -z "${QUICK:-}" ]; then
   TURNS=${TURNS:-5} MEASURE=${SECONDS_EACH:-3} WARM_UPS=8 FIRST_LOAD=${FIRST_LOAD:-90}
 else
@@ -59,7 +59,7 @@ release_sqs_purge() { release_purge; }
 calls() { # SYSTEM VERB CONNECTIONS SECONDS: calls/s, p50 ms, p99 ms
   local protocol=${1#release_}
   case $1 in empty | selaras | sqs) ;; *) local MAY_FAIL=${MAY_FAIL:-1} ;; esac
-  load "$HERE/beside-queues.lua" "$("$1_url" 1)" "$3" "$4" "${protocol/release/selaras}" "$2"
+  load "$HERE/common/queues.lua" "$("$1_url" 1)" "$3" "$4" "${protocol/release/selaras}" "$2"
 }
 
 # Produces, and then consumes and acknowledges. In between the queue gets more messages, so that no consumer finds it

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures Jakarta Messaging beside the quorum queues of RabbitMQ, at equal safety: each side has three servers, and
-# confirms a message when two of them have it on disk. The same loads (MessageLoads.java) run in short turns that
+# confirms a message when two of them have it on disk. The same loads (jms/MessageLoads.java) run in short turns that
 # alternate. The table is on stdout.
 #
 # shellcheck source-path=SCRIPTDIR
@@ -20,15 +20,15 @@ environment (default)
 EOF
 }
 
-. "$(dirname "${BASH_SOURCE[0]}")/beside-broker.sh"
-. "$HERE/rabbitmq.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/common/beside-broker.sh"
+. "$HERE/common/rabbitmq.sh"
 export REDIS_FAILOVER=yes
 
 programs_up() {
   local jars
   start_jms_program selaras "$(selaras_urls)"
   jars=$HOME_DIR/program:$(rabbitmq_jars)
-  "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$jars" "$HERE/RabbitSpeed.java"
+  "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$jars" "$HERE/rabbitmq/RabbitSpeed.java"
   start_program rabbitmq "$JAVA" -cp "$jars" RabbitSpeed $((EPMD_PORT + 1))
 }
 

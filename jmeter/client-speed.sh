@@ -21,26 +21,27 @@ environment (default)
 EOF
 }
 
-. "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/common/beside.sh"
 if [ -n "${QUICK:-}" ]; then SECONDS_EACH=1 WARM_UP=1 TURNS=2 HELD=100; fi
 SECONDS_EACH=${SECONDS_EACH:-3} WARM_UP=${WARM_UP:-30} TURNS=${TURNS:-5} HELD=${HELD:-10000}
 export QUEUE_DEPTH_MAX=10000000
 
 wire() { # LOAD CONNECTIONS: calls/s
   case $1 in
-    lock) load "$HERE/beside-etcd.lua" "$URL" "$2" "$SECONDS_EACH" selaras "$2" ;;
-    send) load "$HERE/beside-queues.lua" "$URL" "$2" "$SECONDS_EACH" selaras produce ;;
-    send10) load "$HERE/beside-queues.lua" "$URL" "$2" "$SECONDS_EACH" selaras produce10 ;;
-    work) load "$HERE/beside-queues.lua" "$URL" "$2" "$SECONDS_EACH" selaras consume ;;
+    lock) load "$HERE/common/locks.lua" "$URL" "$2" "$SECONDS_EACH" selaras "$2" ;;
+    send) load "$HERE/common/queues.lua" "$URL" "$2" "$SECONDS_EACH" selaras produce ;;
+    send10) load "$HERE/common/queues.lua" "$URL" "$2" "$SECONDS_EACH" selaras produce10 ;;
+    work) load "$HERE/common/queues.lua" "$URL" "$2" "$SECONDS_EACH" selaras consume ;;
   esac | cut -d' ' -f1
 }
 
 build_clients() {
   [ -e "$HERE/../target/selaras-client.jar" ] || fail 'build first: mvn -DskipTests package'
-  mvn -q -f "$HERE/redisson/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$HOME_DIR/classpath" >&2
+  mvn -q -f "$HERE/client-speed/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$HOME_DIR/classpath" >&2
   CLASSPATH=$HOME_DIR/clients:$HERE/../target/selaras-client.jar:$(cat "$HOME_DIR/classpath")
   export CLASSPATH
-  "$JAVA_HOME/bin/javac" -d "$HOME_DIR/clients" "$HERE"/{ClientSpeed,MeasuredClient,SelarasClient,RedissonClient}.java
+  "$JAVA_HOME/bin/javac" -d "$HOME_DIR/clients" \
+    "$HERE/client-speed"/{ClientSpeed,MeasuredClient,SelarasClient,RedissonClient}.java
 }
 
 redis_up() {
@@ -57,7 +58,7 @@ bean_up() {
   mkdir -p "$dir/war/WEB-INF/classes"
   (cd "$dir" && "$JAVA_HOME/bin/jar" xf "$(realpath "$target/run/payara-micro.jar")" $api)
   "$JAVA_HOME/bin/javac" -d "$dir/war/WEB-INF/classes" -cp "$dir/$api:$target/selaras-connector.jar" \
-    "$HERE/EmptyBean.java"
+    "$HERE/client-speed/EmptyBean.java"
   "$JAVA_HOME/bin/jar" cf "$dir/bean.war" -C "$dir/war" .
   SELARAS_NODES=$URL "$JAVA" -Djava.io.tmpdir="$dir" -jar "$target/run/payara-micro.jar" --nocluster \
     --port $((HTTP_PORT + 5)) --deploy "$target/selaras.rar" --deploy "$dir/bean.war" >"$dir/log" 2>&1 &
@@ -103,7 +104,7 @@ bean_speed() { # messages/s, processor time of the server for each in µs
 # A queue has a limit, and a worker must never find it empty.
 prepare_queue() { # LOAD SECONDS
   purge "$URL" bulk
-  [ "$1" != work ] || load "$HERE/beside-queues.lua" "$URL" 50 $(($2 / 2 + 1)) selaras produce10 >/dev/null
+  [ "$1" != work ] || load "$HERE/common/queues.lua" "$URL" 50 $(($2 / 2 + 1)) selaras produce10 >/dev/null
 }
 
 turn() { # LOAD THREADS SECONDS wire|client|redisson: calls/s; of a client also the processor time of a call in µs
@@ -134,8 +135,8 @@ if [ -z "${URL:-}" ]; then
   URL=$(selaras_url "$(leader selaras)")
 fi
 export MAY_FAIL=100         # the first calls of a node can take longer than wrk waits
-warm_up "$SECONDS_EACH" 40 locks load "$HERE/beside-etcd.lua" "$URL" 50 "$SECONDS_EACH" selaras 50
-warm_up "$SECONDS_EACH" 10 queue load "$HERE/beside-queues.lua" "$URL" 8 "$SECONDS_EACH" selaras produce10
+warm_up "$SECONDS_EACH" 40 locks load "$HERE/common/locks.lua" "$URL" 50 "$SECONDS_EACH" selaras 50
+warm_up "$SECONDS_EACH" 10 queue load "$HERE/common/queues.lua" "$URL" 8 "$SECONDS_EACH" selaras produce10
 export MAY_FAIL=0
 start_program client "$JAVA" ClientSpeed "$URL"
 start_program redisson "$JAVA" ClientSpeed "redis://127.0.0.1:$OTHER"

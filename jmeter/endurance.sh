@@ -26,7 +26,7 @@ environment (default)
 EOF
 }
 
-. "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/common/beside.sh"
 MINUTES=${MINUTES:-30} WARM_UP=${WARM_UP:-6} TURNS=${TURNS:-9} MEASURE=${SECONDS_EACH:-5}
 CLIENT=$HERE/../target/selaras-client.jar
 
@@ -35,7 +35,7 @@ fresh_down() { second selaras_down; }
 # --- the clients ------------------------------------------------------------------------------------
 
 start_client() { # CLUSTER
-  start_program "$1" "$JAVA" -cp "$CLIENT" "$HERE/Endurance.java" "$(selaras_url 1),$(selaras_url 2),$(selaras_url 3)"
+  start_program "$1" "$JAVA" -cp "$CLIENT" "$HERE/endurance/Endurance.java" "$(selaras_urls)"
 }
 
 turn() { ask "$2" $(($1 + 60)) "$1"; }      # SECONDS CLUSTER: a line of Endurance

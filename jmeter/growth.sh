@@ -17,18 +17,18 @@ environment (default)
 EOF
 }
 
-. "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/common/beside.sh"
 TURNS=${TURNS:-4} EACH=${SECONDS_EACH:-3} LOCKS=${LOCKS:-10000} WAITERS=${WAITERS:-1000} QUEUES=${QUEUES:-100}
 LONGEST=300                  # seconds for all items of a kind
 
 fill() { # VERB FROM COUNT
-  wrk -t1 -c50 -d$LONGEST -s "$HERE/growth.lua" "$URL" -- "$@" >/dev/null || fail "$* failed"
+  wrk -t1 -c50 -d$LONGEST -s "$HERE/growth/growth.lua" "$URL" -- "$@" >/dev/null || fail "$* failed"
 }
 
 # --- the calls that are measured: calls/s, p50 ms, p99 ms -------------------------------------------
 
-free_locks() { load "$HERE/beside-etcd.lua" "$URL" 50 "$EACH" selaras 50; }
-pass_on() { load "$HERE/growth.lua" "$URL" 50 "$EACH" pass "$(count "$QUEUES" "$1")"; }
+free_locks() { load "$HERE/common/locks.lua" "$URL" 50 "$EACH" selaras 50; }
+pass_on() { load "$HERE/growth/growth.lua" "$URL" 50 "$EACH" pass "$(count "$QUEUES" "$1")"; }
 
 # --- memory in bytes ----------------------------------------------------------------------------------
 
@@ -63,7 +63,7 @@ locks() {
 crowd_pid=
 crowd() { # COUNT: so many wait in one line when it returns
   local tries=600 shown=0 line=line-$SECONDS
-  wrk -t1 "-c$1" "-d$LONGEST" --timeout $LONGEST -s "$HERE/growth.lua" "$URL" -- wait "$line" >/dev/null &
+  wrk -t1 "-c$1" "-d$LONGEST" --timeout $LONGEST -s "$HERE/growth/growth.lua" "$URL" -- wait "$line" >/dev/null &
   crowd_pid=$!
   until [ "$shown" -ge $(($1 - 1)) ]; do       # one of them has the lock
     ((tries-- > 0)) || fail "only $shown of $1 wait"

@@ -16,7 +16,7 @@ environment (default)
 EOF
 }
 
-. "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/common/beside.sh"
 export HAZELCAST_PORT=${HAZELCAST_PORT:-5801} HAZELCAST_PIDS='' REDIS_FAILOVER=yes
 
 build_programs() {

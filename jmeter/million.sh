@@ -1,11 +1,21 @@
 #!/usr/bin/env bash
-# A million messages in one queue: memory of each, and consume beside a queue of ten. Needs a build:
-# mvn -DskipTests package. Starts a Redis of its own, in memory, on a free port; about 700 MB.
-# MESSAGES (1000000)
+# Measures a million messages in one queue: the memory of each, and a consume beside one from a queue of ten. It starts
+# a Redis of its own on a free port, which needs about 700 MB.
 #
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
+
+usage() {
+  cat <<EOF
+usage: jmeter/million.sh
+needs a JDK >= 21, and a build: mvn -DskipTests package
+environment (default)
+  MESSAGES (1000000)
+EOF
+}
+
+. "$(dirname "${BASH_SOURCE[0]}")/common/beside.sh"
+case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 find_java
 cd "$HERE/.."
 exec "$JAVA" \

@@ -2,6 +2,7 @@
 # Turns a results file of the load plan into the table of jmeter/README.md#everyday-load, from the samples alone.
 set -euo pipefail
 
+case ${1:-} in -h | --help) echo 'usage: jmeter/summary.sh [RESULTS.csv]; the default is the last run'; exit ;; esac
 results=${1:-$(dirname "${BASH_SOURCE[0]}")/../target/jmeter/results/mixed-workload.csv}
 [ -r "$results" ] || { echo "no results at $results; run: mvn -Pload verify" >&2; exit 1; }
 

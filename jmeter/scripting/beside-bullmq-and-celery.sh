@@ -22,7 +22,7 @@ environment (default)
 EOF
 }
 
-. "$(dirname "${BASH_SOURCE[0]}")/../beside.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/../common/beside.sh"
 PARTS=${PARTS:-node python} PYTHON=${PYTHON:-python3} SECONDS_EACH=${SECONDS_EACH:-1}
 export REDIS_OPTS='--appendfsync always'
 PEER_PORT=$((REDIS_PORT + 1)) PLACE=$HERE/../target/scripting

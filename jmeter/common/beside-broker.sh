@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# shellcheck source-path=SCRIPTDIR
+# shellcheck source-path=SCRIPTDIR source-path=SCRIPTDIR/common
 # What the comparisons with brokers share: the loads of MessageLoads.java, the program for Selaras, and the table.
 . "$(dirname "${BASH_SOURCE[0]}")/beside.sh"
 ALL_LOADS='send-1 send-16 transact-1 listen-1 listen-16 topic-3 request-1'
@@ -30,7 +30,7 @@ start_jms_program() { # NAME URLS: JmsSpeed.java with the provider of Selaras
   local jars
   jars=$(jms_jars)
   [ -e "$HOME_DIR/program/JmsSpeed.class" ] ||
-    "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$jars" "$HERE"/{MessageLoads,JmsSpeed}.java
+    "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$jars" "$HERE/jms"/{MessageLoads,JmsSpeed}.java
   start_program "$1" "$JAVA" -cp "$HOME_DIR/program:$jars" JmsSpeed selaras.jms.SelarasConnectionFactory "$2"
 }
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Draws the comparisons with other systems as one chart. Run it from the root of the project, after
- * a change of their tables: {@code java jmeter/PeerChart.java}.
+ * a change of their tables: {@code java jmeter/chart/PeerChart.java}.
  *
  * <p>A table counts if it has a column "Selaras / X" and stands under a heading that ends with
  * "beside X". If a heading has several, the bold words before each tell them apart.

@@ -2,10 +2,10 @@
 # Functions of all comparisons, which source this file after their usage(). A system NAME has the functions
 # NAME_up, NAME_down and NAME_url N, and NAME_leads N for leader(). Everything runs on 127.0.0.1, under a new
 # directory of target/ which is removed at the end, also when interrupted.
-HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)     # the folder jmeter
 NODES='1 2 3'
 export HTTP_PORT=${HTTP_PORT:-8101} RAFT_PORT=${RAFT_PORT:-9101} REDIS_PORT=${REDIS_PORT:-6399}
-export LUA_PATH="$HERE/?.lua"
+export LUA_PATH="$HERE/common/?.lua"
 
 say() { printf '%s\n' "$*" >&2; }
 fail() { say "error: $*"; exit 1; }
@@ -75,7 +75,7 @@ with_empty_calls() {
   [ -e "$payara" ] || fail 'build first: mvn -DskipTests package'
   mkdir -p "$dir/war/WEB-INF/classes"
   (cd "$dir" && "$JAVA_HOME/bin/jar" xf "$(realpath "$payara")" $api)
-  "$JAVA_HOME/bin/javac" -d "$dir/war/WEB-INF/classes" -cp "$dir/$api" "$HERE/EmptyCall.java"
+  "$JAVA_HOME/bin/javac" -d "$dir/war/WEB-INF/classes" -cp "$dir/$api" "$HERE/queues/EmptyCall.java"
   "$JAVA_HOME/bin/jar" cf "$HOME_DIR/empty.war" -C "$dir/war" .
   export ALSO_WAR=$HOME_DIR/empty.war
 }

@@ -1,6 +1,7 @@
 -- Produce and consume as fast as the connections allow, for wrk:
 --
---   LUA_PATH='jmeter/?.lua' wrk -t1 -c50 -d10 -s jmeter/beside-queues.lua http://127.0.0.1:8001 -- selaras produce
+--   LUA_PATH='jmeter/common/?.lua' wrk -t1 -c50 -d10 -s jmeter/common/queues.lua \
+--     http://127.0.0.1:8001 -- selaras produce
 --
 -- First argument: selaras (with a request id in each call), sqs (Selaras by the protocol of Amazon SQS),
 -- empty (a call that does nothing).

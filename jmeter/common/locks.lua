@@ -1,6 +1,7 @@
 -- Lock and unlock of free locks as fast as the connections allow, of Selaras or of etcd, for wrk:
 --
---   LUA_PATH='jmeter/?.lua' wrk -t1 -c50 -d10 -s jmeter/beside-etcd.lua http://127.0.0.1:8001 -- selaras 50
+--   LUA_PATH='jmeter/common/?.lua' wrk -t1 -c50 -d10 -s jmeter/common/locks.lua \
+--     http://127.0.0.1:8001 -- selaras 50
 --
 -- Locks 500 resources, then unlocks them, and so on with new names: far more than there are
 -- connections, so that no unlock overtakes its lock. Prints: calls/s, p50 and p99 in ms, failures.
