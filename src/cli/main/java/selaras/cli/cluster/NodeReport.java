@@ -2,6 +2,7 @@ package selaras.cli.cluster;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -21,6 +22,7 @@ final class NodeReport {
   private volatile JsonObject status = new JsonObject();
   private volatile CommandFailure refusal;
   private volatile String silence = "no answer in time";
+  private volatile boolean portClosed;
   private volatile boolean complete;
   private volatile boolean statusMissing;
 
@@ -49,6 +51,9 @@ final class NodeReport {
       }
     } catch (UnknownHostException e) {
       silence = "unknown host";
+    } catch (ConnectException e) {
+      silence = String.valueOf(e.getMessage());
+      portClosed = true;
     } catch (IOException | IllegalArgumentException e) {
       silence = String.valueOf(e.getMessage());
     } finally {
@@ -67,6 +72,11 @@ final class NodeReport {
 
   boolean hasAnswered() {
     return health != null;
+  }
+
+  /** Returns whether nothing listens at the node's address, as before the end of its start. */
+  boolean isPortClosed() {
+    return portClosed && !hasAnswered();
   }
 
   /** Returns the answer to {@code /status}, which is empty if the node gave none. */
@@ -119,7 +129,7 @@ final class NodeReport {
     if (!hasAnswered()) {
       return Optional.of(silence);
     } else if (raft().has("waits_for")) {
-      return Optional.of("waits for " + JsonFields.text(raft(), "waits_for"));
+      return Optional.of(JsonFields.text(raft(), "waits_for")); // a whole sentence
     } else if (!raft().has("role")) {
       return Optional.of("starts or stops");
     }

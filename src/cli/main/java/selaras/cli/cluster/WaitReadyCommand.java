@@ -13,6 +13,7 @@ import selaras.cli.connection.NodeCalls;
 import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.Durations;
 import selaras.cli.terminal.JsonFields;
+import selaras.cli.terminal.ProgressLine;
 import selaras.cli.terminal.Terminal;
 
 /** Waits until the cluster can lose a machine again. */
@@ -21,10 +22,12 @@ import selaras.cli.terminal.Terminal;
     footer =
         "%nIf each node has its own Redis, that must be the master or a replica, with a vote."
             + "%nEach node must have a copy of each page."
-            + "%nIt waits for three minutes at most, or for --timeout.")
+            + "%nIt waits for three minutes at most, or for --timeout. A first start can take longer.")
 public final class WaitReadyCommand implements Runnable {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration PAUSE = Duration.ofMillis(250);
+  private static final String FIRST_START =
+      "A node opens its ports at the end of its start, and its first start takes a few minutes.";
 
   private final Terminal terminal;
   private final ConnectionOptions connection;
@@ -34,6 +37,8 @@ public final class WaitReadyCommand implements Runnable {
 
   /** Exists while nothing else is in the way. */
   private Optional<FreshPages> pages = Optional.empty();
+
+  private boolean hasExplainedStart;
 
   @Parameters(paramLabel = "NODE", description = "Waits only for the nodes with these ids.")
   List<String> wanted = List.of();
@@ -48,6 +53,7 @@ public final class WaitReadyCommand implements Runnable {
     Duration timeout = connection.timeoutOr(TIMEOUT);
     Duration round = Collections.min(List.of(ClusterSurvey.TIMEOUT, timeout));
     long begun = System.nanoTime();
+    ProgressLine progress = new ProgressLine(terminal);
     while (true) {
       ClusterSurvey survey =
           ClusterSurvey.take(connection, ClusterSurvey.READY, round, ClusterSurvey.AFTER_FIRST);
@@ -74,13 +80,34 @@ public final class WaitReadyCommand implements Runnable {
             JsonFields.of("ready", true, "leader", leader), who + " ready; " + leader + " leads");
         return;
       }
+      String reason = obstacle.get();
+      boolean awaitsStart = awaited(survey).stream().anyMatch(NodeReport::isPortClosed);
       if (System.nanoTime() - begun >= timeout.toNanos()) {
-        throw new CommandFailure(
-            "not ready after " + Durations.text(timeout.toMillis()) + ": " + obstacle.get());
+        throw notReady(timeout, reason, awaitsStart);
       }
-      terminal.progress(obstacle.get());
+      if (awaitsStart) {
+        explainStart(timeout);
+      }
+      progress.show(() -> reason);
       ClusterCalls.pause(PAUSE);
     }
+  }
+
+  private void explainStart(Duration timeout) {
+    if (!hasExplainedStart) {
+      hasExplainedStart = true;
+      terminal.note(
+          "Waiting up to %s for nodes to start. %s"
+              .formatted(Durations.text(timeout.toMillis()), FIRST_START));
+    }
+  }
+
+  private static CommandFailure notReady(Duration timeout, String reason, boolean awaitsStart) {
+    String text = "not ready after " + Durations.text(timeout.toMillis()) + ": " + reason;
+    return new CommandFailure(
+        awaitsStart
+            ? text + ". " + FIRST_START + " Read its log, or wait longer with --timeout."
+            : text);
   }
 
   private List<NodeReport> awaited(ClusterSurvey survey) {
@@ -92,6 +119,10 @@ public final class WaitReadyCommand implements Runnable {
   private Optional<String> obstacle(ClusterSurvey survey) {
     List<NodeReport> nodes = awaited(survey);
     for (NodeReport node : nodes) {
+      if (node.isPortClosed()) {
+        return Optional.of(
+            "%s does not listen yet (%s)".formatted(node.name(), node.problem().orElseThrow()));
+      }
       Optional<String> problem = node.problem().or(node::missingPages);
       if (problem.isPresent()) {
         return Optional.of(node.name() + ": " + problem.get());

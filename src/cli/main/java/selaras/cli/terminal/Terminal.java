@@ -22,7 +22,9 @@ public final class Terminal {
   private final PrintStream err;
   private final BooleanSupplier interactive;
   private volatile boolean json;
-  private boolean showsProgress;
+
+  /** The text in the line of progress; empty if there is none. */
+  private String shownProgress = "";
 
   /**
    * @param interactive whether a person reads the output and can answer
@@ -109,16 +111,17 @@ public final class Terminal {
 
   /** Shows how far long work has come, in a line that the next output replaces. */
   public synchronized void progress(String text) {
-    if (interactive.getAsBoolean()) {
+    // of a text that is wider than the terminal, only the last line can be erased
+    if (interactive.getAsBoolean() && !text.equals(shownProgress)) {
       err.print(ERASE_LINE + escaped(text));
-      showsProgress = true;
+      shownProgress = text;
     }
   }
 
   private void endProgress() {
-    if (showsProgress) {
+    if (!shownProgress.isEmpty()) {
       err.print(ERASE_LINE);
-      showsProgress = false;
+      shownProgress = "";
     }
   }
 

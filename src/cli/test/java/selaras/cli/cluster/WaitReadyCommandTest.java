@@ -1,10 +1,12 @@
 package selaras.cli.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static selaras.cli.cluster.FakeNode.SERVING;
 
+import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
@@ -12,15 +14,17 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import selaras.cli.connection.ConnectionOptions;
 import selaras.cli.terminal.Terminal;
 
-/** Runs {@code wait-ready} against a node that is ready before its own Redis is. */
+/** Runs {@code wait-ready} against a node that is not yet ready in one way or another. */
 final class WaitReadyCommandTest {
   private static final String FILLING = SERVING.replaceFirst("replica", "filling");
 
-  private final OutputStream nowhere = OutputStream.nullOutputStream();
+  private final ByteArrayOutputStream notes = new ByteArrayOutputStream();
   private final Terminal terminal =
-      new Terminal(InputStream.nullInputStream(), nowhere, nowhere, () -> false);
+      new Terminal(
+          InputStream.nullInputStream(), OutputStream.nullOutputStream(), notes, () -> false);
   private final FakeNode node = new FakeNode();
 
   @AfterEach
@@ -52,6 +56,29 @@ final class WaitReadyCommandTest {
     node.tells(() -> FILLING);
     assertThatThrownBy(() -> waitReady("1s"))
         .hasMessage("not ready after 1s: the Redis of node-1 is filling");
+    assertThat(notes.toString(UTF_8)).doesNotContain("first start");
+  }
+
+  @Test
+  void nodeOfANewCluster_saysWhyItWaits() {
+    String raft = "{name: raft, status: DOWN, data: {waits_for: 'the disk of this node is empty'}}";
+    node.on("/health/ready", call -> FakeNode.answer(call, 503, "{checks: [" + raft + "]}"));
+    node.tells(() -> SERVING);
+    assertThatThrownBy(() -> waitReady("1s"))
+        .hasMessageEndingWith("node-1: the disk of this node is empty");
+  }
+
+  @Test
+  void closedPort_isExplainedOnceWhileItWaits_andInTheError() {
+    ConnectionOptions connection = node.connection("2s");
+    String address = node.address();
+    node.close();
+    assertThatThrownBy(new WaitReadyCommand(terminal, connection)::run)
+        .hasMessageStartingWith("not ready after 2s: " + address + " does not listen yet")
+        .hasMessageContainingAll("first start takes a few minutes", "--timeout");
+    assertThat(notes.toString(UTF_8))
+        .startsWith("Waiting up to 2s for nodes to start.")
+        .containsOnlyOnce("first start takes a few minutes");
   }
 
   private void hasPagesOnDisk() {

@@ -33,6 +33,16 @@ final class TerminalTest {
   }
 
   @Test
+  void progress_thatHasNotChanged_isWrittenAgainOnlyAfterOtherOutput() {
+    Terminal terminal = terminal(new byte[0], true);
+    terminal.progress("waiting");
+    terminal.progress("waiting");
+    terminal.note("note");
+    terminal.progress("waiting");
+    assertThat(out.toString(UTF_8).replace("\r\033[K", "|")).isEqualTo("|waiting|note\n|waiting");
+  }
+
+  @Test
   void confirm_proceedsOnlyAfterAYesAtATerminal() {
     terminal("y\n".getBytes(UTF_8), true).confirm("delete it");
     assertThatThrownBy(() -> terminal("\n".getBytes(UTF_8), true).confirm("delete it"))
