@@ -74,7 +74,7 @@ final class ManualInstallIT {
         List.of(
             FUNCTIONS,
             INSTALL.code("openssl rand"),
-            INSTALL.code("tar xzf"),
+            INSTALL.code("mkdir /opt/selaras"),
             INSTALL.code("cp tokens"),
             settings(">>", INSTALL.code("node.id=")),
             INSTALL.code("useradd"),

@@ -110,7 +110,7 @@ final class ProductionChecks {
           "machines",
           statuses.stream().noneMatch(ProductionChecks::sharesHost),
           "Each node has a host of its own.",
-          "Several nodes have the same host. Give each a machine of its own.");
+          "Several nodes have the same host, and are lost together with it. Give each a machine of its own.");
     }
     Set<String> versions =
         new TreeSet<>(statuses.stream().map(status -> JsonFields.text(status, "version")).toList());

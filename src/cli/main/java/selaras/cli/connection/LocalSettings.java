@@ -10,6 +10,8 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -61,16 +63,33 @@ public final class LocalSettings {
       return List.of(
           host.replaceFirst("^[^\\[]*:.*", "[$0]") + ":" + get("NODE_PORT").orElse("8001"));
     }
-    return Stream.of(get("CLUSTER_NODES").orElseThrow().split(","))
-        .filter(node -> !node.isBlank())
-        .map(node -> address(node.strip().replaceAll("^[^=]*=\\s*|:\\d+$", "")))
-        .toList();
+    List<String> plain =
+        addressesIn("CLUSTER_NODES").map(node -> node.replaceFirst(":\\d+$", "")).toList();
+    return get("API_TLS_CERTIFICATE").isEmpty() ? plain : overHttps(plain);
   }
 
-  private String address(String hostAndPort) {
-    return get("API_TLS_CERTIFICATE").isEmpty()
-        ? hostAndPort
-        : "https://" + hostAndPort.replaceFirst("\\d+$", get("API_TLS_PORT").orElse("8443"));
+  /** Returns the values of a setting of the form {@code name=address,name=address}. */
+  private Stream<String> addressesIn(String variable) {
+    return Stream.of(get(variable).orElse("").split(","))
+        .filter(node -> !node.isBlank())
+        .map(node -> node.strip().replaceFirst("^[^=]*=\\s*", ""));
+  }
+
+  /**
+   * Nodes on different machines are taken to have the port of this one. Those on one machine
+   * cannot, and only {@code console.nodes} tells their ports.
+   */
+  private List<String> overHttps(List<String> plain) {
+    List<String> hosts =
+        plain.stream().map(node -> "https://" + node.replaceFirst("\\d+$", "")).toList();
+    List<String> consoles = addressesIn("CONSOLE_NODES").toList();
+    boolean areOnOneMachine = hosts.size() > 1 && Set.copyOf(hosts).size() == 1;
+    if (areOnOneMachine
+        && consoles.size() == hosts.size()
+        && consoles.stream().allMatch(it -> it.matches(Pattern.quote(hosts.get(0)) + "\\d+"))) {
+      return consoles;
+    }
+    return hosts.stream().map(host -> host + get("API_TLS_PORT").orElse("8443")).toList();
   }
 
   /**

@@ -27,13 +27,17 @@ final class ClusterFiles {
     root.write("operator.token", operatorToken + "\n");
     for (Machine machine : machines) {
       PrivateFolder folder = root.folder(machine.name());
-      folder.write("selaras.conf", settings(machine));
+      if (Machine.areOne(machines)) {
+        folder.write("selaras.conf", settings(machine) + Trial.nodeSettings(folder));
+      } else {
+        folder.write("selaras.conf", settings(machine));
+        folder.write("install.sh", Template.fill("install.sh", Map.of("host", machine.host())));
+      }
       folder.write("tokens", digests());
       folder.write("cli.token", operatorToken + "\n");
       folder.write("ca.crt", authority);
       folder.write("node.crt", certificates.certificate(machine.name()));
       folder.write("node.key", certificates.key(machine.name()));
-      folder.write("install.sh", Template.fill("install.sh", Map.of("host", machine.host())));
       redis.writeTo(folder, machine);
     }
   }
@@ -45,7 +49,8 @@ final class ClusterFiles {
 
   private String settings(Machine machine) {
     String nodes =
-        Machine.list(machines, it -> it.name() + "=" + it.at(ports.http) + ":" + ports.raft);
+        Machine.list(
+            machines, it -> it.name() + "=" + it.at(ports.http) + ":" + it.port(ports.raft));
     String consoles = Machine.list(machines, it -> it.name() + "=https://" + it.at(ports.https));
     return Template.fill(
         "selaras.conf",
@@ -59,7 +64,7 @@ final class ClusterFiles {
             "consoles",
             consoles,
             "httpsPort",
-            ports.https,
+            machine.port(ports.https),
             "redis",
             redis.nodeSettings(machine)));
   }

@@ -23,7 +23,10 @@ import selaras.cli.terminal.Terminal;
       "Name three or five machines by their addresses or host names, without ports:",
       "  selaras init --nodes 10.0.0.11,10.0.0.12,10.0.0.13",
       "A folder has the settings, tokens and certificates of a node and its Redis, and a"
-          + " script that installs them."
+          + " script that installs them.",
+      "For a trial without root, name one machine three or five times. Each node then takes the"
+          + " next ports, and runs from its folder:",
+      "  selaras init --nodes 127.0.0.1,127.0.0.1,127.0.0.1"
     })
 public final class InitCommand implements Runnable {
   private final Terminal terminal;
@@ -72,8 +75,11 @@ public final class InitCommand implements Runnable {
   private void create() {
     // every command inherits this option
     List<Machine> machines = Machine.parseAll(command.findOption("--nodes").getValue());
-    ports.check();
-    ClusterFiles files = new ClusterFiles(machines, ports, redisSetup());
+    ports.check(machines);
+    if (Machine.areOne(machines)) {
+      Trial.checkDirectory(out);
+    }
+    ClusterFiles files = new ClusterFiles(machines, ports, redisSetup(machines));
     write(
         folder -> {
           terminal.progress("Creating the certificates");
@@ -108,7 +114,7 @@ public final class InitCommand implements Runnable {
     }
   }
 
-  private RedisSetup redisSetup() {
+  private RedisSetup redisSetup(List<Machine> machines) {
     if (redis != null) {
       return new ExistingRedis(
           redis, Optional.ofNullable(redisPasswordFile).map(InitCommand::read));
@@ -116,7 +122,7 @@ public final class InitCommand implements Runnable {
     if (redisPasswordFile != null) {
       throw CommandFailure.usage("--redis-password-file belongs to --redis");
     }
-    return new OwnRedis(ports.redis);
+    return new OwnRedis(ports.redis(machines));
   }
 
   private static String read(Path file) {
@@ -140,9 +146,13 @@ public final class InitCommand implements Runnable {
     if (ports.sentinel != null) {
       terminal.note("--sentinel-port has no effect: the nodes choose the master of Redis.");
     }
-    terminal.note(
-        "Install Selaras%s on each machine, copy its folder there, and run install.sh in it as root."
-            .formatted(redis == null ? " and Redis or Valkey" : ""));
+    if (Machine.areOne(machines)) {
+      Trial.steps(out, machines).forEach(terminal::note);
+    } else {
+      terminal.note(
+          "Install Selaras%s on each machine, copy its folder there, and run install.sh in it as root."
+              .formatted(redis == null ? " and Redis or Valkey" : ""));
+    }
     terminal.note(
         "Programs need app.token and ca.crt from %s, and the nodes %s."
             .formatted(out, Machine.list(machines, it -> "https://" + it.at(ports.https))));

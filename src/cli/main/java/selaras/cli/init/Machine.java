@@ -10,33 +10,50 @@ import java.util.stream.Collectors;
 import selaras.cli.terminal.CommandFailure;
 
 /**
- * A machine of a new cluster.
+ * The place of a node in a new cluster: a machine of its own, or some ports of the one machine of a
+ * trial.
  *
  * @param name the name of its node and of its folder
  * @param host a host name or an IP address, without brackets
+ * @param portOffset what the node adds to each port of the options
  */
-record Machine(String name, String host) {
+record Machine(String name, String host, int portOffset) {
   private static final String BYTE = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
   private static final String IPV4 = BYTE + "(\\." + BYTE + "){3}";
   private static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
   private static final String HOST_NAME = "(?![0-9.]+$)" + LABEL + "(\\." + LABEL + ")*";
+
+  Machine(String name, String host) {
+    this(name, host, 0);
+  }
 
   /** Reads the value of {@code --nodes}, which is null if the option is missing. */
   static List<Machine> parseAll(String hosts) {
     String[] words = hosts == null ? new String[0] : hosts.split(",", -1);
     if (words.length != 3 && words.length != 5) {
       throw CommandFailure.usage(
-          "name three or five machines, as in --nodes 10.0.0.11,10.0.0.12,10.0.0.13");
+          "name three or five machines, as in --nodes 10.0.0.11,10.0.0.12,10.0.0.13;"
+              + " for a trial, name one machine three or five times");
     }
     List<Machine> machines = new ArrayList<>();
     for (String word : words) {
       String host = host(word.strip().toLowerCase(Locale.ROOT));
-      if (machines.stream().anyMatch(other -> other.host.equals(host))) {
-        throw CommandFailure.usage(word + " is named twice; each node needs its own machine");
+      int earlier = (int) machines.stream().filter(other -> other.host.equals(host)).count();
+      machines.add(new Machine("node-" + (machines.size() + 1), host, earlier));
+    }
+    for (Machine machine : machines) {
+      if (machine.portOffset > 0 && !areOne(machines)) {
+        throw CommandFailure.usage(
+            machine.host
+                + " is named twice; give each node its own machine, or all the same one for a trial");
       }
-      machines.add(new Machine("node-" + (machines.size() + 1), host));
     }
     return machines;
+  }
+
+  /** Returns whether all nodes are on the same machine. */
+  static boolean areOne(List<Machine> machines) {
+    return machines.stream().map(Machine::host).distinct().count() == 1;
   }
 
   private static String host(String word) {
@@ -82,8 +99,13 @@ record Machine(String name, String host) {
     return host.contains(":") || host.matches(IPV4);
   }
 
-  /** Returns {@code host:port}. */
-  String at(int port) {
-    return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+  /** Returns the port of this node, given that of an option. */
+  int port(int option) {
+    return option + portOffset;
+  }
+
+  /** Returns {@code host:port} of this node, given the port of an option. */
+  String at(int option) {
+    return (host.contains(":") ? "[" + host + "]" : host) + ":" + port(option);
   }
 }

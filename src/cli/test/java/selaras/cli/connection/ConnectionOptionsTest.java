@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,26 @@ final class ConnectionOptionsTest {
     set("CLUSTER_NODES", "n1=a:81:91,n2=b:82:92");
     set("NODE_PORT", 82);
     assertThat(options(Map.of()).nodes()).containsExactly(URI.create("http://127.0.0.1:82"));
+  }
+
+  @Test
+  void nodesOnOneMachine_areCalledAtThePortsOfTheirConsoles() {
+    set("SECURITY_MODE", "token");
+    set("API_TLS_CERTIFICATE", "node.crt");
+    set("CLUSTER_NODES", "n1=a:81:91,n2=a:82:92");
+    set("CONSOLE_NODES", "n1=https://a:71, n2=https://a:72");
+    assertThat(nodes()).containsExactly("https://a:71", "https://a:72");
+
+    set("CONSOLE_NODES", "n1=https://proxy:71,n2=https://proxy:72");
+    assertThat(nodes()).containsExactly("https://a:8443");
+
+    set("CLUSTER_NODES", "n1=a:81:91,n2=b:81:91");
+    set("CONSOLE_NODES", "n1=https://a:71,n2=https://a:72");
+    assertThat(nodes()).containsExactly("https://a:8443", "https://b:8443");
+  }
+
+  private List<String> nodes() {
+    return options(Map.of()).nodes().stream().map(URI::toString).toList();
   }
 
   @Test

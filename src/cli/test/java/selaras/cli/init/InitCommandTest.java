@@ -28,7 +28,10 @@ import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.Terminal;
 import selaras.testing.Processes;
 
-/** Checks the files that {@code init} writes. ThreeMachinesIT runs a cluster from them. */
+/**
+ * Checks the files that {@code init} writes. ThreeMachinesIT and ManualTrialIT run clusters from
+ * them.
+ */
 final class InitCommandTest {
   private static final String NODES = "a.example,10.0.0.12,[fd00:0::13]";
 
@@ -123,6 +126,45 @@ final class InitCommandTest {
   }
 
   @Test
+  void severalMachines_haveTheSamePorts_andTheStateOfTheService() throws IOException {
+    assertThat(read("node-3/selaras.conf"))
+        .contains(
+            "=node-1=a.example:8001:9001,node-2=10.0.0.12:8001:9001,node-3=[fd00::13]:8001:9001\n")
+        .contains("api.tls.port=8443\n")
+        .doesNotContain("selaras.data");
+    assertThat(output).doesNotContain("trial");
+  }
+
+  @Test
+  void oneMachine_hasPortsAndAStateForEachNode_andNothingToInstall() throws IOException {
+    Path out = directory.resolve("my trial").toAbsolutePath();
+    String said = init(out, "--nodes=localhost,LOCALHOST,localhost");
+    for (int n = 1; n <= 3; n++) {
+      Path node = out.resolve("node-" + n);
+      assertThat(Files.readAllLines(node.resolve("selaras.conf")))
+          .contains(
+              "cluster.nodes=node-1=localhost:8001:9001,node-2=localhost:8002:9002,node-3=localhost:8003:9003",
+              "console.nodes=node-1=https://localhost:8443,node-2=https://localhost:8444,node-3=https://localhost:8445",
+              "api.tls.port=" + (8442 + n),
+              "redis.own.address=localhost:" + (6379 + n),
+              "selaras.data='" + node.resolve("data") + "'");
+      assertThat(node.resolve("install.sh")).doesNotExist();
+    }
+    assertThat(said)
+        .contains("but not that of the machine", "takes a few minutes")
+        .contains("export SELARAS_CONF='" + out + "'/node-1/selaras.conf")
+        .contains("https://localhost:8443,https://localhost:8444,https://localhost:8445")
+        .doesNotContain("install.sh");
+  }
+
+  @Test
+  void oneMachine_refusesADirectoryThatItsSettingsCannotName() {
+    Path out = directory.resolve("a' #b");
+    assertThatThrownBy(() -> init(out, "--nodes=a,a,a")).hasMessageContaining("has a quote");
+    assertThat(out).doesNotExist();
+  }
+
+  @Test
   void sentinelPort_isAccepted_withANote() {
     assertThat(output).contains("--sentinel-port has no effect");
     assertThat(cluster.resolve("node-1")).isDirectoryNotContaining("glob:**sentinel*");
@@ -166,6 +208,11 @@ final class InitCommandTest {
           --nodes=10.0.0.1,10.0.0.2,0.0.0.0               | is not the IP address
           --nodes=10.0.0.1,10.0.0.2,10.0.0.3:8001         | ports have their own options
           --nodes=10.0.0.1,fd00::2,fd00:0::2              | is named twice
+          --nodes=a,a,b                                   | a is named twice
+          --nodes=a,a,a,a,a,a,a                           | three or five times
+          --nodes=a,a,a --https-port=8003                 | --https-port of node-1 and --http-port of node-3 are both 8003
+          --nodes=a,a,a,a,a --redis-port=8997             | --raft-port of node-1 and --redis-port of node-5 are both 9001
+          --nodes=a,a,a --raft-port=65534                 | --raft-port of node-3 is 65536
           --from=missing                                  | missing
           --from=. --redis-port=7000                      | leave out --redis-port
           --nodes=a,b,c --redis=http://r                  | --redis must be
