@@ -15,7 +15,7 @@ import selaras.testing.Processes;
  * and POMs that this build publishes. It links to all other libraries, so that nothing is
  * downloaded twice, and nothing of Selaras gets into the real repository.
  */
-final class ReaderHome {
+public final class ReaderHome {
   private static final Duration TIMEOUT = Duration.ofMinutes(12);
   private static final String VERSION = System.getProperty("selaras.version");
   private static final Map<String, String> MODULES_BY_ARTIFACT =
@@ -29,7 +29,7 @@ final class ReaderHome {
   private final Path repository;
   private final Path checkout;
 
-  ReaderHome(String name) throws IOException {
+  public ReaderHome(String name) throws IOException {
     Path home = Directories.own(name);
     Directories.delete(home);
     checkout = Files.createDirectories(home.resolve("selaras"));
@@ -63,7 +63,7 @@ final class ReaderHome {
   }
 
   /** Returns the folder in which the reader types commands. */
-  Path checkout() {
+  public Path checkout() {
     return checkout;
   }
 
@@ -77,7 +77,7 @@ final class ReaderHome {
   }
 
   /** Runs a script of bash in the checkout, and returns its output. */
-  String run(String script) throws IOException, InterruptedException {
+  public String run(String script) throws IOException, InterruptedException {
     ProcessBuilder shell = new ProcessBuilder("bash", "-c", script).directory(checkout.toFile());
     Map<String, String> environment = shell.environment();
     environment.keySet().removeIf(name -> name.matches("(SELARAS|SHOP|REDIS)_.*"));
