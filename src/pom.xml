@@ -30,7 +30,6 @@
 
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
-    <maven.compiler.testRelease>21</maven.compiler.testRelease>
     <root>${maven.multiModuleProjectDirectory}</root>
     <!-- the JUnit tags of the tests to run and to leave out; see the profiles faults and release -->
     <groups/>
@@ -403,6 +402,7 @@
         <version>3.3.0</version>
         <executions>
           <execution>
+            <?m2e ignore?>
             <!-- if no such JDK is found, the error contains this id -->
             <id>please-install-a-JDK-21-or-newer,-for-example-Temurin-25</id>
             <goals>

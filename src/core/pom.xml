@@ -71,11 +71,11 @@
       <artifactId>nimbus-jose-jwt</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- for Ratis alone; the compiler of Eclipse needs it to read the interfaces of Ratis -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
       <version>${slf4j.version}</version>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

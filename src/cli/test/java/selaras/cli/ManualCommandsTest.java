@@ -43,7 +43,7 @@ final class ManualCommandsTest {
 
   @Test
   void reference_hasEachCommand_andNoOther() {
-    assertThat(REFERENCE.rows().stream().flatMap(row -> ManualPage.spans(row.getFirst()).stream()))
+    assertThat(REFERENCE.rows().stream().flatMap(row -> ManualPage.spans(row.get(0)).stream()))
         .filteredOn(name -> name.startsWith("selaras "))
         .containsExactlyInAnyOrderElementsOf(
             Stream.concat(commands(root).map(CommandSpec::qualifiedName), OF_THE_SCRIPT.stream())
@@ -54,9 +54,10 @@ final class ManualCommandsTest {
   void reference_hasEachOption_andNoOther() {
     List<String> listed = new ArrayList<>();
     for (List<String> row : REFERENCE.rows()) {
-      if (row.getLast().startsWith("`--")) {
-        String command = "selaras " + row.getFirst().replace("`", "");
-        options(row.getLast()).forEach(option -> listed.add(command + " " + option));
+      String last = row.get(row.size() - 1);
+      if (last.startsWith("`--")) {
+        String command = "selaras " + row.get(0).replace("`", "");
+        options(last).forEach(option -> listed.add(command + " " + option));
       }
     }
     assertThat(commands(root).flatMap(ManualCommandsTest::withEachOwnOption))
