@@ -14,6 +14,7 @@ const INTERVAL_MILLIS = 2_000;
 /** The colours and signs that the states of a node have. */
 const LOOKS = { waiting: 'waiting', running: 'waiting', succeeded: 'ready', failed: 'silent', cancelled: 'not_ready', expired: 'not_ready' };
 const FORBIDDEN = 'Your token may not read this job.';
+const MAY_BE_REDRIVEN = 'It stays failed even if its dead letter was sent again, so look for that before you repeat the work.';
 const ABSENCES = {
   403: FORBIDDEN,
   404: 'This queue has no job with this id. The record of a job is removed some time after its end: the job_retention_ms of its queue.',
@@ -73,7 +74,8 @@ function show(job) {
 
 function explanation(job, obstacle) {
   if (job.reason) {
-    return `Reason: ${reasonOf(job)} (${job.reason}).`;
+    const warning = job.state === 'failed' && !job.join ? ` ${MAY_BE_REDRIVEN}` : '';
+    return `Reason: ${reasonOf(job)} (${job.reason}).${warning}`;
   }
   if (job.cancel_requested) {
     return 'It is asked to stop, and is not tried again. If its handler still succeeds, it has succeeded.';

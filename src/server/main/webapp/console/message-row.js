@@ -1,7 +1,7 @@
 /** The row of a message. It has the beginnings of its texts, and opens to show them whole. */
 
 import { action, cell, jsonBox, row, rowHead, showPairs, textBox } from './rows.js';
-import { date, duration, el, number, shortened, write } from './text.js';
+import { date, duration, el, excerpt, number, shortened, write } from './text.js';
 import { errorOf, jobOf, originOf, propertiesOf } from './message-facts.js';
 import { DELETE, GIVE_BACK, handleOne, REDRIVE } from './message-actions.js';
 import { linkToJob } from './job-elements.js';
@@ -40,7 +40,8 @@ export function createRow(queue, id, onChange) {
   return tr;
 }
 
-export function updateRow(tr, message) {
+/** @param wanted the text by which the message was found, if any */
+export function updateRow(tr, message, wanted) {
   const content = contents.get(tr);
   if (content.message === message) {
     return;
@@ -52,7 +53,7 @@ export function updateRow(tr, message) {
   content.message = message;
   const put = (name, text) => write(tr.querySelector(`.${name}`), text);
   put('labels', shortened(labels(message).join(' · ')));
-  put('content', shortened(JSON.stringify(message.message)));
+  put('content', excerpt(JSON.stringify(message.message), wanted));
   put('last-error', errorOf(message) ? `Last error: ${shortened(firstLine(errorOf(message)))}` : '');
   put('state-of span', message.state.replace('_', ' '));
   put('holder', message.state === 'in_flight' ? `with ${message.holder ?? 'an unknown consumer'}` : '');

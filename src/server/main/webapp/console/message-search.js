@@ -34,6 +34,11 @@ export class MessageSearch {
     return this.#search !== null;
   }
 
+  /** The text that the shown search looks for, if it looks for one. */
+  get text() {
+    return this.#search?.conditions.text;
+  }
+
   /** Whether the search has read all the messages that it is to read. */
   get isDone() {
     return this.#search?.cursor === undefined;
@@ -41,7 +46,7 @@ export class MessageSearch {
 
   /** @param conditions a text, key, name or property, and perhaps a state */
   start(conditions) {
-    this.#search = { conditions, found: new Map(), searched: 0, unreadable: 0, total: 0, cursor: '' };
+    this.#search = { conditions, found: new Map(), gone: 0, searched: 0, unreadable: 0, total: 0, cursor: '' };
     this.#runOn();
   }
 
@@ -53,7 +58,7 @@ export class MessageSearch {
   /** Drops found messages that have left the queue. */
   forget(ids) {
     if (this.isShown) {
-      ids.forEach((id) => this.#search.found.delete(id));
+      this.#search.gone += ids.filter((id) => this.#search.found.delete(id)).length;
       this.#report();
     }
   }
@@ -70,11 +75,11 @@ export class MessageSearch {
     const answer = await readExactly(`${this.#path}?message_id=${segment(id)}`).catch(() => null);
     if (answer && search === this.#search) {
       if (answer.messages.length === 0) {
-        search.found.delete(id);
+        this.forget([id]);
       } else {
         search.found.set(id, answer.messages[0]);
+        this.#report();
       }
-      this.#report();
     }
   }
 
@@ -117,13 +122,15 @@ export class MessageSearch {
   }
 
   #report(trouble) {
-    const { conditions, found, searched, unreadable, total, cursor } = this.#search;
+    const { conditions, found, gone, searched, unreadable, total, cursor } = this.#search;
     const isDone = cursor === undefined;
     const words = conditions.state === 'dead' ? ['dead letter', 'dead letters'] : ['message', 'messages'];
     const among = isDone ? `all ${count(searched, ...words)}` : `${number(searched)} of ${count(total, ...words)}`;
-    const result = cursor === '' && searched === 0 && found.size === 0 ? '' : `Found ${found.size === 0 ? 'none' : number(found.size)} in ${among}.`;
+    const hits = found.size + gone;
+    const result = cursor === '' && searched === 0 && hits === 0 ? '' : `Found ${hits === 0 ? 'none' : number(hits)} in ${among}.`;
+    const since = gone > 0 && `${count(gone, 'has', 'have')} left this list since.`;
     const doubt = unreadable > 0 && `The text may be hidden in ${count(unreadable, 'other message', 'other messages')} with bytes that are no UTF-8.`;
-    const parts = [this.#running && 'Searching…', result, doubt, trouble && `The search has stopped: ${trouble}.`];
+    const parts = [this.#running && 'Searching…', result, since, doubt, trouble && `The search has stopped: ${trouble}.`];
     write(this.#line.querySelector('span'), parts.filter(Boolean).join(' '));
     const button = this.#line.querySelector('button');
     write(button, this.#running ? 'Stop' : 'Search on');

@@ -103,7 +103,8 @@ export class MessageList {
 
   #show(messages) {
     const create = ({ message_id: id }) => createRow(this.#queue, id, () => this.#showChangeOf(id));
-    updateChildren(this.#section.querySelector('tbody'), messages, (message) => message.message_id, create, updateRow);
+    const update = (tr, message) => updateRow(tr, message, this.#search.text);
+    updateChildren(this.#section.querySelector('tbody'), messages, (message) => message.message_id, create, update);
     this.#bulk.offerFor(messages);
   }
 

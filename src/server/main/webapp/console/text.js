@@ -80,6 +80,13 @@ export function shortened(text) {
   return text.length > SHORT_CHARACTERS ? `${text.slice(0, SHORT_CHARACTERS)}…` : text;
 }
 
+/** The part of a long text in which another one first occurs, in any case; or else its beginning. */
+export function excerpt(text, wanted = '') {
+  const at = text.toLowerCase().indexOf(wanted.toLowerCase());
+  const from = at + wanted.length > SHORT_CHARACTERS ? at - SHORT_CHARACTERS / 4 : 0;
+  return from > 0 ? `…${shortened(text.slice(from))}` : shortened(text);
+}
+
 /** An element with properties and children; a property with a dash is an attribute. */
 export function el(tag, properties = {}, ...children) {
   const made = document.createElement(tag);

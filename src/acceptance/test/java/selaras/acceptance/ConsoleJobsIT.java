@@ -98,6 +98,7 @@ final class ConsoleJobsIT extends OnConsole {
     browser.await("#queue-messages .job a", "order-7").click();
     browser.await(fact("Error"), "<img src=x> declined");
     browser.await("#job-why", "a consumer has rejected it");
+    browser.await("#job-why", "stays failed even if its dead letter was sent again");
     browser.await(fact("Message") + " a", "-").click();
     browser.await("#queue-messages .progress", "Found 1 in all 1 dead letter");
     browser.await("#queue-messages tbody button", "Redrive").click();

@@ -31,7 +31,7 @@ final class ConsoleMessagesIT extends OnConsole {
       produce(queue, "\"another\"");
       rejectNext(queue, "no stock");
     }
-    String order = "{\"order\":\"A-1017\",\"note\":\"%s\",\"last\":\"<script>alert(1)</script>\"}";
+    String order = "{\"note\":\"%s\",\"order\":\"A-1017\",\"last\":\"<script>alert(1)</script>\"}";
     produce(queue, order.formatted("n".repeat(5_000)));
     rejectNext(queue, "<img src=x> " + "at ".repeat(200) + "the cause");
     search(queue);
@@ -41,6 +41,7 @@ final class ConsoleMessagesIT extends OnConsole {
     find("a-1017");
 
     browser.await("#queue-messages .progress", "Found 1 in all 26 dead letters");
+    browser.await(ROWS + " .content", "A-1017");
     browser.await(ROWS + " .last-error", "<img src=x>");
     browser.await(ROWS + " .state-of", "rejected by a consumer");
     browser.await(ROWS + " summary", "Whole message").click();
@@ -53,6 +54,7 @@ final class ConsoleMessagesIT extends OnConsole {
     confirm("Redrive");
     browser.await("#journal", "sent again");
     browser.await("#queue-messages .choices", "Ready 1");
+    browser.await("#queue-messages .progress", "Found 1 in all 26 dead letters. 1 has left");
     assertThat(browser.all(ROWS)).isEmpty();
     assertThat(api.get(leader, "/queue/peek/" + queue).ok().text()).contains("A-1017");
     browserLoggedNoErrors();
@@ -191,7 +193,7 @@ final class ConsoleMessagesIT extends OnConsole {
     browser.picture("search");
     browser.await(row + "button", "Delete").click();
     browser.await("#confirm-yes", "Delete").click();
-    browser.await("#queue-messages .progress", "Found none");
+    browser.await("#queue-messages .progress", "1 has left this list");
     browser.one("#message-id").sendKeys(Keys.chord(Keys.CONTROL, "a"), "ann");
     browser.one("#message-field").sendKeys("key");
     browser.await("#queue-messages .progress", "Found 20 in 20 of 30 messages");
