@@ -135,13 +135,9 @@ record JobCalls(Clients clients, Ledger ledger, JobLedger jobs, JoinLedger joins
     String body =
         "{\"receipts\":%1$s,\"results\":%1$s,\"request_id\":\"ack-%2$s\"}"
             .formatted(receipts, all.getFirst().receipt());
-    Answer answer = client.post("/queue/ack/" + all.getFirst().job().queue(), body).ok();
-    List<JsonObject> results = objects(answer, "results");
-    for (int i = 0; i < all.size(); i++) {
-      if (results.get(i).getBoolean("success")) {
-        jobs.acknowledged(all.get(i).job(), all.get(i).receipt(), System.nanoTime());
-      }
-    }
+    Answer answer = client.post("/queue/ack/" + all.getFirst().job().queue(), body);
+    AckResults.accepted(all, answer)
+        .forEach(it -> jobs.acknowledged(it.job(), it.receipt(), System.nanoTime()));
   }
 
   /** Makes a call with the receipt of a delivery. Returns the answer if that was still valid. */

@@ -126,13 +126,8 @@ final class MessageTraffic {
   private void acknowledge(String queue, List<JsonObject> messages, String id) {
     List<String> receipts = messages.stream().map(it -> "" + it.get("receipt")).toList();
     String body = "{\"receipts\":%s,\"request_id\":\"%s\"}".formatted(receipts, id);
-    Answer answer = clients.anyNode().post("/queue/ack/" + queue, body).ok();
-    List<JsonObject> results = objects(answer, "results");
-    for (int i = 0; i < messages.size(); i++) {
-      if (results.get(i).getBoolean("success")) {
-        ledger.settled(copy(queue, messages.get(i)));
-      }
-    }
+    Answer answer = clients.anyNode().post("/queue/ack/" + queue, body);
+    AckResults.accepted(messages, answer).forEach(it -> ledger.settled(copy(queue, it)));
   }
 
   private static List<JsonObject> objects(Answer answer, String member) {
