@@ -49,7 +49,8 @@ final class GuardedNode implements AutoCloseable {
     settings.put("mp.jwt.verify.publickey.location", issuer.keys());
     settings.put("log.access", "true");
     settings.put("security.rate.per_second", "20");
-    settings.put("security.rate.burst", "300");
+    // RoleCalls has each operation refused three times from one address, however fast the machine
+    settings.put("security.rate.burst", "" + 4 * DocumentedCall.all().size());
     settings.put("security.share.percent", "50");
     settings.put("lock.max_locks", "40");
     settings.put("queue.queues.max", "40");
