@@ -194,6 +194,8 @@ final class ConsoleMessagesIT extends OnConsole {
     browser.await(row + "button", "Delete").click();
     browser.await("#confirm-yes", "Delete").click();
     browser.await("#queue-messages .progress", "1 has left this list");
+    find("a-1017");
+    browser.await("#queue-messages .progress", "Found none in all 30 messages");
     browser.one("#message-id").sendKeys(Keys.chord(Keys.CONTROL, "a"), "ann");
     browser.one("#message-field").sendKeys("key");
     browser.await("#queue-messages .progress", "Found 20 in 20 of 30 messages");

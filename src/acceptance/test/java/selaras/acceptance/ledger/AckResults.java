@@ -11,7 +11,7 @@ final class AckResults {
 
   /** Returns the deliveries whose receipts were valid. If none was, the whole call has a 409. */
   static <T> List<T> accepted(List<T> deliveries, Answer answer) {
-    if (answer.status() == 409) {
+    if (answer.status() == 409 && answer.string("title").equals("receipt not the latest")) {
       return List.of();
     }
     List<JsonObject> results =
