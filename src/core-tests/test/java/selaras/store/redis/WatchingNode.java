@@ -18,6 +18,7 @@ import selaras.testing.Eventually;
 /** A node that raises numbers in Redis, and checks for lost data every 50 ms. */
 final class WatchingNode implements AutoCloseable {
   static final Duration BOUND = Duration.ofSeconds(60);
+  private static final String MARKER = "test:0";
   private static final String SOURCE = "return redis.call('INCR', KEYS[1])";
   static final LuaScript RAISE =
       new LuaScript(
@@ -55,8 +56,10 @@ final class WatchingNode implements AutoCloseable {
     return store.warnings().stream().filter(it -> it.setting() == Setting.DATA_LOSS).findAny();
   }
 
+  /** Skips the report of another node's {@link #awaitCheck}, which this one may still show. */
   StoreWarning awaitLoss() {
-    return Eventually.found("the warning of a loss", BOUND, this::loss);
+    return Eventually.found(
+        "the warning of a loss", BOUND, () -> loss().filter(it -> !it.server().equals(MARKER)));
   }
 
   /**
@@ -64,7 +67,7 @@ final class WatchingNode implements AutoCloseable {
    * earlier may show the report, but only a later one can drop it.
    */
   void awaitCheck() {
-    String report = "0 1 1 test:0 test";
+    String report = "0 1 1 " + MARKER + " test";
     Eventually.holds("the report is shown", BOUND, () -> tryToAdd(report) && isShown());
     store.call(redis -> redis.zrem("selaras:losses", report));
     Eventually.holds("the report is dropped", BOUND, () -> !isShown());
@@ -80,7 +83,7 @@ final class WatchingNode implements AutoCloseable {
   }
 
   private boolean isShown() {
-    return loss().filter(it -> it.server().equals("test:0")).isPresent();
+    return loss().filter(it -> it.server().equals(MARKER)).isPresent();
   }
 
   @Override
