@@ -88,24 +88,9 @@ final class NumberedMessages {
     List<Integer> numbers = new ArrayList<>();
     for (int call = 0, before = -1; numbers.size() > before && numbers.size() < count; call++) {
       before = numbers.size();
-      numbers.addAll(numbersIn(consumeOrAskNext(call, queue, Math.min(100, count - before))));
+      numbers.addAll(numbersIn(consume(call % 3 + 1, queue, Math.min(100, count - before))));
     }
     return numbers;
-  }
-
-  /** Does what the API asks after a 503 without an effect, until each node has had its turn. */
-  private Answer consumeOrAskNext(int call, String queue, int max) {
-    Answer answer = consume(call % 3 + 1, queue, max);
-    for (int next = call + 1; next < call + 3 && isBusyRedis(answer); next++) {
-      answer = consume(next % 3 + 1, queue, max);
-    }
-    return answer;
-  }
-
-  private static boolean isBusyRedis(Answer answer) {
-    return answer.status() == 503
-        && answer.string("title").equals("redis unavailable")
-        && !answer.flag("may_have_been_applied");
   }
 
   List<Integer> drain(String queue) {

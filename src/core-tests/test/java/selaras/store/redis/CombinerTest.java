@@ -18,9 +18,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import selaras.testing.Pause;
 
 class CombinerTest {
   private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMillis(1_500);
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final CountDownLatch firstBegun = new CountDownLatch(1);
@@ -173,6 +175,34 @@ class CombinerTest {
     assertThat(next.join()).isEqualTo(4);
     assertThatThrownBy(late::join).hasCauseInstanceOf(TimeoutException.class);
     assertThat(batches).containsExactly(List.of(0), List.of(2));
+  }
+
+  @Test
+  void runAndBegin_behindABatchThatSucceedsAfterTheirTimeout_areCarriedOut() throws Exception {
+    Combiner<Integer, Integer> combiner = answering();
+    start(combiner, 0);
+    firstBegun.await();
+    var blocking = threads.submit(() -> combiner.run(1, TIMEOUT));
+    awaitWaiting(combiner, 1);
+    CompletableFuture<Integer> async = combiner.begin(List.of(2), TIMEOUT).getFirst();
+    Pause.millis(TIMEOUT.toMillis() + 100);
+    firstMayEnd.countDown();
+
+    assertThat(async.join()).isEqualTo(4);
+    assertThat(blocking.get()).isEqualTo(2);
+  }
+
+  @Test
+  void begin_behindABatchThatFailsAfterItsTimeout_isNeverCarriedOut() throws Exception {
+    Combiner<Integer, Integer> combiner = answering();
+    start(combiner, -1);
+    firstBegun.await();
+    CompletableFuture<Integer> late = combiner.begin(List.of(1), TIMEOUT).getFirst();
+    Pause.millis(TIMEOUT.toMillis() + 100);
+    firstMayEnd.countDown();
+
+    assertThatThrownBy(late::join).hasCauseInstanceOf(TimeoutException.class);
+    assertThat(batches).containsExactly(List.of(-1));
   }
 
   @Test

@@ -22,6 +22,9 @@ import selaras.async.Together;
  * <p>Thread-safe. Calls run in the order of their arrival. If a batch fails, each of its calls
  * fails with the same exception.
  *
+ * <p>A waiting call is late after its timeout if a batch has failed meanwhile, and else after
+ * {@value #TIMEOUTS_OF_A_BATCH} timeouts.
+ *
  * @param <C> a call
  * @param <R> its result
  */
@@ -32,11 +35,18 @@ abstract class Combiner<C, R> {
    */
   static final int ASYNC_MAX = 2_000;
 
+  /**
+   * A round trip that succeeds may take a timeout each to connect, to get its replies and to have
+   * them confirmed. The calls behind it must not fail for that.
+   */
+  private static final int TIMEOUTS_OF_A_BATCH = 3;
+
   private final Semaphore batches;
   private final int batchMax;
   private final Executor callbacks;
-  private final Queue<Call<C, R>> waiting = new ConcurrentLinkedQueue<>();
+  private final Queue<Call> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicInteger asyncWaiting = new AtomicInteger();
+  private final AtomicInteger failedBatches = new AtomicInteger();
 
   @SuppressWarnings("ThreadLocalUsage") // each server has calls of its own
   private final ThreadLocal<Queue<Deferred<C, R>>> deferred =
@@ -63,11 +73,11 @@ abstract class Combiner<C, R> {
   /**
    * Runs the call and blocks until its result is there.
    *
-   * @param maxWait how long the call may wait to begin; once begun, it ends with its batch
+   * @param timeout bounds the wait to begin; once begun, the call ends with its batch
    * @throws TimeoutException if the call has not begun in time; it never runs then
    */
-  R run(C what, Duration maxWait) throws TimeoutException {
-    Call<C, R> call = new Call<>(what, maxWait, true, new Object());
+  R run(C what, Duration timeout) throws TimeoutException {
+    Call call = new Call(what, timeout, true, new Object());
     waiting.add(call);
     boolean interrupted = false;
     try {
@@ -96,29 +106,29 @@ abstract class Combiner<C, R> {
    * another thread; that costs more than most calls. Otherwise the executor completes the futures.
    * A thread that begins calls {@link Together} runs them later.
    *
-   * @param maxWait how long a call may wait to begin; a call that is late fails with a {@link
+   * @param timeout bounds the wait to begin; a call that is late fails with a {@link
    *     TimeoutException} when its turn in a batch comes
    */
-  List<CompletableFuture<R>> begin(List<? extends C> all, Duration maxWait) {
+  List<CompletableFuture<R>> begin(List<? extends C> all, Duration timeout) {
     if (!Together.isActive()) {
-      return beginNow(all, maxWait);
+      return beginNow(all, timeout);
     }
     List<Deferred<C, R>> its =
         all.stream().map(what -> new Deferred<C, R>(what, new CompletableFuture<>())).toList();
     Queue<Deferred<C, R>> ofThread = deferred.get();
     ofThread.addAll(its);
-    Together.later(() -> beginDeferred(ofThread, maxWait), Runnable::run);
+    Together.later(() -> beginDeferred(ofThread, timeout), Runnable::run);
     return its.stream().map(Deferred::result).toList();
   }
 
   /** Starts all calls that a thread has deferred so far. Their callbacks may defer further ones. */
-  private void beginDeferred(Queue<Deferred<C, R>> ofThread, Duration maxWait) {
+  private void beginDeferred(Queue<Deferred<C, R>> ofThread, Duration timeout) {
     List<Deferred<C, R>> all = new ArrayList<>();
     for (Deferred<C, R> next = ofThread.poll(); next != null; next = ofThread.poll()) {
       all.add(next);
     }
     if (!all.isEmpty()) {
-      var begun = beginNow(all.stream().map(Deferred::what).toList(), maxWait).iterator();
+      var begun = beginNow(all.stream().map(Deferred::what).toList(), timeout).iterator();
       for (Deferred<C, R> each : all) {
         CompletableFuture<R> result = begun.next();
         Together.later(
@@ -128,14 +138,13 @@ abstract class Combiner<C, R> {
     }
   }
 
-  private List<CompletableFuture<R>> beginNow(List<? extends C> all, Duration maxWait) {
+  private List<CompletableFuture<R>> beginNow(List<? extends C> all, Duration timeout) {
     if (asyncWaiting.addAndGet(all.size()) > ASYNC_MAX) {
       asyncWaiting.addAndGet(-all.size());
-      return all.stream().map(what -> runOverLimit(what, maxWait)).toList();
+      return all.stream().map(what -> runOverLimit(what, timeout)).toList();
     }
     Object owner = new Object();
-    List<Call<C, R>> calls =
-        all.stream().map(what -> new Call<C, R>(what, maxWait, false, owner)).toList();
+    List<Call> calls = all.stream().map(what -> new Call(what, timeout, false, owner)).toList();
     waiting.addAll(calls);
     if (batches.tryAcquire()) {
       carryOutNext(owner);
@@ -143,9 +152,9 @@ abstract class Combiner<C, R> {
     return calls.stream().map(call -> call.result).toList();
   }
 
-  private CompletableFuture<R> runOverLimit(C what, Duration maxWait) {
+  private CompletableFuture<R> runOverLimit(C what, Duration timeout) {
     try {
-      return CompletableFuture.completedFuture(run(what, maxWait));
+      return CompletableFuture.completedFuture(run(what, timeout));
     } catch (TimeoutException | RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -163,7 +172,7 @@ abstract class Combiner<C, R> {
    */
   private void carryOutNext(Object owner) {
     try {
-      List<Call<C, R>> calls = next();
+      List<Call> calls = next();
       if (!calls.isEmpty()) {
         carryOut(calls, owner);
       }
@@ -173,9 +182,9 @@ abstract class Combiner<C, R> {
     }
   }
 
-  private List<Call<C, R>> next() {
-    List<Call<C, R>> calls = new ArrayList<>();
-    Call<C, R> call = null;
+  private List<Call> next() {
+    List<Call> calls = new ArrayList<>();
+    Call call = null;
     while (calls.size() < batchMax && (call = waiting.poll()) != null) {
       boolean late = call.isLate();
       call.begun = true;
@@ -191,18 +200,19 @@ abstract class Combiner<C, R> {
     return calls;
   }
 
-  private void carryOut(List<Call<C, R>> calls, Object owner) {
+  private void carryOut(List<Call> calls, Object owner) {
     try {
       List<R> results = runBatch(calls.stream().map(call -> call.what).toList());
       for (int i = 0; i < calls.size(); i++) {
         end(calls.get(i), owner, results.get(i), null);
       }
     } catch (RuntimeException | Error e) {
+      failedBatches.incrementAndGet();
       calls.forEach(call -> end(call, owner, null, e));
     }
   }
 
-  private void end(Call<C, R> call, Object owner, R with, Throwable failure) {
+  private void end(Call call, Object owner, R with, Throwable failure) {
     if (call.owner == owner) {
       Futures.end(
           call.result, with, failure); // not parked; an unpark would end its next park early
@@ -214,13 +224,13 @@ abstract class Combiner<C, R> {
     }
   }
 
-  private void completeAsync(Call<C, R> call, R with, Throwable failure) {
+  private void completeAsync(Call call, R with, Throwable failure) {
     callbacks.execute(() -> Futures.end(call.result, with, failure));
   }
 
   /** Wakes the first waiting call, which may begin a batch now. */
   private void wakeFirst() {
-    Call<C, R> first = waiting.peek();
+    Call first = waiting.peek();
     if (first != null && first.isBlocking) {
       LockSupport.unpark(first.caller);
     } else if (first != null) {
@@ -234,11 +244,12 @@ abstract class Combiner<C, R> {
     }
   }
 
-  private static final class Call<C, R> {
+  private final class Call {
     final C what;
     final Thread caller = Thread.currentThread();
-    final Duration maxWait;
-    final long deadline;
+    final Duration timeout;
+    final long arrivedAt = System.nanoTime();
+    final int failedBefore = failedBatches.get();
 
     /** Whether the calling thread is blocked until the result is there. */
     final boolean isBlocking;
@@ -249,27 +260,32 @@ abstract class Combiner<C, R> {
     final CompletableFuture<R> result = new CompletableFuture<>();
     volatile boolean begun;
 
-    Call(C what, Duration maxWait, boolean isBlocking, Object owner) {
+    Call(C what, Duration timeout, boolean isBlocking, Object owner) {
       this.what = what;
-      this.maxWait = maxWait;
-      this.deadline = System.nanoTime() + maxWait.toNanos();
+      this.timeout = timeout;
       this.isBlocking = isBlocking;
       this.owner = owner;
     }
 
     boolean isLate() {
-      return !begun && System.nanoTime() - deadline >= 0;
+      return !begun && System.nanoTime() - arrivedAt >= maxWaitNanos();
+    }
+
+    long maxWaitNanos() {
+      return timeout.toNanos() * (failedBatches.get() == failedBefore ? TIMEOUTS_OF_A_BATCH : 1);
     }
 
     TimeoutException timeoutException() {
-      return new TimeoutException("not begun within " + maxWait.toMillis() + " ms");
+      return new TimeoutException("not begun within " + maxWaitNanos() / 1_000_000 + " ms");
     }
 
     void await() {
       if (begun) {
         LockSupport.park(this);
       } else {
-        LockSupport.parkNanos(this, Math.max(1, deadline - System.nanoTime()));
+        // a batch that fails does not wake this thread, so it looks again after each timeout
+        long step = Math.max(1, timeout.toNanos());
+        LockSupport.parkNanos(this, step - (System.nanoTime() - arrivedAt) % step);
       }
     }
   }

@@ -30,10 +30,10 @@ import selaras.store.TripsFile;
  * The client of Redis, for each kind of deployment. Transient failures are {@link
  * StoreUnavailableException}s.
  *
- * <p>Thread-safe. The configured timeout bounds each part of a call: the wait for a free
- * connection, the connect, the write and the reply; see {@link RedisScripts#send} for the
- * redirections of a cluster. With {@code redis.wait_replicas}, the wait for the replicas can take
- * one more timeout. Calls to a server that does not answer fail, immediately if it refuses
+ * <p>Thread-safe. The configured timeout bounds each part of a call: the connect, the write and the
+ * reply. See {@link Combiner} for the wait for a free connection, and {@link RedisScripts#send} for
+ * the redirections of a cluster. With {@code redis.wait_replicas}, the wait for the replicas can
+ * take one more timeout. Calls to a server that does not answer fail, immediately if it refuses
  * connections. Another thread then looks for the new master, which the next call uses. Connections
  * are opened on demand, so a Redis that is down at startup causes no delay, and the next call uses
  * a Redis that is up again.
