@@ -13,6 +13,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import selaras.async.Futures;
 import selaras.backup.StoreSnapshot;
 import selaras.backup.redis.RedisSnapshots;
 import selaras.failover.FailoverStatus;
@@ -96,13 +99,19 @@ final class NodeFailoverIT {
   }
 
   @Test
-  void call_atAMasterThatWasSealedUnknownToItsNode_isServedByTheNextOne() {
-    set("late", "old");
+  void calls_atAMasterThatWasSealedUnknownToTheirNode_areServedByTheNextOne() {
+    set("late", "0");
     try (Jedis direct = new Jedis(master.redis().uri())) {
       direct.replicaof("127.0.0.1", 0);
     }
-    set("late", "new");
-    assertThat(get("late")).isEqualTo("new");
+    Supplier<Long> count = () -> third.store().call(redis -> redis.incr("late"));
+    var calls =
+        Stream.generate(() -> CompletableFuture.supplyAsync(count, Thread.ofPlatform()::start))
+            .limit(20)
+            .toList();
+
+    assertThat(Futures.all(calls).join()).doesNotHaveDuplicates();
+    assertThat(get("late")).isEqualTo("20");
   }
 
   @Test

@@ -1,17 +1,10 @@
 package selaras.store.redis;
 
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.exceptions.JedisDataException;
-import redis.clients.jedis.exceptions.JedisException;
 import selaras.failover.node.ElectedMaster;
 import selaras.failover.rules.MasterRecord;
 import selaras.store.StoreWarning;
@@ -25,72 +18,10 @@ final class ElectedServers implements Servers {
   private final ConnectionFactory connections;
   private volatile Current current;
 
-  private record Current(long epoch, RedisServer master) {}
-
   /**
-   * A node may learn late that an epoch has ended. The sealed master then refuses its commands
-   * without running them, so they are sent to the next master, and their callers see no failure.
+   * @param firstRefusalAt when the master was first found sealed, by {@link System#nanoTime}
    */
-  private final class Epoch implements Acknowledgement {
-    private final long number;
-    private final Acknowledgement majority;
-    private final PolledReplies polled;
-    private final AtomicReference<Long> firstRefusalAt = new AtomicReference<>();
-
-    Epoch(MasterRecord serving) {
-      this.number = serving.epoch();
-      this.majority = new MajorityAcknowledgement(elected, serving, connections.timeout());
-      this.polled = new PolledReplies(majority);
-    }
-
-    @Override
-    public List<Object> send(
-        List<CommandArguments> commands, Function<List<CommandArguments>, List<Object>> exchange) {
-      return orFromSuccessor(commands, majority.send(commands, exchange));
-    }
-
-    @Override
-    public List<Object> poll(
-        List<CommandArguments> commands, Function<List<CommandArguments>, List<Object>> exchange) {
-      return orFromSuccessor(commands, polled.send(commands, exchange));
-    }
-
-    private List<Object> orFromSuccessor(List<CommandArguments> commands, List<Object> replies) {
-      if (replies.stream().noneMatch(Epoch::isRefusal)) {
-        return replies;
-      }
-      return awaitSuccessor().map(next -> repeated(commands, replies, next)).orElse(replies);
-    }
-
-    private static boolean isRefusal(Object reply) {
-      return reply instanceof JedisDataException error
-          && String.valueOf(error.getMessage()).startsWith("READONLY");
-    }
-
-    private Optional<RedisServer> awaitSuccessor() {
-      firstRefusalAt.compareAndSet(null, System.nanoTime());
-      Duration left = ElectedMaster.CHANGE_MAX.minusNanos(System.nanoTime() - firstRefusalAt.get());
-      elected.suspect();
-      return elected.awaitSuccessor(number, left).map(ElectedServers.this::masterOf);
-    }
-
-    private static List<Object> repeated(
-        List<CommandArguments> commands, List<Object> replies, RedisServer next) {
-      List<CommandArguments> refused =
-          IntStream.range(0, commands.size())
-              .filter(place -> isRefusal(replies.get(place)))
-              .mapToObj(commands::get)
-              .toList();
-      try {
-        Iterator<Object> again = next.send(refused).iterator();
-        return replies.stream().map(reply -> isRefusal(reply) ? again.next() : reply).toList();
-      } catch (JedisException e) {
-        // thrown, it could tell the other commands of the round trip that they had no effect
-        var unknown = new MissingException("the new master of Redis does not answer");
-        return replies.stream().map(reply -> isRefusal(reply) ? unknown : reply).toList();
-      }
-    }
-  }
+  private record Current(long epoch, RedisServer master, AtomicReference<Long> firstRefusalAt) {}
 
   ElectedServers(ElectedMaster elected, ConnectionFactory connections) {
     this.elected = elected;
@@ -100,6 +31,27 @@ final class ElectedServers implements Servers {
   @Override
   public RedisServer serverFor(List<?> keys) {
     return masterOf(elected.awaitServing());
+  }
+
+  /**
+   * A node may learn late that an epoch has ended, so it waits for that if the master is sealed.
+   */
+  @Override
+  public boolean isReplaced(RedisServer server, boolean isReadOnly) {
+    Current known = current;
+    MasterRecord record = elected.record();
+    return known.master() != server
+        || !record.isServing()
+        || record.epoch() > known.epoch()
+        || (isReadOnly && awaitSuccessor(known));
+  }
+
+  private boolean awaitSuccessor(Current sealed) {
+    sealed.firstRefusalAt().compareAndSet(null, System.nanoTime());
+    Duration left =
+        ElectedMaster.CHANGE_MAX.minusNanos(System.nanoTime() - sealed.firstRefusalAt().get());
+    elected.suspect();
+    return elected.awaitSuccessor(sealed.epoch(), left).isPresent();
   }
 
   /** While the master changes, this is the former one. */
@@ -127,9 +79,10 @@ final class ElectedServers implements Servers {
   private synchronized RedisServer change(MasterRecord serving) {
     Current before = current;
     if (before == null || before.epoch() < serving.epoch()) {
+      var majority = new MajorityAcknowledgement(elected, serving, connections.timeout());
       RedisServer master =
-          connections.server(HostAndPort.from(serving.master()), new Epoch(serving));
-      current = new Current(serving.epoch(), master);
+          connections.server(HostAndPort.from(serving.master()), new PolledReplies(majority));
+      current = new Current(serving.epoch(), master, new AtomicReference<>());
       if (before != null) {
         before.master().close();
       }

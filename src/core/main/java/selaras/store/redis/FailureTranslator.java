@@ -36,6 +36,7 @@ final class FailureTranslator {
   private static final Pattern NEEDS_NO_PASSWORD = Pattern.compile("ERR AUTH");
 
   private static final Pattern OUT_OF_MEMORY = Pattern.compile("OOM");
+  private static final Pattern READ_ONLY = Pattern.compile("READONLY");
 
   private final Runnable suspect;
   private final Supplier<List<MasterUsage>> usage;
@@ -106,6 +107,18 @@ final class FailureTranslator {
   /** Returns whether a server refuses the login, or the lack of one. */
   static boolean isDenial(JedisException failure) {
     return failure instanceof JedisAccessControlException || beginsWith(NEEDS_NO_PASSWORD, failure);
+  }
+
+  /** Returns whether a command has failed before it left this node. */
+  static boolean isUnsent(Throwable failure) {
+    return failure instanceof TimeoutException
+        || failure instanceof RedisServer.NoFreeConnectionException
+        || failure instanceof RedisServer.NotConnectedException;
+  }
+
+  /** Returns whether a server has refused a command before its first write, as a replica does. */
+  static boolean isReadOnly(Object reply) {
+    return beginsWith(READ_ONLY, reply);
   }
 
   /** Returns whether a later call may succeed. */

@@ -8,7 +8,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.CommandFlagsRegistry.CommandFlag;
 import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.StaticCommandFlagsRegistry;
 import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
@@ -62,13 +64,27 @@ final class MajorityAcknowledgement implements Acknowledgement {
     all.addAll(List.of(ScriptCommand.after(commands, advance), waitForReplicas, STATS));
     List<Object> replies = exchange.apply(all);
     List<Object> own = replies.subList(0, commands.size());
-    return missing(replies.subList(commands.size(), all.size()), trustedLinks, time)
-        .map(why -> own.stream().map(reply -> refused(reply, why)).toList())
+    List<Object> proof = replies.subList(commands.size(), all.size());
+    return missing(proof, trustedLinks, time)
+        .map(why -> refused(commands, own, proof.getFirst(), why))
         .orElse(own);
   }
 
-  private static Object refused(Object reply, String why) {
-    return reply instanceof JedisDataException ? reply : new MissingException(why);
+  /** A sealed master still answers reads. They get its refusal too, and so go to the next one. */
+  private static List<Object> refused(
+      List<CommandArguments> commands, List<Object> replies, Object advanced, String why) {
+    boolean isSealed = FailureTranslator.isReadOnly(advanced);
+    List<Object> refusals = new ArrayList<>(replies);
+    for (int i = 0; i < replies.size(); i++) {
+      if (!(replies.get(i) instanceof JedisDataException)) {
+        refusals.set(i, isSealed && isRead(commands.get(i)) ? advanced : new MissingException(why));
+      }
+    }
+    return refusals;
+  }
+
+  private static boolean isRead(CommandArguments command) {
+    return StaticCommandFlagsRegistry.registry().getFlags(command).contains(CommandFlag.READONLY);
   }
 
   /** Returns why the replies are not accepted, or empty if they are. */

@@ -26,7 +26,7 @@ import selaras.store.Polling;
  *
  * <p>Thread-safe. One object serves one epoch.
  */
-final class PolledReplies {
+final class PolledReplies implements Acknowledgement {
   private static final int COMMANDS_MAX = 50_000;
 
   /** Its confirmation covers all that the master has written before. */
@@ -52,7 +52,14 @@ final class PolledReplies {
     this.majority = majority;
   }
 
-  List<Object> send(
+  @Override
+  public List<Object> send(
+      List<CommandArguments> commands, Function<List<CommandArguments>, List<Object>> exchange) {
+    return majority.send(commands, exchange);
+  }
+
+  @Override
+  public List<Object> poll(
       List<CommandArguments> commands, Function<List<CommandArguments>, List<Object>> exchange) {
     if (!commands.stream().allMatch(PolledReplies::mayBeLost)) {
       return majority.send(commands, exchange);

@@ -21,6 +21,8 @@ import selaras.store.redis.RoundTrip.Plain;
  * Runs Lua scripts in Redis. A script returns a {@code Long}, a {@code String}, a {@code List} or
  * null.
  *
+ * <p>A call that its master has not run by the time it is replaced goes to the next master, once.
+ *
  * <p>Thread-safe. No call blocks its thread while it waits for calls of others: if a connection is
  * free, the returned future is complete; otherwise another thread completes it. Only a {@linkplain
  * ScriptCall#isLarge large} call blocks its thread, and any call while the nodes change the master.
@@ -35,7 +37,7 @@ public final class RedisScripts {
   private final Executor callbacks;
 
   /**
-   * @param timeout how long a call may wait for a connection
+   * @param timeout the timeout of the wait for a connection; see {@link Combiner}
    * @param callbacks runs the retries
    */
   RedisScripts(Servers servers, FailureTranslator failures, Duration timeout, Executor callbacks) {
@@ -77,7 +79,7 @@ public final class RedisScripts {
           .forEach(
               (server, its) -> {
                 var begun = server.begin(its, timeout).iterator();
-                its.forEach(call -> replies.put(call, begun.next()));
+                its.forEach(call -> replies.put(call, orAtNextMaster(call, server, begun.next())));
               });
     } catch (RuntimeException e) { // no master is known
       return Collections.nCopies(calls.size(), CompletableFuture.failedFuture(e));
@@ -96,7 +98,33 @@ public final class RedisScripts {
   }
 
   private CompletableFuture<Object> begin(ScriptCall call) {
-    return Futures.begun(() -> servers.serverFor(call.keys()).begin(List.of(call), timeout).get(0));
+    return Futures.begun(
+        () -> {
+          RedisServer server = servers.serverFor(call.keys());
+          return orAtNextMaster(call, server, beginAt(server, call));
+        });
+  }
+
+  private CompletableFuture<Object> beginAt(RedisServer server, ScriptCall call) {
+    return server.begin(List.of(call), timeout).getFirst();
+  }
+
+  private CompletableFuture<Object> orAtNextMaster(
+      ScriptCall call, RedisServer server, CompletableFuture<Object> reply) {
+    return reply
+        .thenApply(RedisServer::requireSuccess)
+        .exceptionallyCompose(
+            failure ->
+                isForNextMaster(server, Futures.causeOf(failure))
+                    ? beginAt(servers.serverFor(call.keys()), call)
+                    : reply);
+  }
+
+  /** Returns whether a failed call has had no effect, and its server is no longer the master. */
+  private boolean isForNextMaster(RedisServer server, Throwable failure) {
+    boolean isReadOnly = FailureTranslator.isReadOnly(failure);
+    return (isReadOnly || FailureTranslator.isUnsent(failure))
+        && servers.isReplaced(server, isReadOnly);
   }
 
   private CompletableFuture<Object> result(ScriptCall call, CompletableFuture<Object> reply) {
@@ -128,11 +156,9 @@ public final class RedisScripts {
    * Sends a command to the server that has its keys, follows redirections, and blocks until the
    * reply is there.
    *
-   * <p>A command is never retried at the same server. The timeout bounds each of three steps: the
-   * wait for a free connection, the connect and the reply. At most {@value #REDIRECTIONS}
-   * redirections are followed, and only within the first timeout, so a call takes four timeouts at
-   * worst. The cluster executor of Jedis has no such bound: it retries after failures, and looks
-   * for new servers on the thread of the caller.
+   * <p>A command is never retried at the same server. At most {@value #REDIRECTIONS} redirections
+   * are followed, and only within the first timeout. The cluster executor of Jedis has no such
+   * bound: it retries after failures, and looks for new servers on the thread of the caller.
    */
   <T> T send(CommandObject<T> command) {
     long start = System.nanoTime();
@@ -141,10 +167,8 @@ public final class RedisScripts {
     boolean asking = false;
     for (int redirections = 0; ; redirections++) {
       try {
-        Object reply = asking ? server.ask(arguments) : server.run(new Plain(arguments), timeout);
+        Object reply = asking ? server.ask(arguments) : runAtThisOrNextMaster(server, arguments);
         return command.getBuilder().build(RedisServer.requireSuccess(reply));
-      } catch (TimeoutException e) {
-        throw new JedisException("no connection was free", e);
       } catch (JedisRedirectionException e) {
         server = servers.redirected(e);
         asking = e instanceof JedisAskDataException;
@@ -152,6 +176,25 @@ public final class RedisScripts {
           throw e;
         }
       }
+    }
+  }
+
+  private Object runAtThisOrNextMaster(RedisServer server, CommandArguments command) {
+    try {
+      return RedisServer.requireSuccess(runAt(server, command));
+    } catch (JedisException e) {
+      if (!isForNextMaster(server, e)) {
+        throw e;
+      }
+      return runAt(servers.serverFor(command.getKeys()), command);
+    }
+  }
+
+  private Object runAt(RedisServer server, CommandArguments command) {
+    try {
+      return server.run(new Plain(command), timeout);
+    } catch (TimeoutException e) {
+      throw new RedisServer.NoFreeConnectionException(e);
     }
   }
 

@@ -20,6 +20,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
 import selaras.store.Polling;
 import selaras.store.redis.RoundTrip.Poll;
 import selaras.store.redis.RoundTrip.Sending;
@@ -45,6 +46,15 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
   /** Thrown when no connection could be opened, so that the command was not sent. */
   static final class NotConnectedException extends JedisConnectionException {
     NotConnectedException(JedisConnectionException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
+  /**
+   * Thrown when the connections stay busy or have been closed, so that the command was not sent.
+   */
+  static final class NoFreeConnectionException extends JedisException {
+    NoFreeConnectionException(Exception cause) {
       super(cause.getMessage(), cause);
     }
   }
@@ -110,14 +120,14 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
   }
 
   @Override
-  Object run(Sending what, Duration maxWait) throws TimeoutException {
+  Object run(Sending what, Duration timeout) throws TimeoutException {
     return super.run(
-        Polling.isActive() && !(what instanceof Poll) ? new Poll(what) : what, maxWait);
+        Polling.isActive() && !(what instanceof Poll) ? new Poll(what) : what, timeout);
   }
 
   @Override
-  List<CompletableFuture<Object>> begin(List<? extends Sending> all, Duration maxWait) {
-    return super.begin(Polling.isActive() ? all.stream().map(Poll::new).toList() : all, maxWait);
+  List<CompletableFuture<Object>> begin(List<? extends Sending> all, Duration timeout) {
+    return super.begin(Polling.isActive() ? all.stream().map(Poll::new).toList() : all, timeout);
   }
 
   @Override
@@ -175,7 +185,7 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
     List<Object> replies = exchange(connection, commands);
     for (Object reply : replies) {
       if (reply instanceof JedisDataException error && FailureTranslator.isFromReplica(error)) {
-        closeConnections(connection, error.getMessage());
+        closeConnections(error.getMessage());
         break;
       }
     }
@@ -225,15 +235,15 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
         connection -> {
           boolean isUp = check.test(connection);
           if (!isUp) {
-            closeConnections(connection, "it is not a working master");
+            closeConnections("it is not a working master");
           }
           return isUp;
         });
   }
 
-  private void closeConnections(Connection connection, String why) {
+  /** Those in use end their exchanges first, which may have further round trips. */
+  private void closeConnections(String why) {
     failed(why);
-    connection.setBroken();
     renewals.incrementAndGet();
     connections.clear();
   }
@@ -242,6 +252,9 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
     int before = renewals.get();
     try (Connection connection = connection()) {
       T answer = exchange.apply(connection);
+      if (renewals.get() != before) {
+        connection.setBroken();
+      }
       if (!connection.isBroken() && isLost.get() && isLost.getAndSet(false)) {
         LOG.log(Level.INFO, "Redis can be used again");
       }
@@ -270,6 +283,8 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
       return connections.getResource();
     } catch (JedisConnectionException e) {
       throw new NotConnectedException(e);
+    } catch (JedisException e) {
+      throw e instanceof JedisDataException ? e : new NoFreeConnectionException(e);
     }
   }
 

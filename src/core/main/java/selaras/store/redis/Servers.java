@@ -15,8 +15,8 @@ import selaras.store.StoreWarning;
  * The masters of a Redis deployment, and the assignment of keys to them.
  *
  * <p>Thread-safe. No method except {@link #isUp} sends a command to Redis on the calling thread. A
- * caller blocks only while the first search for the masters is in progress, and at most for the
- * configured timeout.
+ * caller blocks only while the first search for the masters is in progress, at most for the
+ * configured timeout, and while the nodes change the master, for {@link ElectedMaster#CHANGE_MAX}.
  */
 interface Servers extends AutoCloseable {
   static Servers of(
@@ -48,6 +48,16 @@ interface Servers extends AutoCloseable {
             + " is a node of a Redis Cluster; that needs redis.cluster.nodes",
         false,
         redirection);
+  }
+
+  /**
+   * Returns whether a server has ceased to be a master, so that {@link #serverFor} no longer names
+   * it.
+   *
+   * @param isReadOnly whether the server has just refused a write, as a replica does
+   */
+  default boolean isReplaced(RedisServer server, boolean isReadOnly) {
+    return !masters().contains(server);
   }
 
   /** Returns the known masters. Each has a part of the keys. */
