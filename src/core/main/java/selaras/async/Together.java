@@ -30,6 +30,15 @@ public final class Together {
     }
   }
 
+  /** Runs the work as a part of this thread's {@link #run}, or else in a new one. */
+  public static void include(Runnable work) {
+    if (isActive()) {
+      work.run();
+    } else {
+      new Together().run(work);
+    }
+  }
+
   /** Returns whether the calling thread is in {@link #run}. */
   public static boolean isActive() {
     return CURRENT.get() != null;

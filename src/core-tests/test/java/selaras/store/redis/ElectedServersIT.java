@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,10 +33,7 @@ import selaras.testing.neighbour.RealRedis;
 /** Holds an election still in the moments that a real one passes too fast for a test. */
 final class ElectedServersIT {
   private static final String KEY = "calls";
-  private static final ScriptCall COUNT =
-      new LuaScript("count", "return redis.call('INCR', KEYS[1])", "0".repeat(40), false)
-          .call()
-          .key("COUNTER", KEY);
+  private static final ScriptCall COUNT = WatchingNode.RAISE.call().key("COUNTER", KEY);
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Election election = new Election();
@@ -99,6 +97,31 @@ final class ElectedServersIT {
 
     assertThat(underWay.join()).isEqualTo(1L);
     assertThat(calls.join()).containsExactlyInAnyOrder(1L, 2L, 3L, 4L);
+  }
+
+  @Test
+  void waitingCalls_onceAnElectionHasBegun_areNotSentToTheFormerMaster() {
+    var underWay = occupyTheConnection();
+    var calls = startFourCalls();
+    election.enter(Phase.CHOSEN, 2, next);
+    former.resume();
+    Eventually.holds("they wait", () -> election.waiting.get() == 4 || calls.isDone());
+    election.enter(Phase.SERVING, 2, next);
+
+    assertThat(underWay.join()).isEqualTo(1L);
+    assertThat(calls.join()).containsExactlyInAnyOrder(1L, 2L, 3L, 4L);
+  }
+
+  @Test
+  void runAll_atASealedMaster_sharesItsRoundTripsAtTheNextOne() {
+    seal();
+    var calls = IntStream.range(0, 30).mapToObj(n -> COUNT.with("number", n)).toList();
+    var last = start(() -> store.scripts().runAll(calls).getLast().join());
+    Eventually.holds("they wait", () -> election.waiting.get() > 0);
+    election.enter(Phase.SERVING, 2, next);
+
+    assertThat(last.join()).isEqualTo(30L);
+    assertThat(next.calls("wait")).as("one without the script, and one with it").isEqualTo(2);
   }
 
   @Test

@@ -33,4 +33,9 @@ interface Acknowledgement {
       List<CommandArguments> commands, Function<List<CommandArguments>, List<Object>> exchange) {
     return send(commands, exchange);
   }
+
+  /** Returns whether the server is being replaced, so that no further exchange should begin. */
+  default boolean hasEnded() {
+    return false;
+  }
 }

@@ -39,19 +39,18 @@ final class ElectedServers implements Servers {
   @Override
   public boolean isReplaced(RedisServer server, boolean isReadOnly) {
     Current known = current;
-    MasterRecord record = elected.record();
-    return known.master() != server
-        || !record.isServing()
-        || record.epoch() > known.epoch()
-        || (isReadOnly && awaitSuccessor(known));
+    if (isReadOnly && !server.hasEnded()) {
+      awaitSuccessor(known);
+    }
+    return server.hasEnded();
   }
 
-  private boolean awaitSuccessor(Current sealed) {
+  private void awaitSuccessor(Current sealed) {
     sealed.firstRefusalAt().compareAndSet(null, System.nanoTime());
     Duration left =
         ElectedMaster.CHANGE_MAX.minusNanos(System.nanoTime() - sealed.firstRefusalAt().get());
     elected.suspect();
-    return elected.awaitSuccessor(sealed.epoch(), left).isPresent();
+    elected.awaitSuccessor(sealed.epoch(), left);
   }
 
   /** While the master changes, this is the former one. */

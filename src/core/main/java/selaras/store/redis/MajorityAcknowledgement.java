@@ -70,7 +70,13 @@ final class MajorityAcknowledgement implements Acknowledgement {
         .orElse(own);
   }
 
-  /** A sealed master still answers reads. They get its refusal too, and so go to the next one. */
+  @Override
+  public boolean hasEnded() {
+    MasterRecord latest = elected.record();
+    return !latest.isServing() || latest.epoch() > serving.epoch();
+  }
+
+  /** A sealed master still runs commands that read. With its refusal, they go to the next one. */
   private static List<Object> refused(
       List<CommandArguments> commands, List<Object> replies, Object advanced, String why) {
     boolean isSealed = FailureTranslator.isReadOnly(advanced);

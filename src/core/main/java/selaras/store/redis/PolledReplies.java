@@ -79,6 +79,11 @@ final class PolledReplies implements Acknowledgement {
     return replies;
   }
 
+  @Override
+  public boolean hasEnded() {
+    return majority.hasEnded();
+  }
+
   private static boolean mayBeLost(CommandArguments command) {
     return READS.contains(command.getCommand()) || ScriptCommand.isExpendable(command);
   }

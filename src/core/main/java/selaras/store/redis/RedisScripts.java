@@ -15,13 +15,15 @@ import redis.clients.jedis.exceptions.JedisAskDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 import selaras.async.Futures;
+import selaras.async.Together;
 import selaras.store.redis.RoundTrip.Plain;
 
 /**
  * Runs Lua scripts in Redis. A script returns a {@code Long}, a {@code String}, a {@code List} or
  * null.
  *
- * <p>A call that its master has not run by the time it is replaced goes to the next master, once.
+ * <p>A call that was not sent, or was refused as by a replica, goes to the next master if its own
+ * {@linkplain Servers#isReplaced is replaced}. That happens once.
  *
  * <p>Thread-safe. No call blocks its thread while it waits for calls of others: if a connection is
  * free, the returned future is complete; otherwise another thread completes it. Only a {@linkplain
@@ -79,7 +81,10 @@ public final class RedisScripts {
           .forEach(
               (server, its) -> {
                 var begun = server.begin(its, timeout).iterator();
-                its.forEach(call -> replies.put(call, orAtNextMaster(call, server, begun.next())));
+                Together.include(
+                    () ->
+                        its.forEach(
+                            call -> replies.put(call, orAtNextMaster(call, server, begun.next()))));
               });
     } catch (RuntimeException e) { // no master is known
       return Collections.nCopies(calls.size(), CompletableFuture.failedFuture(e));
@@ -156,9 +161,9 @@ public final class RedisScripts {
    * Sends a command to the server that has its keys, follows redirections, and blocks until the
    * reply is there.
    *
-   * <p>A command is never retried at the same server. At most {@value #REDIRECTIONS} redirections
-   * are followed, and only within the first timeout. The cluster executor of Jedis has no such
-   * bound: it retries after failures, and looks for new servers on the thread of the caller.
+   * <p>At most {@value #REDIRECTIONS} redirections are followed, and only within the first timeout.
+   * The cluster executor of Jedis has no such bound: it retries after failures, and looks for new
+   * servers on the thread of the caller.
    */
   <T> T send(CommandObject<T> command) {
     long start = System.nanoTime();

@@ -94,6 +94,11 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
     return address;
   }
 
+  /** See {@link Acknowledgement#hasEnded}. */
+  boolean hasEnded() {
+    return acknowledgement.hasEnded();
+  }
+
   ConnectionPool connections() {
     return connections;
   }
@@ -132,6 +137,10 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
 
   @Override
   List<Object> runBatch(List<Sending> all) {
+    if (hasEnded()) {
+      // the seal could come in the middle of the round trip, and leave its outcome unknown
+      throw new JedisDataException("READONLY The master is being replaced.");
+    }
     boolean arePolls =
         all.getFirst() instanceof Poll && all.stream().allMatch(Poll.class::isInstance);
     return RoundTrip.make(all, arePolls ? this::poll : this::send);

@@ -14,9 +14,9 @@ import selaras.store.StoreUnavailableException;
  * Redis that restarts or is still loading.
  *
  * <p>Blocks no thread. A retry starts only within {@link #WINDOW} of the first attempt. With the
- * default timeout of 500 ms, a call to a Redis that hangs fails after about 1 s. At worst it fails
- * after 2.5 s if it waits behind other calls, since the timeout of a waiting call is only checked
- * when a batch ends. A call to a Redis that refuses connections fails after 350 ms.
+ * default timeout of 500 ms, a call to a Redis that hangs fails after about 1 s. The waits for a
+ * connection and for a new master can add to that. A call to a Redis that refuses connections fails
+ * after 350 ms.
  */
 final class Retries<T> {
   private static final Duration WINDOW = Duration.ofMillis(900);
