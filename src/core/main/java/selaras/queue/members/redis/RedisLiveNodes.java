@@ -97,6 +97,7 @@ public final class RedisLiveNodes implements LiveNodes {
     boolean hasReleaseBefore(UpgradeLevel level) {
       return switch (level) {
         case RELEASE_0_7 -> lowestFraction < 0.9375;
+        case RELEASE_0_8 -> lowestFraction < 0.96875;
       };
     }
   }
