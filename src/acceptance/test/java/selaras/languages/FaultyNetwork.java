@@ -19,7 +19,7 @@ import javax.net.ServerSocketFactory;
 import selaras.testing.cluster.TestCluster;
 
 /** The way from one client to the nodes, on which a test can lose responses and hide nodes. */
-final class FaultyNetwork implements AutoCloseable {
+public final class FaultyNetwork implements AutoCloseable {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
   private final List<ServerSocket> entrances = new ArrayList<>();
@@ -30,7 +30,7 @@ final class FaultyNetwork implements AutoCloseable {
   private volatile Set<Integer> refusing = Set.of();
   private volatile Set<Integer> silent = Set.of();
 
-  FaultyNetwork(TestCluster cluster, ServerSocketFactory factory) throws IOException {
+  public FaultyNetwork(TestCluster cluster, ServerSocketFactory factory) throws IOException {
     for (int node : TestCluster.NODES) {
       ServerSocket entrance = factory.createServerSocket(0, 200, LOOPBACK);
       entrances.add(entrance);
@@ -38,7 +38,7 @@ final class FaultyNetwork implements AutoCloseable {
     }
   }
 
-  String addresses(String scheme) {
+  public String addresses(String scheme) {
     return entrances.stream()
         .map(entrance -> scheme + "://127.0.0.1:" + entrance.getLocalPort())
         .collect(Collectors.joining(","));
@@ -59,8 +59,13 @@ final class FaultyNetwork implements AutoCloseable {
   }
 
   /** Closes new connections to these nodes, and only to these. */
-  void refuse(List<Integer> nodes) {
+  public void refuse(List<Integer> nodes) {
     refusing = Set.copyOf(nodes);
+  }
+
+  /** Closes all open connections. */
+  public void disconnect() {
+    sockets.forEach(FaultyNetwork::close);
   }
 
   /** Drops all that goes to this node or comes from it, and closes no connection. */
@@ -134,7 +139,7 @@ final class FaultyNetwork implements AutoCloseable {
   @Override
   public void close() {
     entrances.forEach(FaultyNetwork::close);
-    sockets.forEach(FaultyNetwork::close);
+    disconnect();
   }
 
   private static void close(Closeable socket) {

@@ -12,12 +12,12 @@ import selaras.testing.Directories;
 import selaras.testing.Processes;
 
 /** The wheel and the npm archive, built once and installed in a directory of their own. */
-final class Packages {
+public final class Packages {
   private static final String INSTALL =
       """
       set -e
       payara/release/clients.sh "$PLACE/archives"
-      cp src/acceptance/test/drivers/driver.* "$PLACE"
+      cp src/acceptance/test/drivers/{driver,worker}.* "$PLACE"
       cd "$PLACE"
       python3 -m pip install -q --no-index --disable-pip-version-check --target . archives/*.whl
       echo '{}' >package.json
@@ -38,7 +38,7 @@ final class Packages {
   }
 
   /** Returns the directory in which programs find both packages. */
-  static synchronized Path place() {
+  public static synchronized Path place() {
     if (place == null) {
       try {
         Path made = Files.createTempDirectory("selaras-packages-");
