@@ -4337,7 +4337,6 @@ components:
             raft_file_system: {type: string, description: "the type of the file system of raft.dir, such as ext4"}
             overcommit_memory: {type: integer, description: the setting vm.overcommit_memory of Linux}
             certificates_end_in_ms: {type: integer, format: int64, description: until the first of the node's certificates ends}
-        rights_warning: {type: string, description: only while the tokens have rights and a member may still run 0.6}
         uptime_ms: {type: integer, format: int64}
         version: {type: string}
     Failover:

@@ -64,7 +64,6 @@ final class PagedUpgradeIT {
     var load = CompletableFuture.runAsync(this::loadUntilUpgraded);
     try {
       for (int node : List.of(0, 1)) {
-        assertThat(count("paged_dead")).as("what the release could not read").isZero();
         nodes.get(node).close();
         nodes.set(node, start(node, Path.of("")));
         NodeProcess.awaitReady(nodes);

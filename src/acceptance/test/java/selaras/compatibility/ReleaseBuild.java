@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  */
 enum ReleaseBuild {
   /** The release whose nodes run beside those of this build during an upgrade. */
-  LAST("0.6.0", "89da05be"),
+  LAST("0.7.0", "7a6e3784"),
 
   /** The last release whose {@code init} has set up sentinels. */
   WITH_SENTINELS("0.4.0", "53fbb38b");

@@ -73,7 +73,7 @@ class RollingUpgradeIT {
     Eventually.holds("the release writes pages", TIMEOUT, () -> hasPages("deep"));
 
     for (int node : NODES) {
-      assertThat(hasOpenedGate("0.7")).as("beside a node of the release").isFalse();
+      assertThat(hasOpenedGate("0.8")).as("beside a node of the release").isFalse();
       nodes.get(node).close();
       nodes.set(node, start(node, Path.of("")));
       NodeProcess.awaitReady(nodes);
@@ -88,12 +88,13 @@ class RollingUpgradeIT {
         operatorFreesAMessage();
         strictWritesOfTheReleaseReachPrograms();
         featuresOfTheReleaseWorkAtBothBuilds();
-        jobsAreRefused();
+        jobsAndJoinsWork("mixed");
         MessagesOfTwoBuilds.exchange(release, port, port + 2);
       }
     }
-    Eventually.holds("the gate of this build opens", TIMEOUT, () -> hasOpenedGate("0.7"));
-    jobsAndJoinsWork();
+    Eventually.holds("the gate of this build opens", TIMEOUT, () -> hasOpenedGate("0.8"));
+    jobsAndJoinsWork("upgraded");
+    assertThat(api(0).get(1, "/job/mixed/early").ok().number("result")).isEqualTo(7);
     assertThat(Cli.at(port).texts("deep")).containsExactlyInAnyOrderElementsOf(deep);
     take(0, deep, deep.size());
     List<String> later = Cli.at(port).fill("later", 1_000);
@@ -133,7 +134,7 @@ class RollingUpgradeIT {
       api.post(1, "/queue/pace/paced", "{\"rate\":1}").ok();
       api(1 - node).post(1, "/queue/cancel/paced", "{\"name\":\"n\"}").ok();
       api.send("PUT", 1, "/schedule/paced", "application/json", schedule).ok();
-      assertThat(api.get(1, "/cluster/members").ok().string("release")).isEqualTo("0.6");
+      assertThat(api.get(1, "/cluster/members").ok().string("release")).isEqualTo("0.7");
 
       Cli cli = Cli.at(port + 2 * node);
       assertThat(cli.run("backup", "save", HOME.resolve("backup-" + node).toString()).ok())
@@ -142,46 +143,16 @@ class RollingUpgradeIT {
     }
   }
 
-  /** Only the first node is new. A node of the release would end a job without an outcome. */
-  private void jobsAreRefused() {
-    String job = "{\"message\":1,\"job_id\":\"early\"}";
-    String work = "{\"messages\":[{\"queue\":\"work\",\"message\":1,\"job_id\":\"early\"}]}";
-    List<Answer> refusals =
-        List.of(
-            api(0).get(1, "/jobs"),
-            api(0).post(1, "/queue/produce/work", job),
-            api(0).post(1, "/queue/produce/work", "{\"messages\":[" + job + "]}"),
-            api(0).post(1, "/transactions/with-job", work),
-            put(0, "/transactions/prepared-job", work),
-            put(0, "/queue/work", "{\"job_retention_ms\":60000}"),
-            put(0, "/join/work/all", "{\"message\":1}"),
-            api(0).post(1, "/join/work/all/parts", work.replace("messages", "parts")));
-
-    assertThat(refusals)
-        .allSatisfy(it -> assertThat(it.problem(503).string("title")).isEqualTo("upgrade pending"));
-    api(1).get(1, "/jobs").problem(404);
-    assertThat(api(0).get(1, "/queues").ok().text()).doesNotContain("\"work\"");
-    try (Jedis client = new Jedis(redis.uri())) {
-      for (String pattern : List.of("*{work/*", "*job*", "*join*", "*former*")) {
-        assertThat(client.keys(pattern)).isEmpty();
-      }
-    }
-  }
-
-  private void jobsAndJoinsWork() {
-    NODES.forEach(
-        node ->
-            Eventually.holds(
-                "jobs work", TIMEOUT, () -> api(node).get(1, "/jobs").status() == 200));
-    put(0, "/join/work/all", "{\"message\":\"last\"}").ok();
-    String part = "{\"parts\":[{\"queue\":\"work\",\"job_id\":\"early\",\"message\":1}]}";
-    assertThat(post(1, "/join/work/all/parts", part).text()).doesNotContain("duplicate");
-    post(0, "/join/work/all/seal", "{}");
-    String receipt = api(0).get(1, "/queue/consume/work").ok().string("receipt");
-    post(1, "/queue/ack/work", "{\"receipt\":\"" + receipt + "\",\"result\":7}");
-
-    assertThat(api(0).get(1, "/job/work/early").ok().number("result")).isEqualTo(7);
-    assertThat(api(1).get(1, "/queue/consume/work?wait_ms=20000").ok().text())
+  private void jobsAndJoinsWork(String queue) {
+    String join = "/join/" + queue + "/all";
+    put(0, join, "{\"message\":\"last\"}").ok();
+    String part = "{\"parts\":[{\"queue\":\"%s\",\"job_id\":\"early\",\"message\":1}]}";
+    assertThat(post(1, join + "/parts", part.formatted(queue)).text()).doesNotContain("duplicate");
+    post(0, join + "/seal", "{}");
+    String receipt = api(0).get(1, "/queue/consume/" + queue).ok().string("receipt");
+    post(1, "/queue/ack/" + queue, "{\"receipt\":\"" + receipt + "\",\"result\":7}");
+    assertThat(api(0).get(1, "/job/" + queue + "/early").ok().number("result")).isEqualTo(7);
+    assertThat(api(1).get(1, "/queue/consume/" + queue + "?wait_ms=20000").ok().text())
         .contains("\"last\"", "\"selaras_join_succeeded\":1");
   }
 

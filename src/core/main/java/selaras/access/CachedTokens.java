@@ -68,11 +68,6 @@ public final class CachedTokens implements Tokens {
     return edition.number;
   }
 
-  /** Returns whether the tokens that were read last limit a principal or a group. */
-  public boolean hasLimits() {
-    return edition.books.stream().anyMatch(RuleBook::hasLimits);
-  }
-
   /** Returns a number that grows with each change of the tokens or the rules. */
   public long edition() {
     return edition.number;

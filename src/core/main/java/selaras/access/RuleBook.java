@@ -37,9 +37,4 @@ public final class RuleBook {
   Role roleOf(String principal) {
     return roles.getOrDefault(principal, Role.NONE);
   }
-
-  /** Returns whether a principal or a group is limited here. */
-  boolean hasLimits() {
-    return !rules.isEmpty() || roles.containsValue(Role.LIMITED);
-  }
 }

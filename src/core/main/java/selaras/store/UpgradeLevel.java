@@ -5,11 +5,10 @@ package selaras.store;
  * needs the level of its own release, because the gates of all earlier levels are open already.
  */
 public enum UpgradeLevel {
-  RELEASE_0_7("0.7"),
   RELEASE_0_8("0.8");
 
   /** The earliest release whose nodes may run beside this one. */
-  public static final String EARLIEST_NEIGHBOUR = "0.6";
+  public static final String EARLIEST_NEIGHBOUR = "0.7";
 
   private final String release;
 

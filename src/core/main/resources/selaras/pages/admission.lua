@@ -1,9 +1,7 @@
 -- Decides whether queue/consume may deliver a message from its page. That script has these arguments for it:
---   needs_texts  whether a node of release 0.6 may run, which takes a delivered message without a text for a lost one
 --   reads_first  whether only texts that the node has read may be delivered. It could not give a message back that was
 --                removed at once, or whose short lease has ended while it waited for the page
 --   held_texts   <page>:<first sequence>:<last sequence> of each run of texts that the node has in its heap
---   is_crowded   see pages/memory
 local pages = require 'pages/pages'
 
 local admission = {}
@@ -12,8 +10,7 @@ local PAGES_AT_ONCE = 16 -- so that scattered messages do not take all threads o
 -- Each first delivery turns a few bytes of a backlog into hundreds, until the message is acknowledged.
 local function has_memory(p, args)
   if p.has_memory == nil then
-    local stuck = args.needs_texts and args.is_crowded and require('queue/bytes').usage(p).resident_bytes or 0
-    p.has_memory = args.is_operator or not require('pages/memory').is_filled_by_deliveries(p, stuck)
+    p.has_memory = args.is_operator or not require('pages/memory').is_filled_by_deliveries(p)
   end
   return p.has_memory
 end
@@ -27,7 +24,7 @@ end
 
 -- Returns what the node has to do with a page first, or false.
 local function preparation(args, page, seq)
-  return args.needs_texts and 'bring-in' or not page.is_complete and 'complete-index'
+  return not page.is_complete and 'complete-index'
     or args.reads_first and not admission.is_held(args, page.name, seq) and 'read'
 end
 

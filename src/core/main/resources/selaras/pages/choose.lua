@@ -5,8 +5,8 @@
 -- The arguments:
 --   seqs         the candidates, between spaces and in ascending order
 --   page_bytes   the size after which a page ends
---   needs_texts  see pages/leaving
 local pages = require 'pages/pages'
+local texts = require 'queue/texts'
 
 local p = require('queue/partition').open(args)
 local MESSAGE_BYTES_MAX = 24000000 -- a page has to fit into one call between nodes, and into a frame of a backup
@@ -15,13 +15,12 @@ if not require('queue/bytes').usage(p).is_exact then -- a recount reads the text
   return {tonumber(redis.call('HGET', p.COUNTS, 'sequence') or 0), '', 0, p.now, ''}
 end
 
-local size_of = require('pages/leaving')(p, args.needs_texts)
 local chosen, bytes, last, next_page = {}, 0, 0, nil
 for seq in string.gmatch(args.seqs, '%d+') do
   if bytes >= args.page_bytes or next_page and tonumber(seq) >= next_page then
     break
   end
-  local size = size_of(seq)
+  local size = texts.resident_size(p, seq)
   if size and size <= MESSAGE_BYTES_MAX then
     local page = not next_page and pages.at(p, seq)
     if page then

@@ -5,7 +5,6 @@
 --   page         its name
 --   index        see pages/index
 --   deadline     the time in ms after which the page may have been deleted, since no catalog named it
---   needs_texts  see pages/leaving
 local index = require 'pages/index'
 local integer = require 'store/integer'
 local message = require 'queue/message'
@@ -20,10 +19,10 @@ if p.now > args.deadline or is_taken or not require('queue/bytes').usage(p).is_e
   return 0
 end
 
-local size_of, leaving, bytes = require('pages/leaving')(p, args.needs_texts), {}, 0
+local leaving, bytes = {}, 0
 for place = 1, page.count do
   local seq = integer(index.sequence(page, place))
-  local size, head = size_of(seq)
+  local size, head = texts.resident_size(p, seq)
   if size == index.size(page, place) then
     leaving[#leaving + 1], bytes = {seq = seq, place = place, head = head}, bytes + size
   end

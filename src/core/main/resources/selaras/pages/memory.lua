@@ -108,10 +108,9 @@ function memory.is_filled_by(p, count)
 end
 
 -- The messages of a batch count as single leases, which they become if their consumer fails.
--- stuck_bytes  the size of texts that cannot leave
-function memory.is_filled_by_deliveries(p, stuck_bytes)
+function memory.is_filled_by_deliveries(p)
   local batched = tonumber(redis.call('HGET', p.COUNTS, 'batched') or 0)
-  return is_share_filled(p, delivery_bytes(p) + batched * (IN_META + IN_SORTED_SET) + stuck_bytes)
+  return is_share_filled(p, delivery_bytes(p) + batched * (IN_META + IN_SORTED_SET))
 end
 
 function memory.is_filled_by_errors(p)

@@ -148,7 +148,6 @@ public class Node implements ServletContextListener {
     parts.housekeeper.start(parts.settings.sweepInterval);
     parts.pages.start(parts.settings.sweepInterval);
     parts.store.includeWarnings(parts.pagingHealth::warnings);
-    parts.earlyRights.start(parts.queueTimer);
     parts.transactionKeeper.start(parts.queueTimer);
     parts.messageCounter.start(parts.settings.sweepInterval, parts.queueTimer);
     parts.messageMoves.start(

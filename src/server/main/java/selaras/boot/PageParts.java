@@ -7,7 +7,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.BooleanSupplier;
 import selaras.async.RepeatedTask;
 import selaras.consensus.ratis.MemberDisks;
 import selaras.page.DiskPages;
@@ -32,7 +31,6 @@ import selaras.queue.paging.redis.RedisNeededPages;
 import selaras.queue.paging.redis.RedisPageCatalog;
 import selaras.queue.policy.MemoryBudget;
 import selaras.store.ExpectedUsage;
-import selaras.store.UpgradeLevel;
 import selaras.temporary.TemporaryName;
 import selaras.web.cluster.PageSetup;
 
@@ -111,14 +109,10 @@ final class PageParts implements AutoCloseable {
     comparisons = new PageComparisons(keeper::round, timer);
 
     catalog = new RedisPageCatalog(parts.store);
-    BooleanSupplier needsTexts = () -> !parts.upgradeGate.wasOpen(UpgradeLevel.RELEASE_0_7);
-    var rules =
-        PagingRules.of(
-            memory, settings.budgetBytes, it -> parts.queueCatalog.shareOf(it), needsTexts);
+    var rules = PagingRules.of(memory, settings.budgetBytes, it -> parts.queueCatalog.shareOf(it));
     long keptBytes = Runtime.getRuntime().maxMemory() / SHARE_OF_READ_PAGES;
     reader =
-        new PageReader(
-            catalog, store, needsTexts, new PageReader.Limits(fetchers, MAX_FETCH_TIME, keptBytes));
+        new PageReader(catalog, store, new PageReader.Limits(fetchers, MAX_FETCH_TIME, keptBytes));
     var writer = new PageWriter(catalog, store, reader, rules, writers);
     pager =
         new Pager(
@@ -126,7 +120,7 @@ final class PageParts implements AutoCloseable {
             new ThinPages(catalog, reader),
             rules,
             () -> parts.housekeeper.all(),
-            it -> settings.isOn && isPagedHere(it, parts, needsTexts.getAsBoolean()));
+            it -> settings.isOn && isPagedHere(it, parts));
     room = new PageRoom(store, () -> settings.isOn);
     lost =
         new LostPages(
@@ -147,14 +141,11 @@ final class PageParts implements AutoCloseable {
     return health.pages() > 0;
   }
 
-  /**
-   * One node pages all partitions of a master. Beside nodes of release 0.6, each pages its own, as
-   * those do.
-   */
-  private boolean isPagedHere(Partition partition, Parts parts, boolean isBesideOlder) {
+  /** One node pages all partitions of a master. */
+  private boolean isPagedHere(Partition partition, Parts parts) {
     var ofMaster = new Partition("pager " + catalog.masterOf(partition), 0);
     return !TemporaryName.QUEUE.matches(partition.queue())
-        && parts.partitionOwners.isOwnedHere(isBesideOlder ? partition : ofMaster);
+        && parts.partitionOwners.isOwnedHere(ofMaster);
   }
 
   private OptionalLong roomForTexts() {

@@ -11,7 +11,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import selaras.access.AccessSettings;
 import selaras.access.CachedTokens;
 import selaras.access.Capacity;
-import selaras.access.EarlyRights;
 import selaras.access.PrincipalShare;
 import selaras.access.Tokens;
 import selaras.access.jwt.JwtTokens;
@@ -91,7 +90,6 @@ import selaras.schedule.cron.CronTimetables;
 import selaras.schedule.redis.RedisScheduleOutlet;
 import selaras.schedule.redis.RedisScheduleStore;
 import selaras.store.TripsFile;
-import selaras.store.UpgradeLevel;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisMode;
 import selaras.store.redis.RedisStore;
@@ -237,10 +235,6 @@ final class Parts {
 
   @Produces @Singleton
   final RedisUpgradeGate upgradeGate = new RedisUpgradeGate(liveNodes, store, this::members);
-
-  @Produces @Singleton
-  final EarlyRights earlyRights =
-      new EarlyRights(tokens, () -> upgradeGate.wasFoundClosed(UpgradeLevel.RELEASE_0_7));
 
   @Produces @Singleton final PartitionOwners partitionOwners = new PartitionOwners(self, liveNodes);
   final PageParts pages = new PageParts(this);

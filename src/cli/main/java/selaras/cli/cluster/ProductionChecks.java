@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -120,15 +119,6 @@ final class ProductionChecks {
           "versions",
           "The nodes run " + String.join(" and ", versions) + ". Finish the upgrade.");
     }
-    rightsWarning(statuses).ifPresent(warning -> add(CHANGE, "rights", warning));
-  }
-
-  /** Returns the warning of a node whose tokens have rights that other members may not know. */
-  static Optional<String> rightsWarning(List<JsonObject> statuses) {
-    return statuses.stream()
-        .filter(status -> status.has("rights_warning"))
-        .map(status -> JsonFields.text(status, "rights_warning"))
-        .findFirst();
   }
 
   private static boolean sharesHost(JsonObject status) {

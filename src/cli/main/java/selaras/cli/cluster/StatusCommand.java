@@ -53,7 +53,6 @@ public final class StatusCommand implements Callable<Integer> {
       writeParagraph(limits.lines());
       writeParagraph(new PageReport(statuses).lines());
     }
-    ProductionChecks.rightsWarning(statuses).ifPresent(terminal::warning);
     boolean allReady =
         nodes.stream().allMatch(node -> node.get("ready").getAsBoolean())
             && failover.map(FailoverReport::isComplete).orElse(true);

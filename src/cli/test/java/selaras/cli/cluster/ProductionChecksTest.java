@@ -38,12 +38,6 @@ final class ProductionChecksTest {
     assertThat(toChange(3, Map.of("n4", "no answer"), FIT)).containsExactly("health");
   }
 
-  @Test
-  void rightsBeforeTheEndOfAnUpgrade_needAChange() {
-    String status = FIT.replace("version: v1", "version: v1, rights_warning: early");
-    assertThat(toChange(3, Map.of(), status)).containsExactly("rights");
-  }
-
   private static List<String> findings(String status) {
     var statuses = List.of(JsonParser.parseString(status).getAsJsonObject());
     return new ProductionChecks(3, Map.of(), statuses)

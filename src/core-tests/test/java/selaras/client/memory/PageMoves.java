@@ -12,9 +12,9 @@ import selaras.queue.redis.TestPages;
  * Moves the texts of all queues into pages of a few messages. The model knows nothing of pages.
  *
  * @param budgetBytes that of a pager; 0 to move out all that may leave
- * @param isBesideOlder whether a node of release 0.6 may run, which then writes some of the pages
+ * @param hasOldIndexes whether some pages have the index that release 0.6 wrote
  */
-record PageMoves(int budgetBytes, int pageMessages, boolean isBesideOlder) implements Step {
+record PageMoves(int budgetBytes, int pageMessages, boolean hasOldIndexes) implements Step {
   /** Returns the steps of a seed, with a move after each one that follows the definitions. */
   static List<Step> between(List<Step> steps, long seed) {
     var random = new Random(seed);
@@ -26,7 +26,7 @@ record PageMoves(int budgetBytes, int pageMessages, boolean isBesideOlder) imple
 
   /** Returns whether a call stops at a paged message, until its node has prepared the page. */
   static boolean stopsAtPages(Trial trial, boolean removesAtOnce) {
-    return trial.hasPages() && (removesAtOnce || trial.node().pages.needsTexts);
+    return trial.hasPages() && removesAtOnce;
   }
 
   /**
@@ -52,14 +52,13 @@ record PageMoves(int budgetBytes, int pageMessages, boolean isBesideOlder) imple
 
   @Override
   public void run(Trial trial) {
-    trial.nodes().forEach(it -> it.pages.needsTexts = isBesideOlder);
     TestPages pages = trial.node().pages;
     Partition[] all = trial.existing().mapToObj(trial::partition).toArray(Partition[]::new);
-    if (!isBesideOlder && pageMessages % 3 == 0) {
+    if (!hasOldIndexes && pageMessages % 3 == 0) {
       Stream.of(all).forEach(pages::dissolveThinPages);
     }
     pages.keepWithin(budgetBytes, pageMessages, all);
-    if (isBesideOlder && pageMessages % 3 == 0) {
+    if (hasOldIndexes && pageMessages % 3 == 0) {
       Stream.of(all).forEach(pages::cutIndexesAsOfLastRelease);
     }
     trial.putOffChecks();

@@ -176,7 +176,7 @@ final class LostPagesIT extends PagingFixture {
     pages.pageOutAll(partition, 10);
     List<Runnable> waiting = new ArrayList<>();
     var limits = new PageReader.Limits(waiting::add, Duration.ofMillis(20), 0);
-    var reader = new PageReader(pages.catalog, pages, () -> false, limits);
+    var reader = new PageReader(pages.catalog, pages, limits);
 
     assertThatThrownBy(
             () -> Futures.await(reader.read(new PageSlice(catalog().getFirst(), List.of(1L)))))

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -137,35 +138,17 @@ final class PagerIT extends PagingFixture {
   }
 
   @Test
-  void deliveredTexts_stayBesideTheLastRelease_andLeaveAfterTheUpgrade() {
-    pages.needsTexts = true;
-    send(60);
-    pages.pageOutAll(partition, 1_000);
-    List<Delivery> first = queues.consume(orders, 30, HOUR);
-    queues.ack(orders, first.getFirst());
-    first.subList(1, 10).forEach(it -> queues.reject(orders, it));
-    first.subList(10, 20).forEach(it -> queues.nack(orders, it, HOUR));
-    pages.pageOutAll(partition, 1_000);
-    assertThat(redis.hkeys(key("body"))).containsAll(numbers(11, 31));
-    assertThat(redis.hget(key("counts"), "paged_dead")).isNull();
-
-    pages.needsTexts = false;
-    pages.pageOutAll(partition, 1_000);
-
-    assertThat(pages.catalog.depth(partition).residentBytes()).isZero();
-    assertThat(queues.admin.deadLetters(orders, "", 100)).hasSize(9);
-    assertThat(drain()).isEqualTo(numbers(30, 60));
-  }
-
-  @Test
   void text_inTheRangeOfAPageThatLacksIt_leavesWithThatPage() {
-    pages.needsTexts = true;
     send(30, i -> plain("" + i).withProperties(Map.of("n", MessageProperty.string("v" + i))));
     queues.reject(orders, select("n = 'v15'").getFirst());
-    pages.pageOutAll(partition, 100);
+    List<Long> others = LongStream.rangeClosed(1, 30).filter(it -> it != 16).boxed().toList();
+    List<PagedText> texts = pages.catalog.texts(partition, others);
+    PageFile page = PageFile.of(pages.catalog.newName(), texts);
+    TestPages.FILES.put(page.name(), page);
+    pages.catalog.enter(partition, page.name(), texts, Long.MAX_VALUE);
+    assertThat(pages.paged(partition)).isEqualTo(29);
     List<PageName> before = catalog();
 
-    pages.needsTexts = false;
     pages.pageOutAll(partition, 100);
 
     assertThat(catalog()).hasSize(1).doesNotContainAnyElementsOf(before);
@@ -301,7 +284,7 @@ final class PagerIT extends PagingFixture {
     send(5);
     List<PagedText> texts = pages.catalog.texts(partition, List.of(1L, 2L));
 
-    pages.catalog.enter(partition, pages.catalog.newName(), texts, 1, pages.rules(0, 5));
+    pages.catalog.enter(partition, pages.catalog.newName(), texts, 1);
 
     assertThat(catalog()).isEmpty();
   }

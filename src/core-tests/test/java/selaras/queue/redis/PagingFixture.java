@@ -61,7 +61,6 @@ abstract class PagingFixture {
     orders = "orders-" + ++tests;
     partition = new Partition(orders, 0);
     pages = queues.pages;
-    pages.needsTexts = false;
     pages.afterWrite = () -> {};
     pages.writeFailure = Optional.empty();
   }

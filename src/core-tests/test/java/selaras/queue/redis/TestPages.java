@@ -38,9 +38,6 @@ public final class TestPages implements PageStore {
 
   Optional<String> writeFailure = Optional.empty();
 
-  /** Whether a node of release 0.6 may run. */
-  public volatile boolean needsTexts;
-
   final PageCatalog catalog;
   final PageReader reader;
   private final RedisStore store;
@@ -49,7 +46,7 @@ public final class TestPages implements PageStore {
     this.store = store;
     catalog = new RedisPageCatalog(store);
     var limits = new PageReader.Limits(Runnable::run, Duration.ofMinutes(1), 0);
-    reader = new PageReader(catalog, this, () -> needsTexts, limits);
+    reader = new PageReader(catalog, this, limits);
   }
 
   public PagedTexts texts() {
@@ -57,8 +54,7 @@ public final class TestPages implements PageStore {
   }
 
   PagingRules rules(long budgetBytes, int pageMessages) {
-    return new PagingRules(
-        () -> budgetBytes, any -> Long.MAX_VALUE, () -> needsTexts, 1 << 20, pageMessages);
+    return new PagingRules(() -> budgetBytes, any -> Long.MAX_VALUE, 1 << 20, pageMessages);
   }
 
   TextBudget budget(PagingRules rules, LongSupplier nanos) {

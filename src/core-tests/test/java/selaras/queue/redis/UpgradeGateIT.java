@@ -2,7 +2,7 @@ package selaras.queue.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static selaras.store.UpgradeLevel.RELEASE_0_7;
+import static selaras.store.UpgradeLevel.RELEASE_0_8;
 
 import java.time.Duration;
 import java.util.List;
@@ -10,9 +10,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import selaras.access.CachedTokens;
-import selaras.access.EarlyRights;
-import selaras.access.StaticTokens;
 import selaras.cluster.NodeId;
 import selaras.queue.members.redis.RedisLiveNodes;
 import selaras.queue.members.redis.RedisUpgradeGate;
@@ -41,7 +38,7 @@ final class UpgradeGateIT {
   }
 
   private void heartbeatOfLastRelease(String name) {
-    heartbeat(name, 0.875);
+    heartbeat(name, 0.9375);
   }
 
   private void heartbeat(String name, double fraction) {
@@ -56,34 +53,9 @@ final class UpgradeGateIT {
     nodes.announce();
     assertThat(nodes.hasUnsupportedNeighbour()).isFalse();
 
-    heartbeat("two", 0.75);
+    heartbeat("two", 0.875);
     nodes.announce();
     assertThat(nodes.hasUnsupportedNeighbour()).isTrue();
-  }
-
-  @Test
-  void rights_areWarnedOf_fromTheFirstHeartbeatUntilTheLastNodeIsUpgraded() {
-    heartbeatOfLastRelease("two");
-    var nodes = new RedisLiveNodes(new NodeId("one"), queues.store, Duration.ofMinutes(1));
-    var gate = new RedisUpgradeGate(nodes, queues.store, () -> MEMBERS);
-    EarlyRights limited = rights(gate, "billing limited " + "0".repeat(64));
-    assertThat(limited.warning()).isEmpty();
-
-    gate.announce();
-    assertThat(limited.warning()).isPresent();
-    assertThat(rights(gate, "group team may send to queue mails").warning()).isPresent();
-    assertThat(rights(gate, "billing client " + "0".repeat(64)).warning()).isEmpty();
-
-    started("two");
-    gate.announce();
-    assertThat(limited.warning()).isEmpty();
-  }
-
-  private static EarlyRights rights(RedisUpgradeGate gate, String line) {
-    var tokens =
-        new CachedTokens(
-            List.of(new StaticTokens("here", List.of(line))), 9, Duration.ZERO, () -> 0);
-    return new EarlyRights(tokens, () -> gate.wasFoundClosed(RELEASE_0_7));
   }
 
   @Test
@@ -92,9 +64,9 @@ final class UpgradeGateIT {
     RedisUpgradeGate one = started("one");
     redis.fill();
 
-    assertThat(started("two").isOpen(RELEASE_0_7)).isTrue();
+    assertThat(started("two").isOpen(RELEASE_0_8)).isTrue();
     one.announce();
-    assertThat(one.isOpen(RELEASE_0_7)).isTrue();
+    assertThat(one.isOpen(RELEASE_0_8)).isTrue();
   }
 
   @ParameterizedTest

@@ -73,8 +73,7 @@ public interface PageCatalog {
    * Enters a page that is safely stored, and drops its texts. Does nothing if it comes too late, or
    * if the partition has changed too much.
    */
-  void enter(
-      Partition partition, PageName page, List<PagedText> texts, long deadline, PagingRules rules);
+  void enter(Partition partition, PageName page, List<PagedText> texts, long deadline);
 
   /**
    * Adds what release 0.6 has not written to the index of a page. Returns false if the texts are

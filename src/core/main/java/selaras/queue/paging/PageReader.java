@@ -13,7 +13,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import selaras.async.Futures;
 import selaras.page.PageName;
@@ -36,28 +35,17 @@ public final class PageReader implements PagedTexts {
 
   private final PageCatalog catalog;
   private final PageStore store;
-  private final BooleanSupplier needsTexts;
   private final Limits limits;
   private final RecentPages recent;
   private final Map<PageName, CompletableFuture<PageTexts>> reading = new ConcurrentHashMap<>();
   private final RecentFailure failure = new RecentFailure(Duration.ofSeconds(30));
   private final LongAdder pagesRead = new LongAdder();
 
-  /**
-   * @param needsTexts see {@link PagingRules}
-   */
-  public PageReader(
-      PageCatalog catalog, PageStore store, BooleanSupplier needsTexts, Limits limits) {
+  public PageReader(PageCatalog catalog, PageStore store, Limits limits) {
     this.catalog = catalog;
     this.store = store;
-    this.needsTexts = needsTexts;
     this.limits = limits;
     this.recent = new RecentPages(limits.maxKeptBytes(), System::nanoTime);
-  }
-
-  @Override
-  public boolean needsTexts() {
-    return needsTexts.getAsBoolean();
   }
 
   @Override
@@ -132,11 +120,6 @@ public final class PageReader implements PagedTexts {
     return recent
         .find(slice.page(), slice.sequences())
         .orElseGet(() -> checked(loadAndKeep(slice), slice));
-  }
-
-  @Override
-  public CompletableFuture<Void> bringIn(Partition partition, PageSlice slice) {
-    return inTime(slice.page(), () -> bringInAndWait(partition, slice)).thenRun(() -> {});
   }
 
   private long bringInAndWait(Partition partition, PageSlice slice) {

@@ -80,8 +80,7 @@ public final class PageWriter {
   /** Returns 0 if the page stays. The texts in its range then do so too. */
   private long dissolve(Partition partition, PageName page) {
     try {
-      boolean couldLeave = !rules.needsTexts().getAsBoolean() && failure.get().isEmpty();
-      return couldLeave ? reader.dissolve(partition, page) : 0;
+      return failure.get().isEmpty() ? reader.dissolve(partition, page) : 0;
     } catch (StoreUnavailableException e) { // the reader has warned of it
       return 0;
     }
@@ -114,7 +113,7 @@ public final class PageWriter {
     }
     pagesWritten.increment();
     long deadline = choice.storeMillis() + MAX_MOVE_TIME.toMillis();
-    catalog.enter(partition, page.name(), texts, deadline, rules);
+    catalog.enter(partition, page.name(), texts, deadline);
   }
 
   /** Returns why a page could not be written, if that has happened lately. */

@@ -14,8 +14,6 @@ import selaras.store.StoreUnavailableException;
  * bounded time.
  */
 public interface PagedTexts {
-  /** Returns whether a message must have its text in Redis before it is delivered. */
-  boolean needsTexts();
 
   /** Returns texts of a page among which are all those of the slice. */
   CompletableFuture<PageTexts> read(PageSlice slice);
@@ -31,9 +29,6 @@ public interface PagedTexts {
 
   /** Returns one text, and blocks. */
   PagedText readAndWait(PageName page, long sequence);
-
-  /** Puts those of the texts into Redis that are still out. */
-  CompletableFuture<Void> bringIn(Partition partition, PageSlice slice);
 
   /** See {@link PageCatalog#completeIndex}. */
   CompletableFuture<Void> completeIndex(Partition partition, PageName page);

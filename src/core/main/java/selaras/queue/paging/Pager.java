@@ -84,7 +84,7 @@ public final class Pager implements AutoCloseable {
   }
 
   private void dissolveThinPages() {
-    Set<Partition> all = rules.needsTexts().getAsBoolean() ? Set.of() : withPages;
+    Set<Partition> all = withPages;
     thinPages.retain(all);
     long left =
         budget.hasRoom() ? Math.ceilDiv(rules.budget().getAsLong(), BUDGET_PER_DISSOLVING) : 0;

@@ -1,6 +1,5 @@
 package selaras.queue.paging;
 
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import selaras.queue.Partition;
@@ -13,16 +12,12 @@ import selaras.queue.policy.MemoryBudget;
  *     of it is left
  * @param maxTexts returns the bytes at which the texts of a partition leave in any case, since they
  *     count against its share and its senders would soon be refused; or {@link Long#MAX_VALUE}
- * @param needsTexts returns whether a node of release 0.6 may run; see the package
  * @param pageBytes the size after which a page ends
  * @param pageMessages the maximum number of messages in a page
  */
 public record PagingRules(
-    LongSupplier budget,
-    ToLongFunction<Partition> maxTexts,
-    BooleanSupplier needsTexts,
-    int pageBytes,
-    int pageMessages) {
+    LongSupplier budget, ToLongFunction<Partition> maxTexts, int pageBytes, int pageMessages) {
+
   /** The rest of the share takes the order, and what arrives before the pager has noticed. */
   private static final int SHARE_PER_MAX_TEXTS = 8;
 
@@ -33,17 +28,13 @@ public record PagingRules(
    * @param shareOf returns the share of a partition in bytes, or 0 for no limit
    */
   public static PagingRules of(
-      MemoryBudget memory,
-      long maxBytes,
-      ToLongFunction<Partition> shareOf,
-      BooleanSupplier needsTexts) {
+      MemoryBudget memory, long maxBytes, ToLongFunction<Partition> shareOf) {
     ToLongFunction<Partition> maxTexts =
         partition -> {
-          // the nodes of release 0.6 always count the texts
-          boolean doTextsCount = needsTexts.getAsBoolean() || memory.share(1, true).countsTexts();
+          boolean doTextsCount = memory.share(1, true).countsTexts();
           long share = doTextsCount ? shareOf.applyAsLong(partition) : 0;
           return share == 0 ? Long.MAX_VALUE : share / SHARE_PER_MAX_TEXTS;
         };
-    return new PagingRules(() -> memory.textBudget(maxBytes), maxTexts, needsTexts, 1 << 20, 2_000);
+    return new PagingRules(() -> memory.textBudget(maxBytes), maxTexts, 1 << 20, 2_000);
   }
 }

@@ -18,9 +18,6 @@
  *       so merging is no move of its own, and has no crashes of its own.
  * </ul>
  *
- * <p>A node of release 0.6 takes a delivered message without a text in Redis for a lost one. While
- * one may run, such texts stay, and a consume call has a paged text brought in first.
- *
  * <p>The {@link selaras.queue.paging.Pager} only saves memory. Nothing is wrong if two nodes run it
  * for one Redis, or none does.
  */

@@ -250,7 +250,6 @@ final class ConsumeCall {
             .with("answer_ms", request.rememberFor())
             .with("has_request_id", request.sent())
             .with("is_long_poll", command.waits())
-            .with("needs_texts", parts.partitions.paged().texts().needsTexts())
             .with("reads_first", readsFirst())
             .with("is_crowded", isCrowded);
     if (isCrowded && max > 0 && request.sent() && request.numbered().isEmpty()) {

@@ -70,7 +70,6 @@ public record PagedReplies(PagedTexts texts) {
     Supplier<PageSlice> first = () -> PageSlice.parseAll(words[1]).getFirst();
     return Optional.ofNullable(
         switch (words[0]) {
-          case "bring-in" -> texts.bringIn(partition, first.get()).thenApply(done -> List.of());
           case "complete-index" ->
               texts.completeIndex(partition, first.get().page()).thenApply(done -> List.of());
           case "read" -> texts.read(first.get().limitedTo(1)).thenApply(List::of);

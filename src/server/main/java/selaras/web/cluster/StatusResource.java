@@ -11,7 +11,6 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import selaras.access.EarlyRights;
 import selaras.access.Role;
 import selaras.cache.CoherentCache;
 import selaras.cluster.NodeId;
@@ -49,7 +48,6 @@ public class StatusResource {
   @Inject private Housekeeper housekeeper;
   @Inject private CoherentCache cache;
   @Inject private NodeSetup setup;
-  @Inject private EarlyRights earlyRights;
   @Inject private PageSetup pageSetup;
   @Inject private PagingHealth paging;
   @Inject private PageComparisons comparisons;
@@ -79,7 +77,6 @@ public class StatusResource {
         .with("pages", pages())
         .with("cache", cache.stats())
         .with("setup", setup.describe())
-        .with("rights_warning", earlyRights.warning().orElse(null))
         .with("uptime_ms", ManagementFactory.getRuntimeMXBean().getUptime())
         .with("version", Version.TEXT);
   }

@@ -20,7 +20,6 @@ import selaras.web.http.LargeResponses;
 import selaras.web.http.Reads;
 import selaras.web.http.RequiresRight;
 import selaras.web.http.RequiresRole;
-import selaras.web.queue.JobMembers;
 
 /** The operations that are about all jobs. */
 @Path("/jobs")
@@ -28,19 +27,17 @@ import selaras.web.queue.JobMembers;
 @Produces(MediaType.APPLICATION_JSON)
 public class JobsResource {
   @Inject private Jobs jobs;
-  @Inject private JobMembers members;
   @Inject private QueueLimits limits;
   @Inject private LargeResponses largeResponses;
 
   /**
-   * Succeeds if all nodes have jobs. A client asks before its first job, since a node of release
-   * 0.6 would store it as a plain message.
+   * Confirms that the cluster supports jobs. A client asks before its first job, since a node of
+   * release 0.6 would store it as a plain message.
    */
   @GET
   @RequiresRole(Role.READER)
   @ChecksRights
   public JsonAnswer check() {
-    members.requireJobs();
     return JsonAnswer.success();
   }
 

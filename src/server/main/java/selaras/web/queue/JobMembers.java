@@ -11,8 +11,6 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.Receipt;
 import selaras.queue.WorkQueue;
 import selaras.queue.policy.JobPolicy;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 import selaras.temporary.TemporaryName;
 import selaras.web.http.Body;
 import selaras.web.http.JsonAnswer;
@@ -27,21 +25,14 @@ public class JobMembers {
 
   private static final Duration MAX_RETENTION = Duration.ofDays(366);
 
-  @Inject private UpgradeGate gate;
   @Inject private QueueCatalog catalog;
   @Inject private RequestLimits api;
-
-  /** Throws unless all nodes have jobs. One of release 0.6 would end a job without an outcome. */
-  public void requireJobs() {
-    gate.require(UpgradeLevel.RELEASE_0_7, "jobs");
-  }
 
   /** Throws unless a queue can have jobs. */
   public void requireJobsIn(String queue, String member) {
     if (TemporaryName.QUEUE.matches(queue)) {
       throw Problem.badMember(member, "needs a queue that is not temporary");
     }
-    requireJobs();
   }
 
   /**
@@ -116,14 +107,9 @@ public class JobMembers {
                 "job_retention_ms", JobPolicy.MIN_RETENTION.toMillis(), MAX_RETENTION.toMillis())
             .orElse(usual.retention().toMillis());
     int maxBytes = Math.max(api.valueBytes(), usual.resultBytes());
-    var policy =
-        new JobPolicy(
-            Duration.ofMillis(retention),
-            body.count("result_max_bytes", usual.resultBytes(), maxBytes));
-    if (!policy.equals(usual)) {
-      requireJobs();
-    }
-    return policy;
+    return new JobPolicy(
+        Duration.ofMillis(retention),
+        body.count("result_max_bytes", usual.resultBytes(), maxBytes));
   }
 
   /** Adds the members that differ from their defaults. */

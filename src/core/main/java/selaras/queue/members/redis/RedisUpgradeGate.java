@@ -40,7 +40,6 @@ public final class RedisUpgradeGate implements UpgradeGate, LiveNodes {
   private final RedisStore store;
   private final Supplier<Collection<NodeId>> members;
   private final Set<UpgradeLevel> open = ConcurrentHashMap.newKeySet();
-  private volatile boolean hasDecided;
   private volatile long checkedAt = System.nanoTime() - RECHECK_NANOS;
 
   /**
@@ -67,13 +66,6 @@ public final class RedisUpgradeGate implements UpgradeGate, LiveNodes {
     return open.contains(level);
   }
 
-  /**
-   * Returns whether a heartbeat has found the gate closed; false before the first. Never blocks.
-   */
-  public boolean wasFoundClosed(UpgradeLevel level) {
-    return hasDecided && !wasOpen(level);
-  }
-
   @Override
   public boolean hasUnsupportedNeighbour() {
     return nodes.hasUnsupportedNeighbour();
@@ -87,7 +79,6 @@ public final class RedisUpgradeGate implements UpgradeGate, LiveNodes {
       Polling.run(() -> decide(level, latest));
     }
     checkedAt = System.nanoTime();
-    hasDecided = true;
   }
 
   private void decide(UpgradeLevel level, RedisLiveNodes.Heartbeats latest) {

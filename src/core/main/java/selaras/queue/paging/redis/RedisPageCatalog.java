@@ -139,7 +139,6 @@ public final class RedisPageCatalog implements PageCatalog {
         CHOOSE
             .call()
             .with("page_bytes", rules.pageBytes())
-            .with("needs_texts", rules.needsTexts().getAsBoolean())
             .data("seqs", sequences.stream().map(String::valueOf).collect(joining(" ")));
     List<?> reply = (List<?>) run(partition, call);
     return new Choice(
@@ -196,13 +195,8 @@ public final class RedisPageCatalog implements PageCatalog {
   }
 
   @Override
-  public void enter(
-      Partition partition, PageName page, List<PagedText> texts, long deadline, PagingRules rules) {
-    run(
-        partition,
-        withIndex(ENTER, page, texts)
-            .with("deadline", deadline)
-            .with("needs_texts", rules.needsTexts().getAsBoolean()));
+  public void enter(Partition partition, PageName page, List<PagedText> texts, long deadline) {
+    run(partition, withIndex(ENTER, page, texts).with("deadline", deadline));
   }
 
   @Override
