@@ -9,8 +9,17 @@ const TIMEOUT_MILLIS = 15_000;
 const PLAIN_PATH = /^\w[\w.-]*(\/\w[\w.-]*)*\/?$/;
 const HAS_SCHEME = /^[a-z]+:/i;
 
-// HTML in a page is shown as text
-const markdown = new Marked({ renderer: { html: ({ text }) => el('span', {}, text).innerHTML } });
+// keeps old links to a renamed heading working
+const EXPLICIT_ANCHOR = /^<a id="([\w-]+)"><\/a>$/;
+
+const markdown = new Marked({
+  renderer: {
+    // returning false selects the default rendering
+    paragraph: ({ text }) => EXPLICIT_ANCHOR.test(text) && text.replace(EXPLICIT_ANCHOR, '<div id="$1"></div>'),
+    // any other HTML in a page is shown as text
+    html: ({ text }) => el('span', {}, text).innerHTML,
+  },
+});
 
 export function addressOf(path, anchor) {
   return `?page=${path}${anchor ? `#${anchor}` : ''}`;

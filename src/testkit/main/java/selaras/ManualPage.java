@@ -31,6 +31,7 @@ public record ManualPage(Path file, String text) {
   private static final Pattern CODE_SPAN = Pattern.compile("`([^`\\n]+)`");
   private static final Pattern CELL_BORDER = Pattern.compile("(?<!\\\\)\\|");
   private static final Pattern HEADING = Pattern.compile("^#+ (.+)$", Pattern.MULTILINE);
+  private static final Pattern EXPLICIT_ANCHOR = Pattern.compile("(?m)^<a id=\"([\\w-]+)\"></a>$");
   private static final Pattern FILE_NAME =
       Pattern.compile("(?:#|//) (\\w+\\.(?:py|java))\\n.*", Pattern.DOTALL);
 
@@ -98,9 +99,10 @@ public record ManualPage(Path file, String text) {
     return Stream.concat(blocks, spans(sentences()).stream()).toList();
   }
 
-  /** Returns the anchors of all headings of this page, as GitHub derives them from the headings. */
+  /** Returns this page's explicit anchors, and those that GitHub derives from its headings. */
   Set<String> anchors() {
     Set<String> anchors = new HashSet<>();
+    EXPLICIT_ANCHOR.matcher(sentences()).results().forEach(found -> anchors.add(found.group(1)));
     Matcher heading = HEADING.matcher(sentences());
     while (heading.find()) {
       String words = heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}_ -]", "");
