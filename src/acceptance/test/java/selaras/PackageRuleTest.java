@@ -38,6 +38,7 @@ final class PackageRuleTest {
     "selaras.join",
     "selaras.lock",
     "selaras.lock.table",
+    "selaras.memory",
     "selaras.page",
     "selaras.queue",
     "selaras.queue.consumer",

@@ -1,6 +1,7 @@
 package selaras.queue;
 
 import java.util.Optional;
+import selaras.memory.Account;
 
 /**
  * The names of the hidden queues that take the messages of topics. Producing to one publishes, also
@@ -18,6 +19,11 @@ public final class HiddenQueue {
   /** Returns the only partition of a topic. */
   public static Partition partitionOf(String topic) {
     return new Partition(of(topic), 0);
+  }
+
+  /** Returns the memory account of any queue, hidden or not. */
+  public static Account accountOf(String queue) {
+    return topicOf(queue).map(Account::topic).orElseGet(() -> Account.queue(queue));
   }
 
   public static boolean isOne(String queue) {

@@ -2,22 +2,17 @@ package selaras.boot;
 
 import java.time.Duration;
 import selaras.access.Capacity;
-import selaras.async.RepeatedTask;
 import selaras.job.JobWaits;
 import selaras.job.redis.FormerQueues;
 import selaras.job.redis.RedisJobs;
 import selaras.join.NoticeCarrier;
 import selaras.join.redis.RedisJoins;
 import selaras.join.redis.RedisNotices;
-import selaras.queue.policy.PromisedMemory;
 import selaras.queue.redis.PartitionCalls;
 
 /** The parts of this node for jobs and joins. They are made after those of the queues. */
 final class JobParts {
   private static final Duration READ_AGAIN = Duration.ofSeconds(1);
-
-  /** Each sweep repeats a promise, but another node may first have to take over its partition. */
-  private static final int SWEEPS_PER_PROMISE = 10;
 
   final RedisJobs jobs;
   final RedisJoins joins;
@@ -48,14 +43,6 @@ final class JobParts {
             carrier.wake(partition);
           }
         });
-    PromisedMemory promised = parts.pages.memory.promised();
-    parts.queueNotifications.onPromised(
-        (partition, bytes) -> promised.note(partition.toString(), bytes));
-    RepeatedTask.every(
-        interval.multipliedBy(SWEEPS_PER_PROMISE),
-        "the end of old promises of memory",
-        promised::forgetSilent,
-        parts.queueTimer);
     former.start(interval, parts.partitionOwners::isOwnedHere, parts.queueTimer);
   }
 

@@ -9,6 +9,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import selaras.async.RepeatedTask;
 import selaras.consensus.ratis.MemberDisks;
+import selaras.memory.MemoryPolicy;
 import selaras.page.DiskPages;
 import selaras.page.MajorityPages;
 import selaras.page.MemberCopies;
@@ -29,8 +30,7 @@ import selaras.queue.paging.TextBudget;
 import selaras.queue.paging.ThinPages;
 import selaras.queue.paging.redis.RedisNeededPages;
 import selaras.queue.paging.redis.RedisPageCatalog;
-import selaras.queue.policy.MemoryBudget;
-import selaras.store.ExpectedUsage;
+import selaras.store.Store;
 import selaras.temporary.TemporaryName;
 import selaras.web.cluster.PageSetup;
 
@@ -54,13 +54,15 @@ final class PageParts implements AutoCloseable {
   /** A disk is then checked at about 5 GB in an hour. A bucket checks itself. */
   private static final int CHECKS_PER_ROUND = 24;
 
+  /** Redis needs space for its append-only files, and for a new copy of its data. */
+  private static final int COPIES_ON_DISK = 3;
+
   final PageStore store;
   final PageReader reader;
   final RedisNeededPages needed;
   final PagingHealth health;
   final PageComparisons comparisons;
   final PageSetup setup;
-  final MemoryBudget memory;
   final LostPages lost;
   final MemberCopies copies;
   final RedisPageCatalog catalog;
@@ -81,18 +83,13 @@ final class PageParts implements AutoCloseable {
   PageParts(Parts parts) {
     PageSettings settings = parts.settings.pages;
     var self = parts.topology.self();
-    var usage = new ExpectedUsage(parts.store::usage, parts.store::refreshUsage);
-    memory =
-        new MemoryBudget(
-            usage,
-            parts.settings.queueMemoryPercent,
-            parts.settings.reservePercent,
-            this::roomForTexts,
-            usage::noteSent);
+    MemoryPolicy memory = parts.memory;
     var disk =
         new DiskPages(
             settings.directory,
-            () -> settings.reserveBytes + (parts.ownRedis.isPresent() ? memory.diskOfRedis() : 0));
+            () ->
+                settings.reserveBytes
+                    + (parts.ownRedis.isPresent() ? diskOfRedis(parts.store) : 0));
     parts.consensus.servePages(disk);
     disks = new MemberDisks(self, disk, parts.consensus::members, parts.raftSettings.tls());
     boolean isBucket = settings.bucket.isPresent();
@@ -148,7 +145,15 @@ final class PageParts implements AutoCloseable {
         && parts.partitionOwners.isOwnedHere(ofMaster);
   }
 
-  private OptionalLong roomForTexts() {
+  /** Returns how much of a disk the Redis on it may need. */
+  private static long diskOfRedis(Store redis) {
+    return redis.usage().stream()
+        .mapToLong(it -> COPIES_ON_DISK * it.maxBytes().orElse(it.usedBytes().orElse(0)))
+        .max()
+        .orElse(0);
+  }
+
+  OptionalLong roomForTexts() {
     return room.get();
   }
 

@@ -48,6 +48,8 @@ import selaras.lock.ReplicatedLocks;
 import selaras.lock.SeriesStarter;
 import selaras.lock.TableRoom;
 import selaras.lock.redis.RedisMirror;
+import selaras.memory.MemoryPolicy;
+import selaras.memory.MemorySettings;
 import selaras.page.MemberCopies;
 import selaras.page.PageComparisons;
 import selaras.queue.HiddenQueue;
@@ -70,7 +72,6 @@ import selaras.queue.pace.QueueControls;
 import selaras.queue.pace.redis.RedisQueueControls;
 import selaras.queue.paging.LostPages;
 import selaras.queue.paging.PagingHealth;
-import selaras.queue.policy.MemoryBudget;
 import selaras.queue.redis.MessageCounter;
 import selaras.queue.redis.PartitionCalls;
 import selaras.queue.redis.PartitionScripts;
@@ -201,6 +202,14 @@ final class Parts {
           ? Optional.of(new OwnDiskWatch(settings.redis, raft.own()))
           : Optional.empty();
 
+  @Produces @Singleton
+  final MemoryPolicy memory =
+      new MemoryPolicy(
+          new MemorySettings(settings.queueMemoryPercent, settings.reservePercent, share),
+          store::usage,
+          store::refreshUsage,
+          () -> this.pages.roomForTexts());
+
   private final Fences fences = new Fences(settings.fenceMemory, store);
 
   // locks
@@ -245,8 +254,6 @@ final class Parts {
   @Produces @Singleton final MemberCopies memberCopies = pages.copies;
   final PartitionScripts partitions =
       new PartitionScripts(store.scripts(), settings.queueCallsMax, pages.reader);
-
-  private final MemoryBudget memory = pages.memory;
 
   @Produces @Singleton
   final RedisQueueCatalog queueCatalog =

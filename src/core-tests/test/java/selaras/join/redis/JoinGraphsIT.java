@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import selaras.queue.policy.MemoryBudget;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.redis.JobNode;
 import selaras.store.redis.ClusterSettings;
 import selaras.testing.neighbour.RealRedis;
@@ -27,7 +27,7 @@ class JoinGraphsIT {
   @Test
   void eachJoin_endsOnce_afterItsParts_andSendsOneMessage() {
     try (RealRedis redis = RealRedis.inMemory();
-        JobNode node = JobNode.on(redis, MemoryBudget.NONE, RandomGraph.QUIET)) {
+        JobNode node = JobNode.on(redis, MemoryPolicy.unlimited(), RandomGraph.QUIET)) {
       assertThat(failures(node)).isEmpty();
     }
   }
@@ -37,7 +37,7 @@ class JoinGraphsIT {
   void theSame_holdsAcrossTheSlotsOfARedisCluster() {
     try (RedisCluster cluster = new RedisCluster();
         JobNode node =
-            new JobNode(ClusterSettings.of(cluster), MemoryBudget.NONE, RandomGraph.QUIET)) {
+            new JobNode(ClusterSettings.of(cluster), MemoryPolicy.unlimited(), RandomGraph.QUIET)) {
       assertThat(failures(node)).isEmpty();
     }
   }

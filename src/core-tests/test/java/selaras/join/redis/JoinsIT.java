@@ -29,6 +29,7 @@ import selaras.join.JoinOutcome;
 import selaras.join.NewJoin;
 import selaras.join.NewPart;
 import selaras.join.PartsPage;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseOutcome;
 import selaras.queue.NewMessage;
@@ -37,7 +38,6 @@ import selaras.queue.Partition;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueDefinition;
-import selaras.queue.policy.MemoryBudget;
 import selaras.queue.redis.JobFixture;
 import selaras.queue.redis.JobNode;
 import selaras.store.StoreUnavailableException;
@@ -325,7 +325,7 @@ class JoinsIT extends JobFixture {
   /** Sidekiq 5143. */
   @Test
   void part_thatWasEnteredAndNeverSent_isGivenUp_andCannotComeLater() {
-    try (JobNode impatient = JobNode.on(server, MemoryBudget.NONE, SHORT)) {
+    try (JobNode impatient = JobNode.on(server, MemoryPolicy.unlimited(), SHORT)) {
       impatient.joins.create(new NewJoin(join, PLAIN, HOUR, false, false), ANYBODY);
       Runnable stall =
           () -> {

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import selaras.access.PrincipalShare;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.MessageCountLimit;
 import selaras.queue.policy.Fullness;
 import selaras.queue.policy.Limit;
-import selaras.queue.policy.MemoryBudget;
 import selaras.store.MasterUsage;
 
 /** How full the limits are that several queues share. */
@@ -22,7 +22,8 @@ final class SharedLimitsTest {
   }
 
   private static Fullness memory(MasterUsage... masters) {
-    return new MemoryBudget(() -> List.of(masters), 25, 10).fullness().orElseThrow();
+    return MemoryFullness.of(new MemoryPolicy(() -> List.of(masters), 25, 10).allowances())
+        .orElseThrow();
   }
 
   @Test
@@ -32,7 +33,7 @@ final class SharedLimitsTest {
     assertThat(memory(master(999), master(899)).isFull()).isFalse();
     assertThat(memory(master(950), master(900)).isFull()).isTrue();
     assertThat(memory(master(1_000), master(10)).isFull()).isTrue();
-    assertThat(MemoryBudget.NONE.fullness()).isEmpty();
+    assertThat(MemoryFullness.of(MemoryPolicy.unlimited().allowances())).isEmpty();
   }
 
   @Test

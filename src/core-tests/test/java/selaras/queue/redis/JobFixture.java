@@ -8,8 +8,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import redis.clients.jedis.Jedis;
 import selaras.job.JobStatus;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.Partition;
-import selaras.queue.policy.MemoryBudget;
 import selaras.store.MasterUsage;
 import selaras.testing.Eventually;
 import selaras.testing.neighbour.RealRedis;
@@ -29,7 +29,7 @@ public abstract class JobFixture {
   static void start() {
     server = RealRedis.inMemory();
     redis = new Jedis(server.uri(), 60_000);
-    node = JobNode.on(server, MemoryBudget.NONE, JobNode.HOUR);
+    node = JobNode.on(server, MemoryPolicy.unlimited(), JobNode.HOUR);
   }
 
   @AfterAll
@@ -50,7 +50,7 @@ public abstract class JobFixture {
   protected static JobNode withMemory(long bytes) {
     var usage =
         new MasterUsage("redis", OptionalLong.of(0), OptionalLong.of(bytes), OptionalLong.empty());
-    return JobNode.on(server, new MemoryBudget(() -> List.of(usage), 25, 10), JobNode.HOUR);
+    return JobNode.on(server, new MemoryPolicy(() -> List.of(usage), 25, 10), JobNode.HOUR);
   }
 
   /** Returns the state of a job, and its reason if it has one. */

@@ -14,6 +14,7 @@ import selaras.job.redis.FormerQueues;
 import selaras.job.redis.RedisJobs;
 import selaras.join.redis.RedisJoins;
 import selaras.join.redis.RedisNotices;
+import selaras.memory.MemoryPolicy;
 import selaras.page.PageName;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
@@ -34,7 +35,6 @@ import selaras.queue.inspection.redis.RedisMessageInspector;
 import selaras.queue.pace.QueueControls;
 import selaras.queue.paging.LostPages;
 import selaras.queue.policy.JobPolicy;
-import selaras.queue.policy.MemoryBudget;
 import selaras.queue.transaction.Transactions;
 import selaras.store.redis.RedisSettings;
 import selaras.testing.neighbour.RealRedis;
@@ -62,7 +62,7 @@ public final class JobNode implements AutoCloseable {
   /**
    * @param quiet see {@link RedisJoins}
    */
-  public JobNode(RedisSettings redis, MemoryBudget memory, Duration quiet) {
+  public JobNode(RedisSettings redis, MemoryPolicy memory, Duration quiet) {
     var limits =
         new QueueLimits(DEEP, HOUR, 8, 1_000, 1 << 20, 250, 10_000, HOUR, Duration.ofMillis(50));
     parts = new RedisQueues(redis, limits, memory);
@@ -82,7 +82,7 @@ public final class JobNode implements AutoCloseable {
     notices = new RedisNotices(calls);
   }
 
-  public static JobNode on(RealRedis redis, MemoryBudget memory, Duration quiet) {
+  public static JobNode on(RealRedis redis, MemoryPolicy memory, Duration quiet) {
     return new JobNode(new RedisSettings(redis.uri(), Duration.ofSeconds(10), 4), memory, quiet);
   }
 

@@ -143,7 +143,7 @@ final class PagedLimitsIT extends PagedQueueFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"250000, 20000", "340000, 15000"})
+  @CsvSource({"250000, 20000", "340000, 17000"})
   void call_thatWouldTakeMuchOfTheFreeMemory_isRefused_butASmallOneIsNot(long inUse, int size) {
     used.set(inUse);
 
@@ -356,7 +356,7 @@ final class PagedLimitsIT extends PagedQueueFixture {
 
     used.set(240_000);
 
-    assertThat(rules.maxTexts().applyAsLong(PARTITION)).isEqualTo(6_250 / 8);
+    assertThat(rules.maxTexts().applyAsLong(PARTITION)).isEqualTo(3_125 / 8);
   }
 
   @Test

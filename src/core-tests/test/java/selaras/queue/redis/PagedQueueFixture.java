@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.NewMessage;
@@ -20,7 +21,6 @@ import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
-import selaras.queue.policy.MemoryBudget;
 import selaras.store.MasterUsage;
 import selaras.store.redis.RedisSettings;
 import selaras.testing.neighbour.RealRedis;
@@ -39,8 +39,8 @@ abstract class PagedQueueFixture {
   final AtomicLong used = new AtomicLong();
   private final RealRedis redis = RealRedis.inMemory();
   final RedisSettings settings = new RedisSettings(redis.uri(), Duration.ofSeconds(30), 2);
-  final MemoryBudget memory =
-      new MemoryBudget(this::usage, 25, 10, () -> OptionalLong.of(diskRoom.get()), bytes -> {});
+  final MemoryPolicy memory =
+      new MemoryPolicy(this::usage, 25, 10, () -> OptionalLong.of(diskRoom.get()));
   final RedisQueues queues = new RedisQueues(settings, LIMITS, memory);
 
   @AfterEach

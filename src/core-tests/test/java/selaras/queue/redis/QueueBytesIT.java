@@ -11,10 +11,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.NewMessage;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
-import selaras.queue.policy.MemoryBudget;
 import selaras.queue.policy.QueuePolicy;
 import selaras.store.MasterUsage;
 import selaras.store.StoreUnavailableException;
@@ -31,7 +31,7 @@ final class QueueBytesIT {
       new RedisQueues(
           new RedisSettings(redis.uri(), Duration.ofSeconds(10), 4),
           RedisQueues.LIMITS,
-          new MemoryBudget(this::usage, 25, 10));
+          new MemoryPolicy(this::usage, 25, 10));
 
   @AfterEach
   void close() {

@@ -9,6 +9,7 @@ import selaras.access.Owner;
 import selaras.access.PrincipalShare;
 import selaras.async.ElasticExecutor;
 import selaras.async.ResponseBacklog;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.Consume;
 import selaras.queue.DefineOutcome;
 import selaras.queue.Delivery;
@@ -23,7 +24,6 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.pace.QueueControls;
 import selaras.queue.pace.redis.RedisQueueControls;
-import selaras.queue.policy.MemoryBudget;
 import selaras.queue.policy.QueuePolicy;
 import selaras.queue.property.MessageProperty;
 import selaras.store.redis.Fences;
@@ -75,10 +75,10 @@ final class RedisQueues implements AutoCloseable {
   }
 
   RedisQueues(RedisSettings settings, QueueLimits limits) {
-    this(settings, limits, MemoryBudget.NONE);
+    this(settings, limits, MemoryPolicy.unlimited());
   }
 
-  RedisQueues(RedisSettings settings, QueueLimits limits, MemoryBudget memory) {
+  RedisQueues(RedisSettings settings, QueueLimits limits, MemoryPolicy memory) {
     store = new RedisStore(settings, answers);
     pages = new TestPages(store);
     scripts = new PartitionScripts(store.scripts(), 108, pages.reader);

@@ -10,6 +10,7 @@ import selaras.access.PrincipalShare;
 import selaras.async.ElasticExecutor;
 import selaras.async.Futures;
 import selaras.async.ResponseBacklog;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.Message;
@@ -19,7 +20,6 @@ import selaras.queue.Ordering;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueDefinition;
-import selaras.queue.policy.MemoryBudget;
 import selaras.queue.policy.QueuePolicy;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisSettings;
@@ -47,10 +47,10 @@ public final class TopicNode implements AutoCloseable {
   private final AtomicLong clock = new AtomicLong();
 
   public TopicNode(RedisSettings settings) {
-    this(settings, MemoryBudget.NONE);
+    this(settings, MemoryPolicy.unlimited());
   }
 
-  TopicNode(RedisSettings settings, MemoryBudget memory) {
+  TopicNode(RedisSettings settings, MemoryPolicy memory) {
     store = new RedisStore(settings, answers);
     var scripts = new PartitionScripts(store.scripts(), 100, new TestPages(store).texts());
     var unlimited = new MessageCountLimit(0, PrincipalShare.WHOLE);

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import selaras.access.Owner;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.NewMessage;
 import selaras.queue.ProduceOutcome;
-import selaras.queue.policy.MemoryBudget;
 import selaras.queue.transaction.Coordinator;
 import selaras.queue.transaction.TransactedMessage;
 import selaras.queue.transaction.TransactionId;
@@ -32,7 +32,7 @@ final class TransactionMemoryIT {
   private final JobNode node =
       JobNode.on(
           redis,
-          new MemoryBudget(this::usage, 25, 10, () -> OptionalLong.of(Long.MAX_VALUE), bytes -> {}),
+          new MemoryPolicy(this::usage, 25, 10, () -> OptionalLong.of(Long.MAX_VALUE)),
           JobNode.HOUR);
 
   @AfterEach

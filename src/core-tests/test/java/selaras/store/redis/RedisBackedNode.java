@@ -23,6 +23,7 @@ import selaras.cache.redis.InvalidationListener;
 import selaras.cache.redis.RedisOrigin;
 import selaras.cluster.NodeId;
 import selaras.lock.redis.RedisMirror;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
@@ -37,7 +38,6 @@ import selaras.queue.QueueLimits;
 import selaras.queue.members.redis.RedisLiveNodes;
 import selaras.queue.pace.QueueControls;
 import selaras.queue.pace.redis.RedisQueueControls;
-import selaras.queue.policy.MemoryBudget;
 import selaras.queue.redis.BlockingWorkQueue;
 import selaras.queue.redis.PartitionCalls;
 import selaras.queue.redis.PartitionScripts;
@@ -96,7 +96,8 @@ final class RedisBackedNode implements AutoCloseable {
     liveNodes = new RedisLiveNodes(self, store, Duration.ofSeconds(5));
     var scripts = new PartitionScripts(store.scripts(), 1064, new TestPages(store).texts());
     catalog =
-        new RedisQueueCatalog(store, scripts, LIMITS, PrincipalShare.WHOLE, MemoryBudget.NONE);
+        new RedisQueueCatalog(
+            store, scripts, LIMITS, PrincipalShare.WHOLE, MemoryPolicy.unlimited());
     RedisWorkQueue work =
         new RedisWorkQueue(
             catalog,

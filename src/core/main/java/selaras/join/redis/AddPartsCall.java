@@ -60,7 +60,8 @@ final class AddPartsCall {
   }
 
   JoinOutcome run(Partition home, String joinId) {
-    Optional<ProduceOutcome> noRoom = queues.calls.admit((long) PART_BYTES * parts.size());
+    Optional<ProduceOutcome> noRoom =
+        queues.calls.admit(home.queue(), caller.owner(), (long) PART_BYTES * parts.size());
     if (noRoom.isPresent()) {
       return new JoinOutcome.QueueRefuses(noRoom.get());
     }

@@ -90,7 +90,12 @@ public final class RedisJoins implements Joins {
     Optional<ProduceOutcome> refusal =
         join.message()
             .flatMap(message -> refusal(message, join.name(), definition))
-            .or(() -> calls.admit(join.message().map(NewMessage::bytes).orElse(0)));
+            .or(
+                () ->
+                    calls.admit(
+                        join.name().queue(),
+                        caller.owner(),
+                        join.message().map(NewMessage::bytes).orElse(0)));
     if (refusal.isPresent()) {
       return new JoinOutcome.QueueRefuses(refusal.get());
     }

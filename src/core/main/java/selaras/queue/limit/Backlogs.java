@@ -10,18 +10,19 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import selaras.memory.ByteText;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.HiddenQueue;
 import selaras.queue.MessageCountLimit;
 import selaras.queue.Partition;
 import selaras.queue.QueueDefinition;
 import selaras.queue.policy.Fullness;
 import selaras.queue.policy.Limit;
-import selaras.queue.policy.MemoryBudget;
 
 /** Finds the limit that each queue reaches first. Thread-safe; a call blocks unless it says so. */
 public final class Backlogs {
   private final Usages usages;
-  private final MemoryBudget memory;
+  private final MemoryPolicy memory;
   private final MessageCountLimit messageCount;
   private final Supplier<List<String>> topics;
 
@@ -30,7 +31,7 @@ public final class Backlogs {
    */
   public Backlogs(
       Usages usages,
-      MemoryBudget memory,
+      MemoryPolicy memory,
       MessageCountLimit messageCount,
       Supplier<List<String>> topics) {
     this.usages = usages;
@@ -79,7 +80,9 @@ public final class Backlogs {
 
   /** Returns the limits that all queues reach together, without their growth. Does not block. */
   public List<Fullness> ofCluster() {
-    return Stream.concat(memory.fullness().stream(), messageCount.fullness().stream()).toList();
+    return Stream.concat(
+            MemoryFullness.of(memory.allowances()).stream(), messageCount.fullness().stream())
+        .toList();
   }
 
   /** Returns the warning that an empty queue with this definition has. Does not block. */
@@ -141,14 +144,14 @@ public final class Backlogs {
       boolean isPaged = parts.getFirst().memory().orderBytes().isPresent();
       return limits
           .disk()
-          .or(() -> memory.total().filter(any -> !isPaged))
+          .or(() -> memoryLimit().filter(any -> !isPaged))
           .filter(it -> inAll(it, limits) < wanted)
-          .map(it -> warning(own.get(), Limit.bytesText(wanted), "more than", it));
+          .map(it -> warning(own.get(), ByteText.of(wanted), "more than", it));
     }
     long wanted = inAll(limits.depth(), limits);
     ExpectedSize size = ExpectedSize.in(parts, ExpectedSize.SMALLEST_BYTES);
     ToLongFunction<Limit> fitting = it -> (long) Math.ceil(inAll(it, limits) / size.countedBy(it));
-    return Stream.concat(limits.disk().stream(), limits.size().or(memory::total).stream())
+    return Stream.concat(limits.disk().stream(), limits.size().or(this::memoryLimit).stream())
         .min(Comparator.comparingLong(fitting))
         .filter(it -> limits.isDepthChosen() && fitting.applyAsLong(it) < wanted)
         .map(
@@ -157,6 +160,10 @@ public final class Backlogs {
                   "but at most " + Limit.messagesText(fitting.applyAsLong(it)) + " fit into";
               return warning(limits.depth(), Limit.messagesText(wanted), but, it);
             });
+  }
+
+  private Optional<Limit> memoryLimit() {
+    return MemoryFullness.limit(memory.allowances());
   }
 
   private static long inAll(Limit limit, PartitionUsage.Limits limits) {

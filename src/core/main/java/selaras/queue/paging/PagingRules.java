@@ -2,8 +2,8 @@ package selaras.queue.paging;
 
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.Partition;
-import selaras.queue.policy.MemoryBudget;
 
 /**
  * When texts leave Redis, and in what portions. No function blocks.
@@ -28,13 +28,14 @@ public record PagingRules(
    * @param shareOf returns the share of a partition in bytes, or 0 for no limit
    */
   public static PagingRules of(
-      MemoryBudget memory, long maxBytes, ToLongFunction<Partition> shareOf) {
+      MemoryPolicy memory, long maxBytes, ToLongFunction<Partition> shareOf) {
     ToLongFunction<Partition> maxTexts =
         partition -> {
-          boolean doTextsCount = memory.share(1, true).countsTexts();
+          boolean doTextsCount = memory.allowances().countsBodies();
           long share = doTextsCount ? shareOf.applyAsLong(partition) : 0;
           return share == 0 ? Long.MAX_VALUE : share / SHARE_PER_MAX_TEXTS;
         };
-    return new PagingRules(() -> memory.textBudget(maxBytes), maxTexts, 1 << 20, 2_000);
+    return new PagingRules(
+        () -> memory.allowances().bodyBudget(maxBytes), maxTexts, 1 << 20, 2_000);
   }
 }

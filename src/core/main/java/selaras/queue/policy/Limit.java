@@ -1,6 +1,7 @@
 package selaras.queue.policy;
 
 import java.util.Locale;
+import selaras.memory.ByteText;
 
 /**
  * A limit at which a queue or topic refuses messages.
@@ -10,7 +11,6 @@ import java.util.Locale;
  * @param use what takes most of a share of the memory
  */
 public record Limit(Kind kind, long value, boolean isPerPartition, Use use) {
-  private static final long MEGABYTE = 1 << 20;
 
   /** What a limit counts, and which settings raise it. */
   public enum Kind {
@@ -106,7 +106,7 @@ public record Limit(Kind kind, long value, boolean isPerPartition, Use use) {
 
   /** Returns the limit and its value, as the object of a sentence. */
   public String text() {
-    String amount = kind.countsBytes() ? bytesText(value) : messagesText(value);
+    String amount = kind.countsBytes() ? ByteText.of(value) : messagesText(value);
     return kind.phrase.replace("%s", amount + (isPerPartition ? " in a partition" : ""));
   }
 
@@ -132,11 +132,5 @@ public record Limit(Kind kind, long value, boolean isPerPartition, Use use) {
 
   public static String messagesText(long messages) {
     return String.format(Locale.ROOT, "%,d message%s", messages, messages == 1 ? "" : "s");
-  }
-
-  public static String bytesText(long bytes) {
-    return bytes < 10 * MEGABYTE
-        ? String.format(Locale.ROOT, "%,d bytes", bytes)
-        : String.format(Locale.ROOT, "%,d MB", Math.round((double) bytes / MEGABYTE));
   }
 }

@@ -6,7 +6,7 @@ package selaras.queue.policy;
  * @param keepsGroups whether the messages of a group of JMS stay in order, although the queue is
  *     not ordered by key
  * @param hasSingleConsumer whether one consumer is active, and the others stand by
- * @param bytesMax the limit of each partition in bytes; 0 for its share of the {@link MemoryBudget}
+ * @param bytesMax the limit of each partition in bytes; 0 for its memory quota
  * @param pace the limits of its deliveries
  * @param jobs what it keeps of its jobs
  */

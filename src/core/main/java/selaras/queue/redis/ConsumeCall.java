@@ -8,6 +8,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import selaras.async.Futures;
+import selaras.memory.Allowances;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.MessageId;
@@ -15,7 +17,6 @@ import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.paging.PageTexts;
-import selaras.queue.policy.MemoryBudget;
 import selaras.queue.policy.StandbyException;
 import selaras.queue.search.Searches;
 import selaras.queue.search.Searches.Offer;
@@ -88,7 +89,7 @@ final class ConsumeCall {
       PartitionScripts partitions,
       DeadLetterTrigger deadLetters,
       Searches searches,
-      MemoryBudget memory) {}
+      MemoryPolicy memory) {}
 
   ConsumeCall(
       String queue, Consume command, QueueDefinition definition, RequestId request, Parts parts) {
@@ -234,7 +235,8 @@ final class ConsumeCall {
    */
   private ScriptCall call(Partition partition, int max) {
     int maxOnReturn = definition.maxDeliveriesOnReturn();
-    boolean isCrowded = parts.memory.share(1, true).isCrowded();
+    Allowances allowances = parts.memory.allowances();
+    boolean isCrowded = allowances.isUnderPressure();
     var named =
         QueueScripts.CONSUME
             .call()
@@ -253,18 +255,16 @@ final class ConsumeCall {
             .with("reads_first", readsFirst())
             .with("is_crowded", isCrowded);
     if (isCrowded && max > 0 && request.sent() && request.numbered().isEmpty()) {
-      named = named.with("remembered_max", parts.memory.leastShare(definition.partitions()));
+      named = named.with("remembered_max", allowances.partitionQuota(definition.partitions()));
     }
     if (isOperator) {
       return named.with("is_operator", true).with("in_flight_max", Integer.MAX_VALUE);
     }
     int maxDeliveries = definition.maxDeliveries();
-    long resultRoom = parts.memory.roomForResults(definition.partitions());
     return named
         .with("in_flight_max", definition.inFlightMax())
         .with("result_max", definition.policy().jobs().resultBytes())
-        .withIf(resultRoom < Long.MAX_VALUE, "result_room", resultRoom)
-        .with("least_share", parts.memory.leastShare(definition.partitions()))
+        .with("least_share", allowances.partitionQuota(definition.partitions()))
         .withIf(maxDeliveries != maxOnReturn, "max_deliveries", maxDeliveries)
         .with("consumer", consumer())
         .with("turns", turns())

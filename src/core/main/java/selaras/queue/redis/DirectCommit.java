@@ -111,7 +111,7 @@ final class DirectCommit {
   private CompletableFuture<Boolean> planMessages() {
     var commit = new TransactionCommit(id, messages);
     Optional<ProduceOutcome> tooLarge =
-        queues.admission().admitTransaction(Chunks.chars(messages)).map(ProduceOutcome::beyond);
+        queues.admission().transaction(id.owner(), Chunks.chars(messages));
     return commit
         .inTurn((queue, command) -> plan(commit, queue, command, tooLarge))
         .thenApply(Optional::isEmpty);

@@ -61,15 +61,15 @@ public final class PartitionCalls {
     QueueDefinition definition = catalog.definition(queue).orElse(limits.defaults());
     return QueueScripts.limited(call, queue, catalog.byteLimits(queue, definition))
         .with("depth_max", definition.depthMax())
-        .with("least_share", catalog.memory().leastShare(definition.partitions()));
+        .with("least_share", catalog.memory().allowances().partitionQuota(definition.partitions()));
   }
 
   /**
    * Returns why Redis takes no further bytes for a queue now, whatever that holds. If it does take
    * them, they count as sent.
    */
-  public Optional<ProduceOutcome> admit(long bytes) {
-    return work.admission().admitRecords(bytes).map(ProduceOutcome::beyond);
+  public Optional<ProduceOutcome> admit(String queue, Owner sender, long bytes) {
+    return work.admission().records(queue, sender, bytes);
   }
 
   /** Returns the refusal by a partition that has no room. */

@@ -6,7 +6,7 @@ import selaras.queue.HiddenQueue;
 import selaras.queue.MessageId;
 import selaras.queue.Receipt;
 import selaras.queue.policy.ByteLimits;
-import selaras.queue.policy.MemoryBudget.Share;
+import selaras.queue.policy.ByteLimits.Share;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.ScriptCall;
 

@@ -183,13 +183,13 @@ public final class RedisMessageMoves implements MoveTasks {
 
   /** Texts from pages are new to Redis, and so are limited like those of a send. */
   private List<NewMessage> firstThatFit(List<NewMessage> messages) {
-    long room = catalog.memory().roomForMove();
+    long room = catalog.memory().allowances().callBytes();
     long bytes = 0;
     int count = 0;
     while (count < messages.size() && bytes + Chunks.chars(messages.get(count)) <= room) {
       bytes += Chunks.chars(messages.get(count++));
     }
-    catalog.memory().onSend().accept(bytes);
+    catalog.memory().noteStored(bytes);
     return messages.subList(0, count);
   }
 

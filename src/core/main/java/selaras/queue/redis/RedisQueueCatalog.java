@@ -15,6 +15,7 @@ import selaras.access.Owner;
 import selaras.access.PrincipalShare;
 import selaras.access.redis.Capacities;
 import selaras.async.Futures;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.DefineOutcome;
 import selaras.queue.HiddenQueue;
 import selaras.queue.Partition;
@@ -23,7 +24,6 @@ import selaras.queue.QueueCatalog;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.policy.ByteLimits;
-import selaras.queue.policy.MemoryBudget;
 import selaras.store.Polling;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
@@ -65,7 +65,7 @@ public final class RedisQueueCatalog implements QueueCatalog {
   private final RedisScripts scripts;
   private final TemporaryCatalog temporaries;
   private final Map<String, Known> known = new ConcurrentHashMap<>();
-  private final MemoryBudget memory;
+  private final MemoryPolicy memory;
   private final RedisUsages usages;
   private volatile Predicate<Optional<String>> makeRoom = principal -> false;
 
@@ -78,7 +78,7 @@ public final class RedisQueueCatalog implements QueueCatalog {
       PartitionScripts partitions,
       QueueLimits limits,
       PrincipalShare share,
-      MemoryBudget memory) {
+      MemoryPolicy memory) {
     this.memory = memory;
     this.capacity = Capacity.ofCluster("queues", limits.queuesMax(), share);
     this.scripts = store.scripts();
@@ -131,17 +131,18 @@ public final class RedisQueueCatalog implements QueueCatalog {
   /** Returns a partition's share of the memory in bytes, or 0 for no limit. Does not block. */
   public long shareOf(Partition partition) {
     QueueDefinition definition = lastKnown(partition.queue()).orElse(limits.defaults());
-    return memory.share(definition.partitions(), true).bytes();
+    return ByteLimits.Share.of(memory.allowances(), definition.partitions(), true).bytes();
   }
 
-  MemoryBudget memory() {
+  MemoryPolicy memory() {
     return memory;
   }
 
   ByteLimits byteLimits(String queue, QueueDefinition definition) {
     boolean mayBePaged = !HiddenQueue.isOne(queue) && !TemporaryName.QUEUE.matches(queue);
     return ByteLimits.of(
-        definition.policy().bytesMax(), memory.share(definition.partitions(), mayBePaged));
+        definition.policy().bytesMax(),
+        ByteLimits.Share.of(memory.allowances(), definition.partitions(), mayBePaged));
   }
 
   /**

@@ -92,8 +92,8 @@ public final class RedisTransactions implements Transactions {
       List<TransactedReceipt> receipts,
       Coordinator caller) {
     Optional<ProduceOutcome> tooLarge =
-        queues.admission().admitTransaction(Chunks.chars(messages)).map(ProduceOutcome::beyond);
-    long share = messages.isEmpty() ? 0 : queues.admission().crowdedShare();
+        queues.admission().transaction(id.owner(), Chunks.chars(messages));
+    long share = messages.isEmpty() ? 0 : queues.admission().transactionQuota();
     ScriptCall call =
         preparing(messages, receipts, caller, share).with("is_too_large", tooLarge.isPresent());
     return run(id, Capacities.within(capacity, id.owner(), call))

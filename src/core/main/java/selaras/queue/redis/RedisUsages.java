@@ -15,14 +15,15 @@ import selaras.queue.ProduceOutcome;
 import selaras.queue.ProduceOutcome.QueueFull;
 import selaras.queue.QueueDefinition;
 import selaras.queue.limit.LimitEvents;
+import selaras.queue.limit.MemoryFullness;
 import selaras.queue.limit.PartitionUsage;
 import selaras.queue.limit.PartitionUsage.Limits;
 import selaras.queue.limit.PartitionUsage.Memory;
 import selaras.queue.limit.Usages;
 import selaras.queue.policy.ByteLimits;
+import selaras.queue.policy.ByteLimits.Share;
 import selaras.queue.policy.Fullness;
 import selaras.queue.policy.Limit;
-import selaras.queue.policy.MemoryBudget.Share;
 import selaras.store.Polling;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
@@ -132,7 +133,7 @@ public final class RedisUsages implements Usages {
             ? limits(definition, new ByteLimits(it.bytesMax, Share.UNLIMITED), it)
             : limits(definition, bytes, it);
     OptionalLong room =
-        bytes.share().hasPages() ? catalog.memory().pageRoom().get() : OptionalLong.empty();
+        bytes.share().hasPages() ? catalog.memory().allowances().pageRoom() : OptionalLong.empty();
     Memory memory =
         room.orElse(0) > 0
             ? new Memory(it.inMemory, it.lastingPerSecond, OptionalLong.of(it.order))
@@ -161,7 +162,10 @@ public final class RedisUsages implements Usages {
         .or(limits::size)
         .filter(size -> size.kind().countsMemory())
         .map(share -> share.value() - it.inMemory)
-        .or(() -> catalog.memory().fullness().map(all -> (long) all.room(1) / partitions))
+        .or(
+            () ->
+                MemoryFullness.of(catalog.memory().allowances())
+                    .map(all -> (long) all.room(1) / partitions))
         .filter(spare -> spare > 0 || it.lasting < it.inMemory / 2)
         .map(spare -> it.bytes + Math.ceilDiv(room, partitions) + Math.max(0, spare))
         .map(bytes -> new Limit(Limit.Kind.DISK, bytes, partitions > 1));

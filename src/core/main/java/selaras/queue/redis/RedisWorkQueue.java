@@ -32,9 +32,9 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.QueueMaintenance;
 import selaras.queue.WorkQueue;
+import selaras.queue.limit.QueueAdmission;
 import selaras.queue.policy.ConsumerHeartbeats;
 import selaras.queue.policy.ConsumerName;
-import selaras.queue.policy.MemoryAdmission;
 import selaras.queue.search.Searches;
 import selaras.store.redis.Fences;
 import selaras.store.redis.ScriptCall;
@@ -58,7 +58,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   private final Fences fences;
   private final ResponseBacklog backlog;
   private final MessageCountLimit messageLimit;
-  private final MemoryAdmission admission;
+  private final QueueAdmission admission;
   private final SettleCalls settling;
   private final HeldMessages held;
   private final DeadLetterTrigger deadLetters = new DeadLetterTrigger();
@@ -85,7 +85,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
             limits.batchBytes(), partitions, deadLetters, searches, catalog.memory());
     this.fences = fences;
     this.backlog = backlog;
-    this.admission = new MemoryAdmission(catalog.memory());
+    this.admission = new QueueAdmission(catalog.memory());
     this.settling = new SettleCalls(catalog, partitions, limits, deadLetters);
     this.held = new HeldMessages(catalog, partitions, limits);
   }
@@ -101,7 +101,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
     return deadLetters;
   }
 
-  MemoryAdmission admission() {
+  QueueAdmission admission() {
     return admission;
   }
 
@@ -119,16 +119,16 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
     return produceUnlessInReserve(queue, command, RequestId.of(command.requestId(), limits));
   }
 
-  /** Produces messages, unless Redis has only the memory left that it keeps for other work. */
+  /** Produces messages, if the memory policy admits them. */
   CompletableFuture<List<ProduceOutcome>> produceUnlessInReserve(
       String queue, Produce command, RequestId request) {
-    if (catalog.memory().isDownToReserve()) {
-      return ask(queue, command, request).thenApply(this::requireRepetition);
-    }
-    return admission
-        .admitSend(command.messages().stream().mapToLong(Chunks::chars).sum())
-        .map(limit -> refuseNew(queue, command, request, ProduceOutcome.beyond(limit)))
-        .orElseGet(() -> produce(queue, command, request));
+    long bytes = command.messages().stream().mapToLong(Chunks::chars).sum();
+    return admission.send(
+        queue,
+        command.owner(),
+        bytes,
+        () -> produce(queue, command, request),
+        () -> ask(queue, command, request));
   }
 
   /** A message that the request has stored before keeps its outcome. */
@@ -136,15 +136,6 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
       String queue, Produce command, RequestId request, ProduceOutcome refusal) {
     return ask(queue, command, request)
         .thenApply(all -> all.stream().map(it -> it instanceof QueueFull ? refusal : it).toList());
-  }
-
-  /** Returns the outcomes of a repeated request. New messages fail as they do in a full Redis. */
-  private List<ProduceOutcome> requireRepetition(List<ProduceOutcome> asked) {
-    if (asked.stream().anyMatch(QueueFull.class::isInstance)
-        && asked.stream().noneMatch(ProduceOutcome.Produced.class::isInstance)) {
-      throw admission.outOfMemory();
-    }
-    return asked;
   }
 
   /**
@@ -449,7 +440,9 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
             .with("job_retention_ms", definition.policy().jobs().retention().toMillis())
             .with("result_max", definition.policy().jobs().resultBytes())
             .with("depth_max", definition.depthMax())
-            .with("least_share", catalog.memory().leastShare(definition.partitions()));
+            .with(
+                "least_share",
+                catalog.memory().allowances().partitionQuota(definition.partitions()));
     List<?> reply = (List<?>) partitions.runAndWait(partition, call);
     if (reply.get(2).equals(1L)) {
       noticeListener.accept(partition);

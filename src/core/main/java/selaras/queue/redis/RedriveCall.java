@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import selaras.async.Futures;
+import selaras.memory.MemoryPolicy;
 import selaras.page.PagedText;
 import selaras.queue.MessageId;
 import selaras.queue.Ordering;
@@ -14,7 +15,7 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.paging.PageSlice;
 import selaras.queue.paging.PageTexts;
-import selaras.queue.policy.MemoryBudget;
+import selaras.queue.policy.ByteLimits;
 import selaras.store.redis.ScriptCall;
 
 /**
@@ -36,7 +37,7 @@ final class RedriveCall {
   private final QueueDefinition definition;
   private final RequestId request;
   private final QueueLimits limits;
-  private final MemoryBudget memory;
+  private final MemoryPolicy memory;
   private final List<String> sent = new ArrayList<>();
   private Duration waitLeft = MAX_WAIT_FOR_ROOM;
 
@@ -46,7 +47,7 @@ final class RedriveCall {
       QueueDefinition definition,
       RequestId request,
       QueueLimits limits,
-      MemoryBudget memory) {
+      MemoryPolicy memory) {
     this.scripts = scripts;
     this.queue = queue;
     this.definition = definition;
@@ -107,7 +108,7 @@ final class RedriveCall {
       if (!awaitRoom(bytes)) {
         return "";
       }
-      memory.onSend().accept(bytes);
+      memory.noteStored(bytes);
       ScriptCall whole =
           PagedReplies.withTexts(PagedReplies.withHeld(limited(call), held), textsOf(held));
       List<?> words = (List<?>) scripts.runAndWait(partition, whole);
@@ -126,9 +127,10 @@ final class RedriveCall {
   }
 
   private ScriptCall limited(ScriptCall call) {
-    MemoryBudget.Share share = memory.share(definition.partitions(), true);
+    var share = ByteLimits.Share.of(memory.allowances(), definition.partitions(), true);
     // the last letter of a script goes beyond bytes_max
-    return call.with("bytes_max", Math.min(limits.batchBytes(), memory.roomForMove() / 2))
+    return call.with(
+            "bytes_max", Math.min(limits.batchBytes(), memory.allowances().callBytes() / 2))
         .withIf(share.countsTexts() && share.bytes() > 0, "texts_max", share.bytes());
   }
 
@@ -144,7 +146,7 @@ final class RedriveCall {
 
   /** The share does not see to this, since each of many partitions takes one script beyond it. */
   private boolean awaitRoom(long bytes) {
-    while (bytes > memory.roomForMove()) {
+    while (bytes > memory.allowances().callBytes()) {
       if (!pause()) {
         return false;
       }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import selaras.queue.HiddenQueue;
 import selaras.queue.Partition;
 import selaras.queue.consumer.LongPolls;
@@ -22,10 +21,9 @@ import selaras.store.redis.pubsub.SubscriptionSettings;
  * for ready messages, on which a number says in how many milliseconds the queue may deliver again,
  * and # comes before the id of a new message. Each node has a channel for the receipts of messages
  * that it has pushed to subscribers. All topics share a channel, on which one is named when it gets
- * work, and all partitions one for their growth, one for the ends of awaited jobs, one for the
- * memory that running jobs are promised, and one for the notices of joins. One connection receives
- * all. A node subscribes only to queues that its own consumers wait for, so publishing for other
- * queues has no receiver and costs little.
+ * work, and all partitions one for their growth, one for the ends of awaited jobs, and one for the
+ * notices of joins. One connection receives all. A node subscribes only to queues that its own
+ * consumers wait for, so publishing for other queues has no receiver and costs little.
  *
  * <p>Thread-safe.
  */
@@ -36,7 +34,6 @@ public final class QueueNotifications
   private static final String GROWN = "selaras:q:grown";
   private static final String JOB_ENDED = "selaras:q:job-ended";
   private static final String NOTICES = "selaras:q:notices";
-  private static final String PROMISED = "selaras:q:promised";
   private static final String SETTLED = "selaras:q:settled:";
 
   private final RedisSubscription subscription;
@@ -46,7 +43,6 @@ public final class QueueNotifications
   private volatile Consumer<Partition> growthListener = partition -> {};
   private volatile Consumer<Partition> noticeListener = partition -> {};
   private volatile BiConsumer<String, String> jobListener = (queue, id) -> {};
-  private volatile ObjLongConsumer<Partition> promiseListener = (partition, bytes) -> {};
 
   public QueueNotifications(
       RedisStore store, SubscriptionSettings settings, Settlements settlements) {
@@ -56,7 +52,7 @@ public final class QueueNotifications
             "queue",
             store,
             settings,
-            Set.of(SETTLED + settlements.watcher(), PUBLISHED, GROWN, JOB_ENDED, NOTICES, PROMISED),
+            Set.of(SETTLED + settlements.watcher(), PUBLISHED, GROWN, JOB_ENDED, NOTICES),
             this);
   }
 
@@ -88,11 +84,6 @@ public final class QueueNotifications
     jobListener = listener;
   }
 
-  /** Sets who learns how many bytes the results of a partition may need. It must return quickly. */
-  public void onPromised(ObjLongConsumer<Partition> listener) {
-    promiseListener = listener;
-  }
-
   @Override
   public void listen(String queue) {
     subscription.add(READY + PartitionKeys.escaped(queue));
@@ -121,9 +112,6 @@ public final class QueueNotifications
       growthListener.accept(partitionOf(message));
     } else if (channel.equals(NOTICES)) {
       noticeListener.accept(partitionOf(message));
-    } else if (channel.equals(PROMISED)) {
-      String[] bytesAndTag = message.split(":", 2);
-      promiseListener.accept(partitionOf(bytesAndTag[1]), Long.parseLong(bytesAndTag[0]));
     } else if (channel.equals(JOB_ENDED)) {
       String[] idAndTag = message.split(":", 2);
       jobListener.accept(partitionOf(idAndTag[1]).queue(), PartitionCalls.nameOf(idAndTag[0]));

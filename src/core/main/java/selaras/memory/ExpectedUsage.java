@@ -1,15 +1,16 @@
-package selaras.store;
+package selaras.memory;
 
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import selaras.store.MasterUsage;
 
 /**
  * Adds what this node has sent to the latest reading of the masters. A busy node can send many
  * megabytes before the next reading arrives. Thread-safe, and never blocks.
  */
-public final class ExpectedUsage implements Supplier<List<MasterUsage>> {
+final class ExpectedUsage implements Supplier<List<MasterUsage>> {
   /** A new reading is due when the unread bytes are this part of a master's memory. */
   private static final int PARTS = 64;
 
@@ -24,7 +25,7 @@ public final class ExpectedUsage implements Supplier<List<MasterUsage>> {
    * @param readings returns the same list until there is a new reading
    * @param refresh asks for a new reading
    */
-  public ExpectedUsage(Supplier<List<MasterUsage>> readings, Runnable refresh) {
+  ExpectedUsage(Supplier<List<MasterUsage>> readings, Runnable refresh) {
     this.readings = readings;
     this.refresh = refresh;
   }
@@ -35,7 +36,7 @@ public final class ExpectedUsage implements Supplier<List<MasterUsage>> {
   }
 
   /** Counts the bytes at each master, since any may get them. */
-  public void noteSent(long bytes) {
+  void noteSent(long bytes) {
     Estimate estimate = latest.updateAndGet(former -> add(current(former), bytes));
     for (MasterUsage master : estimate.reading()) {
       if (estimate.unread() >= master.maxBytes().orElse(Long.MAX_VALUE) / PARTS) {

@@ -1,4 +1,4 @@
-package selaras.store;
+package selaras.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import selaras.store.MasterUsage;
 
 class ExpectedUsageTest {
   private final AtomicReference<List<MasterUsage>> reading = new AtomicReference<>(using(1_000));
