@@ -6,10 +6,7 @@ import selaras.access.LimitReached;
  * The result of defining a queue. A repeated request id returns the result of the first request.
  */
 public sealed interface DefineOutcome {
-  /**
-   * The definition is in force on this node at once, and on the other nodes within {@link
-   * QueueLimits#definitionAge}.
-   */
+  /** The definition is in force on all nodes. */
   record Defined(boolean created, QueueDefinition definition) implements DefineOutcome {}
 
   /** Refused: the queue exists with other partitions or another ordering, which cannot change. */

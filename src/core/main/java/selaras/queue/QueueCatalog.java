@@ -3,17 +3,19 @@ package selaras.queue;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import selaras.access.Owner;
+import selaras.store.Polling;
 
 /**
  * The existing queues and their definitions. A queue is created by its first message, with the
  * settings of the configuration, or by {@link #define}.
  *
- * <p>Thread-safe. A node may use an outdated definition for {@link QueueLimits#definitionAge} after
- * a change; the partitions and the ordering of a queue never change. Calls throw {@link
- * selaras.store.StoreUnavailableException} in the cases in which calls of {@link WorkQueue} fail
- * with it.
+ * <p>Thread-safe. A call of {@link WorkQueue} on any node sees every change and deletion that was
+ * confirmed before it began; the partitions and the ordering of a queue never change. Calls throw
+ * {@link selaras.store.StoreUnavailableException} in the cases in which calls of {@link WorkQueue}
+ * fail with it.
  */
 public interface QueueCatalog {
   /**
@@ -39,24 +41,35 @@ public interface QueueCatalog {
    */
   boolean change(String queue, UnaryOperator<QueueDefinition> change);
 
-  /** Returns the definition, or empty if the queue does not exist. */
+  /**
+   * Returns the cached definition, which may be {@link QueueLimits#definitionAge} old, or empty if
+   * the queue does not exist.
+   */
   Optional<QueueDefinition> definition(String queue);
 
-  /** Returns the definition like {@link #definition}, but as it is now, for a change of it. */
+  /** Returns the definition like {@link #definition}, but as it is now. */
   Optional<QueueDefinition> latest(String queue);
 
   /**
    * Returns the definition like {@link #definition}, but without blocking. The future is already
    * complete if the definition is cached.
    */
-  CompletableFuture<Optional<QueueDefinition>> lookUp(String queue);
+  default CompletableFuture<Optional<QueueDefinition>> lookUp(String queue) {
+    return lookUp(queue, any -> true);
+  }
 
   /**
-   * Removes the queue with all its messages. The call takes {@link QueueLimits#definitionAge}, so
-   * that every node knows of the deletion before messages are removed. If another call is already
-   * deleting the queue, this call blocks until that one ends. After an interrupted deletion the
-   * queue exists but accepts no messages. The next call finishes the deletion; without one, the
-   * owner of the first partition finishes it after about ten seconds.
+   * Returns the cached definition if it accepts a request, and otherwise the current one. So no
+   * request is refused because of an outdated setting.
+   */
+  CompletableFuture<Optional<QueueDefinition>> lookUp(
+      String queue, Predicate<QueueDefinition> accepts);
+
+  /**
+   * Removes the queue with all its messages. If another call is already deleting the queue, this
+   * call blocks until that one ends. After an interrupted deletion the queue exists but accepts no
+   * messages. The next call finishes the deletion; without one, the owner of the first partition
+   * finishes it after about ten seconds.
    *
    * @param requestId the same id within {@link QueueLimits#rememberFor} does not delete a later
    *     queue with this name
@@ -64,9 +77,14 @@ public interface QueueCatalog {
    */
   boolean delete(String queue, Optional<String> requestId);
 
-  /** Returns the partitions of a queue, or none if there is no such queue. */
+  /**
+   * Returns the partitions of a queue, or none if there is no such queue. Only a {@linkplain
+   * Polling polling} task gets them from the cache.
+   */
   default List<Partition> partitionsOf(String queue) {
-    return definition(queue).map(it -> it.partitionsOf(queue)).orElse(List.of());
+    return (Polling.isActive() ? definition(queue) : latest(queue))
+        .map(it -> it.partitionsOf(queue))
+        .orElse(List.of());
   }
 
   /** Returns the names of queues that follow the given name, in order, at most {@code max}. */

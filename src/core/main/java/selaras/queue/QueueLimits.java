@@ -15,7 +15,7 @@ import selaras.input.Bound;
  * @param redriveMax the maximum number of dead letters that one call redrives
  * @param queuesMax the maximum number of queues in the cluster
  * @param rememberFor how long the response to a request id is remembered
- * @param definitionAge how long a node may use a definition after it has changed
+ * @param definitionAge how long a node caches a definition
  */
 public record QueueLimits(
     QueueDefinition defaults,

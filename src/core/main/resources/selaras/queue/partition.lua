@@ -35,6 +35,8 @@ local ENDINGS = {
   FRESH = 'fresh', PARTS = 'parts', AGAIN = 'again', DELAYED = 'delayed', LEASED = 'leased', META = 'meta',
   BATCHES = 'batches', TAILS = 'tails', NEXT = 'next', FOLLOWS = 'follows', DEAD = 'dead', DUE = 'due',
   EXCUSED = 'excused', HAS_OPTIONS = 'terms', EXPIRIES = 'expiries', GONE = 'gone',
+  -- queue/raise-version
+  VERSION = 'version',
   -- queue/texts
   BODY = 'body', EXTRAS = 'traces', LETTERS = 'grave', ERRORS = 'errors',
   -- queue/bytes, queue/names, queue/search, queue/turns and pace/limits
@@ -67,6 +69,18 @@ local NAMING = {
 -- kept until the next garbage collection.
 local named = setmetatable({}, {__mode = 'v'})
 
+-- Aborts the script if the queue has changed since its node read the definition (VersionCheck in Java). A definition
+-- that this call has already verified is only outdated by a deletion. So a script opens its partition before it writes.
+local function check_version(key, args)
+  local versions = redis.call('GET', key)
+  if versions then
+    local changed, deleted = string.match(versions, '^(%d+) (%d+)$')
+    if tonumber(args.is_verified and deleted or changed) > args.version then
+      error('STALEVERSION ' .. changed, 0)
+    end
+  end
+end
+
 -- Returns a partition without the time, for a call that seldom needs it.
 function partition.open_without_clock(args)
   local names = named[args.COUNTS]
@@ -76,6 +90,9 @@ function partition.open_without_clock(args)
     local known = {COUNTS = args.COUNTS, prefix = prefix, channel = 'selaras:q:ready:' .. queue, index = index}
     names = {__index = setmetatable(known, NAMING)}
     named[args.COUNTS] = names
+  end
+  if args.version then
+    check_version(names.__index.VERSION, args)
   end
   return setmetatable({
     now = false, now_text = false, time = false, exists = {}, has_announced = false, has_split = false,

@@ -32,8 +32,14 @@ final class InterruptedAdd {
             .definition(join.queue())
             .orElseThrow()
             .partitionFor(join.queue(), JobIds.routingKey(join.id()));
-    return new AddPartsCall(
-            new AddPartsCall.Queues(node.catalog, work, node.calls), parts, JoinCaller.ANYBODY)
-        .run(home, join.id());
+    return node.calls.withQueueBlocking(
+        join.queue(),
+        context ->
+            new AddPartsCall(
+                    new AddPartsCall.Queues(node.catalog, work, node.calls),
+                    context,
+                    parts,
+                    JoinCaller.ANYBODY)
+                .run(home, join.id()));
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import selaras.queue.Ordering;
 import selaras.queue.QueueDefinition;
+import selaras.queue.definition.redis.CatalogEntry;
 import selaras.queue.policy.PacePolicy;
 import selaras.queue.policy.QueuePolicy;
 import selaras.queue.policy.RetryPolicy;

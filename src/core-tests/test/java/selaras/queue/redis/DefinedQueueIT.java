@@ -137,7 +137,7 @@ class DefinedQueueIT extends QueueOnTwoNodes {
 
     assertThat(here.delete(orders)).isTrue();
     assertThat(here.delete(orders)).isFalse();
-    assertThat(there.catalog.definition(orders)).isEmpty();
+    assertThat(there.catalog.latest(orders)).isEmpty();
     QueueDefinition two = RedisQueues.DEFAULTS.placed(2, Ordering.KEY);
     assertThat(here.define(orders, two)).isEqualTo(new Defined(true, two));
     there.queue.produce(orders, keyed(2));

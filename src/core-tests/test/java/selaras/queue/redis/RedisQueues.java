@@ -82,7 +82,8 @@ final class RedisQueues implements AutoCloseable {
     store = new RedisStore(settings, answers);
     pages = new TestPages(store);
     scripts = new PartitionScripts(store.scripts(), 108, pages.reader);
-    catalog = new RedisQueueCatalog(store, scripts, limits, PrincipalShare.WHOLE, memory);
+    catalog =
+        new RedisQueueCatalog(store, scripts, limits, PrincipalShare.WHOLE, memory, level -> true);
     work =
         new RedisWorkQueue(
             catalog,

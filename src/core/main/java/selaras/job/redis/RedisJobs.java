@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import selaras.async.Futures;
 import selaras.job.Job;
@@ -15,8 +16,8 @@ import selaras.job.Jobs;
 import selaras.queue.JobIds;
 import selaras.queue.Partition;
 import selaras.queue.QueueCatalog;
-import selaras.queue.QueueDefinition;
 import selaras.queue.redis.PartitionCalls;
+import selaras.queue.redis.PartitionContext;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.ScriptCall;
 
@@ -40,20 +41,25 @@ public final class RedisJobs implements Jobs {
   @Override
   public CompletableFuture<Optional<Job>> read(JobName name, boolean isAwaited) {
     var ids = List.of(storedName(name.id()));
-    return run(name, READ.call().with("is_awaited", isAwaited).data("ids", ids).combinable());
+    return run(
+        name, any -> READ.call().with("is_awaited", isAwaited).data("ids", ids).combinable());
   }
 
   @Override
   public Optional<Job> cancel(JobName name) {
     ScriptCall call = CANCEL.call().data("id", storedName(name.id()));
-    return Futures.await(run(name, calls.limited(name.queue(), call)));
+    return Futures.await(run(name, it -> it.forStoring(call)));
   }
 
   /** Runs a script that describes a job, in the partition of its record. */
-  public CompletableFuture<Optional<Job>> run(JobName name, ScriptCall call) {
+  public CompletableFuture<Optional<Job>> run(
+      JobName name, Function<PartitionContext, ScriptCall> call) {
     return find(
         name,
-        partition -> calls.begin(partition, call).thenApply(it -> StoredJobs.parse(partition, it)));
+        (context, partition) ->
+            context
+                .begin(partition, call.apply(context))
+                .thenApply(it -> StoredJobs.parse(partition, it)));
   }
 
   /**
@@ -61,21 +67,25 @@ public final class RedisJobs implements Jobs {
    * that of a deleted queue, which may have had other partitions.
    */
   public <T> CompletableFuture<Optional<T>> find(
-      JobName name, Function<Partition, CompletableFuture<Optional<T>>> call) {
-    return catalog
-        .lookUp(name.queue())
-        .thenApply(known -> known.map(QueueDefinition::partitions).stream().toList())
+      JobName name, BiFunction<PartitionContext, Partition, CompletableFuture<Optional<T>>> call) {
+    return calls.withQueue(
+        name.queue(), context -> find(context, name, it -> call.apply(context, it)));
+  }
+
+  private <T> CompletableFuture<Optional<T>> find(
+      PartitionContext context,
+      JobName name,
+      Function<Partition, CompletableFuture<Optional<T>>> call) {
+    List<Integer> present =
+        context.exists() ? List.of(context.definition().partitions()) : List.of();
+    return findIn(present, name, call)
         .thenCompose(
-            present ->
-                findIn(present, name, call)
-                    .thenCompose(
-                        found ->
-                            found.isPresent()
-                                ? completedFuture(found)
-                                : former
-                                    .partitionCounts(name.queue())
-                                    .thenCompose(
-                                        all -> findIn(without(all, present), name, call))));
+            found ->
+                found.isPresent()
+                    ? completedFuture(found)
+                    : former
+                        .partitionCounts(name.queue())
+                        .thenCompose(all -> findIn(without(all, present), name, call)));
   }
 
   private static List<Integer> without(List<Integer> all, List<Integer> some) {

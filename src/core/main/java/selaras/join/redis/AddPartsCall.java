@@ -3,6 +3,7 @@ package selaras.join.redis;
 import static selaras.queue.redis.PartitionCalls.storedName;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,10 @@ import selaras.queue.ProduceOutcome.Duplicate;
 import selaras.queue.ProduceOutcome.JobRefused;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueCatalog;
+import selaras.queue.QueueDefinition;
 import selaras.queue.WorkQueue;
 import selaras.queue.redis.PartitionCalls;
+import selaras.queue.redis.PartitionContext;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.ScriptCall;
@@ -43,15 +46,24 @@ final class AddPartsCall {
   private static final int PART_BYTES = 300;
 
   private final Queues queues;
+  private final PartitionContext context;
   private final List<NewPart> parts;
   private final JoinCaller caller;
   private final ProduceOutcome[] outcomes;
   private final Partition[] homes;
 
+  /** A part is entered under its partition before it is sent, so the cache will not do here. */
+  private final Map<String, Optional<QueueDefinition>> definitions = new HashMap<>();
+
   /** What all calls of a node share. */
   record Queues(QueueCatalog catalog, WorkQueue work, PartitionCalls calls) {}
 
-  AddPartsCall(Queues queues, List<NewPart> parts, JoinCaller caller) {
+  /**
+   * @param context that of the queue of the join
+   */
+  AddPartsCall(Queues queues, PartitionContext context, List<NewPart> parts, JoinCaller caller) {
+    this.context = context;
+    definitions.put(context.queue(), Optional.of(context.definition()));
     this.queues = queues;
     this.parts = parts;
     this.caller = caller;
@@ -90,12 +102,13 @@ final class AddPartsCall {
   private void locate(int index) {
     JobName name = parts.get(index).name();
     String place = JobIds.routingKey(name.id());
-    if (parts.get(index).message().isEmpty()) {
-      var known = queues.catalog.definition(name.queue());
+    var known = definitions.computeIfAbsent(name.queue(), queues.catalog::latest);
+    if (known.isPresent() || parts.get(index).message().isEmpty()) {
       homes[index] = known.map(it -> it.partitionFor(name.queue(), place)).orElse(null);
       outcomes[index] = known.isEmpty() ? JobRefused.UNKNOWN : null;
       return;
     }
+    definitions.remove(name.queue());
     switch (queues.calls.create(caller.owner(), name.queue())) {
       case DefineOutcome.Defined it ->
           homes[index] = it.definition().partitionFor(name.queue(), place);
@@ -124,7 +137,7 @@ final class AddPartsCall {
             .data("id", storedName(joinId))
             .data("own", StoredJoin.prefix(home))
             .data("names", indexes, this::name);
-    return (List<?>) queues.calls.run(home, queues.calls.limited(home.queue(), call));
+    return (List<?>) context.run(home, context.forStoring(call));
   }
 
   private void send(StoredJoin join, long untilMillis) {
@@ -180,7 +193,7 @@ final class AddPartsCall {
     if (!indexes.isEmpty()) {
       ScriptCall call = join.call(WITHDRAW).data("names", indexes, this::name);
       Partition home = join.partition();
-      queues.calls.runOnce(home, Optional.empty(), queues.calls.limited(home.queue(), call));
+      context.runOnce(home, Optional.empty(), context.forStoring(call));
     }
   }
 }

@@ -26,13 +26,13 @@ import selaras.queue.BlockingCallLimit;
 import selaras.queue.DefineOutcome;
 import selaras.queue.JobIds;
 import selaras.queue.NewMessage;
-import selaras.queue.Ordering;
 import selaras.queue.Partition;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.ProduceOutcome.JobRefused;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueDefinition;
 import selaras.queue.redis.PartitionCalls;
+import selaras.queue.redis.PartitionContext;
 import selaras.queue.redis.RedisWorkQueue;
 import selaras.store.Polling;
 import selaras.store.redis.LuaScript;
@@ -78,15 +78,24 @@ public final class RedisJoins implements Joins {
   public JoinOutcome create(NewJoin join, JoinCaller caller) {
     return changes.run(
         () ->
-            switch (calls.create(caller.owner(), join.name().queue())) {
-              case DefineOutcome.Defined it -> create(join, caller, it.definition());
-              case DefineOutcome.DifferentPartitioning it -> create(join, caller, it.existing());
-              case DefineOutcome.OverLimit it ->
-                  new JoinOutcome.QueueRefuses(new ProduceOutcome.OverLimit(it.limit()));
-            });
+            calls.withQueueBlocking(
+                join.name().queue(),
+                cached -> join.message().flatMap(it -> refusal(it, join.name(), cached)).isEmpty(),
+                it -> it.exists() ? create(join, caller, it) : createWithQueue(join, caller, it)));
   }
 
-  private JoinOutcome create(NewJoin join, JoinCaller caller, QueueDefinition definition) {
+  private JoinOutcome createWithQueue(NewJoin join, JoinCaller caller, PartitionContext context) {
+    return switch (calls.create(caller.owner(), context.queue())) {
+      case DefineOutcome.Defined it -> create(join, caller, context.using(it.definition()));
+      case DefineOutcome.DifferentPartitioning it ->
+          create(join, caller, context.using(it.existing()));
+      case DefineOutcome.OverLimit it ->
+          new JoinOutcome.QueueRefuses(new ProduceOutcome.OverLimit(it.limit()));
+    };
+  }
+
+  private JoinOutcome create(NewJoin join, JoinCaller caller, PartitionContext context) {
+    QueueDefinition definition = context.definition();
     Optional<ProduceOutcome> refusal =
         join.message()
             .flatMap(message -> refusal(message, join.name(), definition))
@@ -100,8 +109,8 @@ public final class RedisJoins implements Joins {
       return new JoinOutcome.QueueRefuses(refusal.get());
     }
     Partition home = homeOf(join.name(), definition);
-    ScriptCall call = calls.limited(home.queue(), creating(join, caller, definition));
-    return switch ((String) calls.runOnce(home, Optional.empty(), call)) {
+    ScriptCall call = context.forStoring(creating(join, caller));
+    return switch ((String) context.runOnce(home, Optional.empty(), call)) {
       case "created" -> new JoinOutcome.Created(false);
       case "duplicate" -> new JoinOutcome.Created(true);
       case "foreign" -> new JoinOutcome.QueueRefuses(JobRefused.FOREIGN);
@@ -121,7 +130,7 @@ public final class RedisJoins implements Joins {
         : Optional.of(JobRefused.MISPLACED);
   }
 
-  private ScriptCall creating(NewJoin join, JoinCaller caller, QueueDefinition definition) {
+  private ScriptCall creating(NewJoin join, JoinCaller caller) {
     ScriptCall call =
         CREATE
             .call()
@@ -131,7 +140,6 @@ public final class RedisJoins implements Joins {
             .with("deadline_ms", join.deadline().toMillis())
             .with("fail_fast", join.failsFast())
             .with("only_on_success", join.sendsOnlyOnSuccess())
-            .with("by_key", definition.ordering() == Ordering.KEY)
             .with("quiet_ms", quiet.toMillis());
     return join.message()
         .map(it -> PartitionCalls.withMessage(call, it).with("delay_ms", it.delay().toMillis()))
@@ -144,19 +152,22 @@ public final class RedisJoins implements Joins {
 
   @Override
   public JoinOutcome add(JobName join, List<NewPart> parts, JoinCaller caller) {
-    var call = new AddPartsCall(new AddPartsCall.Queues(catalog, work, calls), parts, caller);
+    var queues = new AddPartsCall.Queues(catalog, work, calls);
     return changes.run(
         () ->
-            catalog
-                .definition(join.queue())
-                .map(it -> call.run(homeOf(join, it), join.id()))
-                .orElse(JoinOutcome.Refused.NO_SUCH_JOIN));
+            calls.withQueueBlocking(
+                join.queue(),
+                it ->
+                    it.exists()
+                        ? new AddPartsCall(queues, it, parts, caller)
+                            .run(homeOf(join, it.definition()), join.id())
+                        : JoinOutcome.Refused.NO_SUCH_JOIN));
   }
 
   @Override
   public Optional<Job> seal(JobName join) {
-    ScriptCall call = calls.limited(join.queue(), SEAL.call().data("id", storedName(join.id())));
-    return Futures.await(jobs.run(join, call));
+    ScriptCall call = SEAL.call().data("id", storedName(join.id()));
+    return Futures.await(jobs.run(join, it -> it.forStoring(call)));
   }
 
   @Override
@@ -170,7 +181,7 @@ public final class RedisJoins implements Joins {
             .with("max", max)
             .with("bytes_max", PAGE_BYTES);
     return Futures.await(
-        jobs.find(join, home -> calls.begin(home, call).thenApply(RedisJoins::page)));
+        jobs.find(join, (context, home) -> context.begin(home, call).thenApply(RedisJoins::page)));
   }
 
   private static Optional<PartsPage> page(Object reply) {

@@ -121,7 +121,8 @@ public final class RedisNotices {
         join.call(FINISH)
             .data("names", notices, it -> prefix + it.field.substring(it.field.indexOf(';') + 1))
             .data("outcomes", notices, Notice::outcome);
-    return calls.begin(join.partition(), calls.limited(join.partition().queue(), call));
+    return calls.withQueue(
+        join.partition().queue(), it -> it.begin(join.partition(), it.forStoring(call)));
   }
 
   /** Looks for the jobs of some open parts, cancels them if the join says so, and reports back. */
@@ -149,7 +150,7 @@ public final class RedisNotices {
             .withIf(!places.isEmpty(), "last", places.values().stream().reduce(0L, Math::max))
             .with("first_missing", missing.stream().mapToLong(places::get).min().orElse(0))
             .data("names", missing);
-    calls.run(work.partition, calls.limited(work.partition.queue(), call));
+    calls.runLimited(work.partition, call);
   }
 
   private List<String> missingAmong(
@@ -160,7 +161,7 @@ public final class RedisNotices {
             .with("cancels", cancels)
             .data("link", join.link())
             .data("ids", names, StoredJoin::idIn);
-    List<?> isFound = (List<?>) calls.run(home, calls.limited(home.queue(), call));
+    List<?> isFound = (List<?>) calls.runLimited(home, call);
     List<String> missing = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
       if (isFound.get(i).equals(0L)) {

@@ -62,7 +62,7 @@ public record LeftMessages(long count, List<String> reasons) {
     if (!isAllowed.test(origin.get())) {
       return "from " + origin.get() + ", which you may neither send to nor manage";
     }
-    if (catalog.definition(origin.get()).isEmpty()) {
+    if (catalog.latest(origin.get()).isEmpty()) {
       return "from " + origin.get() + ", which no longer exists";
     }
     return "from " + origin.get() + (hasMoved ? ", not moved yet" : ", which has no room for them");

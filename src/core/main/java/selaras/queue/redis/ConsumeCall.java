@@ -23,6 +23,7 @@ import selaras.queue.search.Searches.Offer;
 import selaras.queue.search.Searches.Offered;
 import selaras.queue.search.WaitingMatches;
 import selaras.selector.Selector;
+import selaras.store.StaleVersionException;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
@@ -61,6 +62,8 @@ final class ConsumeCall {
   /** A call waits for a page for half of its lease, which must be time to ask a second disk. */
   private static final Duration MIN_LEASE_BEFORE_READING = Duration.ofSeconds(10);
 
+  private final PartitionContext context;
+  private final PartitionScripts partitions;
   private final String queue;
   private final Consume command;
   private final QueueDefinition definition;
@@ -85,17 +88,14 @@ final class ConsumeCall {
 
   /** What all consume calls of a node share. */
   record Parts(
-      int batchBytes,
-      PartitionScripts partitions,
-      DeadLetterTrigger deadLetters,
-      Searches searches,
-      MemoryPolicy memory) {}
+      int batchBytes, DeadLetterTrigger deadLetters, Searches searches, MemoryPolicy memory) {}
 
-  ConsumeCall(
-      String queue, Consume command, QueueDefinition definition, RequestId request, Parts parts) {
-    this.queue = queue;
+  ConsumeCall(PartitionContext context, Consume command, RequestId request, Parts parts) {
+    this.context = context;
+    this.partitions = context.scripts();
+    this.queue = context.queue();
     this.command = command;
-    this.definition = definition;
+    this.definition = context.definition();
     this.request = request;
     this.parts = parts;
     this.first = definition.partitionFor(queue, request.id()).index();
@@ -141,8 +141,7 @@ final class ConsumeCall {
    * returned nevertheless.
    */
   private List<Delivery> result(Throwable failure) {
-    if (failure != null
-        && (taken.isEmpty() || !PartitionScripts.isTemporary(Futures.causeOf(failure)))) {
+    if (failure != null && (taken.isEmpty() || !keepsTaken(Futures.causeOf(failure)))) {
       throw new CompletionException(Futures.causeOf(failure));
     }
     if (taken.isEmpty() && leaseLimit != null) {
@@ -151,6 +150,11 @@ final class ConsumeCall {
       throw new StoreUnavailableException(SHARE_IS_FILLED, false, null);
     }
     return taken;
+  }
+
+  /** A search that this call shares with another can fail on the version of that one. */
+  private static boolean keepsTaken(Throwable failure) {
+    return PartitionScripts.isTemporary(failure) || failure instanceof StaleVersionException;
   }
 
   private Partition partition(int place) {
@@ -179,7 +183,7 @@ final class ConsumeCall {
 
   /** Takes matches. If the search has not ended, a waiting consumer is woken to go on with it. */
   private CompletableFuture<Void> takeMatches(Partition partition, int max, Selector selector) {
-    var source = new ReadyMessages(parts.partitions, partition, definition);
+    var source = new ReadyMessages(partitions, partition, definition);
     return parts
         .searches
         .take(
@@ -196,7 +200,7 @@ final class ConsumeCall {
             isComplete ->
                 isComplete || !command.waits() || !taken.isEmpty()
                     ? CompletableFuture.completedFuture(null)
-                    : parts.partitions.run(partition, QueueScripts.WAKE.call()).thenRun(() -> {}));
+                    : partitions.run(partition, QueueScripts.WAKE.call()).thenRun(() -> {}));
   }
 
   private CompletableFuture<WaitingMatches> waitingMatches(
@@ -260,16 +264,10 @@ final class ConsumeCall {
     if (isOperator) {
       return named.with("is_operator", true).with("in_flight_max", Integer.MAX_VALUE);
     }
-    int maxDeliveries = definition.maxDeliveries();
-    return named
-        .with("in_flight_max", definition.inFlightMax())
-        .with("result_max", definition.policy().jobs().resultBytes())
-        .with("least_share", allowances.partitionQuota(definition.partitions()))
-        .withIf(maxDeliveries != maxOnReturn, "max_deliveries", maxDeliveries)
+    return context
+        .forDelivery(named)
         .with("consumer", consumer())
         .with("turns", turns())
-        .with("rate", definition.policy().pace().rateText())
-        .with("key_limits", definition.policy().pace().keyLimitsText())
         .with("may_batch", mayBatch(max));
   }
 
@@ -283,7 +281,7 @@ final class ConsumeCall {
 
   private List<PageTexts> atHand(Partition partition) {
     return readsFirst()
-        ? parts.partitions.paged().texts().lastDelivered(partition).stream().toList()
+        ? partitions.paged().texts().lastDelivered(partition).stream().toList()
         : List.of();
   }
 
@@ -340,8 +338,7 @@ final class ConsumeCall {
    */
   private CompletableFuture<Offered> ask(
       Partition partition, ScriptCall call, List<PageTexts> held) {
-    return parts
-        .partitions
+    return partitions
         .runOnce(
             partition, VERB, request, held.isEmpty() ? call : PagedReplies.withHeld(call, held))
         .thenCompose(
@@ -361,8 +358,7 @@ final class ConsumeCall {
     if (outcome.equals("later")) {
       return ask(partition, call, held);
     }
-    return parts
-        .partitions
+    return partitions
         .paged()
         .prepare(partition, outcome)
         .map(prepared -> prepared.thenCompose(texts -> askAfterPreparing(partition, call, texts)))
@@ -401,7 +397,7 @@ final class ConsumeCall {
       return CompletableFuture.completedFuture(offered);
     }
     var messages = new PackedMessage.Columns(answer.subList(BEFORE_MESSAGES, answer.size()));
-    return DeliveredTexts.of(parts.partitions, partition, messages, held, leaseTime().dividedBy(2))
+    return DeliveredTexts.of(partitions, partition, messages, held, leaseTime().dividedBy(2))
         .thenApply(
             read -> {
               taken.addAll(read.deliveries());

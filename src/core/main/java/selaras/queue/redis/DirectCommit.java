@@ -20,11 +20,14 @@ import selaras.queue.JobIds;
 import selaras.queue.Partition;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
+import selaras.queue.QueueBusyException;
 import selaras.queue.Receipt;
+import selaras.queue.definition.redis.DefinitionCache;
 import selaras.queue.transaction.TransactedMessage;
 import selaras.queue.transaction.TransactedReceipt;
 import selaras.queue.transaction.TransactionId;
 import selaras.queue.transaction.TransactionOutcome;
+import selaras.store.StaleVersionException;
 import selaras.store.redis.RedisScripts;
 import selaras.store.redis.ScriptCall;
 
@@ -55,6 +58,8 @@ final class DirectCommit {
 
   /** For each change, as {@code commit-directly.lua} takes them. */
   private final List<String> jobPlaces = new ArrayList<>();
+
+  private int attempt = 1;
 
   /** A script whose result has to be at least a number. */
   private record Check(
@@ -87,7 +92,22 @@ final class DirectCommit {
                 return completedFuture(Optional.empty());
               }
               return scripts.isCluster() ? inOnePartition() : inAllPartitions();
-            });
+            })
+        .exceptionallyCompose(
+            failure ->
+                Futures.causeOf(failure) instanceof StaleVersionException
+                    ? restart(scripts)
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  /** Redis does not say which queue has changed, so the next attempt verifies each of them. */
+  private CompletableFuture<Optional<TransactionOutcome>> restart(RedisScripts scripts) {
+    if (attempt == DefinitionCache.MAX_ATTEMPTS) {
+      throw new QueueBusyException("the queues of the transaction keep being deleted");
+    }
+    var next = new DirectCommit(id, messages, receipts, queues, rememberFor);
+    next.attempt = attempt + 1;
+    return next.run(scripts);
   }
 
   private boolean isSmall() {
@@ -123,7 +143,7 @@ final class DirectCommit {
     Optional<ProduceOutcome> overLimit =
         tooLarge.or(() -> queues.overMessageLimit(queue, id.owner()));
     return queues
-        .steps(queue, command, RequestId.ofDirectCommit(id.scoped()))
+        .steps(queue, command, RequestId.ofDirectCommit(id.scoped()), attempt > 1)
         .thenApply(
             steps -> {
               for (ProduceCall.Step step : steps) {

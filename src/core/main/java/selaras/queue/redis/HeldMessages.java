@@ -52,7 +52,8 @@ final class HeldMessages {
             (partition, those) ->
                 refused.get() != null
                     ? CompletableFuture.completedFuture(null)
-                    : run(hold, id, partition, those)
+                    : partitions
+                        .run(partition, addressed(hold, id, partition, those))
                         .thenCompose(held -> isHeldOrGone(partition.queue(), held))
                         .thenAccept(isHeld -> refused.set(isHeld ? null : partition.queue())))
         .thenApply(done -> Optional.ofNullable(refused.get()));
@@ -74,21 +75,18 @@ final class HeldMessages {
     var end = QueueScripts.END_HOLD.call().with("refuse_ms", limits.rememberFor());
     return inTurn(
         receipts,
-        (partition, those) ->
-            (isCommitted
-                    ? CompletableFuture.completedFuture(Duration.ZERO)
-                    : catalog
-                        .lookUp(partition.queue())
-                        .thenApply(it -> it.orElse(limits.defaults()).visibility()))
-                .thenCompose(
-                    lease ->
-                        run(
-                            end.with("lease_ms", lease)
-                                .data("results", those, TransactedReceipt::result),
-                            id,
-                            partition,
-                            those))
-                .thenAccept(done -> {}));
+        (partition, those) -> {
+          ScriptCall call =
+              addressed(
+                  end.data("results", those, TransactedReceipt::result), id, partition, those);
+          return (isCommitted
+                  ? partitions.run(partition, call.with("lease_ms", Duration.ZERO))
+                  : catalog.withQueue(
+                      partition.queue(),
+                      it ->
+                          it.begin(partition, call.with("lease_ms", it.definition().visibility()))))
+              .thenAccept(done -> {});
+        });
   }
 
   private static CompletableFuture<Void> inTurn(
@@ -109,14 +107,13 @@ final class HeldMessages {
     return parts;
   }
 
-  private CompletableFuture<Object> run(
+  private static ScriptCall addressed(
       ScriptCall call, TransactionId id, Partition partition, List<TransactedReceipt> receipts) {
     String ended =
         PartitionKeys.answer(partition, "hold", RequestId.ofTransaction(id.scoped()).id());
     ScriptCall own = call.key("ENDED", ended).data("suffix", suffix(id));
-    return partitions.run(
-        partition,
-        QueueScripts.withReceipts(own, receipts.stream().map(TransactedReceipt::receipt).toList()));
+    return QueueScripts.withReceipts(
+        own, receipts.stream().map(TransactedReceipt::receipt).toList());
   }
 
   /** Returns a word that is different for each transaction, as {@code hold.lua} expects it. */

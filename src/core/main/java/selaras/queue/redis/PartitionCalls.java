@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import selaras.access.Owner;
 import selaras.async.Futures;
 import selaras.queue.DefineOutcome;
@@ -41,9 +42,9 @@ public final class PartitionCalls {
     this.limits = limits;
   }
 
-  /** Creates a queue with the default settings, unless it exists. */
+  /** Creates a queue with the default settings, unless it exists. Bypasses the cache. */
   public DefineOutcome create(Owner creator, String queue) {
-    return Futures.await(catalog.register(creator, queue));
+    return Futures.await(catalog.register(creator, queue, cached -> false));
   }
 
   /** Runs an idempotent script with the keys of a partition. */
@@ -56,12 +57,28 @@ public final class PartitionCalls {
     return partitions.run(partition, call);
   }
 
-  /** Adds the limits of {@code queue/append.lua} to a call, and the least share of the memory. */
-  public ScriptCall limited(String queue, ScriptCall call) {
-    QueueDefinition definition = catalog.definition(queue).orElse(limits.defaults());
-    return QueueScripts.limited(call, queue, catalog.byteLimits(queue, definition))
-        .with("depth_max", definition.depthMax())
-        .with("least_share", catalog.memory().allowances().partitionQuota(definition.partitions()));
+  /** See {@link RedisQueueCatalog#withQueue}. */
+  public <T> CompletableFuture<T> withQueue(
+      String queue, Function<PartitionContext, CompletableFuture<T>> call) {
+    return catalog.withQueue(queue, call);
+  }
+
+  /** Does the same for a call that blocks. */
+  public <T> T withQueueBlocking(String queue, Function<PartitionContext, T> call) {
+    return catalog.withQueueBlocking(queue, call);
+  }
+
+  /**
+   * @param accepts whether a cached definition lets the call go to Redis; if not, it is reread
+   */
+  public <T> T withQueueBlocking(
+      String queue, Predicate<QueueDefinition> accepts, Function<PartitionContext, T> call) {
+    return catalog.withQueueBlocking(queue, accepts, call);
+  }
+
+  /** Runs an idempotent script that may store something, with the current limits of its queue. */
+  public Object runLimited(Partition partition, ScriptCall call) {
+    return withQueueBlocking(partition.queue(), it -> it.run(partition, it.forStoring(call)));
   }
 
   /**

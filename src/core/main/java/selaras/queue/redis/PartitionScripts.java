@@ -13,6 +13,7 @@ import selaras.async.Futures;
 import selaras.input.NumberedId;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
+import selaras.queue.definition.redis.VersionCheck;
 import selaras.queue.paging.PagedTexts;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RedisScripts;
@@ -30,8 +31,9 @@ public final class PartitionScripts {
   private final RedisScripts scripts;
   private final int callsMax;
   private final PagedReplies paged;
-  private final Map<String, Integer> calls = new ConcurrentHashMap<>();
-  private final OwnSeries series = new OwnSeries();
+  private final Map<String, Integer> calls;
+  private final OwnSeries series;
+  private final VersionCheck version;
 
   /**
    * @param callsMax the maximum number of calls in flight for one queue
@@ -40,6 +42,19 @@ public final class PartitionScripts {
     this.paged = new PagedReplies(texts);
     this.scripts = scripts;
     this.callsMax = callsMax;
+    this.calls = new ConcurrentHashMap<>();
+    this.series = new OwnSeries();
+    this.version = VersionCheck.NONE;
+  }
+
+  /** Creates a view whose scripts carry the version of a definition. */
+  PartitionScripts(PartitionScripts shared, VersionCheck version) {
+    this.paged = shared.paged;
+    this.scripts = shared.scripts;
+    this.callsMax = shared.callsMax;
+    this.calls = shared.calls;
+    this.series = shared.series;
+    this.version = version;
   }
 
   /**
@@ -79,7 +94,8 @@ public final class PartitionScripts {
   /** Runs an idempotent call, to which it adds the keys of the partition. */
   CompletableFuture<Object> run(Partition partition, ScriptCall call) {
     return limited(
-        partition.queue(), () -> scripts.runWithRetries(PartitionKeys.add(partition, call)));
+        partition.queue(),
+        () -> version.run(PartitionKeys.add(partition, call), scripts::runWithRetries));
   }
 
   PagedReplies paged() {

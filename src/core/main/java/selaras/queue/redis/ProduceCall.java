@@ -11,10 +11,8 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import selaras.queue.HiddenQueue;
 import selaras.queue.JobIds;
 import selaras.queue.NewMessage;
-import selaras.queue.Ordering;
 import selaras.queue.Partition;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
@@ -42,6 +40,7 @@ final class ProduceCall {
    */
   private record Limits(int depthMax, ByteLimits bytes, boolean isOnlyIfUsed) {}
 
+  private final PartitionContext context;
   private final String queue;
   private final Produce command;
   private final QueueDefinition definition;
@@ -53,21 +52,20 @@ final class ProduceCall {
   private final ByteLimits byteLimits;
 
   ProduceCall(
-      String queue,
+      PartitionContext context,
       Produce command,
-      QueueDefinition definition,
       RequestId request,
       Fences fences,
-      PartitionScripts partitions,
-      RedisQueueCatalog catalog) {
-    this.byteLimits = catalog.byteLimits(queue, definition);
-    this.usages = catalog.usages();
-    this.queue = queue;
+      RedisUsages usages) {
+    this.context = context;
+    this.byteLimits = context.byteLimits();
+    this.usages = usages;
+    this.queue = context.queue();
     this.command = command;
-    this.definition = definition;
+    this.definition = context.definition();
     this.request = request;
     this.fences = fences;
-    this.partitions = partitions;
+    this.partitions = context.scripts();
     this.outcomes = new ProduceOutcome[command.messages().size()];
   }
 
@@ -121,14 +119,18 @@ final class ProduceCall {
     return usages.explain(partition, definition, together);
   }
 
+  /** Has a partition check the version of the definition, and stores nothing. */
+  CompletableFuture<ProduceCall> verified() {
+    return partitions.run(new Partition(queue, 0), roomCall()).thenApply(room -> this);
+  }
+
   private ScriptCall roomCall() {
     return limited(QueueScripts.ROOM, new Limits(definition.depthMax(), byteLimits, false));
   }
 
   private ScriptCall limited(LuaScript script, Limits limits) {
-    return QueueScripts.limited(script.call(), queue, limits.bytes())
-        .with("is_topic", HiddenQueue.isOne(queue))
-        .with("depth_max", limits.depthMax())
+    return context
+        .forMessages(script.call(), limits.depthMax(), limits.bytes())
         .with("only_if_used", limits.isOnlyIfUsed());
   }
 
@@ -162,7 +164,7 @@ final class ProduceCall {
                   new Step(
                       partition,
                       indexes,
-                      roomCall(),
+                      context.versioned(roomCall()),
                       () -> noRoomFor(partition, indexes.size()),
                       store));
             });
@@ -180,9 +182,9 @@ final class ProduceCall {
       NewMessage message = command.messages().get(i);
       if (message.equals(NewMessage.REFUSED)) {
         outcomes[i] = new AlreadyRefused();
-      } else if (!message.fits(definition.messageBytes()) && message.origin().isEmpty()) {
+      } else if (isTooLarge(message, definition)) {
         outcomes[i] = new TooLarge(message.bytes(), definition.messageBytes());
-      } else if (definition.partitions() > 1 && !isPromised && isMisplaced(message)) {
+      } else if (!isPromised && isMisplaced(message, definition)) {
         outcomes[i] = JobRefused.MISPLACED;
       } else {
         Partition partition = definition.partitionFor(queue, message.routingKey(request.id()));
@@ -192,8 +194,23 @@ final class ProduceCall {
     return parts;
   }
 
-  private static boolean isMisplaced(NewMessage message) {
-    return message.terms().jobId().filter(id -> !JobIds.isPlacedWith(message, id)).isPresent();
+  /** Returns whether a definition lets all messages of a command go to Redis. */
+  static boolean accepts(QueueDefinition definition, Produce command) {
+    for (NewMessage message : command.messages()) {
+      if (isTooLarge(message, definition) || isMisplaced(message, definition)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isTooLarge(NewMessage message, QueueDefinition definition) {
+    return !message.fits(definition.messageBytes()) && message.origin().isEmpty();
+  }
+
+  private static boolean isMisplaced(NewMessage message, QueueDefinition definition) {
+    return definition.partitions() > 1
+        && message.terms().jobId().filter(id -> !JobIds.isPlacedWith(message, id)).isPresent();
   }
 
   private CompletableFuture<Void> send(Partition partition, List<Integer> indexes, Limits limits) {
@@ -284,7 +301,6 @@ final class ProduceCall {
         limited(QueueScripts.PRODUCE, limits)
             .with("each", indexes.size())
             .with("span", span)
-            .with("by_key", definition.ordering() == Ordering.KEY)
             .data("randoms", indexes, i -> PackedMessage.random(message(i)))
             .data("extras", indexes, i -> PackedMessage.extras(message(i)))
             .data("contents", indexes, i -> PackedMessage.content(message(i)))

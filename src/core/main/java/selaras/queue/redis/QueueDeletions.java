@@ -3,13 +3,14 @@ package selaras.queue.redis;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import selaras.queue.BlockingCallLimit;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
+import selaras.queue.definition.redis.CatalogEntry;
+import selaras.queue.definition.redis.DefinitionVersions;
 import selaras.store.redis.RedisScripts;
 import selaras.store.redis.ScriptCall;
 
@@ -35,9 +36,15 @@ final class QueueDeletions {
   private final RedisScripts scripts;
   private final PartitionScripts partitions;
   private final QueueLimits limits;
+  private final DefinitionVersions versions;
   private final BlockingCallLimit deletions = new BlockingCallLimit(AT_ONCE, "deleting queues");
 
-  QueueDeletions(RedisScripts scripts, PartitionScripts partitions, QueueLimits limits) {
+  QueueDeletions(
+      RedisScripts scripts,
+      PartitionScripts partitions,
+      QueueLimits limits,
+      DefinitionVersions versions) {
+    this.versions = versions;
     this.scripts = scripts;
     this.partitions = partitions;
     this.limits = limits;
@@ -73,7 +80,10 @@ final class QueueDeletions {
 
   /** Begins a deletion, and leaves it to {@link #finish}. */
   void begin(String queue) {
-    begin(queue, RequestId.random(), "", RequestId.of(Optional.empty(), limits));
+    List<String> reply = begin(queue, RequestId.random(), "", RequestId.ofNode());
+    if (reply.get(0).equals("mine")) {
+      versions.invalidate(definitionIn(reply).partitionsOf(queue));
+    }
   }
 
   /** Finishes a deletion that another caller has not finished within the timeout. */
@@ -85,10 +95,14 @@ final class QueueDeletions {
     }
   }
 
+  private QueueDefinition definitionIn(List<String> begun) {
+    return CatalogEntry.parse(begun.get(1), limits.defaults()).definition();
+  }
+
   private void carryOut(String queue, String id, List<String> begun) {
-    QueueDefinition definition = CatalogEntry.parse(begun.get(1), limits.defaults()).definition();
+    QueueDefinition definition = definitionIn(begun);
     long until = Long.parseLong(begun.get(2)) + timeout().minus(MARGIN).toMillis();
-    pause(limits.definitionAge());
+    versions.publishDeletion(definition.partitionsOf(queue));
     boolean hasRecords = false;
     for (Partition partition : definition.partitionsOf(queue)) {
       hasRecords |= remove(partition, until, definition.dedupWindow());

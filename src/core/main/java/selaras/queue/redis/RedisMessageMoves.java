@@ -118,14 +118,19 @@ public final class RedisMessageMoves implements MoveTasks {
    * returns their number.
    */
   int moveDeadLetters(Partition from) {
-    Optional<String> target =
-        catalog.definition(from.queue()).flatMap(QueueDefinition::deadLetterQueue);
+    return catalog.withQueueBlocking(from.queue(), source -> moveDeadLetters(source, from));
+  }
+
+  private int moveDeadLetters(PartitionContext source, Partition from) {
+    Optional<String> target = source.definition().deadLetterQueue();
     if (target.isEmpty()) {
       return 0;
     }
     long began = System.nanoTime();
     List<NewMessage> letters =
-        admin.deadLetters(from, "0", AT_ONCE, limits.batchBytes()).rows().stream()
+        RedisQueueAdmin.deadLetters(source.scripts(), from, "0", AT_ONCE, limits.batchBytes())
+            .rows()
+            .stream()
             .map(row -> DeadLetterHistory.moved(row.deadLetter(), from))
             .toList();
     return letters.isEmpty() || isLate(began)
@@ -311,7 +316,9 @@ public final class RedisMessageMoves implements MoveTasks {
     for (Delivery delivery : deliveries) {
       Optional<String> target =
           task.destination().or(() -> MessageOrigin.queueOf(delivery.message().id(), names));
-      if (target.flatMap(catalog::definition).isEmpty()) {
+      if (target
+          .filter(it -> byTarget.containsKey(it) || catalog.latest(it).isPresent())
+          .isEmpty()) {
         handBack(task.source(), receiptsOf(deliveries));
         return task.ended(
             Status.FAILED,
@@ -400,7 +407,7 @@ public final class RedisMessageMoves implements MoveTasks {
           .flatMap(
               origin ->
                   definitions
-                      .computeIfAbsent(origin, catalog::definition)
+                      .computeIfAbsent(origin, catalog::latest)
                       .map(it -> it.partitionFor(origin, routingKey)))
           .ifPresent(it -> byOrigin.computeIfAbsent(it, any -> new ArrayList<>()).add(delivery));
     }

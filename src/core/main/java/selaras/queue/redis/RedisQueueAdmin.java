@@ -33,13 +33,20 @@ public final class RedisQueueAdmin implements QueueAdmin {
 
   @Override
   public QueueStats stats(String queue) {
-    return catalog.partitionsOf(queue).stream()
-        .map(this::stats)
-        .reduce(QueueStats.NONE, QueueStats::plus);
+    return catalog.withQueueBlocking(
+        queue,
+        context ->
+            context.partitions().stream()
+                .map(it -> stats(context.scripts(), it))
+                .reduce(QueueStats.NONE, QueueStats::plus));
   }
 
   @Override
   public QueueStats stats(Partition partition) {
+    return stats(partitions, partition);
+  }
+
+  private static QueueStats stats(PartitionScripts partitions, Partition partition) {
     Object reply = partitions.runAndWait(partition, QueueScripts.STATS.call());
     return GSON.fromJson((String) reply, QueueStats.class);
   }
@@ -48,7 +55,7 @@ public final class RedisQueueAdmin implements QueueAdmin {
   public PeekedPage peek(
       String queue, int max, Optional<Selector> selector, PeekedPage.Cursor from) {
     return catalog
-        .definition(queue)
+        .latest(queue)
         .map(
             it ->
                 new PeekCall(partitions, queue, it, selector, max, limits.batchBytes())
@@ -65,7 +72,7 @@ public final class RedisQueueAdmin implements QueueAdmin {
       int behind = last.map(id -> partition.index() - id.partition()).orElse(1);
       if (behind >= 0 && letters.size() < max && room > 0) {
         String from = behind == 0 ? last.orElseThrow().sequence() : "0";
-        Described more = deadLetters(partition, from, max - letters.size(), room);
+        Described more = deadLetters(partitions, partition, from, max - letters.size(), room);
         more.rows().forEach(row -> letters.add(row.deadLetter()));
         room -= more.bytes();
       }
@@ -73,7 +80,8 @@ public final class RedisQueueAdmin implements QueueAdmin {
     return letters;
   }
 
-  Described deadLetters(Partition partition, String after, int max, int room) {
+  static Described deadLetters(
+      PartitionScripts partitions, Partition partition, String after, int max, int room) {
     var call = Described.call(max, room).with("letters_after", after);
     return Described.read(partitions, partition, call);
   }
@@ -83,7 +91,7 @@ public final class RedisQueueAdmin implements QueueAdmin {
       String queue, Optional<String> messageId, Optional<String> requestId) {
     Optional<MessageId> only = messageId.flatMap(MessageId::parse);
     return catalog
-        .definition(queue)
+        .latest(queue)
         .filter(any -> only.isPresent() == messageId.isPresent())
         .map(
             it ->

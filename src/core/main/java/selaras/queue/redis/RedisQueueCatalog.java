@@ -3,10 +3,9 @@ package selaras.queue.redis;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import redis.clients.jedis.params.ZRangeParams;
@@ -23,8 +22,14 @@ import selaras.queue.QueueBusyException;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
+import selaras.queue.definition.redis.CatalogEntry;
+import selaras.queue.definition.redis.DefinitionCache;
+import selaras.queue.definition.redis.DefinitionVersions;
+import selaras.queue.definition.redis.VersionCheck;
 import selaras.queue.policy.ByteLimits;
 import selaras.store.Polling;
+import selaras.store.UpgradeGate;
+import selaras.store.UpgradeLevel;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
 import selaras.store.redis.RedisStore;
@@ -37,10 +42,10 @@ import selaras.temporary.TemporaryRefusedException;
  * The catalog of queues in three keys of Redis: the sorted names, the definitions, and the
  * creators.
  *
- * <p>Thread-safe. A definition is cached for {@link QueueLimits#definitionAge}. The absence of a
- * queue is never cached: if one node creates the queue by a first message and another by a
- * definition, both must agree on the partitions. For a queue that is being deleted the catalog is
- * always read again, since the deletion may have ended. A queue whose entry Redis has lost is
+ * <p>Thread-safe. A definition is cached, as {@link selaras.queue.definition.redis} describes. The
+ * absence of a queue is never cached: if one node creates the queue by a first message and another
+ * by a definition, both must agree on the partitions. For a queue that is being deleted the catalog
+ * is always read again, since the deletion may have ended. A queue whose entry Redis has lost is
  * created again by its next message.
  *
  * <p>A temporary queue is not in these keys. While it exists, it has the default definition with
@@ -60,11 +65,13 @@ public final class RedisQueueCatalog implements QueueCatalog {
   private final RedisStore store;
   private final QueueDeletions deletions;
   private final QueueLimits limits;
-  private final long freshNanos;
+  private final PartitionScripts partitions;
   private final Capacity capacity;
   private final RedisScripts scripts;
   private final TemporaryCatalog temporaries;
-  private final Map<String, Known> known = new ConcurrentHashMap<>();
+  private final UpgradeGate gate;
+  private final DefinitionCache cache;
+  private final DefinitionVersions versions;
   private final MemoryPolicy memory;
   private final RedisUsages usages;
   private volatile Predicate<Optional<String>> makeRoom = principal -> false;
@@ -78,16 +85,25 @@ public final class RedisQueueCatalog implements QueueCatalog {
       PartitionScripts partitions,
       QueueLimits limits,
       PrincipalShare share,
-      MemoryPolicy memory) {
+      MemoryPolicy memory,
+      UpgradeGate gate) {
     this.memory = memory;
+    this.gate = gate;
     this.capacity = Capacity.ofCluster("queues", limits.queuesMax(), share);
     this.scripts = store.scripts();
     this.store = store;
     this.usages = new RedisUsages(scripts, this);
     this.temporaries = new TemporaryCatalog(store);
-    this.deletions = new QueueDeletions(scripts, partitions, limits);
+    this.cache = new DefinitionCache(limits);
+    this.versions =
+        new DefinitionVersions(
+            (partition, call) -> scripts.runWithRetries(PartitionKeys.add(partition, call)),
+            cache,
+            gate,
+            limits.definitionAge());
+    this.deletions = new QueueDeletions(scripts, partitions, limits, versions);
     this.limits = limits;
-    this.freshNanos = limits.definitionAge().toNanos();
+    this.partitions = partitions;
   }
 
   @Override
@@ -101,23 +117,80 @@ public final class RedisQueueCatalog implements QueueCatalog {
   }
 
   @Override
-  public CompletableFuture<Optional<QueueDefinition>> lookUp(String queue) {
-    Optional<QueueDefinition> cached = cached(queue);
+  public CompletableFuture<Optional<QueueDefinition>> lookUp(
+      String queue, Predicate<QueueDefinition> accepts) {
+    Optional<QueueDefinition> cached = cached(queue).filter(accepts);
     return cached.isPresent() ? CompletableFuture.completedFuture(cached) : read(queue);
+  }
+
+  /**
+   * Makes a call with the cached definition of a queue, and restarts it if that proves outdated.
+   * The call must have no effect before its first script in the context.
+   */
+  public <T> CompletableFuture<T> withQueue(
+      String queue, Function<PartitionContext, CompletableFuture<T>> call) {
+    return withQueue(queue, any -> true, call);
+  }
+
+  /**
+   * @param accepts see {@link #lookUp(String, Predicate)}
+   */
+  <T> CompletableFuture<T> withQueue(
+      String queue,
+      Predicate<QueueDefinition> accepts,
+      Function<PartitionContext, CompletableFuture<T>> call) {
+    return checked(
+        queue,
+        version ->
+            lookUp(queue, accepts)
+                .thenCompose(
+                    known -> call.apply(new PartitionContext(queue, known, version, this))));
+  }
+
+  /** Does the same for a call that blocks. It stays on this thread. */
+  public <T> T withQueueBlocking(String queue, Function<PartitionContext, T> call) {
+    return withQueueBlocking(queue, any -> true, call);
+  }
+
+  <T> T withQueueBlocking(
+      String queue, Predicate<QueueDefinition> accepts, Function<PartitionContext, T> call) {
+    Function<VersionCheck, T> attempt =
+        version ->
+            call.apply(
+                new PartitionContext(queue, Futures.await(lookUp(queue, accepts)), version, this));
+    return Futures.await(
+        checked(
+            queue,
+            it -> Futures.begun(() -> CompletableFuture.completedFuture(attempt.apply(it)))));
+  }
+
+  /** Does the same for a call that looks up the definition itself. */
+  <T> CompletableFuture<T> checked(
+      String queue, Function<VersionCheck, CompletableFuture<T>> call) {
+    return cache.checked(queue, call);
   }
 
   /** Returns the definition if this node has read it recently. */
   Optional<QueueDefinition> cached(String queue) {
-    return Optional.ofNullable(known.get(queue)).filter(this::isFresh).map(Known::definition);
+    return cache.get(queue);
   }
 
   /** Returns the definition that this node has last read, however long ago. */
   Optional<QueueDefinition> lastKnown(String queue) {
-    return Optional.ofNullable(known.get(queue)).map(Known::definition);
+    return cache.lastKnown(queue);
   }
 
-  private boolean isFresh(Known last) {
-    return last != null && !last.deleting && System.nanoTime() - last.readAt < freshNanos;
+  /** Returns whether all nodes can read what this release stores. Does not block. */
+  boolean isUpgraded() {
+    return gate.wasOpen(UpgradeLevel.RELEASE_0_8);
+  }
+
+  PartitionScripts partitionScripts() {
+    return partitions;
+  }
+
+  RequestId requestId(Optional<String> sent) {
+    return RequestId.of(sent, limits);
   }
 
   QueueDefinition defaults() {
@@ -161,7 +234,10 @@ public final class RedisQueueCatalog implements QueueCatalog {
   boolean retire(String queue, boolean isBack) {
     boolean isDone =
         scripts.retryAndWait(call(QueueScripts.RETIRE, queue).with("is_back", isBack)).equals(1L);
-    known.remove(queue);
+    cache.evict(queue);
+    if (isDone && !isBack) {
+      versions.invalidate(List.of(new Partition(queue, 0)));
+    }
     return isDone;
   }
 
@@ -190,13 +266,12 @@ public final class RedisQueueCatalog implements QueueCatalog {
 
   /** Reads the definition as it is now. */
   CompletableFuture<Optional<QueueDefinition>> read(String queue) {
-    long now = System.nanoTime();
-    return entry(queue)
-        .thenApply(
-            text ->
-                remember(queue, (String) text, now)
-                    .filter(it -> !it.deleting)
-                    .map(Known::definition));
+    var start = cache.beginRead(queue);
+    return entry(queue).thenApply(text -> unlessDeleting(cache.put(start, (String) text)));
+  }
+
+  private static Optional<QueueDefinition> unlessDeleting(Optional<CatalogEntry> entry) {
+    return entry.filter(it -> !it.deleting()).map(CatalogEntry::definition);
   }
 
   /**
@@ -204,11 +279,19 @@ public final class RedisQueueCatalog implements QueueCatalog {
    * create it.
    */
   CompletableFuture<DefineOutcome> register(Owner creator, String queue) {
-    Known last = known.get(queue);
-    if (isFresh(last)) {
-      return CompletableFuture.completedFuture(new DefineOutcome.Defined(false, last.definition));
+    return register(creator, queue, any -> true);
+  }
+
+  /**
+   * @param accepts see {@link #lookUp(String, Predicate)}
+   */
+  CompletableFuture<DefineOutcome> register(
+      Owner creator, String queue, Predicate<QueueDefinition> accepts) {
+    Optional<QueueDefinition> cached = cached(queue).filter(accepts);
+    if (cached.isPresent()) {
+      return CompletableFuture.completedFuture(new DefineOutcome.Defined(false, cached.get()));
     }
-    long now = System.nanoTime();
+    var start = cache.beginRead(queue);
     return runMakingRoom(
             creator,
             defining(creator, queue, CatalogEntry.placement(limits.defaults())),
@@ -216,7 +299,7 @@ public final class RedisQueueCatalog implements QueueCatalog {
         .thenApply(
             reply -> {
               if (reply.size() > 1) {
-                remember(queue, (String) reply.get(1), now);
+                cache.put(start, (String) reply.get(1));
               }
               return outcome(creator, reply);
             });
@@ -271,16 +354,18 @@ public final class RedisQueueCatalog implements QueueCatalog {
   @Override
   public boolean change(String queue, UnaryOperator<QueueDefinition> change) {
     for (int attempt = 0; attempt < CHANGE_ATTEMPTS; attempt++) {
+      var start = cache.beginRead(queue);
       String before = (String) scripts.retryAndWait(call(QueueScripts.DEFINITION, queue));
-      Optional<Known> entry = remember(queue, before, System.nanoTime()).filter(it -> !it.deleting);
+      Optional<QueueDefinition> entry = unlessDeleting(cache.put(start, before));
       if (entry.isEmpty()) {
         return false;
       }
-      String after = CatalogEntry.text(change.apply(entry.get().definition), limits.defaults());
+      String after = CatalogEntry.text(change.apply(entry.get()), limits.defaults());
       var call = QueueScripts.REPLACE.call().key("KEY", DEFINITIONS).data("field", queue);
       Object replaced = scripts.retryAndWait(call.data("expected", before).data("new", after));
-      known.remove(queue);
+      cache.evict(queue);
       if (replaced.equals(1L)) {
+        versions.publishChange(entry.get().partitionsOf(queue));
         return true;
       }
     }
@@ -301,13 +386,17 @@ public final class RedisQueueCatalog implements QueueCatalog {
             .with("may_change", mayChange)
             .rememberedIn(answer("define", queue, request), request.rememberFor());
     List<?> reply = Futures.await(runMakingRoom(creator, call, CHANGE_ATTEMPTS));
-    known.remove(queue);
-    return outcome(creator, reply);
+    cache.evict(queue);
+    DefineOutcome outcome = outcome(creator, reply);
+    if (mayChange && outcome instanceof DefineOutcome.Defined it && !it.created()) {
+      versions.publishChange(it.definition().partitionsOf(queue));
+    }
+    return outcome;
   }
 
   @Override
   public boolean delete(String queue, Optional<String> requestId) {
-    known.remove(queue);
+    cache.evict(queue);
     return deletions.delete(queue, RequestId.of(requestId, limits));
   }
 
@@ -319,7 +408,7 @@ public final class RedisQueueCatalog implements QueueCatalog {
     if (!TemporaryName.QUEUE.matches(queue)) {
       deletions.begin(queue);
     }
-    known.remove(queue);
+    cache.evict(queue);
   }
 
   /** Returns the key that remembers the answer to a request about this queue. */
@@ -329,12 +418,9 @@ public final class RedisQueueCatalog implements QueueCatalog {
 
   /** Finishes deletions of queues whose first partition matches. */
   void finishDeletions(Predicate<Partition> mine) {
-    known.forEach(
-        (queue, last) -> {
-          if (last.deleting && mine.test(new Partition(queue, 0))) {
-            deletions.finish(queue);
-          }
-        });
+    cache.beingDeleted().stream()
+        .filter(queue -> mine.test(new Partition(queue, 0)))
+        .forEach(deletions::finish);
   }
 
   @Override
@@ -346,12 +432,8 @@ public final class RedisQueueCatalog implements QueueCatalog {
 
   /** Returns the partitions of all queues, including queues that are being deleted. */
   List<Partition> allPartitions() {
-    long now = System.nanoTime();
-    Map<String, String> all = store.call(redis -> redis.hgetAll(DEFINITIONS));
-    known.keySet().retainAll(all.keySet());
-    return all.entrySet().stream()
-        .flatMap(entry -> remember(entry.getKey(), entry.getValue(), now).stream())
-        .flatMap(entry -> entry.definition.partitionsOf(entry.queue).stream())
+    return cache.reload(() -> store.call(redis -> redis.hgetAll(DEFINITIONS))).entrySet().stream()
+        .flatMap(it -> it.getValue().definition().partitionsOf(it.getKey()).stream())
         .toList();
   }
 
@@ -370,25 +452,4 @@ public final class RedisQueueCatalog implements QueueCatalog {
         .key("RETIRED", RETIRED)
         .data("queue", queue);
   }
-
-  /**
-   * Caches the entry of a queue. Returns empty if there is none.
-   *
-   * @param askedAt when the call began that has read the entry, since it may have taken long
-   */
-  private Optional<Known> remember(String queue, String text, long askedAt) {
-    if (text.isEmpty()) {
-      known.remove(queue);
-      return Optional.empty();
-    }
-    if (known.size() > limits.queuesMax()) {
-      known.clear();
-    }
-    CatalogEntry entry = CatalogEntry.parse(text, limits.defaults());
-    Known now = new Known(queue, entry.definition(), entry.deleting(), askedAt);
-    known.put(queue, now);
-    return Optional.of(now);
-  }
-
-  private record Known(String queue, QueueDefinition definition, boolean deleting, long readAt) {}
 }

@@ -15,6 +15,7 @@ import selaras.async.Futures;
 import selaras.async.RepeatedTask;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
+import selaras.queue.definition.redis.CatalogEntry;
 import selaras.queue.unused.ImplicitNames;
 import selaras.store.Polling;
 import selaras.store.redis.RedisStore;

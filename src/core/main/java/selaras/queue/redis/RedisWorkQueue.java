@@ -32,6 +32,7 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.QueueMaintenance;
 import selaras.queue.WorkQueue;
+import selaras.queue.definition.redis.VersionCheck;
 import selaras.queue.limit.QueueAdmission;
 import selaras.queue.policy.ConsumerHeartbeats;
 import selaras.queue.policy.ConsumerName;
@@ -81,8 +82,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
     this.limits = limits;
     Searches searches = new Searches(partitions::execute, System::nanoTime);
     this.consuming =
-        new ConsumeCall.Parts(
-            limits.batchBytes(), partitions, deadLetters, searches, catalog.memory());
+        new ConsumeCall.Parts(limits.batchBytes(), deadLetters, searches, catalog.memory());
     this.fences = fences;
     this.backlog = backlog;
     this.admission = new QueueAdmission(catalog.memory());
@@ -167,7 +167,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
       String queue, Produce command, RequestId request) {
     return catalog
         .cached(queue)
-        .map(it -> call(queue, command, it, request).runIfUsed())
+        .map(it -> call(context(queue, it, VersionCheck.NONE), command, request).runIfUsed())
         .orElseGet(() -> completedFuture(List.of()))
         .thenCompose(
             all ->
@@ -199,10 +199,8 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
    */
   private CompletableFuture<List<ProduceOutcome>> ask(
       String queue, Produce command, RequestId request) {
-    return catalog
-        .lookUp(queue)
-        .thenCompose(
-            known -> call(queue, command, known.orElse(limits.defaults()), request).run(0));
+    return catalog.withQueue(
+        queue, it -> ProduceCall.accepts(it, command), it -> call(it, command, request).run(0));
   }
 
   /**
@@ -218,20 +216,25 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
             queue,
             command,
             refused -> Optional.of(refused).filter(it -> !isDropped(queue, it)),
-            it -> call(queue, command, it, request).refusal());
+            it -> call(it, command, request).refusal());
   }
 
   /**
    * Returns the scripts that would store the messages, or none if the queue refuses them whatever
    * its depth. Creates the queue if it does not exist.
+   *
+   * @param verifies whether to spend a round trip on checking the cached definition first
    */
   CompletableFuture<List<ProduceCall.Step>> steps(
-      String queue, Produce command, RequestId request) {
+      String queue, Produce command, RequestId request, boolean verifies) {
     return withQueue(
         queue,
         command,
         refusal -> List.of(),
-        it -> completedFuture(call(queue, command, it, request).steps()));
+        it ->
+            verifies
+                ? call(it, command, request).verified().thenApply(ProduceCall::steps)
+                : completedFuture(call(it, command, request).steps()));
   }
 
   /** Returns why all queues, or all of a principal, refuse messages now. */
@@ -248,7 +251,9 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
             queue,
             command,
             refusal -> all(command, refusal),
-            it -> call(queue, command, it.withoutLimits(), request).runWithoutLimits())
+            it ->
+                call(it.using(it.definition().withoutLimits()), command, request)
+                    .runWithoutLimits())
         .thenApply(all -> all.stream().map(it -> isDropped(queue, it) ? DROPPED : it).toList());
   }
 
@@ -268,11 +273,26 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
         queue,
         command,
         refusal -> all(command, refusal),
-        it -> call(queue, command, it, request).run(it.depthMax()));
+        it -> call(it, command, request).run(it.definition().depthMax()));
   }
 
-  /** Makes a call with the definition of the queue, which is created if the command says so. */
+  /** Makes a call in the context of the queue, which is created if the command says so. */
   private <T> CompletableFuture<T> withQueue(
+      String queue,
+      Produce command,
+      Function<ProduceOutcome, T> refused,
+      Function<PartitionContext, CompletableFuture<T>> call) {
+    return catalog.checked(
+        queue,
+        version ->
+            withDefinition(queue, command, refused, it -> call.apply(context(queue, it, version))));
+  }
+
+  private PartitionContext context(String queue, QueueDefinition definition, VersionCheck version) {
+    return new PartitionContext(queue, Optional.of(definition), version, catalog);
+  }
+
+  private <T> CompletableFuture<T> withDefinition(
       String queue,
       Produce command,
       Function<ProduceOutcome, T> refused,
@@ -280,9 +300,10 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
     if (HiddenQueue.isOne(queue)) {
       return call.apply(limits.defaults());
     }
+    Predicate<QueueDefinition> accepts = it -> ProduceCall.accepts(it, command);
     boolean isTemporary = TemporaryName.QUEUE.matches(queue);
     if (isTemporary || !command.createsQueue()) {
-      return (isTemporary ? catalog.read(queue) : catalog.lookUp(queue))
+      return (isTemporary ? catalog.read(queue) : catalog.lookUp(queue, accepts))
           .thenCompose(
               known ->
                   known
@@ -290,7 +311,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
                       .orElseGet(() -> completedFuture(refused.apply(new NoSuchQueue()))));
     }
     return catalog
-        .register(command.owner(), queue)
+        .register(command.owner(), queue, accepts)
         .thenCompose(
             outcome ->
                 switch (outcome) {
@@ -301,9 +322,8 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
                 });
   }
 
-  private ProduceCall call(
-      String queue, Produce command, QueueDefinition definition, RequestId request) {
-    return new ProduceCall(queue, command, definition, request, fences, partitions, catalog);
+  private ProduceCall call(PartitionContext context, Produce command, RequestId request) {
+    return new ProduceCall(context, command, request, fences, catalog.usages());
   }
 
   private static List<ProduceOutcome> all(Produce command, ProduceOutcome outcome) {
@@ -312,7 +332,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
 
   @Override
   public CompletableFuture<List<Delivery>> consume(String queue, Consume command) {
-    return catalog.lookUp(queue).thenCompose(definition -> consumeFrom(queue, command, definition));
+    return catalog.withQueue(queue, it -> consumeFrom(it, command));
   }
 
   /**
@@ -321,16 +341,16 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
    */
   List<Delivery> leaseForOperator(String queue, Consume command) {
     RequestId request = RequestId.of(Optional.empty(), limits);
-    return catalog
-        .definition(queue)
-        .map(it -> new ConsumeCall(queue, command, it, request, consuming).runForOperator())
-        .map(Futures::await)
-        .orElse(List.of());
+    return catalog.withQueueBlocking(
+        queue,
+        it ->
+            it.exists()
+                ? Futures.await(new ConsumeCall(it, command, request, consuming).runForOperator())
+                : List.of());
   }
 
-  private CompletableFuture<List<Delivery>> consumeFrom(
-      String queue, Consume command, Optional<QueueDefinition> known) {
-    if (known.isEmpty() && command.requestId().isEmpty()) {
+  private CompletableFuture<List<Delivery>> consumeFrom(PartitionContext context, Consume command) {
+    if (!context.exists() && command.requestId().isEmpty()) {
       return completedFuture(List.of());
     }
     if (backlog.isFull()) {
@@ -338,9 +358,8 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
           new QueueBusyException("consumers have not read the messages they were sent before"));
     }
     // an empty answer is remembered too if the client sent a request id
-    QueueDefinition definition = known.orElseGet(limits::defaults);
     RequestId request = RequestId.of(command.requestId(), limits);
-    return new ConsumeCall(queue, command, definition, request, consuming).run();
+    return new ConsumeCall(context, command, request, consuming).run();
   }
 
   @Override
@@ -366,12 +385,8 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
 
   @Override
   public CompletableFuture<Integer> withdraw(String queue, Consume.Withdrawal command) {
-    return catalog
-        .lookUp(queue)
-        .thenCompose(
-            known ->
-                new WithdrawCall(queue, command, partitions)
-                    .run(known.map(QueueDefinition::partitions).orElse(0)));
+    return catalog.withQueue(
+        queue, it -> new WithdrawCall(queue, command, it.scripts()).run(it.partitions().size()));
   }
 
   @Override
@@ -426,24 +441,11 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
 
   @Override
   public int sweep(Partition partition) {
-    QueueDefinition definition = catalog.definition(partition.queue()).orElse(limits.defaults());
-    long retention = definition.retention().toMillis();
-    ScriptCall call =
-        QueueScripts.limited(
-                QueueScripts.SWEEP.call(),
-                partition.queue(),
-                catalog.byteLimits(partition.queue(), definition))
-            .with("max", QueueScripts.DUE_AT_ONCE)
-            .with("max_deliveries", definition.maxDeliveriesOnReturn())
-            .withIf(retention > 0, "retention_ms", retention)
-            .with("key_limits", definition.policy().pace().keyLimitsText())
-            .with("job_retention_ms", definition.policy().jobs().retention().toMillis())
-            .with("result_max", definition.policy().jobs().resultBytes())
-            .with("depth_max", definition.depthMax())
-            .with(
-                "least_share",
-                catalog.memory().allowances().partitionQuota(definition.partitions()));
-    List<?> reply = (List<?>) partitions.runAndWait(partition, call);
+    ScriptCall call = QueueScripts.SWEEP.call().with("max", QueueScripts.DUE_AT_ONCE);
+    List<?> reply =
+        (List<?>)
+            catalog.withQueueBlocking(
+                partition.queue(), it -> it.run(partition, it.forSweep(call)));
     if (reply.get(2).equals(1L)) {
       noticeListener.accept(partition);
     }

@@ -44,21 +44,25 @@ final class SettleCalls {
           .thenApply(all -> all.get(0));
     }
     Optional<Receipt> receipt = Receipt.parse(command.receipt());
-    return catalog
-        .lookUp(queue)
-        .thenCompose(
-            definition ->
-                definition.isPresent() && receipt.isPresent()
-                    ? settle(queue, definition.get(), receipt.get(), command)
-                    : CompletableFuture.completedFuture(LeaseOutcome.NOT_LATEST));
+    if (receipt.isEmpty()) {
+      return CompletableFuture.completedFuture(LeaseOutcome.NOT_LATEST);
+    }
+    return catalog.withQueue(
+        queue,
+        it -> receipt.get().messageId().partition() < it.partitions(),
+        it ->
+            it.exists()
+                ? settle(it, receipt.get(), command)
+                : CompletableFuture.completedFuture(LeaseOutcome.NOT_LATEST));
   }
 
   private CompletableFuture<LeaseOutcome> settle(
-      String queue, QueueDefinition definition, Receipt receipt, LeaseCommand command) {
-    Partition partition = new Partition(queue, receipt.messageId().partition());
+      PartitionContext context, Receipt receipt, LeaseCommand command) {
+    QueueDefinition definition = context.definition();
+    Partition partition = new Partition(context.queue(), receipt.messageId().partition());
     RequestId request = RequestId.of(command.requestId(), limits);
     ScriptCall call = QueueScripts.withReceipts(action(command, definition), List.of(receipt));
-    return runOnce(partition, verb(command), request, call)
+    return runOnce(context.scripts(), partition, verb(command), request, call)
         .thenApply(SettleCalls::outcome)
         .thenCompose(
             outcome ->
@@ -68,8 +72,12 @@ final class SettleCalls {
   }
 
   /** The time is in a list, so that calls with and without a request id can share a script. */
-  private CompletableFuture<Object> runOnce(
-      Partition partition, String verb, RequestId request, ScriptCall call) {
+  private static CompletableFuture<Object> runOnce(
+      PartitionScripts partitions,
+      Partition partition,
+      String verb,
+      RequestId request,
+      ScriptCall call) {
     var memory = List.of(request.rememberFor().toMillis());
     return partitions.runOnce(partition, verb, request, call.data("answers_ms", memory));
   }
@@ -166,7 +174,7 @@ final class SettleCalls {
                   ack(
                       those.values(),
                       it -> results.isEmpty() ? "" : results.getOrDefault(it.toString(), ""));
-              return runOnce(partition, QueueScripts.ACK.name(), request, call)
+              return runOnce(partitions, partition, QueueScripts.ACK.name(), request, call)
                   .thenAccept(reply -> read((String) reply, those.keySet(), outcomes));
             })
         .thenApply(done -> List.of(outcomes));

@@ -5,10 +5,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import selaras.access.Owner;
 import selaras.async.Futures;
@@ -16,7 +15,6 @@ import selaras.queue.DefineOutcome;
 import selaras.queue.Delivery;
 import selaras.queue.HiddenQueue;
 import selaras.queue.MessageCountLimit;
-import selaras.queue.Ordering;
 import selaras.queue.Partition;
 import selaras.queue.QueueDefinition;
 import selaras.queue.TopicCopy;
@@ -75,7 +73,7 @@ public final class TopicQueues {
 
   /** Creates a queue with the default settings, unless it exists. */
   public DefineOutcome create(Owner creator, String queue) {
-    return Futures.await(catalog.register(creator, queue));
+    return Futures.await(catalog.register(creator, queue, cached -> false));
   }
 
   /** Returns the maximum depth of a queue or topic that has no such setting. */
@@ -148,34 +146,45 @@ public final class TopicQueues {
      */
     public CompletableFuture<OptionalInt> add(
         String source, String queue, List<TopicCopy> copies, int overflow, boolean dropsOldest) {
-      Optional<QueueDefinition> known = catalog.revived(queue);
-      if (known.isEmpty()) {
+      return catalog.checked(
+          queue,
+          version -> {
+            var context = new PartitionContext(queue, catalog.revived(queue), version, catalog);
+            return add(source, context, copies, overflow, dropsOldest);
+          });
+    }
+
+    private CompletableFuture<OptionalInt> add(
+        String source,
+        PartitionContext context,
+        List<TopicCopy> copies,
+        int overflow,
+        boolean dropsOldest) {
+      String queue = context.queue();
+      if (!context.exists()) {
         return CompletableFuture.completedFuture(OptionalInt.empty());
       }
       if (overflow == 0 && messageLimit.refusal(queue, Owner.NOBODY).isPresent()) {
         return CompletableFuture.completedFuture(OptionalInt.of(0));
       }
-      QueueDefinition definition = known.get();
+      QueueDefinition definition = context.definition();
       int depthMax = (int) Math.min(Integer.MAX_VALUE, (long) definition.depthMax() + overflow);
-      ByteLimits bytes = overflow == 0 ? catalog.byteLimits(queue, definition) : ByteLimits.NONE;
+      ByteLimits bytes = overflow == 0 ? context.byteLimits() : ByteLimits.NONE;
       List<CompletableFuture<Integer>> firstMissing = new ArrayList<>();
       places(queue, definition, copies)
           .forEach(
               (partition, its) -> {
                 List<TopicCopy> those = its.stream().map(copies::get).toList();
-                Function<LuaScript, ScriptCall> call =
-                    script ->
-                        QueueScripts.limited(call(script, partition, source, those), queue, bytes)
-                            .with("by_key", definition.ordering() == Ordering.KEY);
+                BiFunction<LuaScript, Integer, ScriptCall> call =
+                    (script, depth) ->
+                        context.versioned(
+                            context.forMessages(
+                                call(script, partition, source, those), depth, bytes));
                 // in a full Redis the queue itself is not full, and drops nothing
                 firstMissing.add(
                     add(
-                            call.apply(COPY)
-                                .with("depth_max", depthMax)
-                                .with("drops_oldest", dropsOldest),
-                            () ->
-                                call.apply(COPY_WHEN_FULL)
-                                    .with("depth_max", Math.min(depthMax, DEPTH_WHEN_FULL)))
+                            call.apply(COPY, depthMax).with("drops_oldest", dropsOldest),
+                            () -> call.apply(COPY_WHEN_FULL, Math.min(depthMax, DEPTH_WHEN_FULL)))
                         .thenApply(got -> got < its.size() ? its.get(got) : copies.size()));
               });
       return Futures.all(firstMissing)
@@ -186,10 +195,7 @@ public final class TopicQueues {
      * @param whenFull the call to make if Redis may have refused the first for lack of memory
      */
     private CompletableFuture<Integer> add(ScriptCall call, Supplier<ScriptCall> whenFull) {
-      int place = calls.size();
-      calls.add(call);
-      return replies
-          .thenCompose(all -> all.get(place))
+      return replyTo(call)
           .exceptionallyCompose(
               failure ->
                   Futures.causeOf(failure) instanceof StoreUnavailableException e
@@ -197,6 +203,16 @@ public final class TopicQueues {
                       ? scripts.run(whenFull.get())
                       : CompletableFuture.failedFuture(failure))
           .thenApply(got -> ((Long) got).intValue());
+    }
+
+    /** A call that is restarted with a new definition has missed the shared round trip. */
+    private CompletableFuture<Object> replyTo(ScriptCall call) {
+      if (replies.isDone()) {
+        return scripts.run(call);
+      }
+      int place = calls.size();
+      calls.add(call);
+      return replies.thenCompose(all -> all.get(place));
     }
 
     /** Sends the copies. May return before their results are there. */

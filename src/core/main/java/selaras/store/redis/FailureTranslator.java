@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -11,6 +12,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 import selaras.store.MasterUsage;
+import selaras.store.StaleVersionException;
 import selaras.store.StoreUnavailableException;
 
 /**
@@ -36,6 +38,7 @@ final class FailureTranslator {
   private static final Pattern NEEDS_NO_PASSWORD = Pattern.compile("ERR AUTH");
 
   private static final Pattern OUT_OF_MEMORY = Pattern.compile("OOM");
+  private static final Pattern STALE_VERSION = Pattern.compile("STALEVERSION (\\d+)");
   private static final Pattern READ_ONLY = Pattern.compile("READONLY");
 
   private final Runnable suspect;
@@ -82,9 +85,14 @@ final class FailureTranslator {
         suspect.run();
         yield new StoreUnavailableException(e.getMessage(), true, e);
       }
-      case JedisDataException e -> isTransient(e) ? refusedForNow(e) : e;
+      case JedisDataException e -> isTransient(e) ? refusedForNow(e) : ofScript(e);
       default -> noFreeConnection(failure);
     };
+  }
+
+  private static RuntimeException ofScript(JedisDataException error) {
+    Matcher stale = STALE_VERSION.matcher(String.valueOf(error.getMessage()));
+    return stale.find() ? new StaleVersionException(Long.parseLong(stale.group(1))) : error;
   }
 
   private StoreUnavailableException refusedForNow(JedisDataException e) {

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import selaras.async.Futures;
+import selaras.store.StaleVersionException;
 import selaras.store.StoreUnavailableException;
 
 /**
@@ -40,6 +41,11 @@ final class Retries<T> {
 
   /** Retries the call if this failure of the last attempt may be transient. */
   CompletableFuture<T> after(Throwable failure) {
+    if (mayHaveHappened && Futures.causeOf(failure) instanceof StaleVersionException stale) {
+      // restarting the call under a new id could repeat the effect of the unanswered attempt
+      return CompletableFuture.failedFuture(
+          new StoreUnavailableException("Redis does not answer", true, stale));
+    }
     if (!(Futures.causeOf(failure) instanceof StoreUnavailableException e)) {
       return CompletableFuture.failedFuture(Futures.causeOf(failure));
     }

@@ -114,15 +114,12 @@ public class QueueAdminResource {
   public JsonAnswer definition(@Context Call call) {
     String queue = call.name();
     return catalog
-        .definition(queue)
+        .latest(queue)
         .map(definition -> QueueAdminAnswers.definition(queue, definition))
         .orElseThrow(() -> Problem.notFound("no such queue"));
   }
 
-  /**
-   * Deletes a queue and its webhook. The request lasts until no other node can still be using the
-   * old definition.
-   */
+  /** Deletes a queue and its webhook. */
   @DELETE
   @Path("/{queue}")
   @RequiresRole(Role.OPERATOR)

@@ -82,7 +82,7 @@ public final class RedisQueueControls implements QueueControls {
   public boolean hold(String queue, Optional<String> key, Duration time) {
     long millis = time.toMillis();
     requireStoppable(queue);
-    Optional<QueueDefinition> known = catalog.definition(queue);
+    Optional<QueueDefinition> known = catalog.latest(queue);
     known.ifPresent(
         definition ->
             key.ifPresentOrElse(

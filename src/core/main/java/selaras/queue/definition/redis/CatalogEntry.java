@@ -1,4 +1,4 @@
-package selaras.queue.redis;
+package selaras.queue.definition.redis;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -29,7 +29,7 @@ import selaras.queue.policy.RetryPolicy;
  * @param definition the settings of the queue
  * @param deleting whether the queue is being deleted; it accepts no messages then
  */
-record CatalogEntry(QueueDefinition definition, boolean deleting) {
+public record CatalogEntry(QueueDefinition definition, boolean deleting) {
   private static final String DELETING = "deleting ";
   private static final String RETENTION = "retention=";
   private static final String DEAD_LETTERS = "dead=";
@@ -48,7 +48,7 @@ record CatalogEntry(QueueDefinition definition, boolean deleting) {
   private static final int PLAIN_WORDS = 8;
 
   /** Returns the entry. It has the retry policy only if that is not the one of the defaults. */
-  static String text(QueueDefinition definition, QueueDefinition defaults) {
+  public static String text(QueueDefinition definition, QueueDefinition defaults) {
     List<String> words = new ArrayList<>();
     words.add(plainText(definition));
     if (!definition.retention().isZero()) {
@@ -138,7 +138,7 @@ record CatalogEntry(QueueDefinition definition, boolean deleting) {
   }
 
   /** Returns whether this is the entry of a queue that was created by its first message. */
-  static boolean isImplicit(String text) {
+  public static boolean isImplicit(String text) {
     return text.indexOf(' ') == text.lastIndexOf(' ');
   }
 
@@ -163,11 +163,11 @@ record CatalogEntry(QueueDefinition definition, boolean deleting) {
   }
 
   /** Returns the entry of a queue that was created by its first message. */
-  static String placement(QueueDefinition definition) {
+  public static String placement(QueueDefinition definition) {
     return definition.partitions() + " " + definition.ordering().name().toLowerCase(Locale.ROOT);
   }
 
-  static CatalogEntry parse(String text, QueueDefinition defaults) {
+  public static CatalogEntry parse(String text, QueueDefinition defaults) {
     boolean deleting = text.startsWith(DELETING);
     List<String> words = List.of((deleting ? text.substring(DELETING.length()) : text).split(" "));
     int partitions = Integer.parseInt(words.get(0));

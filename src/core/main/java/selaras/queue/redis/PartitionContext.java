@@ -1,0 +1,131 @@
+package selaras.queue.redis;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import selaras.queue.HiddenQueue;
+import selaras.queue.Ordering;
+import selaras.queue.Partition;
+import selaras.queue.QueueDefinition;
+import selaras.queue.definition.redis.VersionCheck;
+import selaras.queue.policy.ByteLimits;
+import selaras.store.redis.ScriptCall;
+
+/**
+ * What the scripts of one call need to know about their queue: its definition, the version of that,
+ * and its memory limits. A script that runs through this context is rejected if the definition is
+ * outdated, and {@link RedisQueueCatalog#withQueue} then restarts the call. Thread-safe.
+ */
+public final class PartitionContext {
+  private final String queue;
+  private final QueueDefinition definition;
+  private final boolean exists;
+  private final VersionCheck version;
+  private final RedisQueueCatalog catalog;
+  private final PartitionScripts scripts;
+
+  PartitionContext(
+      String queue,
+      Optional<QueueDefinition> known,
+      VersionCheck version,
+      RedisQueueCatalog catalog) {
+    this.queue = queue;
+    this.definition = known.orElse(catalog.defaults());
+    this.exists = known.isPresent();
+    this.version = version;
+    this.catalog = catalog;
+    this.scripts = new PartitionScripts(catalog.partitionScripts(), version);
+  }
+
+  public String queue() {
+    return queue;
+  }
+
+  public boolean exists() {
+    return exists;
+  }
+
+  /** Returns the definition, or the defaults if the queue does not exist. */
+  public QueueDefinition definition() {
+    return definition;
+  }
+
+  /** Returns the partitions, or none if the queue does not exist. */
+  public List<Partition> partitions() {
+    return exists ? definition.partitionsOf(queue) : List.of();
+  }
+
+  /** Returns the context of the same call with another definition. */
+  public PartitionContext using(QueueDefinition other) {
+    return new PartitionContext(queue, Optional.of(other), version, catalog);
+  }
+
+  PartitionScripts scripts() {
+    return scripts;
+  }
+
+  /** Runs an idempotent script in a partition of this queue, and blocks. */
+  public Object run(Partition partition, ScriptCall call) {
+    return scripts.runAndWait(partition, call);
+  }
+
+  /** Does the same without blocking. */
+  public CompletableFuture<Object> begin(Partition partition, ScriptCall call) {
+    return scripts.run(partition, call);
+  }
+
+  /** Runs a script that remembers its response under its name, and blocks. */
+  public Object runOnce(Partition partition, Optional<String> requestId, ScriptCall call) {
+    return scripts.commandOnce(partition, call.script().name(), catalog.requestId(requestId), call);
+  }
+
+  /** Adds the version to a script that is sent as part of a batch or a transaction. */
+  ScriptCall versioned(ScriptCall call) {
+    return version.addTo(call);
+  }
+
+  ByteLimits byteLimits() {
+    return catalog.byteLimits(queue, definition);
+  }
+
+  /** Adds the limits for storing messages, and records of jobs and joins. */
+  public ScriptCall forStoring(ScriptCall call) {
+    return forMessages(call, definition.depthMax(), byteLimits()).with("least_share", leastShare());
+  }
+
+  /** Adds the limits of {@code queue/append.lua}, which some senders may exceed. */
+  ScriptCall forMessages(ScriptCall call, int depthMax, ByteLimits bytes) {
+    return QueueScripts.limited(call, queue, bytes)
+        .with("is_upgraded", catalog.isUpgraded())
+        .with("is_topic", HiddenQueue.isOne(queue))
+        .with("by_key", definition.ordering() == Ordering.KEY)
+        .with("depth_max", depthMax);
+  }
+
+  /** Adds the limits for deliveries to a consumer. */
+  ScriptCall forDelivery(ScriptCall call) {
+    int maxDeliveries = definition.maxDeliveries();
+    return call.with("in_flight_max", definition.inFlightMax())
+        .with("result_max", definition.policy().jobs().resultBytes())
+        .with("least_share", leastShare())
+        .withIf(
+            maxDeliveries != definition.maxDeliveriesOnReturn(), "max_deliveries", maxDeliveries)
+        .with("rate", definition.policy().pace().rateText())
+        .with("key_limits", definition.policy().pace().keyLimitsText());
+  }
+
+  /** Adds the settings that housekeeping enforces. */
+  ScriptCall forSweep(ScriptCall call) {
+    long retention = definition.retention().toMillis();
+    return forStoring(call)
+        .with("max_deliveries", definition.maxDeliveriesOnReturn())
+        .withIf(retention > 0, "retention_ms", retention)
+        .with("key_limits", definition.policy().pace().keyLimitsText())
+        .with("job_retention_ms", definition.policy().jobs().retention().toMillis())
+        .with("result_max", definition.policy().jobs().resultBytes());
+  }
+
+  private long leastShare() {
+    return catalog.memory().allowances().partitionQuota(definition.partitions());
+  }
+}

@@ -1,0 +1,16 @@
+-- Raises the version of a partition, so that queue/partition rejects calls based on an older definition of the queue.
+--   VERSION      string: <version of the latest change or deletion> <version of the latest deletion>
+--   raise_to     the new version; missing in the first partition, which chooses it. Versions start from the clock, so
+--                they keep rising after the key has expired
+--   keep_ms      the minimum lifetime of the key
+-- Returns the new version
+local integer = require 'store/integer'
+
+local p = require('queue/partition').open(args)
+local changed, deleted = string.match(redis.call('GET', p.VERSION) or '0 0', '^(%d+) (%d+)$')
+local version = args.raise_to or math.max(changed + 1, p.now)
+deleted = args.is_deletion and integer(math.max(deleted, version)) or deleted
+local value = integer(math.max(changed, version)) .. ' ' .. deleted
+redis.call('SET', p.VERSION, value, 'PX', integer(math.max(args.keep_ms, redis.call('PTTL', p.VERSION))))
+p:announce() -- the new settings may allow deliveries to waiting consumers
+return version
