@@ -153,7 +153,7 @@ final class CommandsIT {
     assertThat(run("queue", "dead", name).ok()).hasLineCount(4).contains("no \\u001b[2J\\nstock");
     List<JsonObject> dead = run("queue", "dead", name, "--json").json();
     assertThat(dead.get(1).get("error").getAsString()).hasSize(1_000);
-    assertThat(dead.get(2).has("error")).isFalse();
+    assertThat(dead.get(2).get("error").getAsString()).isEqualTo("the consumer gave no reason");
     String first = dead.get(0).get("message_id").getAsString();
 
     run("queue", "redrive", name, "--id", dead.get(1).get("message_id").getAsString()).ok();

@@ -38,13 +38,18 @@ final class TraceContextTest {
             new String[] {
               "", "rojo=00f067aa0ba902b7", "a@b=x y:z%, ,tenant/1=!~\t", "k=" + "v".repeat(510)
             })
-        .allMatch(TraceContext::isTracestate);
+        .allMatch(it -> kept(it).equals(it));
   }
 
   @Test
-  void tracestate_malformed_isRefused() {
+  void tracestate_malformedEntry_isDropped() {
     assertThat(new String[] {"rojo", "A=1", "a=b=c", "a=é", "a=1\r\nb: 2", "k=" + "v".repeat(511)})
-        .noneMatch(TraceContext::isTracestate);
+        .allMatch(it -> kept(it).isEmpty() && kept("x=1," + it + ",y=2").equals("x=1,y=2"));
+    assertThat(kept("sentry.dsc=a=1,b=2")).isEqualTo("b=2");
+  }
+
+  private static String kept(String tracestate) {
+    return TraceContext.validPartOf(PARENT, tracestate).orElseThrow().tracestate();
   }
 
   @Test

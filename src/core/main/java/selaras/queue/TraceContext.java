@@ -2,7 +2,6 @@ package selaras.queue;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The place of a message in a distributed trace, as the W3C recommendation Trace Context defines
@@ -25,9 +24,25 @@ public record TraceContext(String traceparent, String tracestate) {
     return TRACEPARENT.matcher(text).matches();
   }
 
-  public static boolean isTracestate(String text) {
-    return text.length() <= TRACESTATE_CHARS
-        && Stream.of(text.split(",")).allMatch(entry -> ENTRY.matcher(entry).matches());
+  /**
+   * Returns the valid part of a context, because tracing must never make a send fail. As the W3C
+   * recommends, an invalid {@code traceparent} discards both values, and {@code tracestate} loses
+   * only whole entries.
+   */
+  public static Optional<TraceContext> validPartOf(String traceparent, String tracestate) {
+    return isTraceparent(traceparent)
+        ? Optional.of(new TraceContext(traceparent, validEntries(tracestate)))
+        : Optional.empty();
+  }
+
+  private static String validEntries(String tracestate) {
+    StringBuilder kept = new StringBuilder();
+    for (String entry : tracestate.split(",", -1)) {
+      if (kept.length() + entry.length() <= TRACESTATE_CHARS && ENTRY.matcher(entry).matches()) {
+        kept.append(entry).append(',');
+      }
+    }
+    return kept.substring(0, Math.max(0, kept.length() - 1));
   }
 
   /** Returns the context as text without a colon, or an empty text for none. */

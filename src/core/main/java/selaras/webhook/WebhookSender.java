@@ -131,8 +131,7 @@ final class WebhookSender implements AutoCloseable {
     Future<?> extensions = keepLeased(delivery);
     Futures.begun(() -> shared.client().call(webhook, delivery))
         .whenCompleteAsync(
-            (status, failure) ->
-                callEnded(delivery, failure == null && status / 100 == 2, extensions),
+            (status, failure) -> callEnded(delivery, errorOf(status, failure), extensions),
             shared.threads());
   }
 
@@ -153,10 +152,22 @@ final class WebhookSender implements AutoCloseable {
             TimeUnit.MILLISECONDS);
   }
 
-  private void callEnded(Delivery delivery, boolean accepted, Future<?> extensions) {
+  /** Returns why a call has failed, without the exception's message, which may show the URL. */
+  private static Optional<String> errorOf(Integer status, Throwable failure) {
+    if (failure != null) {
+      return Optional.of(
+          "the webhook call failed: " + Futures.causeOf(failure).getClass().getSimpleName());
+    }
+    return status / 100 == 2
+        ? Optional.empty()
+        : Optional.of("the webhook responded with status " + status);
+  }
+
+  private void callEnded(Delivery delivery, Optional<String> error, Future<?> extensions) {
+    boolean accepted = error.isEmpty();
     Duration pause = recordResult(accepted);
     if (shared.calls().ended(delivery, accepted)) {
-      settle(commandFor(delivery, accepted), SETTLE_ATTEMPTS)
+      settle(commandFor(delivery, error), SETTLE_ATTEMPTS)
           .whenComplete(
               (done, failure) -> {
                 extensions.cancel(false);
@@ -178,17 +189,17 @@ final class WebhookSender implements AutoCloseable {
     return breaker.failed(System.nanoTime());
   }
 
-  private LeaseCommand commandFor(Delivery delivery, boolean accepted) {
+  private LeaseCommand commandFor(Delivery delivery, Optional<String> error) {
     String receipt = delivery.receipt().toString();
-    if (accepted) {
+    if (error.isEmpty()) {
       return new LeaseCommand.Ack(receipt, Optional.empty());
     }
     if (!shared.limits().overridesRetryPolicy()) {
-      return new LeaseCommand.Nack(receipt, Optional.empty(), "", Optional.empty());
+      return new LeaseCommand.Nack(receipt, Optional.empty(), error.get(), Optional.empty());
     }
     double drawn = ThreadLocalRandom.current().nextDouble();
     Duration delay = shared.limits().backoff().after(delivery.deliveries(), drawn);
-    return new LeaseCommand.Nack(receipt, delay, Optional.empty());
+    return new LeaseCommand.Nack(receipt, Optional.of(delay), error.get(), Optional.empty());
   }
 
   /**

@@ -7,14 +7,19 @@ local texts = require 'queue/texts'
 
 local jobs = {}
 
--- Returns the job with an id, or nil. If its message is gone, it has its outcome from now on.
-function jobs.find(p, id)
-  local job = records.get(p, id)
-  local seq = job and job.state == 'open' and records.sequence(job)
-  if seq and not (redis.call('HGET', p.JOB_OF, seq) == id and texts.exists(p, seq)) then
+-- Gives an open job its outcome if its message is gone. Returns the job.
+function jobs.end_if_orphan(p, job)
+  local seq = job.state == 'open' and records.sequence(job)
+  if seq and not (redis.call('HGET', p.JOB_OF, seq) == job.id and texts.exists(p, seq)) then
     require('job/outcomes').end_orphan(p, job, seq)
   end
   return job
+end
+
+-- Returns the job with an id, or nil.
+function jobs.find(p, id)
+  local job = records.get(p, id)
+  return job and jobs.end_if_orphan(p, job)
 end
 
 -- Returns the deliveries of a message as leases.meta does, and whether it is leased.
@@ -44,7 +49,7 @@ function jobs.describe(p, job)
     value, is_marked, progress = deliveries > 0 and texts.error(p, seq), running.get(p, seq)
   elseif state == 'open' then
     state = join and not join.verdict and 'running' or 'waiting'
-    reason = join and join.verdict and 'target_full'
+    reason, is_marked = join and join.verdict and 'target_full', join and join.verdict == 'cancelled'
   end
   return {
     job.id, state, reason or '', value or '', progress or '', job.message, job.owner, job.links or '', job.created,
@@ -83,9 +88,24 @@ function jobs.is_linked(job, link)
   return job.links ~= nil and string.find(';' .. job.links, ';' .. link, 1, true) ~= nil
 end
 
+-- Protects a part from the join of an earlier attempt at a fan-out, which may be cancelling it. If its handler was
+-- already told to stop, that delivery does not count.
+local function adopt(p, job, link)
+  local seq = records.sequence(job)
+  job.adopted_by = link
+  if seq and running.get(p, seq) == 'join_ended' then
+    running.revoke_cancellation(p, seq)
+    states.split_batches(p, math.huge)
+    local meta = leases.meta(p, seq)
+    states.set_token(p, seq, meta, meta.token, true)
+    texts.put_error(p, seq, texts.error(p, seq))
+  end
+end
+
 -- Makes an existing job a part of the join in args.link. Returns nil, or why it has not: 'foreign' if the sender in
 -- args.owner may not read its result, unless args.may_read; or 'overused' if it is a part of too many.
-function jobs.link(p, job, args)
+-- is_submitted  whether the join has sent it with a message, and not only named it
+function jobs.link(p, job, args, is_submitted)
   local MAX_JOINS = 100 -- each gets a copy of the outcome from the one script that ends the job
   if not args.may_read and job.owner ~= (args.owner or '') then
     return 'foreign'
@@ -94,6 +114,8 @@ function jobs.link(p, job, args)
   elseif not jobs.is_linked(job, args.link) then
     if select(2, string.gsub(job.links or '', ';', '')) >= MAX_JOINS then
       return 'overused'
+    elseif is_submitted and job.links then
+      adopt(p, job, args.link)
     end
     job.links = (job.links or '') .. args.link
     records.save(p, {job})

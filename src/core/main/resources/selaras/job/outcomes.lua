@@ -18,7 +18,7 @@ local STATE_OF = {
 
 local function set_outcome(job, cause)
   job.state = STATE_OF[cause] or 'cancelled'
-  job.reason = job.state ~= 'succeeded' and cause or nil
+  job.reason = job.state ~= 'succeeded' and cause or cause == 'taken' and 'auto_ack' or nil
 end
 
 local function end_some(p, seqs, cause, acks, are_batched)

@@ -2,6 +2,7 @@
 --   JOBS        hash: id -> record. An id is escaped as in the extras (queue/message), so it has no colon or semicolon
 --   JOB_OF      hash: sequence -> id, of each message that is an open job
 --   JOBS_ENDED  list: <ms when it ended>:<size, or j for a join>:<id> of each ended job, in that order
+--   <JOBS_ENDED>:void  hash: id -> how many of its entries in JOBS_ENDED belong to records that were discarded
 --   NOTICES     hash: <link>;<id> -> <state>:<reason>:<value>, until a node has carried it to the join (join/notices).
 --               One with a long value ends after the reason and cites the record, so that many joins need no copies
 --   <NOTICES>:cited  hash: id -> the number of notices that cite its record, which stays until they are carried
@@ -16,6 +17,7 @@
 --   message     <sequence>-<random> of its message; 'join'; or 'held:<id>' while that join has not sent its message
 --   owner       the fingerprint of its sender
 --   links       <queue>:<partition>:<ms when created>:<id>; of each join of which an open job is a part, or nil
+--   adopted_by  the link of the join that has submitted an open job again. No other join cancels it
 --   is_awaited  whether a caller has asked to be told of its end
 --   created, started, ended, deliveries, reason, progress
 --   value       its result if it has succeeded, and else its latest error
@@ -28,17 +30,18 @@ local OPEN_OVERHEAD, ENDED_OVERHEAD, NOTICE_OVERHEAD = 170, 100, 80
 local function pack(job)
   local stored = cmsgpack.pack(job.state, job.message, job.owner, job.created, job.links, job.is_awaited, job.started,
     job.ended, job.deliveries, job.reason, job.progress, job.value)
+    .. (job.adopted_by and cmsgpack.pack(job.adopted_by) or '')
   job.size = (job.state == 'open' and OPEN_OVERHEAD or ENDED_OVERHEAD) + 2 * #job.id + #stored
   return stored
 end
 
 local function unpack_job(id, stored)
-  local state, message, owner, created, links, is_awaited, started, ended, deliveries, reason, progress, value =
-    cmsgpack.unpack(stored)
+  local state, message, owner, created, links, is_awaited, started, ended, deliveries, reason, progress, value,
+    adopted_by = cmsgpack.unpack(stored)
   return {
     id = id, state = state, message = message, owner = owner, created = created, links = links, is_awaited = is_awaited,
     started = started, ended = ended, deliveries = deliveries, reason = reason, progress = progress, value = value,
-    size = (state == 'open' and OPEN_OVERHEAD or ENDED_OVERHEAD) + 2 * #id + #stored
+    adopted_by = adopted_by, size = (state == 'open' and OPEN_OVERHEAD or ENDED_OVERHEAD) + 2 * #id + #stored
   }
 end
 
@@ -174,7 +177,7 @@ function records.close(p, jobs)
       redis.call('PUBLISH', 'selaras:q:job-ended', job.id .. ':' .. string.match(p.prefix, '{(.+)}'))
     end
     added, freed = added + (job.links and add_notices(p, notices, job, job.links) or 0), freed + job.size
-    job.links, job.is_awaited, job.ended = nil, nil, job.ended or p.now
+    job.links, job.adopted_by, job.is_awaited, job.ended = nil, nil, nil, job.ended or p.now
     all[2 * i - 1], all[2 * i] = job.id, pack(job)
     ended[i] = (job.ended == p.now and p.now_text or integer(job.ended)) .. ':'
       .. (job.message == 'join' and 'j' or integer(job.size)) .. ':' .. job.id
@@ -185,6 +188,35 @@ function records.close(p, jobs)
     call_with_all('RPUSH', p.JOBS_ENDED, ended)
     store_notices(p, notices)
     records.count(p, added - freed, 'result_bytes', added)
+  end
+end
+
+local function void(p)
+  return p.JOBS_ENDED .. ':void'
+end
+
+-- Copies the value of a job into the notices that cite its record.
+local function end_citations(p, job)
+  local notices = redis.call('HDEL', cited(p), job.id) == 1 and redis.call('HGETALL', p.NOTICES) or {}
+  for i = 1, #notices, 2 do
+    if cited_by(notices[i], notices[i + 1]) == job.id then
+      redis.call('HSET', p.NOTICES, notices[i], notices[i + 1] .. ':' .. job.value)
+      records.count(p, 1 + #job.value, 'result_bytes')
+    end
+  end
+end
+
+-- Removes an ended record before its time. Its entry in JOBS_ENDED is only marked, since finding it would take O(n).
+function records.discard(p, job)
+  end_citations(p, job)
+  redis.call('HDEL', p.JOBS, job.id)
+  redis.call('HINCRBY', void(p), job.id, 1)
+  records.count(p, -job.size, 'result_bytes')
+end
+
+local function remove_void_mark(p, id)
+  if redis.call('HINCRBY', void(p), id, -1) == 0 then
+    redis.call('HDEL', void(p), id)
   end
 end
 
@@ -199,14 +231,16 @@ function records.forget(p, before, forget_join)
     return 0
   end
   local ids, staying, size, looked, work = {}, {}, 0, 0, 0
-  local has_cited = redis.call('EXISTS', cited(p)) == 1
+  local has_cited, has_void = redis.call('EXISTS', cited(p)) == 1, redis.call('EXISTS', void(p)) == 1
   for _, entry in ipairs(redis.call('LRANGE', p.JOBS_ENDED, 0, AT_ONCE - 1)) do
     if not is_old(entry) or work >= AT_ONCE then
       break
     end
     local its_size, id = string.match(entry, '^%d+:(%w+):(.*)$')
     local is_cited = has_cited and redis.call('HEXISTS', cited(p), id) == 1
-    if not is_cited and (its_size ~= 'j' or forget_join(p, id)) then
+    if has_void and redis.call('HEXISTS', void(p), id) == 1 then
+      remove_void_mark(p, id)
+    elseif not is_cited and (its_size ~= 'j' or forget_join(p, id)) then
       ids[#ids + 1], size = id, size + (its_size == 'j' and records.get(p, id).size or its_size)
     else
       staying[#staying + 1] = p.now_text .. ':' .. its_size .. ':' .. id
@@ -216,7 +250,7 @@ function records.forget(p, before, forget_join)
   redis.call('LTRIM', p.JOBS_ENDED, looked, -1)
   call_with_all('RPUSH', p.JOBS_ENDED, staying)
   call_with_all('HDEL', p.JOBS, ids)
-  records.count(p, -size, 'result_bytes')
+  records.count(p, 0 - size, 'result_bytes')
   return looked
 end
 

@@ -2,8 +2,10 @@
 --   owner        the fingerprint of the sender, if it has one
 --   link         that of the join of which the jobs are parts, if any; and may_read (job/jobs)
 --   link_until   the ms after which that join may have given them up
+local jobs = require 'job/jobs'
 local message = require 'queue/message'
 local records = require 'job/records'
+local reuse = require 'job/reuse'
 
 -- Returns three functions. The first takes the place of a message, and returns its result for queue/produce if it must
 -- not be stored, and whether that is lasting. The second takes the place and the id of a message that was appended. The
@@ -15,7 +17,9 @@ return function(p, args)
   end
   for from = 1, #ids, 1000 do
     for _, job in ipairs(records.get_all(p, {unpack(ids, from, math.min(from + 999, #ids))})) do
-      by_id[job and job.id or ''] = job or nil
+      if job and not by_id[job.id] then
+        by_id[job.id] = jobs.end_if_orphan(p, job)
+      end
     end
   end
 
@@ -23,15 +27,16 @@ return function(p, args)
     local job = by_id[ids[i]]
     if args.link and p.now > tonumber(args.link_until) then
       return 'late', false
-    elseif not job then
+    elseif not job or reuse.is_allowed(p, job, args) then
       return nil
     end
-    local why = args.link and job.size > 0 and require('job/jobs').link(p, job, args)
+    local why = args.link and job.size > 0 and jobs.link(p, job, args, true)
     return why or 'duplicate ' .. (records.sequence(job) and job.message or '0-0'), not why
   end
 
   local function add(i, message_id)
     if ids[i] ~= '' then
+      reuse.free_id(p, by_id[ids[i]])
       new[#new + 1] = records.new(p, ids[i], message_id, args.owner, args.link)
       by_id[ids[i]] = new[#new]
     end

@@ -7,6 +7,7 @@ return function(p, args)
   local AFTER_DELETION_MS = 300000
   local joins = require 'join/joins'
   require('job/promises').renew(p, args)
+  require('job/running').forget_old_cancellations(p)
   local work = require('job/outcomes').end_purged(p) + joins.settle_due(p, args)
   local before, deleted_at = p.now - args.job_retention_ms, tonumber(redis.call('HGET', p.COUNTS, 'deleted_at') or 0)
   if deleted_at + AFTER_DELETION_MS <= p.now then

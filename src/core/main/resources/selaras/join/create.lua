@@ -7,22 +7,27 @@
 --   quiet_ms                 the time without a change after which parts without a job are given up
 -- Returns 'created'; 'duplicate', or 'foreign' if the caller may not read that join; 'no join' if another kind of job
 --         has the id, or 'job exists' if one has that of the message; or 'full'
+local jobs = require 'job/jobs'
 local joins = require 'join/joins'
 local records = require 'job/records'
+local reuse = require 'job/reuse'
 
 local p = require('queue/partition').open(args)
 local JOIN_BYTES = 900
 
 return require('store/answers').once(args, function()
-  local twin, job_id = records.get(p, args.id), args.extras and require('queue/message').job_id(args.extras)
-  if twin then
+  local twin, job_id = jobs.find(p, args.id), args.extras and require('queue/message').job_id(args.extras)
+  local twin_of_message = job_id and jobs.find(p, job_id)
+  if twin and not reuse.is_allowed(p, twin, args) then
     local is_foreign = not args.may_read and twin.owner ~= (args.owner or '')
     return twin.message ~= 'join' and 'no join' or is_foreign and 'foreign' or 'duplicate', true
-  elseif job_id and (job_id == args.id or records.get(p, job_id)) then
+  elseif job_id == args.id or twin_of_message and not reuse.is_allowed(p, twin_of_message, args) then
     return 'job exists', true
   elseif require('pages/memory').is_filled_by_jobs(p, args) then
     return 'full', true
   end
+  reuse.free_id(p, twin)
+  reuse.free_id(p, twin_of_message)
   local join = {
     id = args.id, created = p.now, deadline = p.now + args.deadline_ms, fail_fast = args.fail_fast,
     only_on_success = args.only_on_success, by_key = args.by_key, delay_ms = args.delay_ms, quiet_ms = args.quiet_ms,

@@ -107,9 +107,11 @@ local function end_with_message(p, join, limits)
     return
   end
   local ending = {records.get(p, join.id)}
-  ending[1].state, ending[1].reason = join.verdict, join.reason
+  local its_error, error_of_last_step = require('join/failure')(p, join)
+  ending[1].state, ending[1].reason, ending[1].value = join.verdict, join.reason, its_error
   if held and not is_wanted then
     held.state, held.reason, ending[2] = 'cancelled', limits and 'join_failed' or join.reason, held
+    held.value = error_of_last_step
   end
   records.close(p, ending)
   redis.call('HDEL', p.JOIN_TEXTS, join.id)
@@ -146,10 +148,11 @@ function joins.settle(p, join, limits)
   redis.call('HSET', p.JOINS, join.id, cmsgpack.pack(join))
 end
 
+-- Cancels a join that has not ended. That overrides a verdict whose message still waits for space in the queue.
 function joins.cancel(p, id, reason, limits)
   local join = joins.get(p, id)
-  if not join.verdict then
-    join.verdict, join.reason = 'cancelled', reason
+  if join.verdict ~= 'cancelled' then
+    join.verdict, join.reason, join.culprit = 'cancelled', reason, nil
     cancel_parts(p, join)
     joins.settle(p, join, limits)
   end
@@ -181,6 +184,12 @@ function joins.next_to_visit(p)
   return redis.call('ZRANGEBYSCORE', p.JOIN_VISITS, '-inf', p.now_text, 'LIMIT', 0, 1)[1]
 end
 
+function joins.remove(p, id)
+  parts.remove_all(p, joins.get(p, id))
+  redis.call('HDEL', p.JOINS, id)
+  redis.call('ZREM', p.JOIN_VISITS, id)
+end
+
 -- Removes an ended join. Returns false if it has to stay, for the handler of its message or to cancel its parts.
 function joins.forget(p, id)
   local join = joins.get(p, id)
@@ -188,8 +197,7 @@ function joins.forget(p, id)
     or join.message and require('queue/texts').has_id(p, string.match(join.message, '^(%d+)-(%w+)$')) then
     return false
   end
-  parts.remove_all(p, join)
-  redis.call('HDEL', p.JOINS, id)
+  joins.remove(p, id)
   return true
 end
 

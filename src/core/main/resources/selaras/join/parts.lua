@@ -140,8 +140,9 @@ function parts.outcome_at(p, join, place)
   return redis.call('HGET', key(p, join, 'outcomes'), place)
 end
 
+-- Returns the name, state, reason and error of the first part that has not succeeded.
 function parts.first_failed(p, join)
-  return string.match(parts.outcome_at(p, join, parts.failed_after(p, join, 0, 1)[1]), '^[^;]+')
+  return string.match(parts.outcome_at(p, join, parts.failed_after(p, join, 0, 1)[1]), '^(.-);(%l+):(.-):(.*)$')
 end
 
 function parts.remove_all(p, join)

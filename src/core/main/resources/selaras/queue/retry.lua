@@ -2,7 +2,7 @@
 local leases = require 'queue/leases'
 local states = require 'queue/states'
 
-local retry = {}
+local retry = {LEASE_EXPIRED = 'the lease expired'}
 
 -- Returns how many of the deliveries of a message count.
 function retry.failures(p, seq, meta)
@@ -13,10 +13,7 @@ function retry.is_exhausted(p, seq, meta, max_deliveries)
   return meta and meta.deliveries >= max_deliveries and retry.failures(p, seq, meta) >= max_deliveries
 end
 
--- Ends the lease or the delay of a message.
--- meta  its entry in META, if the caller has read it
-function retry.release_or_bury(p, seq, max_deliveries, meta)
-  meta = meta or leases.meta(p, seq)
+local function release_or_bury(p, seq, max_deliveries, meta)
   if retry.is_exhausted(p, seq, meta, max_deliveries) then
     states.bury(p, seq, meta, 'max_deliveries')
   else
@@ -24,21 +21,27 @@ function retry.release_or_bury(p, seq, max_deliveries, meta)
   end
 end
 
+-- Ends a lease that its consumer has not settled. The cause becomes the error of this attempt.
+function retry.end_lease(p, seq, max_deliveries, cause)
+  require('queue/texts').put_error(p, seq, cause)
+  release_or_bury(p, seq, max_deliveries, leases.meta(p, seq))
+end
+
 -- Ends at most so many leases whose time is over, and as many delays. A lease lasts its full length, so it has ended
 -- only when the clock is past its end. Returns how many it has ended.
 -- counts  see states.split_ended_batches
 function retry.release_due(p, at_most, max_deliveries, counts)
   states.split_ended_batches(p, counts)
-  local before, count = '(' .. p.now_text, 0
-  local function release_all(due)
-    for _, seq in ipairs(due) do
-      retry.release_or_bury(p, seq, max_deliveries)
-    end
-    count = count + #due
+  local before = '(' .. p.now_text
+  local leased = redis.call('ZRANGEBYSCORE', p.LEASED, '-inf', before, 'LIMIT', '0', at_most)
+  for _, seq in ipairs(leased) do
+    retry.end_lease(p, seq, max_deliveries, retry.LEASE_EXPIRED)
   end
-  release_all(redis.call('ZRANGEBYSCORE', p.LEASED, '-inf', before, 'LIMIT', '0', at_most))
-  release_all(redis.call('ZRANGEBYSCORE', p.DELAYED, '-inf', before, 'LIMIT', '0', at_most))
-  return count
+  local delayed = redis.call('ZRANGEBYSCORE', p.DELAYED, '-inf', before, 'LIMIT', '0', at_most)
+  for _, seq in ipairs(delayed) do
+    release_or_bury(p, seq, max_deliveries, leases.meta(p, seq))
+  end
+  return #leased + #delayed
 end
 
 return retry

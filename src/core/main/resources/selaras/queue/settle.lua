@@ -43,11 +43,15 @@ local function delay_after(failures, call)
   return delayed < 1 and 0 or math.floor(delay_ms * args.stretch_permille[call] / 1000)
 end
 
+-- A handler that stops because its job is cancelled has not failed, and needs no error.
+local function error_of(seq, call)
+  local is_missing = args.errors[call] == '' and not require('job/running').get(p, seq)
+  return is_missing and 'the consumer gave no reason' or args.errors[call]
+end
+
 local function report_failure(seq, meta, call)
   states.set_token(p, seq, meta, '', args.action == 'excuse')
-  if args.errors[call] ~= '' or args.action == 'excuse' then
-    texts.put_error(p, seq, args.errors[call])
-  end
+  texts.put_error(p, seq, error_of(seq, call))
   local failures = args.action == 'fail' and retry.failures(p, seq, meta)
   local delay_ms = failures and delay_after(failures, call) or 0
   if args.action == 'reject' or failures and failures >= args.max_deliveries then
@@ -62,7 +66,7 @@ end
 local function give_up(seq, meta, call)
   leases.notify_pusher(seq, meta.token, 0)
   if args.action == 'end lease' then
-    retry.release_or_bury(p, seq, args.max_deliveries, meta)
+    retry.end_lease(p, seq, args.max_deliveries, retry.LEASE_EXPIRED)
   elseif args.action == 'hand back' then
     states.undo_delivery(p, seq, meta)
   else

@@ -595,6 +595,9 @@ end
 -- leased -> ready, as if the latest delivery had not happened.
 function states.undo_delivery(p, seq, meta)
   meta.deliveries = meta.deliveries - 1
+  if meta.deliveries == 0 and texts.drop_errors(p, {seq}) then -- its lease had expired
+    redis.call('HDEL', p.EXCUSED, seq)
+  end
   states.set_token(p, seq, meta, '')
   states.release(p, seq)
 end

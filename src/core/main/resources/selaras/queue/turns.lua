@@ -102,7 +102,7 @@ end
 local function release_if_silent(p, args, since, holder, held)
   local may_lose_leases = holder and string.sub(holder, 1, 1) == 'y'
   for _, seq in ipairs(may_lose_leases and is_silent(p, holder, since) and held or {}) do
-    require('queue/retry').release_or_bury(p, seq, args.max_on_return)
+    require('queue/retry').end_lease(p, seq, args.max_on_return, 'the consumer stopped sending heartbeats')
   end
 end
 

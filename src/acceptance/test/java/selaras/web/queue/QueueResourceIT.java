@@ -112,20 +112,12 @@ class QueueResourceIT {
   }
 
   @Test
-  void traceContext_comesBackWithItsMessage_andIsChecked() {
+  void traceContext_comesBackWithItsMessage_withoutItsInvalidParts() {
     String trace = "\"traceparent\":\"" + TRACEPARENT + "\"";
     String path = "/queue/produce/" + queue;
-    api.post(1, path, "{\"message\":1,\"tracestate\":\"a=1\"," + trace + "}").ok();
+    api.post(1, path, "{\"message\":1,\"tracestate\":\"sentry.url=x,a=1\"," + trace + "}").ok();
     String list = "{\"messages\":[{\"message\":2," + trace + "},{\"message\":3,%s}]}";
-    JsonObject refused =
-        api.post(1, path, list.formatted("\"traceparent\":\"00-1-2-01\""))
-            .ok()
-            .json()
-            .getJsonArray("results")
-            .getJsonObject(1);
-    assertThat(refused.getInt("status")).isEqualTo(400);
-    assertThat(refused.getString("detail")).startsWith("messages[1].traceparent");
-    api.post(1, path, "{\"message\":4}").ok();
+    api.post(1, path, list.formatted("\"traceparent\":\"00-1-2-01\"")).ok();
 
     Answer first = consume("");
     assertThat(first.string("traceparent")).isEqualTo(TRACEPARENT);
@@ -137,13 +129,8 @@ class QueueResourceIT {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "traceparent, '\"traceparent\":\"00-x\"'",
-    "traceparent, '\"traceparent\":7'",
-    "traceparent, '\"tracestate\":\"a=1\"'",
-    "tracestate, '\"tracestate\":\"a\"'"
-  })
-  void produce_malformedTraceContext_namesTheMember(String member, String more) {
+  @CsvSource({"traceparent, '\"traceparent\":7'", "tracestate, '\"tracestate\":7'"})
+  void produce_traceContextThatIsNoString_namesTheMember(String member, String more) {
     String body = "{\"message\":1," + more + "}";
     Answer refused = api.post(1, "/queue/produce/" + queue, body).problem(400);
     assertThat(refused.string("member")).isEqualTo(member);

@@ -5,6 +5,7 @@ import java.util.Locale;
 /** Why a message or a join has ended, and the state that its job then has. */
 enum EndCause {
   DONE("succeeded"),
+  AUTO_ACK("succeeded"),
   MAX_DELIVERIES("failed"),
   REJECTED("failed"),
   PART_FAILED("failed"),
@@ -32,7 +33,7 @@ enum EndCause {
     return state;
   }
 
-  /** Returns the reason in the API. A success has none. */
+  /** Returns the reason in the API. An ordinary success has none. */
   String reason() {
     return this == DONE ? "" : name().toLowerCase(Locale.ROOT);
   }

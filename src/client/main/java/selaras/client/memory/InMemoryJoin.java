@@ -3,6 +3,7 @@ package selaras.client.memory;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import selaras.client.memory.InMemoryParts.Part;
 import selaras.client.memory.JobRecord.Status;
 import selaras.client.memory.StoredMessage.State;
@@ -107,7 +108,8 @@ final class InMemoryJoin {
   }
 
   void cancel(EndCause cause, long now) {
-    if (!isDecided()) {
+    if (!job.hasEnded() && job.cancelMark().isEmpty()) {
+      job.markForCancelling(cause);
       verdict = Optional.of(Status.undelivered(cause, ""));
       cancelsParts = true;
       settle(now);
@@ -117,7 +119,11 @@ final class InMemoryJoin {
   /** Returns the open parts that are to be cancelled, only once. */
   List<Part> takePartsToCancel() {
     List<Part> open =
-        cancelsParts ? parts.after(0).stream().filter(Part::isOpen).toList() : List.of();
+        cancelsParts
+            ? parts.after(0).stream()
+                .filter(it -> it.isOpen() && it.job().isCancelledWith(this))
+                .toList()
+            : List.of();
     cancelsParts = false;
     return open;
   }
@@ -153,13 +159,34 @@ final class InMemoryJoin {
 
   private void end(Status outcome, EndCause ofUnsent, long now) {
     job.end(outcome, now);
-    held.filter(it -> sent.isEmpty() && !it.hasEnded()).ifPresent(it -> it.end(ofUnsent, now));
+    held.filter(it -> sent.isEmpty() && !it.hasEnded())
+        .ifPresent(it -> it.end(Status.undelivered(ofUnsent, errorOfLastStep(outcome)), now));
+  }
+
+  private String errorOfLastStep(Status outcome) {
+    return Set.of("part_failed", "deadline").contains(outcome.reason())
+        ? outcome.value()
+        : "the join " + name.id() + " " + didNotSucceed(outcome);
+  }
+
+  private static String didNotSucceed(Status outcome) {
+    return "did not succeed (" + outcome.state() + ", " + outcome.reason() + ")";
+  }
+
+  /** An error that already names an earlier step is passed on unchanged. */
+  private static Optional<Status> blameFailed(Part part) {
+    Status its = part.job().status();
+    if (Set.of("join_failed", "part_failed").contains(its.reason())) {
+      return Optional.of(Status.undelivered(EndCause.PART_FAILED, its.value()));
+    }
+    String error = its.value().isEmpty() ? "" : ": " + its.value();
+    return blame(EndCause.PART_FAILED, part, didNotSucceed(its) + error);
   }
 
   private Optional<Status> decide(long now) {
     boolean isComplete = isSealed && parts.open() == 0;
     if (parts.hasFailure() && (terms.failsFast() || isComplete)) {
-      return blame(EndCause.PART_FAILED, parts.first(Part::hasFailed), "did not succeed");
+      return blameFailed(parts.first(Part::hasFailed));
     } else if (isComplete) {
       return Optional.of(Status.undelivered(EndCause.DONE, ""));
     } else if (now < terms.deadline()) {

@@ -21,6 +21,8 @@ import selaras.client.memory.call.Refusal;
  * compares the queue on Redis. Not thread-safe.
  */
 final class InMemoryQueue {
+  static final String LEASE_EXPIRED = "the lease expired";
+
   private final MessageStates states = new MessageStates();
   private final DeliveryPace pace = new DeliveryPace();
   private final ActiveConsumer active = new ActiveConsumer();
@@ -116,7 +118,7 @@ final class InMemoryQueue {
     Optional<String> twin =
         name.map(twins::get)
             .map(Twin::id)
-            .or(() -> content.jobId().flatMap(jobs::find).map(JobRecord::messageId));
+            .or(() -> content.jobId().flatMap(jobs::twin).map(JobRecord::messageId));
     JsonObject answer = new JsonObject();
     answer.addProperty("success", true);
     content.jobId().ifPresent(id -> answer.addProperty("job_id", id));
@@ -227,7 +229,7 @@ final class InMemoryQueue {
     if (holders.stream().map(Consumer::program).distinct().count() == 1
         && holders.get(0).allowsTakeover()
         && active.isSilent(holders.get(0), since, now)) {
-      held.forEach(it -> endLease(it, now));
+      held.forEach(it -> endLease(it, "the consumer stopped sending heartbeats", now));
     }
   }
 
@@ -258,7 +260,8 @@ final class InMemoryQueue {
       limits.charge(message, now);
       states.lease(message, now + request.leaseMillis());
       if (request.removesAtOnce()) {
-        acknowledge(message, JobArguments.Ack.PLAIN, now);
+        states.remove(message, EndCause.AUTO_ACK, now);
+        acknowledged++;
       }
       taken.add(message);
     }
@@ -342,7 +345,7 @@ final class InMemoryQueue {
     if (delayMillis > 0 && !isExhaustedOnReturn(message)) {
       release(message, now + delayMillis, now);
     } else {
-      endLease(message, now);
+      releaseOrBury(message, now);
     }
   }
 
@@ -355,7 +358,10 @@ final class InMemoryQueue {
 
   /** Returns a message that no consumer has seen. */
   void handBack(StoredMessage message, long now) {
-    message.deliveries--;
+    if (--message.deliveries == 0) {
+      message.error = "";
+      message.excused = 0;
+    }
     message.receipt = "";
     release(message, 0, now);
   }
@@ -374,7 +380,12 @@ final class InMemoryQueue {
   /**
    * Makes a message ready, or a dead letter if it has failed too often. Its receipt stays valid.
    */
-  void endLease(StoredMessage message, long now) {
+  void endLease(StoredMessage message, String cause, long now) {
+    message.error = cause;
+    releaseOrBury(message, now);
+  }
+
+  private void releaseOrBury(StoredMessage message, long now) {
     if (isExhaustedOnReturn(message)) {
       bury(message, EndCause.MAX_DELIVERIES, now);
     } else {
@@ -417,8 +428,12 @@ final class InMemoryQueue {
               .filter(it -> it.due < now)
               .sorted(StoredMessage.BY_DUE)
               .toList()) {
-        message.heldUntil = state == State.DELAYED ? now : message.heldUntil;
-        endLease(message, now);
+        if (state == State.LEASED) {
+          endLease(message, LEASE_EXPIRED, now);
+        } else {
+          message.heldUntil = now;
+          releaseOrBury(message, now);
+        }
       }
     }
     for (StoredMessage message :

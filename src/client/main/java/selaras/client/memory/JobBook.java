@@ -27,8 +27,14 @@ final class JobBook {
     return records.values();
   }
 
-  /** Returns the record with an id, which is made if there is none. */
+  /** Returns the record that makes a new job with this id a duplicate. */
+  Optional<JobRecord> twin(String id) {
+    return find(id).filter(it -> !it.hasEnded() || !(it.wasThrownAway() || it.ended() <= deleted));
+  }
+
+  /** Returns the open record with an id. If there is none, a new one replaces any ended one. */
   JobRecord open(String id, long now) {
+    find(id).filter(JobRecord::hasEnded).ifPresent(it -> records.remove(id));
     return records.computeIfAbsent(
         id, any -> new JobRecord(id, now, it -> ended.add(new Ended(it, it.ended()))));
   }
@@ -48,7 +54,7 @@ final class JobBook {
       if (job.join().filter(InMemoryJoin::isNeeded).isPresent()) {
         ended.add(new Ended(job, now));
       } else {
-        records.remove(job.id);
+        records.remove(job.id, job);
       }
     }
   }

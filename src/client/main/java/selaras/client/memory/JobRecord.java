@@ -3,6 +3,7 @@ package selaras.client.memory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import selaras.client.memory.StoredMessage.State;
 import selaras.client.memory.call.Refusal;
@@ -10,6 +11,8 @@ import selaras.client.memory.call.Refusal;
 /** The record of a job or a join. A text that it does not have is empty. Not thread-safe. */
 final class JobRecord {
   private static final int MOST_JOINS = 100;
+  private static final Set<String> THROWN_AWAY =
+      Set.of("purged", "deleted", "dropped", "join_ended");
 
   /**
    * What is known of a job at one moment.
@@ -35,6 +38,7 @@ final class JobRecord {
   private final List<InMemoryJoin> partOf = new ArrayList<>();
   private Optional<InMemoryJoin> join = Optional.empty();
   private Optional<StoredMessage> message = Optional.empty();
+  private Optional<InMemoryJoin> adoptedBy = Optional.empty();
   private String messageId = "";
   private Optional<Status> outcome = Optional.empty();
   private long ended;
@@ -62,6 +66,24 @@ final class JobRecord {
       throw Refusal.badMember("job_id", "is a part of " + MOST_JOINS + " open joins already");
     }
     partOf.add(waiting);
+  }
+
+  /** Protects a part that a join has submitted again from the cancellation of its earlier joins. */
+  void adopt(InMemoryJoin later) {
+    adoptedBy = Optional.of(later);
+    if (cancelMark.equals(Optional.of(EndCause.JOIN_ENDED)) && message.isPresent()) {
+      cancelMark = Optional.empty();
+      message.get().excused++;
+    }
+  }
+
+  boolean isCancelledWith(InMemoryJoin ending) {
+    return adoptedBy.orElse(ending).equals(ending);
+  }
+
+  /** Returns whether it was removed unfinished, although nobody cancelled the job itself. */
+  boolean wasThrownAway() {
+    return join.isEmpty() && THROWN_AWAY.contains(status().reason());
   }
 
   /** Returns the joins that wait for it. */
@@ -131,7 +153,8 @@ final class JobRecord {
     end(
         switch (cause) {
           case PURGED, QUEUE_DELETED -> Status.undelivered(cause, "");
-          default -> status(cause.state(), cause.reason(), cause == EndCause.DONE ? "" : error());
+          case DONE, AUTO_ACK -> status(cause.state(), cause.reason(), "");
+          default -> status(cause.state(), cause.reason(), error());
         },
         now);
   }

@@ -63,7 +63,7 @@ record JobReplies(long epoch) {
     }
     Status outcome = part.job().status();
     withState(json, outcome);
-    return part.job().join().isPresent() ? json : withValue(json, outcome);
+    return withValue(json, outcome);
   }
 
   private static JsonObject withState(JsonObject json, Status status) {

@@ -90,14 +90,14 @@ final class JoinCalls {
             call.flag("fail_fast"),
             call.flag("only_on_success"));
     JsonObject body = name.json();
-    Optional<JobRecord> twin = queue.jobs().find(name.id());
+    Optional<JobRecord> twin = queue.jobs().twin(name.id());
     Optional<String> ofMessage = terms.message().flatMap(MessageContent::jobId);
     if (twin.flatMap(JobRecord::join).isPresent()) {
       body.addProperty("duplicate", true);
     } else if (twin.isPresent()) {
       throw new Refusal(409, "job exists", "join_id: belongs to a job that is no join");
     } else if (ofMessage
-        .filter(it -> it.equals(name.id()) || queue.jobs().find(it).isPresent())
+        .filter(it -> it.equals(name.id()) || queue.jobs().twin(it).isPresent())
         .isPresent()) {
       throw new Refusal(409, "job exists", "job_id: belongs to another job");
     } else {
@@ -194,6 +194,9 @@ final class JoinCalls {
               .flatMap(it -> it.jobs().find(name.id()))
               .orElseThrow(() -> Refusal.notFound("no such job"));
       join.add(name, job, now);
+      if (part.members().has("message") && job.partOf().size() > 1) {
+        job.adopt(join);
+      }
     }
     JsonObject body = new JsonObject();
     if (isDuplicate) {

@@ -255,8 +255,9 @@ final class QueueCalls {
         call.members().has("delay_ms")
             ? call.number("delay_ms", 0, 0, MessageContent.LONGEST_DELAY)
             : queue.terms().retry().after(message.failures());
-    if (call.members().has("error") || call.flag("excused")) {
-      message.error = call.members().has("error") ? call.members().get("error").getAsString() : "";
+    if (!call.flag("untried")) {
+      message.noteFailure(
+          call.members().has("error") ? call.members().get("error").getAsString() : "");
     }
     if (call.flag("untried")) {
       queue.handBack(message, now);

@@ -80,7 +80,7 @@ final class StoredMessage {
   /** Why it is a dead letter; empty if it is none. */
   String reason = "";
 
-  /** The latest error that a consumer has reported; empty if there is none. */
+  /** Why its latest failed attempt has failed; empty if there is none. */
   String error = "";
 
   StoredMessage(MessageContent content, long sequence, long now) {
@@ -137,6 +137,12 @@ final class StoredMessage {
 
   private static long rank(int priority, long place) {
     return ((long) (MessageOptions.MAX_PRIORITY - priority) << PRIORITY_SHIFT) + place;
+  }
+
+  /** A handler that stops because its job is cancelled needs no error. */
+  void noteFailure(String reported) {
+    boolean isMissing = reported.isEmpty() && job.flatMap(JobRecord::cancelMark).isEmpty();
+    error = isMissing ? "the consumer gave no reason" : reported;
   }
 
   void noteDelivery(ConsumeRequest request, long now) {

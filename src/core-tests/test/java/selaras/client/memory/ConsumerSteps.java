@@ -96,7 +96,7 @@ final class ConsumerSteps {
       if (verb == Verb.END_LEASE) {
         InMemoryQueue model = trial.model(lease.queue());
         Optional<StoredMessage> held = model.withReceipt(lease.modelReceipt());
-        held.ifPresent(it -> model.endLease(it, trial.now()));
+        held.ifPresent(it -> model.endLease(it, InMemoryQueue.LEASE_EXPIRED, trial.now()));
         return held.isPresent() ? LeaseOutcome.DONE : LeaseOutcome.NOT_LATEST;
       }
       JsonObject body =

@@ -86,8 +86,13 @@ final class StoredRecords {
 
   private void checkSizes() {
     List<String> listed = new ArrayList<>();
+    Map<String, Long> seen = new HashMap<>();
     for (String line : partition.key("jobs:ended").values()) {
       String[] words = line.split(":", 3);
+      if (seen.merge(words[2], 1L, Long::sum)
+          <= number(partition.key("jobs:ended:void").get(words[2]))) {
+        continue;
+      }
       Entry its = records.get(words[2]);
       partition.require(its != null && its.size() == number(words[1]), "an end has its size");
       listed.add(words[2]);
@@ -121,7 +126,10 @@ final class StoredRecords {
         (id, before) -> {
           Entry now = records.getOrDefault(id, before);
           partition.require(
-              before.isOpen() || now.created() > before.created() || now.equals(before),
+              before.isOpen()
+                  || now.created() > before.created()
+                  || !now.message().equals(before.message())
+                  || now.equals(before),
               "an outcome never changes");
         });
   }

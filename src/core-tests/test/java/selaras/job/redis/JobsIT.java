@@ -124,7 +124,7 @@ class JobsIT extends JobFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "auto, succeeded",
+    "auto, succeeded auto_ack",
     "reject, failed rejected",
     "fail twice, failed max_deliveries",
     "ttl, expired ttl",

@@ -178,6 +178,7 @@ final class MessageMovesIT {
         .map(it -> it.getKey() + "=" + it.getValue().text())
         .containsExactlyInAnyOrder(
             "selaras_origin=work",
+            "selaras_error=the consumer gave no reason",
             "selaras_reason=rejected",
             "selaras_deliveries=1",
             "selaras_produced_at=" + produced);

@@ -274,7 +274,7 @@ class RedisQueueIT extends QueueOnOneNode {
   }
 
   @Test
-  void errorOfANack_outlastsLaterDeliveries_andEndsWithItsMessage() {
+  void errorOfANack_isReplacedByTheNextFailure_andEndsWithItsMessage() {
     produce(2);
     for (Delivery each : queues.consume(orders, 2, LONG)) {
       var nack =
@@ -285,7 +285,7 @@ class RedisQueueIT extends QueueOnOneNode {
     queues.ack(orders, queues.take(orders));
     queues.reject(orders, queues.take(orders));
     var letter = queues.admin.deadLetters(orders, "", 10).getFirst();
-    assertThat(letter.error()).isEqualTo("no disk");
+    assertThat(letter.error()).isEqualTo("the consumer gave no reason");
 
     String id = letter.message().id();
     assertThat(queues.admin.deleteDeadLetter(orders, id, Optional.of("d"))).isTrue();

@@ -38,7 +38,10 @@ public final class StoredJobs {
     List<?> ofJoin = (List<?>) it.get(13);
     Optional<JoinProgress> join = ofJoin.isEmpty() ? Optional.empty() : Optional.of(join(ofJoin));
     String reason = text(it, 2);
-    String value = join.map(its -> errorOf(its, reason, text(ofJoin, 9))).orElse(text(it, 3));
+    String value =
+        join.filter(any -> text(it, 3).isEmpty())
+            .map(its -> errorOf(its, reason, text(ofJoin, 9)))
+            .orElse(text(it, 3));
     String message = join.isPresent() ? text(ofJoin, 11) : text(it, 5);
     boolean hasMessage = !message.isEmpty() && Character.isDigit(message.charAt(0));
     return new Job(
@@ -69,6 +72,7 @@ public final class StoredJobs {
         Optional.of(nameOf(text(it, 10))).filter(id -> !id.isEmpty()));
   }
 
+  /** Explains the outcome of a join whose record has no error, like all that 0.7 has stored. */
   private static String errorOf(JoinProgress join, String reason, String culprit) {
     return switch (reason) {
       case "part_failed" -> "the part " + nameIn(culprit) + " did not succeed";

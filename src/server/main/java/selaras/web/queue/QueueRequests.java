@@ -130,12 +130,9 @@ class QueueRequests {
   }
 
   private static Optional<TraceContext> trace(Body body) {
-    Optional<String> state = body.optionalText("tracestate", TraceContext::isTracestate);
-    Optional<String> parent = body.optionalText("traceparent", TraceContext::isTraceparent);
-    if (state.isPresent() && parent.isEmpty()) {
-      body.name("traceparent"); // is required then
-    }
-    return parent.map(ids -> new TraceContext(ids, state.orElse("")));
+    String state = body.optionalText("tracestate", any -> true).orElse("");
+    return body.optionalText("traceparent", any -> true)
+        .flatMap(parent -> TraceContext.validPartOf(parent, state));
   }
 
   /**

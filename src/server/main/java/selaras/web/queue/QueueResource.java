@@ -62,6 +62,7 @@ public class QueueResource {
   @Inject private QueueRequests requests;
   @Inject private Sending sending;
   @Inject private JobMembers jobs;
+  @Inject private ForeignJobs foreignJobs;
   @Inject private ConsumerNotes consumers;
   @Inject private ConsumerHeartbeats heartbeats;
 
@@ -81,7 +82,8 @@ public class QueueResource {
         command -> {
           CompletableFuture<List<ProduceOutcome>> stored = queues.produce(queue, command);
           longPolls.messagesComing(queue);
-          return stored;
+          return stored.thenCompose(
+              it -> foreignJobs.refuseAmong(body.call(), command.messages(), it));
         });
   }
 

@@ -67,6 +67,7 @@ public class TransactionsResource {
   @Inject private QueueLimits limits;
   @Inject private QueueRequests requests;
   @Inject private JobMembers jobs;
+  @Inject private ForeignJobs foreignJobs;
 
   /**
    * Stores the messages, which no consumer receives before the commit, and holds those of the
@@ -133,6 +134,7 @@ public class TransactionsResource {
       }
       messages.add(new TransactedMessage(queue, message));
     }
+    foreignJobs.requireNone(body.call(), messages);
     return messages;
   }
 

@@ -1,0 +1,28 @@
+-- Decides whether a new job or join may take the id of an ended one. A record keeps work from being done twice, so it
+-- must not block work that was thrown away unfinished, or the jobs of a queue that was deleted and created again.
+local records = require 'job/records'
+
+local reuse = {}
+local WAS_THROWN_AWAY = {purged = true, deleted = true, dropped = true, lost = true, join_ended = true}
+
+-- args  owner and link as in job/submit; and is_upgraded, because a 0.7 node would remove the new record at the end
+--       of the old one's retention
+function reuse.is_allowed(p, job, args)
+  if not args.is_upgraded or job.state == 'open' or args.link and records.has_notice(p, args.link, job.id) then
+    return false
+  end
+  return WAS_THROWN_AWAY[job.reason] and job.message ~= 'join' and job.owner == (args.owner or '')
+    or job.ended <= tonumber(redis.call('HGET', p.COUNTS, 'deleted_at') or 0)
+end
+
+-- Removes the earlier job with an id, if there is one. The caller then saves the new record.
+function reuse.free_id(p, job)
+  if job then
+    if job.message == 'join' then
+      require('join/joins').remove(p, job.id)
+    end
+    records.discard(p, job)
+  end
+end
+
+return reuse
