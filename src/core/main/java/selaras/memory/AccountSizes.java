@@ -34,7 +34,7 @@ final class AccountSizes {
   }
 
   long cachedBy(Owner writer, Allowances now) {
-    return census.cacheByWriter().getOrDefault(writer, 0L)
+    return census.cacheByWriter().getOrDefault(writer.fingerprint(), 0L)
         + grown(cached.getOrDefault(writer, 0L), now);
   }
 

@@ -1,23 +1,44 @@
 package selaras.memory;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
-import selaras.access.Owner;
 
 /**
  * The measured size of each account, on all masters together.
  *
  * @param usedBytes what Redis reported as used at that time
- * @param cacheByWriter empty unless principals have shares
+ * @param cacheByWriter by the fingerprint of the principal; empty unless principals have shares
  */
 public record MemoryCensus(
-    long usedBytes, Map<Account, Long> accounts, Map<Owner, Long> cacheByWriter) {
+    long usedBytes, Map<Account, Long> accounts, Map<String, Long> cacheByWriter) {
   public static final MemoryCensus NONE = new MemoryCensus(0, Map.of(), Map.of());
 
   public long bytesOf(Account account) {
     return accounts.getOrDefault(account, 0L);
+  }
+
+  public MemoryCensus plus(MemoryCensus other) {
+    return new MemoryCensus(
+        usedBytes + other.usedBytes,
+        sum(accounts, other.accounts),
+        sum(cacheByWriter, other.cacheByWriter));
+  }
+
+  private static <K> Map<K, Long> sum(Map<K, Long> one, Map<K, Long> other) {
+    Map<K, Long> sum = new HashMap<>(one);
+    other.forEach((key, bytes) -> sum.merge(key, bytes, Long::sum));
+    return Map.copyOf(sum);
+  }
+
+  /** Returns the accounts of queues and topics, the largest first. */
+  public Stream<Account> named() {
+    return accounts.keySet().stream()
+        .filter(it -> !it.name().isEmpty())
+        .sorted(Comparator.comparingLong(this::bytesOf).reversed().thenComparing(Account::name));
   }
 
   /** Returns the used memory that is in no account. It is negative if estimates are too high. */

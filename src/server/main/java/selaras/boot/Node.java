@@ -11,11 +11,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import selaras.access.jwt.JwtTokens;
+import selaras.async.RepeatedTask;
 import selaras.consensus.ratis.Rehearsal;
 import selaras.failover.node.NodeFailover;
 import selaras.lock.ReplicatedLocks;
 import selaras.lock.table.LockCodec;
 import selaras.lock.table.LockCommand;
+import selaras.memory.CensusTask;
+import selaras.memory.redis.RedisCensus;
 import selaras.queue.Partition;
 import selaras.store.redis.disk.OwnDiskWatch;
 import selaras.web.cluster.Version;
@@ -148,6 +151,7 @@ public class Node implements ServletContextListener {
     parts.housekeeper.start(parts.settings.sweepInterval);
     parts.pages.start(parts.settings.sweepInterval);
     parts.store.includeWarnings(parts.pagingHealth::warnings);
+    startCensus();
     parts.transactionKeeper.start(parts.queueTimer);
     parts.messageCounter.start(parts.settings.sweepInterval, parts.queueTimer);
     parts.messageMoves.start(
@@ -167,6 +171,17 @@ public class Node implements ServletContextListener {
     HistoryTasks.start(parts, parts.queueTimer);
     parts.scheduler.start(() -> parts.partitionOwners.isOwnedHere(SCHEDULES));
     parts.webhookDispatcher.start(parts.settings.sweepInterval);
+  }
+
+  private void startCensus() {
+    var census = new RedisCensus(parts.store, parts.settings.mirrorKey, parts.share);
+    var task = new CensusTask(parts.memory, census::take, System::nanoTime);
+    RepeatedTask.every(
+        Duration.ZERO,
+        Duration.ofSeconds(1),
+        "measuring the memory accounts",
+        task,
+        parts.queueTimer);
   }
 
   private void serve() {

@@ -169,6 +169,11 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
         commands, all -> exchange(connection, all), all -> acknowledgement.send(all, exchange));
   }
 
+  /** Does the same for reads whose replies need no acknowledgement by the replicas. */
+  List<Object> inspect(List<CommandArguments> commands) {
+    return withConnection(connection -> replies(connection, commands));
+  }
+
   /** Returns a reply, or throws it if it is an error. */
   static Object requireSuccess(Object reply) {
     if (reply instanceof JedisDataException error) {

@@ -147,6 +147,21 @@ public final class RedisStore implements Store, AutoCloseable {
   }
 
   /**
+   * Sends reads to one of the masters in {@link #setup}, and returns each reply or error. This is
+   * for statistics only, since the replies may show writes that a failover will undo.
+   */
+  public List<Object> inspect(String address, List<CommandArguments> commands) {
+    RedisServer master =
+        servers.masters().stream()
+            .filter(it -> it.address().toString().equals(address))
+            .findAny()
+            .orElseThrow(
+                () ->
+                    new StoreUnavailableException(address + " is no longer a master", false, null));
+    return failures.translating(() -> master.inspect(commands));
+  }
+
+  /**
    * Publishes a message to a channel on each master, one after the other. A subscriber that has
    * received all of these messages has received everything that was published before.
    *

@@ -63,7 +63,7 @@ final class ServerCheck {
       warn(
           Setting.MEMORY,
           "Redis uses %d MB, and maxmemory is %d MB. A full Redis has no room for new messages and"
-              + " values. Consume or purge messages, or raise maxmemory.",
+              + " values. See what uses it with selaras status, or raise maxmemory.",
           used >> 20,
           limit >> 20);
     } else if (machine > 0 && (limit == 0 || limit >= machine) && used > machine / 2) {

@@ -51,7 +51,7 @@ public record ServerInfo(Map<String, String> fields) {
   }
 
   /** Returns the bytes that count towards {@code maxmemory}. */
-  long usedMemory() {
+  public long usedMemory() {
     return number("used_memory") - number("mem_not_counted_for_evict");
   }
 

@@ -1,0 +1,59 @@
+package selaras.memory;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import selaras.store.StoreUnavailableException;
+
+/**
+ * Keeps the census of a policy up to date. It measures again when the used memory has changed
+ * noticeably or the census is old, and rests long enough to cost Redis little. For one thread.
+ */
+public final class CensusTask implements Runnable {
+  private static final System.Logger LOG = System.getLogger(CensusTask.class.getName());
+  private static final Duration MAX_AGE = Duration.ofSeconds(15);
+  private static final Duration LONGEST_REST = Duration.ofSeconds(30);
+  private static final int REST_PER_WORK = 50;
+  private static final double NOTICEABLE_CHANGE = 0.02;
+
+  /** A change like this makes quotas so wrong that a tenth of the rest has to do. */
+  private static final double LARGE_CHANGE = 0.25;
+
+  private final MemoryPolicy policy;
+  private final Supplier<MemoryCensus> census;
+  private final LongSupplier nanos;
+  private long endedAt;
+  private long rest;
+
+  public CensusTask(MemoryPolicy policy, Supplier<MemoryCensus> census, LongSupplier nanos) {
+    this.policy = policy;
+    this.census = census;
+    this.nanos = nanos;
+    this.endedAt = nanos.getAsLong();
+  }
+
+  @Override
+  public void run() {
+    long start = nanos.getAsLong();
+    if (!isDue(start - endedAt)) {
+      return;
+    }
+    try {
+      policy.measured(census.get());
+      endedAt = nanos.getAsLong();
+      rest = Math.min(LONGEST_REST.toNanos(), (endedAt - start) * REST_PER_WORK);
+    } catch (StoreUnavailableException e) {
+      LOG.log(System.Logger.Level.DEBUG, "the memory accounts could not be measured", e);
+    }
+  }
+
+  private boolean isDue(long age) {
+    long used = policy.allowances().usedBytes();
+    if (used == 0) { // Redis is away, or refuses INFO
+      return false;
+    }
+    double change = Math.abs(used - policy.census().usedBytes()) / (double) used;
+    return age >= (change >= LARGE_CHANGE ? rest / 10 : rest)
+        && (change >= NOTICEABLE_CHANGE || age >= MAX_AGE.toNanos());
+  }
+}

@@ -1,0 +1,2 @@
+/** Measures the accounts in Redis. */
+package selaras.memory.redis;
