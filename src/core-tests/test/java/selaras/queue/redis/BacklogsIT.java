@@ -227,7 +227,8 @@ final class BacklogsIT {
 
   @Test
   void onePartitionNearItsLimit_isFound_alsoWhenTheMemoryIsNearer() {
-    queues.define("orders", withDepth(4, 10));
+    QueueDefinition wide = withDepth(4, 10);
+    queues.define("orders", wide.withPolicy(wide.policy().withBytesMax(9_000)));
     for (int i = 0; i < 9; i++) {
       queues.produce("orders", RedisQueues.message("1", "hot"));
     }

@@ -29,6 +29,9 @@ final class MasterCensus {
   /** The entry and the object of a key, which both INFO and MEMORY USAGE count. */
   private static final int COUNTED_TWICE = 40;
 
+  /** What the allocator may add to the table entries of a key, depending on the build of Redis. */
+  private static final int PADDING_PER_KEY = 24;
+
   /** Redis keeps one for each kind of command that it has run, and counts it as data. */
   private static final int HISTOGRAM_BYTES = 24_700;
 
@@ -129,8 +132,16 @@ final class MasterCensus {
       }
     }
 
-    long gap() {
+    private long uncounted() {
       return used - overhead - large.bytes() - Math.round(small.bytes() * weight);
+    }
+
+    private long padding() {
+      return Math.clamp(uncounted(), 0, keyCount * PADDING_PER_KEY);
+    }
+
+    long gap() {
+      return uncounted() - padding();
     }
 
     boolean addsUp() {
@@ -138,7 +149,7 @@ final class MasterCensus {
     }
 
     MemoryCensus census() {
-      return new MemoryCensus(used, Map.of(Account.OVERHEAD, overhead), Map.of())
+      return new MemoryCensus(used, Map.of(Account.OVERHEAD, overhead + padding()), Map.of())
           .plus(large.times(1))
           .plus(small.times(weight));
     }

@@ -104,7 +104,7 @@ final class FailureTranslator {
   private String remedy(JedisDataException e) {
     OptionalLong limit = usage.get().stream().flatMapToLong(it -> it.maxBytes().stream()).min();
     return beginsWith(OUT_OF_MEMORY, e) && limit.isPresent()
-        ? " Consume messages, or raise maxmemory, which is " + (limit.getAsLong() >> 20) + " MB."
+        ? " Free memory, or raise maxmemory, which is " + (limit.getAsLong() >> 20) + " MB."
         : "";
   }
 
