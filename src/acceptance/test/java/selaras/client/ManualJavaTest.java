@@ -3,18 +3,12 @@ package selaras.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.StringWriter;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,8 +72,6 @@ final class ManualJavaTest {
       }
       """;
 
-  private static final Pattern PUBLIC_CLASS = Pattern.compile("public class (\\w+)");
-
   @TempDir private Path classes;
 
   /** The adapter, which the pages of Jakarta EE use, needs a newer Java than the client. */
@@ -100,43 +92,16 @@ final class ManualJavaTest {
     Matcher found = EXAMPLE.matcher(Files.readString(Path.of(page)));
     List<String> examples = found.results().map(example -> example.group(1)).toList();
     assertThat(examples).isNotEmpty();
-    List<JavaFileObject> programs = new ArrayList<>();
+    List<String> programs = new ArrayList<>();
     for (String example : examples) {
       int number = programs.size();
-      programs.add(
-          IMPORT.matcher(example).find()
-              ? source(fileName(example).orElse("Program" + number), example)
-              : program(number, example));
+      programs.add(IMPORT.matcher(example).find() ? example : program(number, example));
     }
-    StringWriter said = new StringWriter();
-    List<String> options =
-        List.of(
-            "--release", release, "-d", "" + classes, "-cp", System.getProperty("java.class.path"));
-    boolean compiled =
-        ToolProvider.getSystemJavaCompiler()
-            .getTask(said, null, null, options, null, programs)
-            .call();
-    assertThat(compiled).as("%s", said).isTrue();
+    JavaExamples.compile(programs, release, classes);
   }
 
-  /** A public class has to be in a file with its name. */
-  private static Optional<String> fileName(String example) {
-    return PUBLIC_CLASS.matcher(example).results().map(found -> found.group(1)).findFirst();
-  }
-
-  private static JavaFileObject program(int number, String example) {
+  private static String program(int number, String example) {
     String given = example.contains("Selaras selaras =") ? "" : "Selaras selaras";
-    String text = PROGRAM.formatted(number, given, example);
-    return source("Example" + number, text);
-  }
-
-  private static JavaFileObject source(String name, String text) {
-    URI file = URI.create("string:///" + name + ".java");
-    return new SimpleJavaFileObject(file, JavaFileObject.Kind.SOURCE) {
-      @Override
-      public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-        return text;
-      }
-    };
+    return PROGRAM.formatted(number, given, example);
   }
 }
