@@ -16,7 +16,7 @@ public record BucketSettings(String url, String prefix, String region, KeySource
   private static final Pattern PREFIX = Pattern.compile("([A-Za-z0-9_-][A-Za-z0-9._-]*/)*");
   private static final Pattern REGION_OF_AWS =
       Pattern.compile(
-          "https?://[^/]*?[.-]([a-z]{2}(-[a-z]+){1,2}-\\d+)(\\.vpce)?\\.amazonaws\\.com(\\.cn)?([:/].*)?");
+          "https?://[^/]*?[.-]((?:eusc|[a-z]{2})(-[a-z]+){1,2}-\\d+)(\\.vpce)?\\.amazonaws\\.(com|com\\.cn|eu)([:/].*)?");
 
   public BucketSettings {
     if (!isUrlOfBucket(url)) {

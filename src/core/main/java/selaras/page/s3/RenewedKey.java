@@ -124,7 +124,10 @@ final class RenewedKey {
     Instant now = clock.instant();
     long half =
         key.end().map(end -> Duration.between(now, end).dividedBy(2)).orElse(maxUse).toMillis();
-    long use = Math.clamp(half, MIN_USE.toMillis(), maxUse.toMillis());
+    long use =
+        key.hasEndedAt(now)
+            ? NEXT_LOOK.toMillis()
+            : Math.clamp(half, MIN_USE.toMillis(), maxUse.toMillis());
     held = Optional.of(new Held(key, now.plusMillis(use)));
     return key;
   }

@@ -45,8 +45,7 @@ final class RoleVariables {
   KeySource webIdentity(String bucketRegion) {
     Secret token = Secret.inFile(IDENTITY_FILE, Path.of(required(IDENTITY_FILE)));
     String region = value("AWS_REGION").or(() -> value("AWS_DEFAULT_REGION")).orElse(bucketRegion);
-    String regional =
-        "https://sts." + region + ".amazonaws.com" + (region.startsWith("cn-") ? ".cn" : "");
+    String regional = "https://sts." + region + "." + domainOf(region);
     URI sts =
         address("AWS_ENDPOINT_URL_STS")
             .or(() -> address("AWS_ENDPOINT_URL"))
@@ -131,5 +130,13 @@ final class RoleVariables {
     } catch (URISyntaxException e) {
       throw new IllegalArgumentException(wrong);
     }
+  }
+
+  private static String domainOf(String region) {
+    return switch (region.split("-")[0]) {
+      case "cn" -> "amazonaws.com.cn";
+      case "eusc" -> "amazonaws.eu";
+      default -> "amazonaws.com";
+    };
   }
 }
