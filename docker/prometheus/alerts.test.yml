@@ -39,6 +39,7 @@ tests:
       - {series: 'selaras_disk_size_bytes{instance="node-1:8001"}', values: 100x60}
       - {series: 'selaras_certificate_remaining_seconds{key="api.tls.certificate"}', values: 8000000x60}
       - {series: 'selaras_access_tokens_outdated{instance="node-1:8001"}', values: 0x60}
+      - {series: 'selaras_access_tokens_differ{instance="node-1:8001"}', values: 0x60}
     promql_expr_test:
       - {expr: 'count(ALERTS) or vector(0)', eval_time: 15m, exp_samples: [{value: 0}]}
 
@@ -92,6 +93,7 @@ tests:
       - {series: 'selaras_disk_size_bytes{instance="node-1:8001"}', values: 100x60}
       - {series: 'selaras_certificate_remaining_seconds{key="api.tls.certificate"}', values: 1200000x60}
       - {series: 'selaras_access_tokens_outdated{instance="node-1:8001"}', values: 1x60}
+      - {series: 'selaras_access_tokens_differ{instance="node-1:8001"}', values: 1x60}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 12m
@@ -103,6 +105,7 @@ tests:
           - {labels: '{alertname="SelarasDiskFull"}', value: 1}
           - {labels: '{alertname="SelarasCertificateEnds"}', value: 1}
           - {labels: '{alertname="SelarasTokensRefused"}', value: 1}
+          - {labels: '{alertname="SelarasTokensDiffer"}', value: 1}
           - {labels: '{alertname="SelarasErrors"}', value: 1}
           - {labels: '{alertname="SelarasLocksSlow"}', value: 1}
           - {labels: '{alertname="SelarasLockTableFull"}', value: 1}

@@ -75,6 +75,14 @@ groups:
           summary: "{{ $labels.instance }} cannot use its changed tokens file"
           description: The previous tokens stay valid, removed ones too. The node's log names the line.
 
+      - alert: SelarasTokensDiffer
+        expr: selaras_access_tokens_differ > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the tokens or permissions of {{ $labels.instance }} differ from another node's"
+          description: A token that was removed on one node still works on the others. Give all nodes the same token file.
+
       - alert: SelarasErrors
         expr: >-
           sum by (job, cluster, namespace, env, operation) (rate(selaras_requests_total{status=~"5.."}[2m]))

@@ -2638,6 +2638,47 @@ paths:
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
+  /access/revocations:
+    get:
+      tags: [node]
+      operationId: listRevocations
+      summary: List the revoked tokens
+      description: For the role operator. A revoked JWT is listed until it expires.
+      responses:
+        "200":
+          description: All revoked tokens
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Revocations"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      tags: [node]
+      operationId: revokeToken
+      summary: Revoke a token on all nodes
+      description: >-
+        For the role operator. Give exactly one of the fields. The revocation is permanent, and overrides the token files.
+        Other nodes apply it within about a second; poll the list until `pending_nodes` is empty.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                token: {type: string, description: a static token or a JWT}
+                sha256: {type: string, pattern: "^[0-9a-fA-F]{64}$", description: the digest of a static token}
+                principal: {type: string, description: revokes the static tokens that this principal has now}
+      responses:
+        "200":
+          description: The tokens that this call has revoked
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Revocations"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
   /access:
     get:
       tags: [node]
@@ -4266,6 +4307,13 @@ components:
         proof_age_ms: {type: integer, format: int64, description: how old a copy can be now; -1 while none is served}
         states: {type: object, additionalProperties: {type: integer}}
         connected: {type: boolean, description: "whether messages arrive; if not, every read goes to Redis"}
+    Revocations:
+      type: object
+      required: [success, revoked, pending_nodes]
+      properties:
+        success: {$ref: "#/components/schemas/Success"}
+        revoked: {type: array, items: {type: string}, description: SHA-256 digests}
+        pending_nodes: {type: array, items: {type: string}, description: the members that have not yet applied all revocations}
     Status:
       type: object
       required: [success, node_id, role, term, commit_index, applied_index, peers, redis, queue, cache, uptime_ms, version]
@@ -4337,6 +4385,7 @@ components:
             raft_file_system: {type: string, description: "the type of the file system of raft.dir, such as ext4"}
             overcommit_memory: {type: integer, description: the setting vm.overcommit_memory of Linux}
             certificates_end_in_ms: {type: integer, format: int64, description: until the first of the node's certificates ends}
+        tokens_differ_from: {type: array, items: {type: string}, description: the members whose tokens or permissions differ from this node's}
         uptime_ms: {type: integer, format: int64}
         version: {type: string}
     Failover:

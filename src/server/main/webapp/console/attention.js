@@ -24,6 +24,7 @@ export function findings(snapshot, limits, joins = []) {
     ...ofNodes(snapshot.nodes),
     ...ofRedis(redis),
     ...ofPages(snapshot.status),
+    ...ofTokens(snapshot.status),
     ...(snapshot.queues?.troubled ?? []).flatMap(ofQueue),
   ];
   return [...all.filter((it) => it.headline), ...all.filter((it) => !it.headline)];
@@ -111,6 +112,12 @@ export function textOfWarning({ setting, server, detail }) {
 /** Only a warning that is alarming has a headline. */
 export function headlineOf(warning) {
   return warning.stops_calls ? 'Queues and the cache wait' : HEADLINES.get(warning.setting);
+}
+
+function ofTokens({ node_id: node, tokens_differ_from: others = [] }) {
+  return others.length > 0
+    ? [{ text: `The tokens or permissions of ${node} differ from those of ${others.join(' and ')}.`, page: 'cluster' }]
+    : [];
 }
 
 function ofPages({ node_id: node, pages }) {

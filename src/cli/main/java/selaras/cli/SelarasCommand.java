@@ -24,6 +24,7 @@ import selaras.cli.cluster.MemberCommands;
 import selaras.cli.cluster.RedisCommands;
 import selaras.cli.cluster.StatusCommand;
 import selaras.cli.cluster.TokenCommands;
+import selaras.cli.cluster.TokenRevokeCommand;
 import selaras.cli.cluster.TokenRightsCommand;
 import selaras.cli.cluster.WaitReadyCommand;
 import selaras.cli.connection.ClusterCalls;
@@ -129,6 +130,7 @@ public final class SelarasCommand {
         "token",
         () ->
             new CommandLine(new TokenCommands(terminal, local))
+                .addSubcommand("revoke", new TokenRevokeCommand(terminal, cluster))
                 .addSubcommand("rights", new TokenRightsCommand(terminal, cluster)));
     all.put("config", () -> new ConfigCommands(local));
     all.put("completion", () -> new CompletionCommand(terminal));

@@ -9,6 +9,7 @@ import static selaras.access.rules.NameKind.TOPIC;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ final class RightsTest {
 
   private static CachedTokens tokens(List<List<String>> sources) {
     List<Tokens> kinds = sources.stream().<Tokens>map(it -> new StaticTokens("here", it)).toList();
-    return new CachedTokens(kinds, 9, Duration.ofSeconds(1), () -> 0);
+    return new CachedTokens(kinds, Map::of, 9, Duration.ofSeconds(1), () -> 0);
   }
 
   private static Caller caller(String... lines) {

@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -114,7 +115,7 @@ final class TokensTest {
               ? Optional.of(proof("alice", Role.CLIENT, token.equals("good") ? 30 : 1_000))
               : Optional.empty();
         };
-    var tokens = new CachedTokens(List.of(source), 2, Duration.ofMillis(100), clock::get);
+    var tokens = new CachedTokens(List.of(source), Map::of, 2, Duration.ofMillis(100), clock::get);
     check(tokens, asked, "good", 0, 1);
     check(tokens, asked, "good", 29, 1);
     check(tokens, asked, "good", 30, 2);
@@ -136,6 +137,6 @@ final class TokensTest {
   }
 
   private static Proof proof(String name, Role role, long until) {
-    return new Proof(new Caller(name, role), until);
+    return new Proof(Sha256.of(name), new Caller(name, role), until);
   }
 }

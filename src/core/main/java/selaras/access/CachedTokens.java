@@ -8,25 +8,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Tokens of several kinds, of which the first that accepts a token determines its caller. The rules
  * of all kinds then apply to that caller. Valid tokens and their callers are cached, so that not
- * every call computes a digest, verifies a signature or compiles rights. A revoked token stays
+ * every call computes a digest, verifies a signature or compiles rights. A removed token stays
  * valid until its cache entry expires or {@link #refresh} is called. Invalid tokens are not cached.
  *
  * <p>Thread-safe and bounded: when the cache is full, it is cleared.
  */
 public final class CachedTokens implements Tokens {
   private final List<Tokens> kinds;
+  private final Supplier<Map<String, Long>> revoked;
   private final int max;
   private final long ageMillis;
   private final LongSupplier wallMillis;
   private volatile Edition edition;
 
-  /** The rules at one time, and the callers that were found under them. */
-  private record Edition(long number, List<RuleBook> books, Map<Secret, Proof> known) {
+  private record Cached(Proof proof, long untilMillis) {}
+
+  /** The rules and revocations at one time, and the callers that were found under them. */
+  private record Edition(
+      long number, List<RuleBook> books, Map<String, Long> revoked, Map<Secret, Cached> known) {
     Caller apply(Caller caller, Set<String> groups) {
       Caller ruled =
           caller.under(books.stream().flatMap(it -> it.rulesOf(caller, groups)).toList());
@@ -45,14 +50,21 @@ public final class CachedTokens implements Tokens {
   }
 
   /**
+   * @param revoked returns {@link Revocations#all}, which is a new object after each change
    * @param wallMillis a wall clock, since tokens expire by wall-clock time
    */
-  public CachedTokens(List<Tokens> kinds, int max, Duration age, LongSupplier wallMillis) {
+  public CachedTokens(
+      List<Tokens> kinds,
+      Supplier<Map<String, Long>> revoked,
+      int max,
+      Duration age,
+      LongSupplier wallMillis) {
     this.kinds = List.copyOf(kinds);
+    this.revoked = revoked;
     this.max = max;
     this.ageMillis = age.toMillis();
     this.wallMillis = wallMillis;
-    this.edition = new Edition(0, books(), new ConcurrentHashMap<>());
+    this.edition = new Edition(0, books(), revoked.get(), new ConcurrentHashMap<>());
   }
 
   private List<RuleBook> books() {
@@ -62,8 +74,8 @@ public final class CachedTokens implements Tokens {
   /** Forgets all callers if tokens or rules have changed. Returns the {@link #edition}. */
   public synchronized long refresh() {
     List<RuleBook> books = books();
-    if (!books.equals(edition.books)) {
-      edition = new Edition(edition.number + 1, books, new ConcurrentHashMap<>());
+    if (!books.equals(edition.books) || revoked.get() != edition.revoked) {
+      edition = new Edition(edition.number + 1, books, revoked.get(), new ConcurrentHashMap<>());
     }
     return edition.number;
   }
@@ -91,21 +103,21 @@ public final class CachedTokens implements Tokens {
   public Optional<Proof> find(String token) {
     Secret secret = new Secret(token);
     long now = wallMillis.getAsLong();
-    Proof proof = edition.known.get(secret);
-    return proof != null && now < proof.untilMillis()
-        ? Optional.of(proof)
+    Edition present = edition;
+    Cached cached = present.revoked == revoked.get() ? present.known.get(secret) : null;
+    return cached != null && now < cached.untilMillis
+        ? Optional.of(cached.proof)
         : findAndCache(secret, now);
   }
 
   private Optional<Proof> findAndCache(Secret secret, long now) {
     Edition before = edition;
-    Optional<Proof> found =
-        kinds.stream().flatMap(kind -> kind.find(secret.token).stream()).findFirst();
+    Optional<Proof> found = verify(secret.token).filter(it -> !before.revoked.containsKey(it.id()));
     // the search may have read a new file, whose tokens must not meet the rules of the old one
     if (refresh() != before.number) {
       return findAndCache(secret, now);
     }
-    Map<Secret, Proof> known = before.known;
+    Map<Secret, Cached> known = before.known;
     if (found.isEmpty()) {
       known.remove(secret);
       return found;
@@ -116,8 +128,24 @@ public final class CachedTokens implements Tokens {
     Proof proof = found.get();
     long until = Math.min(proof.untilMillis(), now + ageMillis);
     Caller caller = before.apply(proof.caller(), proof.groups());
-    known.put(secret, new Proof(caller, until, proof.groups()));
-    return Optional.of(new Proof(caller, proof.untilMillis(), proof.groups()));
+    Proof ruled = new Proof(proof.id(), caller, proof.untilMillis(), proof.groups());
+    known.put(secret, new Cached(ruled, until));
+    return Optional.of(ruled);
+  }
+
+  /** Checks only that a token is genuine, and applies neither rules nor revocations. */
+  public Optional<Proof> verify(String token) {
+    return kinds.stream().flatMap(kind -> kind.find(token).stream()).findFirst();
+  }
+
+  @Override
+  public String digest() {
+    return Sha256.ofSet(kinds.stream().map(Tokens::digest));
+  }
+
+  @Override
+  public List<String> idsOf(String principal) {
+    return kinds.stream().flatMap(kind -> kind.idsOf(principal).stream()).distinct().toList();
   }
 
   @Override

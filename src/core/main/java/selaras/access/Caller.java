@@ -22,7 +22,7 @@ public record Caller(Owner owner, Role role, Rights rights, boolean isNamesake) 
   /**
    * Returns this caller with the rules that name it or its groups. If it has a role for all names
    * as well, it gets nothing, which shows the operator that the role is still there. It keeps that
-   * role if no rule names it, as after a mistyped group, and at a node of release 0.6.
+   * role if no rule names it, as after a mistyped group.
    */
   Caller under(List<Rule> rules) {
     return rules.isEmpty()

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import selaras.access.rules.Rule;
 import selaras.access.rules.RuleParser;
 
@@ -35,6 +36,7 @@ public final class StaticTokens implements Tokens {
   private final Map<String, Role> roles = new HashMap<>();
   private final List<Rule> rules = new ArrayList<>();
   private final RuleBook book;
+  private final String digestOfAll;
 
   /**
    * Reads the tokens. An invalid line throws an exception whose message has the line number, but
@@ -53,6 +55,16 @@ public final class StaticTokens implements Tokens {
     }
     rules.stream().filter(rule -> !rule.isOfGroup()).forEach(this::checkPrincipal);
     book = new RuleBook(rules, roles);
+    Stream<String> tokens =
+        proofs.values().stream()
+            .map(
+                it ->
+                    it.caller().owner().principal()
+                        + " "
+                        + it.caller().role().word()
+                        + " "
+                        + it.id());
+    digestOfAll = Sha256.ofSet(Stream.concat(tokens, rules.stream().map(Rule::text)));
   }
 
   /**
@@ -88,7 +100,7 @@ public final class StaticTokens implements Tokens {
   private void addToken(String where, Matcher parts) {
     Caller caller = new Caller(parts.group(1), Role.of(parts.group(2)).orElseThrow());
     String digest = parts.group(3).toLowerCase(Locale.ROOT);
-    if (proofs.put(digest, new Proof(caller, Long.MAX_VALUE)) != null) {
+    if (proofs.put(digest, new Proof(digest, caller, Long.MAX_VALUE)) != null) {
       throw new IllegalArgumentException(where + ": duplicate token");
     }
     roles.merge(parts.group(1), caller.role(), (one, other) -> one.includes(other) ? one : other);
@@ -97,6 +109,19 @@ public final class StaticTokens implements Tokens {
   @Override
   public RuleBook rules() {
     return book;
+  }
+
+  @Override
+  public String digest() {
+    return digestOfAll;
+  }
+
+  @Override
+  public List<String> idsOf(String principal) {
+    return proofs.values().stream()
+        .filter(it -> it.caller().owner().principal().equals(principal))
+        .map(Proof::id)
+        .toList();
   }
 
   /** Returns whether there is neither a token nor a rule. */

@@ -78,6 +78,16 @@ public final class TokenFile implements Tokens {
     return present().rules();
   }
 
+  @Override
+  public String digest() {
+    return present().digest();
+  }
+
+  @Override
+  public List<String> idsOf(String principal) {
+    return present().idsOf(principal);
+  }
+
   private StaticTokens present() {
     if (checks.allows(nanos.getAsLong())) {
       reloadIfChanged();

@@ -1,5 +1,6 @@
 package selaras.access;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -17,6 +18,16 @@ public interface Tokens {
     return RuleBook.EMPTY;
   }
 
+  /** Returns a digest that is the same on nodes which grant the same access. */
+  default String digest() {
+    return "";
+  }
+
+  /** Returns the ids of a principal's static tokens. */
+  default List<String> idsOf(String principal) {
+    return List.of();
+  }
+
   /** Returns the role that a token of this kind gets from its groups. */
   default Role roleOf(Set<String> groups) {
     return Role.NONE;
@@ -30,12 +41,13 @@ public interface Tokens {
   /**
    * The caller whose identity a token proves.
    *
+   * @param id the SHA-256 digest by which the token is revoked
    * @param untilMillis the expiry by the wall clock, in milliseconds since 1970
    * @param groups the groups of a signed token
    */
-  record Proof(Caller caller, long untilMillis, Set<String> groups) {
-    public Proof(Caller caller, long untilMillis) {
-      this(caller, untilMillis, Set.of());
+  record Proof(String id, Caller caller, long untilMillis, Set<String> groups) {
+    public Proof(String id, Caller caller, long untilMillis) {
+      this(id, caller, untilMillis, Set.of());
     }
   }
 }

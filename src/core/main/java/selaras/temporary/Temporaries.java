@@ -2,8 +2,8 @@ package selaras.temporary;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import selaras.access.LimitReached;
 import selaras.access.Owner;
 
@@ -31,11 +31,8 @@ public interface Temporaries {
    */
   List<String> delete(List<String> names);
 
-  /**
-   * Returns those of the names that get messages from such a topic: queues that have been
-   * subscribed to one, and consumers of its named subscriptions.
-   */
-  List<String> filledBy(Predicate<String> topic, List<String> names);
+  /** Returns the feed of each of these queues and consumers. */
+  Map<String, Feed> feedsOf(List<String> names);
 
   /** Returns the number of temporaries. */
   long count();

@@ -27,6 +27,7 @@ if not is_same then
   end
   if not durable then
     temporaries.add(t, t.new_queue, 'inf')
+    redis.call('HSET', t.CONSUMERS, t.new_queue, t.field)
   end
   redis.call('ZADD', t.LINKS, 0, t.new_queue .. '\n' .. t.topic)
   it = {topic = t.topic, filter = t.filter, durable = durable, shared = shared, queue = t.new_queue, consumers = 0}

@@ -10,7 +10,7 @@
 --   LINKS      sorted set: <queue><line feed><topic>, for each subscription that ends with its queue
 --   NAMED      hash: <d for durable, else n><name> -> JSON of a named subscription, with the members topic, filter,
 --              durable, shared, queue, and the number of its consumers
---   CONSUMERS  hash: name of a consumer -> the field of its subscription in NAMED
+--   CONSUMERS  hash: name of a consumer or of a temporary queue -> the field of its subscription in NAMED
 --   SWEEPS     hash: latest -> ms of the latest sweep; resumes -> ms before which no lease ends
 -- They may also get linger_ms, the time between the two removals of the data of what has ended.
 local temporaries = {}

@@ -147,6 +147,7 @@ public class Node implements ServletContextListener {
         .cache
         .watches()
         .awaitEarlierLeases(Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()));
+    TokenExchanges.start(parts);
     parts.invalidationListener.start();
     parts.housekeeper.start(parts.settings.sweepInterval);
     parts.pages.start(parts.settings.sweepInterval);

@@ -12,8 +12,11 @@ import selaras.access.AccessSettings;
 import selaras.access.CachedTokens;
 import selaras.access.Capacity;
 import selaras.access.PrincipalShare;
+import selaras.access.Revocations;
+import selaras.access.TokenSync;
 import selaras.access.Tokens;
 import selaras.access.jwt.JwtTokens;
+import selaras.access.redis.RedisTokenBoard;
 import selaras.async.ElasticExecutor;
 import selaras.async.ResponseBacklog;
 import selaras.cache.CoherentCache;
@@ -160,6 +163,10 @@ final class Parts {
   final ElasticExecutor redisCallbacks = executor("redis-answers");
 
   final Optional<JwtTokens> signedTokens = settings.jwt.map(JwtTokens::new);
+
+  @Produces @Singleton
+  final Revocations revocations = new Revocations(raftSettings.dir(), System::currentTimeMillis);
+
   @Produces @Singleton final CachedTokens tokens = tokens();
 
   // the replicated log
@@ -211,6 +218,10 @@ final class Parts {
           () -> this.pages.roomForTexts());
 
   private final Fences fences = new Fences(settings.fenceMemory, store);
+
+  @Produces @Singleton
+  final TokenSync tokenSync =
+      new TokenSync(self, tokens, revocations, new RedisTokenBoard(store), this::members);
 
   // locks
 
@@ -440,6 +451,7 @@ final class Parts {
     signedTokens.ifPresent(kinds::add);
     return new CachedTokens(
         kinds,
+        revocations::all,
         accessSettings.remembered(),
         accessSettings.rememberFor(),
         System::currentTimeMillis);

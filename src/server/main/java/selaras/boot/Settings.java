@@ -18,6 +18,7 @@ import selaras.access.Role;
 import selaras.access.StaticTokens;
 import selaras.access.TokenFile;
 import selaras.access.Tokens;
+import selaras.access.jwt.ClaimMapping;
 import selaras.access.jwt.JwtSettings;
 import selaras.cache.CacheSettings;
 import selaras.cache.Partitions;
@@ -103,7 +104,11 @@ final class Settings extends ConfigReader {
                 Collectors.toMap(
                     Function.identity(),
                     role -> Set.copyOf(words("security.jwt.groups." + role.word())))),
-        optional("security.jwt.groups.claim"));
+        new ClaimMapping(
+            words("security.jwt.principal.claims"),
+            words("security.jwt.roles.claims"),
+            optional("security.jwt.groups.claim"),
+            optional("security.jwt.audience.claim").orElse("aud")));
   }
 
   /** The definitions that this node applies at its start. */

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +23,7 @@ import selaras.testing.Eventually;
 import selaras.testing.http.Answer;
 import selaras.testing.http.Api;
 import selaras.testing.http.Following;
+import selaras.testing.neighbour.Issuer;
 
 /** Changes the file of tokens while calls, streams, watches and links are open. */
 abstract class ChangingRightsCalls {
@@ -141,6 +144,60 @@ abstract class ChangingRightsCalls {
         .doesNotContain(kept);
     assertThat(operator.get(1, "/topic/feed-1").ok().text())
         .doesNotContain(lost, named.string("queue"));
+  }
+
+  @Test
+  void sharedSubscription_cannotBeRead_afterEitherPermissionIsRemoved() {
+    String[] both = {"consume topic common", "consume queues common.*"};
+    Api stays = node.limit("stays", both);
+    Api leaves = node.limit("leaves", both);
+    String terms = "{\"topic\":\"common\",\"shared\":true,\"ttl_ms\":120000}";
+    stays.post(1, "/subscriptions/common", terms).ok();
+    String consume =
+        "/queue/consume/"
+            + leaves.post(1, "/subscriptions/common", terms).ok().string("queue")
+            + "?wait_ms=14000";
+    operator.post(1, "/topic/publish/common", "{\"message\":7}").ok();
+
+    for (String remaining : both) {
+      node.limit("leaves", remaining).get(1, consume).problem(403);
+    }
+
+    assertThat(stays.get(1, consume).ok().number("message")).isEqualTo(7);
+  }
+
+  @Test
+  void stream_endsWhenItsJwtExpires() {
+    // the default clock skew keeps it valid for ten seconds longer
+    Date expiry = Date.from(Instant.now().minusSeconds(5));
+    Api brief =
+        node.signed(
+            node.issuer.sign(Issuer.claims("brief", "client").expirationTime(expiry).build()));
+    try (Following messages = brief.follow(1, "/queue/subscribe/expiring", "")) {
+      awaitConsumer("expiring");
+      Eventually.holds("the stream has ended", messages::hasEnded);
+      brief.get(1, "/role").problem(401);
+    }
+  }
+
+  @Test
+  void revokedTokens_areRefused_andTheirStreamsEnd() {
+    Api listed = node.limit("leaky", "consume queue leaked");
+    String jwt = node.issuer.token("careless", "client");
+    try (Following one = listed.follow(1, "/queue/subscribe/leaked", "");
+        Following other = node.signed(jwt).follow(1, "/queue/subscribe/leaked", "")) {
+      operator.post(1, "/access/revocations", "{\"principal\":\"leaky\"}").ok();
+      operator.post(1, "/access/revocations", "{\"token\":\"" + jwt + "\"}").ok();
+
+      listed.get(1, "/role").problem(401);
+      node.signed(jwt).get(1, "/role").problem(401);
+      Eventually.holds("both streams have ended", () -> one.hasEnded() && other.hasEnded());
+    }
+    node.signed(node.issuer.token("careless", "reader")).get(1, "/role").ok();
+    for (String mistake :
+        List.of("{}", "{\"token\":\"typo\"}", "{\"principal\":\"typo\"}", "{\"sha256\":\"00\"}")) {
+      operator.post(1, "/access/revocations", mistake).problem(400);
+    }
   }
 
   @Test

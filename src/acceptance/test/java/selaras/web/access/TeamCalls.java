@@ -9,6 +9,8 @@ import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
@@ -68,6 +70,16 @@ abstract class TeamCalls {
     assertThat(operator.get(1, "/access?principal=paul&groups=payments&name=signed-1").ok().text())
         .contains("{\"right\":\"send\",\"allowed\":true,\"rules\":[{\"rule\":\"group payments may")
         .contains("{\"right\":\"look\",\"allowed\":false");
+  }
+
+  @Test
+  void jwtWithTwoHundredGroups_fitsIntoTheHeaders() {
+    String[] groups =
+        Stream.generate(() -> UUID.randomUUID().toString()).limit(200).toArray(String[]::new);
+    groups[0] = "client";
+    node.signed(node.issuer.token("popular", groups))
+        .post(1, "/queue/produce/many-groups", MESSAGE)
+        .ok();
   }
 
   @Test

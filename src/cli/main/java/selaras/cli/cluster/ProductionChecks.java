@@ -1,5 +1,6 @@
 package selaras.cli.cluster;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -221,12 +223,37 @@ final class ProductionChecks {
     }
   }
 
-  private void checkSettings() {
+  private void checkTokens() {
+    Optional<JsonObject> outlier =
+        statuses.stream()
+            .filter(it -> !tokenDifferences(it).isEmpty())
+            .max(Comparator.comparingInt(it -> tokenDifferences(it).size()));
+    if (outlier.isPresent()) {
+      add(
+          CHANGE,
+          "tokens",
+          "The tokens or permissions of %s differ from those of %s. Give all nodes the same token file and JWT settings."
+              .formatted(
+                  JsonFields.text(outlier.get(), "node_id"),
+                  String.join(" and ", tokenDifferences(outlier.get()))));
+      return;
+    }
     check(
         "tokens",
         "Callers need a token.",
         "callers without a token have all rights. Set security.mode=token: docs/operating/security.md#tokens",
         setup -> !Set.of("token", "jwt").contains(JsonFields.text(setup, "security_mode")));
+  }
+
+  private static List<String> tokenDifferences(JsonObject status) {
+    JsonArray nodes = status.getAsJsonArray("tokens_differ_from");
+    return nodes == null
+        ? List.of()
+        : nodes.asList().stream().map(JsonElement::getAsString).toList();
+  }
+
+  private void checkSettings() {
+    checkTokens();
     check(
         "https",
         "Callers on other machines must use HTTPS.",

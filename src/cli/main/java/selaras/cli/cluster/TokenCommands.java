@@ -21,7 +21,7 @@ import selaras.cli.terminal.TextFiles;
 
 /** The command that creates a token. It calls no node. */
 @Command(
-    description = "Creates tokens, and shows their rights.",
+    description = "Creates and revokes tokens, and shows their permissions.",
     synopsisSubcommandLabel = "COMMAND")
 public final class TokenCommands {
   private static final String LIMITED = "limited";
@@ -129,7 +129,7 @@ public final class TokenCommands {
       if (isLineOf(name, otherKind, lines.get(i))) {
         String remedy =
             isLimited
-                ? "has a role for all names; remove its tokens at every node first, and do not just change their role, which a node of 0.6 would not follow"
+                ? "has a role for all names; remove its tokens at every node first"
                 : "is limited; remove its lines first";
         throw new CommandFailure(
             "%s, line %d: %s %s. Or choose another name".formatted(file, i + 1, name, remedy));

@@ -38,6 +38,12 @@ final class ProductionChecksTest {
     assertThat(toChange(3, Map.of("n4", "no answer"), FIT)).containsExactly("health");
   }
 
+  @Test
+  void tokensThatDifferBetweenNodes_needAChange() {
+    String status = FIT.replace("version: v1", "version: v1, tokens_differ_from: [n2, n3]");
+    assertThat(toChange(3, Map.of(), status)).containsExactly("tokens");
+  }
+
   private static List<String> findings(String status) {
     var statuses = List.of(JsonParser.parseString(status).getAsJsonObject());
     return new ProductionChecks(3, Map.of(), statuses)

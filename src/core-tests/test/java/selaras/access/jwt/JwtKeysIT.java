@@ -13,6 +13,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -158,6 +159,6 @@ final class JwtKeysIT {
             Set.of(),
             Duration.ofSeconds(5),
             groups,
-            Optional.empty()));
+            new ClaimMapping(List.of(), List.of(), Optional.empty(), "aud")));
   }
 }

@@ -115,7 +115,7 @@ final class JwtTokensTest {
 
   private static Caller alice(List<String> groups, String... lines) throws JOSEException {
     List<Tokens> kinds = List.of(new StaticTokens("here", List.of(lines)), tokens());
-    return new CachedTokens(kinds, 9, Duration.ofSeconds(1), () -> 0)
+    return new CachedTokens(kinds, Map::of, 9, Duration.ofSeconds(1), () -> 0)
         .find(signed(claims().claim("groups", groups).build()))
         .orElseThrow()
         .caller();
@@ -127,6 +127,33 @@ final class JwtTokensTest {
     String token = signed(claims().expirationTime(Date.from(end)).build());
     assertThat(tokens().find(token).map(Tokens.Proof::untilMillis))
         .hasValue(end.plusSeconds(5).toEpochMilli());
+  }
+
+  @Test
+  void find_sameClaimsWithAnotherSignature_hasTheSameId() throws JOSEException {
+    JWTClaimsSet claims = claims().build();
+    String one = signed(claims);
+    String other = signed(claims);
+    assertThat(one).isNotEqualTo(other);
+    assertThat(tokens().find(one).orElseThrow().id())
+        .isEqualTo(tokens().find(other).orElseThrow().id());
+  }
+
+  @Test
+  void find_accessTokenTypeOfRfc9068_isAccepted() throws JOSEException {
+    var header =
+        new JWSHeader.Builder(JWSAlgorithm.ES256).type(new JOSEObjectType("application/at+jwt"));
+    check(sign(header.build(), new ECDSASigner(ec), claims().build()), Role.CLIENT);
+  }
+
+  @Test
+  void find_claimsThatNoSettingNames_giveNoRole() throws JOSEException {
+    var claims =
+        claims()
+            .claim("groups", List.of("/admins"))
+            .claim("roles", List.of("admins"))
+            .claim("scope", "admins");
+    check(signed(claims.build()), Role.NONE);
   }
 
   @Test
@@ -257,7 +284,7 @@ final class JwtTokensTest {
         Set.of("selaras"),
         Duration.ofSeconds(5),
         GROUPS,
-        Optional.of("realm_access.roles"));
+        new ClaimMapping(List.of(), List.of(), Optional.of("realm_access.roles"), "aud"));
   }
 
   private static void check(String token, String name) {

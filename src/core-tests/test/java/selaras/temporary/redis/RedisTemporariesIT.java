@@ -23,6 +23,7 @@ import selaras.queue.ProduceOutcome;
 import selaras.queue.redis.MessageCounter;
 import selaras.queue.redis.TopicNode;
 import selaras.store.redis.RedisSettings;
+import selaras.temporary.Feed;
 import selaras.temporary.NamedSubscriptions;
 import selaras.temporary.NamedSubscriptions.Deletion;
 import selaras.temporary.NamedSubscriptions.Joined;
@@ -138,14 +139,17 @@ final class RedisTemporariesIT {
   }
 
   @Test
-  void filledBy_findsTheQueuesAndConsumersOfATopic() {
+  void feedsOf_namesTheTopicsAndTheSubscription() {
     String subscribed = create(TemporaryName.QUEUE, LONG);
     String plain = create(TemporaryName.QUEUE, LONG);
     subscribe(TOPIC, subscribed);
-    String consumer = join(new Terms(TOPIC, "", false, true), LONG, "first").consumer();
-    List<String> names = List.of(plain, subscribed, consumer);
-    assertThat(temporaries.filledBy(TOPIC::equals, names)).containsExactly(subscribed, consumer);
-    assertThat(temporaries.filledBy("other"::equals, names)).isEmpty();
+    var joined = join(new Terms(TOPIC, "", false, true), LONG, "first");
+    var feeds = temporaries.feedsOf(List.of(plain, subscribed, joined.consumer(), joined.queue()));
+    assertThat(feeds.get(plain)).isEqualTo(Feed.NONE);
+    assertThat(feeds.get(subscribed)).isEqualTo(new Feed(Optional.empty(), List.of(TOPIC)));
+    assertThat(feeds.get(joined.queue())).isEqualTo(feeds.get(joined.consumer()));
+    assertThat(feeds.get(joined.queue()).topics()).containsExactly(TOPIC);
+    assertThat(feeds.get(joined.queue()).subscription()).isPresent();
   }
 
   @Test

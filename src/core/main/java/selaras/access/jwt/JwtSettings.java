@@ -12,11 +12,9 @@ import selaras.access.Role;
  * @param issuer the required value of {@code iss}
  * @param key the public key: PEM, a JWK or a JWK set
  * @param location the location of such a key: a file, or the address of a JWK set
- * @param audiences {@code aud} must contain one of these; empty: {@code aud} is not checked
+ * @param audiences the audience claim must contain one of these; empty: it is not checked
  * @param skew the maximum difference between the clocks of the issuer and of this node
  * @param groups the groups whose members have the role
- * @param groupsClaim a claim with further groups, which get lines but no role; dots lead into
- *     nested objects
  */
 public record JwtSettings(
     String issuer,
@@ -25,7 +23,7 @@ public record JwtSettings(
     Set<String> audiences,
     Duration skew,
     Map<Role, Set<String>> groups,
-    Optional<String> groupsClaim) {
+    ClaimMapping claims) {
   public JwtSettings {
     audiences = Set.copyOf(audiences);
     groups = Map.copyOf(groups);

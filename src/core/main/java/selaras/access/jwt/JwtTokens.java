@@ -1,5 +1,7 @@
 package selaras.access.jwt;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -13,6 +15,7 @@ import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import java.io.Closeable;
@@ -21,22 +24,23 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.text.ParseException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import selaras.access.Caller;
 import selaras.access.Role;
+import selaras.access.Sha256;
 import selaras.access.Tokens;
 import selaras.access.TokensUnavailableException;
 import selaras.async.Throttle;
 
 /**
- * Tokens that follow MicroProfile JWT 2.1. They are signed with RS256 or ES256 and contain the
- * issuer, an expiry, a name ({@code upn}, else {@code preferred_username}, else {@code sub}) and
- * {@code groups}.
+ * JWTs that are signed with RS256 or ES256, and contain the issuer, an expiry and the claims of a
+ * {@link ClaimMapping}. By default, they follow MicroProfile JWT 2.1.
  *
  * <p>Thread-safe. Each call verifies a signature. The first call blocks until the keys of the
  * issuer are fetched. Later they are refreshed in the background, and stay in use for up to an hour
@@ -45,7 +49,6 @@ import selaras.async.Throttle;
 public final class JwtTokens implements Tokens, AutoCloseable {
   private static final Set<JWSAlgorithm> ALGORITHMS =
       Set.of(JWSAlgorithm.RS256, JWSAlgorithm.ES256);
-  private static final List<String> NAMES = List.of("upn", "preferred_username", "sub");
 
   private static final System.Logger LOG = System.getLogger(JwtTokens.class.getName());
   private static final int LONGEST_REASON = 200;
@@ -66,13 +69,13 @@ public final class JwtTokens implements Tokens, AutoCloseable {
     processor.setJWSKeySelector(new JWSVerificationKeySelector<>(ALGORITHMS, keys));
     processor.setJWSTypeVerifier(
         new DefaultJOSEObjectTypeVerifier<>(
-            JOSEObjectType.JWT, new JOSEObjectType("at+jwt"), null));
+            JOSEObjectType.JWT,
+            new JOSEObjectType("at+jwt"),
+            new JOSEObjectType("application/at+jwt"),
+            null));
     DefaultJWTClaimsVerifier<SecurityContext> claims =
         new DefaultJWTClaimsVerifier<>(
-            settings.audiences().isEmpty() ? null : new HashSet<>(settings.audiences()),
-            new JWTClaimsSet.Builder().issuer(settings.issuer()).build(),
-            Set.of("exp"),
-            null);
+            new JWTClaimsSet.Builder().issuer(settings.issuer()).build(), Set.of("exp"));
     claims.setMaxClockSkew((int) settings.skew().toSeconds());
     processor.setJWTClaimsSetVerifier(claims);
   }
@@ -80,17 +83,7 @@ public final class JwtTokens implements Tokens, AutoCloseable {
   @Override
   public Optional<Proof> find(String token) {
     try {
-      JWTClaimsSet claims = processor.process(token, null);
-      Optional<String> name = name(claims);
-      if (name.isEmpty()) {
-        return Optional.empty();
-      }
-      long until = claims.getExpirationTime().getTime() + settings.skew().toMillis();
-      Set<String> standard = strings("groups", claims.getClaim("groups"));
-      Set<String> groups = new HashSet<>(standard);
-      groups.addAll(furtherGroups(claims));
-      return Optional.of(
-          new Proof(new Caller(name.get(), roleOf(standard)), until, Set.copyOf(groups)));
+      return Optional.of(verify(SignedJWT.parse(token)));
     } catch (KeySourceException e) {
       if (e instanceof RateLimitReachedException && haveKeys()) {
         return Optional.empty(); // no key matches, and the issuer has been asked twice
@@ -101,6 +94,35 @@ public final class JwtTokens implements Tokens, AutoCloseable {
       logRefusal(e);
       return Optional.empty();
     }
+  }
+
+  private Proof verify(SignedJWT token) throws ParseException, BadJOSEException, JOSEException {
+    JWTClaimsSet verified = processor.process(token, null);
+    Map<String, Object> claims = verified.getClaims();
+    ClaimMapping mapping = settings.claims();
+    if (!settings.audiences().isEmpty()
+        && Collections.disjoint(settings.audiences(), mapping.audiencesIn(claims))) {
+      throw new BadJOSEException("the claim " + mapping.audience() + " has no accepted audience");
+    }
+    Set<String> groups = new HashSet<>(mapping.rolesIn(claims));
+    Caller caller = new Caller(mapping.principalIn(claims), roleOf(groups));
+    groups.addAll(mapping.extraGroupsIn(claims));
+    // without the signature, because anybody can turn a valid one into a different valid one
+    String id = Sha256.of(new String(token.getSigningInput(), UTF_8));
+    long until = verified.getExpirationTime().getTime() + settings.skew().toMillis();
+    return new Proof(id, caller, until, Set.copyOf(groups));
+  }
+
+  @Override
+  public String digest() {
+    Stream<String> roles =
+        settings.groups().entrySet().stream()
+            .map(it -> it.getKey() + " " + new TreeSet<>(it.getValue()));
+    return Sha256.ofSet(
+        Stream.concat(
+            roles,
+            Stream.of(
+                settings.issuer(), settings.claims() + " " + new TreeSet<>(settings.audiences()))));
   }
 
   /** Logs the cause, such as a certificate that is not trusted, which callers are not told. */
@@ -120,7 +142,7 @@ public final class JwtTokens implements Tokens, AutoCloseable {
       String text = ("" + reason.getMessage()).replaceAll("\\p{Cntrl}", " ");
       LOG.log(
           Level.INFO,
-          "a signed token was refused: {0}",
+          "a JWT was refused: {0}",
           text.substring(0, Math.min(text.length(), LONGEST_REASON)));
     }
   }
@@ -143,47 +165,6 @@ public final class JwtTokens implements Tokens, AutoCloseable {
         throw new UncheckedIOException(e);
       }
     }
-  }
-
-  private static Optional<String> name(JWTClaimsSet claims) throws ParseException {
-    for (String claim : NAMES) {
-      String name = claims.getStringClaim(claim);
-      if (name != null && !name.isEmpty()) {
-        return Optional.of(name);
-      }
-    }
-    return Optional.empty();
-  }
-
-  /**
-   * These get lines but no role, since the claim may have an {@code operator} of another service.
-   */
-  private Set<String> furtherGroups(JWTClaimsSet claims) throws ParseException {
-    if (settings.groupsClaim().isEmpty()) {
-      return Set.of();
-    }
-    String claim = settings.groupsClaim().get();
-    Object value = valueOf(claims.getClaims(), claim);
-    return value instanceof String one ? Set.of(one) : strings(claim, value);
-  }
-
-  private static Set<String> strings(String claim, Object value) throws ParseException {
-    if (value instanceof List<?> list && list.stream().allMatch(String.class::isInstance)) {
-      return Set.copyOf(list.stream().map(String.class::cast).toList());
-    } else if (value != null) {
-      throw new ParseException("the claim " + claim + " is no list of strings", 0);
-    }
-    return Set.of();
-  }
-
-  /** Returns the member with this name, or else the nested one to which the dots in it lead. */
-  private static Object valueOf(Map<?, ?> object, String name) {
-    int dot = name.indexOf('.');
-    return !object.containsKey(name)
-            && dot > 0
-            && object.get(name.substring(0, dot)) instanceof Map<?, ?> inner
-        ? valueOf(inner, name.substring(dot + 1))
-        : object.get(name);
   }
 
   /**

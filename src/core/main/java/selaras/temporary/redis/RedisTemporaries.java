@@ -2,11 +2,11 @@ package selaras.temporary.redis;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import selaras.access.Capacity;
 import selaras.access.LimitReached;
 import selaras.access.Owner;
@@ -17,6 +17,7 @@ import selaras.queue.redis.TopicQueues;
 import selaras.store.Polling;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
+import selaras.temporary.Feed;
 import selaras.temporary.Temporaries;
 import selaras.temporary.TemporaryName;
 import selaras.topic.redis.RedisTopics;
@@ -93,12 +94,15 @@ public final class RedisTemporaries implements Temporaries {
   }
 
   @Override
-  public List<String> filledBy(Predicate<String> topic, List<String> names) {
+  public Map<String, Feed> feedsOf(List<String> names) {
     List<?> reply = (List<?>) catalog.run(TOPICS.call().data("names", names));
-    return IntStream.range(0, names.size())
-        .filter(i -> texts(reply.get(i)).stream().anyMatch(topic))
-        .mapToObj(names::get)
-        .toList();
+    Map<String, Feed> feeds = new HashMap<>();
+    for (int i = 0; i < names.size(); i++) {
+      List<String> words = texts(reply.get(i));
+      Optional<String> subscription = Optional.of(words.getFirst()).filter(it -> !it.isEmpty());
+      feeds.put(names.get(i), new Feed(subscription, words.subList(1, words.size())));
+    }
+    return feeds;
   }
 
   @Override

@@ -30,6 +30,7 @@ public class AccessChecks {
 
   @Inject private AccessSettings settings;
   @Inject private CachedTokens tokens;
+  @Inject private RecentFeeds feeds;
   @Inject private WaitingCalls waiting;
   @Inject private CallRateLimiter rates;
   @Inject private RequestLimits limits;
@@ -95,6 +96,7 @@ public class AccessChecks {
       long edition = tokens.edition();
       authenticate(request, kind).ifPresent(call::authenticatedAs);
       if (!call.principal().isEmpty()) {
+        call.findFeedsBy(feeds);
         call.onWait(outcome -> waiting.add(call, outcome, edition));
       }
       if (limitsRates) {

@@ -9,17 +9,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import selaras.access.CachedTokens;
+import selaras.access.Tokens.Proof;
 import selaras.async.RepeatedTask;
+import selaras.store.StoreUnavailableException;
 import selaras.web.http.Call;
 import selaras.web.http.Problem;
 
 /**
  * The streams and the calls that wait, of callers with tokens. After the tokens or the rights have
- * changed, each is checked again, and ended if it would now be refused. Thread-safe.
+ * changed, each is checked again, and ended if it would now be refused. They also end when their
+ * JWT expires. Thread-safe.
  */
 @Singleton
 class WaitingCalls {
   private static final Duration INTERVAL = Duration.ofMillis(500);
+
+  /** Lets an ordinary long poll finish, so that a client that renews its JWT sees no error. */
+  private static final Duration GRACE_OF_POLLS = Duration.ofMinutes(1);
 
   private final CachedTokens tokens;
   private final ScheduledExecutorService timer = RepeatedTask.timer("rights-watch");
@@ -27,15 +33,27 @@ class WaitingCalls {
   /** For each wait, the edition of the tokens under which it was last checked. */
   private final Map<Wait, Long> editions = new ConcurrentHashMap<>();
 
-  private static final class Wait {
+  private final class Wait {
     final Call call;
     final String token;
+    final long expiry;
     final CompletableFuture<?> outcome;
 
     Wait(Call call, CompletableFuture<?> outcome) {
       this.call = call;
       this.token = BearerAuthenticator.token(call.request()).orElseThrow();
       this.outcome = outcome;
+      this.expiry = tokens.find(token).map(Proof::untilMillis).orElseGet(System::currentTimeMillis);
+    }
+
+    /**
+     * A wait for a lock keeps its place in line: it reads no data, and a renewal needs a valid
+     * token.
+     */
+    boolean hasOutlivedToken(long now) {
+      return call.isStream()
+          ? now > expiry
+          : now - expiry > GRACE_OF_POLLS.toMillis() && !call.path().startsWith("/lock");
     }
   }
 
@@ -63,9 +81,12 @@ class WaitingCalls {
 
   private void checkAll() {
     long present = tokens.refresh();
+    long now = System.currentTimeMillis();
     editions.forEach(
         (wait, checked) -> {
-          if (checked < present) {
+          if (wait.hasOutlivedToken(now)) {
+            wait.call.refuse(wait.outcome, Problem.invalidToken());
+          } else if (checked < present) {
             check(wait);
             editions.replace(wait, present);
           }
@@ -77,6 +98,11 @@ class WaitingCalls {
       wait.call.checkAgain(new BearerAuthenticator(tokens).caller(wait.token));
     } catch (Problem refusal) {
       wait.call.refuse(wait.outcome, refusal);
+    } catch (StoreUnavailableException e) {
+      wait.call.refuse(
+          wait.outcome,
+          Problem.of(503, "tokens unavailable", "permissions cannot be checked: " + e.getMessage())
+              .retryAfter(1));
     }
   }
 

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import selaras.access.Role;
+import selaras.access.TokenSync;
 import selaras.cache.CoherentCache;
 import selaras.cluster.NodeId;
 import selaras.cluster.Topology;
@@ -48,6 +49,7 @@ public class StatusResource {
   @Inject private Housekeeper housekeeper;
   @Inject private CoherentCache cache;
   @Inject private NodeSetup setup;
+  @Inject private TokenSync tokenSync;
   @Inject private PageSetup pageSetup;
   @Inject private PagingHealth paging;
   @Inject private PageComparisons comparisons;
@@ -77,6 +79,7 @@ public class StatusResource {
         .with("pages", pages())
         .with("cache", cache.stats())
         .with("setup", setup.describe())
+        .with("tokens_differ_from", tokenSync.differingMembers())
         .with("uptime_ms", ManagementFactory.getRuntimeMXBean().getUptime())
         .with("version", Version.TEXT);
   }

@@ -10,11 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import selaras.access.Caller;
 import selaras.access.Owner;
 import selaras.access.Role;
 import selaras.access.rules.NameKind;
 import selaras.access.rules.Right;
+import selaras.temporary.Feed;
 import selaras.temporary.TemporaryName;
 import selaras.temporary.TemporaryRefusedException;
 
@@ -67,6 +69,7 @@ public final class Call {
   private Query parameters;
   private volatile Caller caller;
   private Attachments attachments;
+  private Function<String, Feed> feeds = queue -> Feed.NONE;
 
   /** The names that the method has asked for, for a later check. */
   private final List<Need> needs = new ArrayList<>(0);
@@ -122,6 +125,15 @@ public final class Call {
 
   public void authenticatedAs(Caller known) {
     caller = known;
+  }
+
+  /** Sets how the permission checks find out what feeds a temporary queue. */
+  public void findFeedsBy(Function<String, Feed> lookup) {
+    feeds = lookup;
+  }
+
+  public boolean isStream() {
+    return streams;
   }
 
   /** Sets who is told when this call begins to wait, and may then check it again. */
@@ -237,7 +249,7 @@ public final class Call {
 
   /** Returns what the caller may do now. That can change while a call waits. */
   public NameChecks rights() {
-    return new NameChecks(caller());
+    return new NameChecks(caller(), feeds);
   }
 
   /**

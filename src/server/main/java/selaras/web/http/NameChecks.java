@@ -10,22 +10,30 @@ import selaras.access.Caller;
 import selaras.access.rules.NameKind;
 import selaras.access.rules.Right;
 import selaras.queue.HiddenQueue;
+import selaras.temporary.Feed;
 import selaras.temporary.TemporaryName;
 import selaras.topic.TopicStats;
 import selaras.topic.Topics;
 
 /**
  * Decides what a caller may do with a name, for all protocols. It refuses only limited callers,
- * since the role of any other holds for all names. It never looks at what is stored, so a refusal
- * cannot tell whether a name exists.
+ * since the role of any other holds for all names. It looks up nothing but the feeds of temporary
+ * queues, so a refusal cannot tell whether a name exists.
  *
  * <p>The rules do not apply to temporaries, whose names nobody can choose or guess. Whoever may
  * send or consume anything may send to a temporary whose name it was told, and read one that no
- * other principal owns.
+ * other principal owns, as long as it may consume what feeds that queue.
+ *
+ * @param feeds returns the feed of a temporary queue; may block
  */
-public record NameChecks(Caller caller) {
+public record NameChecks(Caller caller, Function<String, Feed> feeds) {
   private static final int MAX_SHOWN_CHARS = 256;
   private static final int LEAST_READ_AT_ONCE = 100;
+
+  /** Creates checks that do not follow the feeds of temporary queues. */
+  public NameChecks(Caller caller) {
+    this(caller, queue -> Feed.NONE);
+  }
 
   public boolean may(Right right, NameKind kind, String name) {
     if (!caller.isLimited()) {
@@ -34,11 +42,20 @@ public record NameChecks(Caller caller) {
     if (isTemporary(kind, name)) {
       return right != Right.MANAGE
           && usesMessages()
-          && (right == Right.SEND
-              || right == Right.KNOW
-              || !TemporaryName.isForeign(name, caller.owner()));
+          && (right == Right.SEND || right == Right.KNOW || mayReadTemporary(kind, name));
     }
     return !HiddenQueue.isOne(name) && caller.rights().allow(right, kind, name);
+  }
+
+  private boolean mayReadTemporary(NameKind kind, String name) {
+    return !TemporaryName.isForeign(name, caller.owner())
+        && (kind != NameKind.QUEUE || mayRead(feeds.apply(name)));
+  }
+
+  public boolean mayRead(Feed feed) {
+    return feed.topics().stream().allMatch(it -> may(Right.CONSUME, NameKind.TOPIC, it))
+        && feed.subscription().stream()
+            .allMatch(it -> may(Right.CONSUME, NameKind.QUEUE, it + ".*"));
   }
 
   private static boolean isTemporary(NameKind kind, String name) {

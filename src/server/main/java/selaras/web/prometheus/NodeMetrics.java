@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import selaras.access.TokenSync;
 import selaras.access.Tokens;
 import selaras.cache.CacheStats;
 import selaras.cache.CoherentCache;
@@ -39,6 +40,7 @@ class NodeMetrics {
 
   @Inject private RefusedRequests refusals;
   @Inject private Tokens tokens;
+  @Inject private TokenSync tokenSync;
   @Inject private WatchedFiles files;
   @Inject private ReplicatedLocks locks;
   @Inject private LockCounters lockCounters;
@@ -74,6 +76,10 @@ class NodeMetrics {
         "1 while a changed security.tokens.file cannot be used, and the previous tokens stay"
             + " valid.",
         its -> tokens.areOutdated() ? 1 : 0);
+    requests.gauge(
+        "tokens_differ",
+        "Members whose tokens or permissions differ from this node's.",
+        its -> tokenSync.differingMembers().size());
     requests.counter(
         "without_token",
         "Requests without a token that security.mode=optional has served.",

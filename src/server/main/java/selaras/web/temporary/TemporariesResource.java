@@ -9,14 +9,13 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import selaras.access.LimitReached;
 import selaras.access.Owner;
 import selaras.access.Role;
-import selaras.access.rules.NameKind;
-import selaras.access.rules.Right;
 import selaras.temporary.Temporaries;
 import selaras.temporary.TemporaryName;
 import selaras.web.http.Body;
@@ -73,7 +72,10 @@ public class TemporariesResource {
     Duration lease = lease(body);
     if (rights.caller().isLimited()) {
       List<String> forbidden =
-          temporaries.filledBy(topic -> !rights.may(Right.CONSUME, NameKind.TOPIC, topic), names);
+          temporaries.feedsOf(names).entrySet().stream()
+              .filter(it -> !rights.mayRead(it.getValue()))
+              .map(Map.Entry::getKey)
+              .toList();
       if (!forbidden.isEmpty()) {
         temporaries.delete(forbidden);
       }

@@ -30,7 +30,7 @@ final class AuthenticatorTest {
   private static Optional<Proof> find(String token) {
     return Optional.of(token)
         .filter(known -> !known.startsWith("bad"))
-        .map(known -> new Proof(new Caller(known, role(known)), Long.MAX_VALUE));
+        .map(known -> new Proof(known, new Caller(known, role(known)), Long.MAX_VALUE));
   }
 
   private static Role role(String token) {

@@ -1,0 +1,112 @@
+package selaras.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import selaras.access.redis.RedisTokenBoard;
+import selaras.cluster.NodeId;
+import selaras.store.redis.RedisSettings;
+import selaras.store.redis.RedisStore;
+import selaras.testing.neighbour.RealRedis;
+
+final class TokenSyncIT {
+  private static final List<NodeId> MEMBERS = List.of(new NodeId("one"), new NodeId("two"));
+  private static final String LEAKED = "shop limited " + Sha256.of("leaked");
+  private static final String RULE = "shop may send to queue mails";
+  private static final Map<String, Long> FOREVER = Map.of(Sha256.of("leaked"), Long.MAX_VALUE);
+
+  private final RealRedis redis = RealRedis.inMemory();
+  private final RedisStore store =
+      new RedisStore(new RedisSettings(redis.uri(), Duration.ofSeconds(5), 2), Runnable::run);
+  private final TokenBoard board = new RedisTokenBoard(store);
+  @TempDir private Path disks;
+  private long now;
+
+  private record Node(CachedTokens tokens, TokenSync sync) {}
+
+  private Node start(String name, String... lines) throws IOException {
+    var revocations = new Revocations(Files.createDirectories(disks.resolve(name)), () -> now);
+    List<Tokens> kinds = List.of(new StaticTokens(name, List.of(lines)));
+    var tokens = new CachedTokens(kinds, revocations::all, 9, Duration.ofHours(1), () -> now);
+    return new Node(
+        tokens, new TokenSync(new NodeId(name), tokens, revocations, board, () -> MEMBERS));
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+    redis.close();
+  }
+
+  @Test
+  void revocation_reachesACachedTokenOnAnotherNode_evenIfRedisIsFull() throws IOException {
+    Node one = start("one", LEAKED);
+    Node two = start("two", LEAKED);
+    one.sync.exchange();
+    assertThat(two.tokens.find("leaked")).isPresent();
+    redis.fill();
+
+    one.sync.revoke(FOREVER);
+    assertThat(one.sync.pendingMembers()).containsExactly("two");
+    two.sync.exchange();
+
+    assertThat(two.tokens.find("leaked")).isEmpty();
+    assertThat(one.sync.pendingMembers()).isEmpty();
+  }
+
+  @Test
+  void revocation_outlastsARestartWithTheOldFile_andAnEmptyRedis() throws IOException {
+    start("one", LEAKED).sync.revoke(FOREVER);
+    store.call(it -> it.flushAll());
+
+    Node restarted = start("one", LEAKED);
+    assertThat(restarted.tokens.find("leaked")).isEmpty();
+    restarted.sync.exchange();
+    Node late = start("two", LEAKED);
+    late.sync.exchange();
+    assertThat(late.tokens.find("leaked")).isEmpty();
+  }
+
+  @Test
+  void revocation_isForgotten_onceItsTokenHasExpired() throws IOException {
+    Node one = start("one");
+    one.sync.revoke(Map.of(Sha256.of("jwt"), 10L));
+    assertThat(board.read(TokenBoard.Section.REVOKED)).hasSize(1);
+    now = 11;
+    one.sync.exchange();
+
+    assertThat(board.read(TokenBoard.Section.REVOKED)).isEmpty();
+    assertThat(disks.resolve("one/revoked-tokens")).isEmptyFile();
+  }
+
+  @Test
+  void damagedFile_stopsTheStart() throws IOException {
+    start("one");
+    Files.writeString(disks.resolve("one/revoked-tokens"), "abc");
+    assertThatThrownBy(() -> start("one")).hasMessageContaining("line 1 is damaged");
+  }
+
+  @Test
+  void comparison_seesTokensAndPermissions_butNeitherOrderNorComments() throws IOException {
+    start("one", LEAKED, RULE).sync.exchange();
+
+    assertThat(differences("# the shop", RULE, "", LEAKED + " # old")).isEmpty();
+    assertThat(differences(RULE)).containsExactly("one");
+    assertThat(differences(LEAKED, RULE + "*")).containsExactly("one");
+  }
+
+  private List<String> differences(String... lines) throws IOException {
+    TokenSync sync = start("two", lines).sync;
+    sync.exchange();
+    return sync.differingMembers();
+  }
+}

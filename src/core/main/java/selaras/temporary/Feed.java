@@ -1,0 +1,13 @@
+package selaras.temporary;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Where a temporary queue or a subscription's consumer gets its messages from.
+ *
+ * @param subscription the named subscription that it belongs to
+ */
+public record Feed(Optional<String> subscription, List<String> topics) {
+  public static final Feed NONE = new Feed(Optional.empty(), List.of());
+}
