@@ -1,5 +1,5 @@
-import { isRefusal } from "./errors";
-import { payload } from "./json";
+import { isRefusal, SelarasError, UnavailableError } from "./errors";
+import { parse, payload, stringify } from "./json";
 import type { Transport } from "./transport";
 import { checkOptions, type Fence, fenceMember, optionalMillis, query, segment } from "./values";
 
@@ -17,6 +17,10 @@ export interface Entry<T = unknown> {
   readonly version: bigint;
 }
 
+/** The timeout of read-through calls. It is short, since the cache is there to save time. */
+const QUICK_MS = 1000;
+const WARNING_PAUSE_MS = 60_000;
+
 /** The paths /cache/stats and /cache/entries are other calls. */
 const RESERVED = new Map([
   ["stats", "%73tats"],
@@ -25,8 +29,27 @@ const RESERVED = new Map([
 
 /** JSON values by key. When a write or a deletion has returned, no node serves the old value. */
 export class Cache {
+  private warnedAt = -Infinity;
+
   /** @internal */
   constructor(private readonly transport: Transport) {}
+
+  /**
+   * Returns the cached value, or loads it and stores it as recomputable. The loaded value is returned even if the cache
+   * is full or unavailable. It is not stored if it is null or undefined, or if the key was written or deleted during the
+   * load. Like a hit, it has been converted to JSON and back.
+   */
+  async cached<T>(key: string, load: () => T | Promise<T>, options: { ttlMs: number }): Promise<T> {
+    checkOptions(options, "ttlMs");
+    const ttlMs = optionalMillis("ttlMs", options.ttlMs);
+    const entry = await this.lookUp<T>(key);
+    if (entry?.value !== undefined) return entry.value;
+    const loaded = await load();
+    if (loaded === undefined || loaded === null) return loaded;
+    const value = parse(stringify(payload(loaded))) as T;
+    if (entry) await this.offer(key, value, entry.version, ttlMs);
+    return value;
+  }
 
   /** Returns the value, or undefined if there is none. */
   async get<T = unknown>(key: string, options: FenceOption = {}): Promise<T | undefined> {
@@ -65,9 +88,40 @@ export class Cache {
     }
   }
 
-  private async read<T>(path: string): Promise<Entry<T>> {
+  /** Returns undefined if the cache is unavailable. */
+  private async lookUp<T>(key: string): Promise<Entry<T> | undefined> {
     try {
-      const { value, version } = await this.transport.send<Entry<T>>({ method: "GET", path, isRepeatable: true });
+      return await this.read<T>(pathOf(key, {}, "default"), QUICK_MS);
+    } catch (failure) {
+      if (!(failure instanceof UnavailableError || isRefusal(failure, 429))) throw failure;
+      this.warn(key, failure);
+      return undefined;
+    }
+  }
+
+  private async offer(key: string, value: unknown, version: bigint, ttlMs: number | undefined): Promise<void> {
+    const jitter = ttlMs && Math.floor(ttlMs / 10);
+    const body = { key, value, if_version: version, ttl_ms: ttlMs, ttl_jitter_ms: jitter, recomputable: true };
+    const call = { method: "POST", path: "/cache", body, isRepeatable: true, once: true, timeoutMs: QUICK_MS };
+    try {
+      await this.transport.send(call);
+    } catch (failure) {
+      if (!(failure instanceof SelarasError)) throw failure;
+      this.warn(key, failure);
+    }
+  }
+
+  private warn(key: string, failure: SelarasError): void {
+    if (failure.title !== "version conflict" && performance.now() - this.warnedAt >= WARNING_PAUSE_MS) {
+      this.warnedAt = performance.now();
+      this.transport.warn(`"${key}" is not cached: ${String(failure)}`);
+    }
+  }
+
+  private async read<T>(path: string, timeoutMs?: number): Promise<Entry<T>> {
+    try {
+      const call = { method: "GET", path, isRepeatable: true, timeoutMs };
+      const { value, version } = await this.transport.send<Entry<T>>(call);
       return { value, version: BigInt(version) };
     } catch (failure) {
       if (!isRefusal(failure, 404) || failure.problem?.version === undefined) throw failure;

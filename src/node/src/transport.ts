@@ -276,7 +276,8 @@ class Attempts {
       // Most refusals come after the node has looked for an earlier attempt. These come before.
       this.mayHaveBeenApplied &&= [401, 403, 429].includes(status) && problem.title !== "queue full";
       const waitsNot = this.call.once || (this.call.isShared && !this.mayHaveBeenApplied);
-      if (status !== 429 || waitsNot || problem.never_fits) throw errorOf(problem, this.mayHaveBeenApplied);
+      const isLasting = problem.never_fits || problem.title === "cache full";
+      if (status !== 429 || waitsNot || isLasting) throw errorOf(problem, this.mayHaveBeenApplied);
     }
   }
 

@@ -73,6 +73,13 @@ class AsyncCache:
         self._cache = cache
         self._make = calls.make
 
+    async def cached(self, key: str, load: Callable[[], Awaitable[Any]], *, ttl: Duration) -> Any:
+        entry = await self._make(lambda: self._cache._look_up(key))
+        if entry and entry.found:
+            return entry.value
+        loaded = await load()
+        return await self._make(lambda: self._cache._offer(key, entry, loaded, ttl))
+
     async def get(self, key: str, default: Any = None, *, fence: Fence | None = None) -> Any:
         return await self._make(lambda: self._cache.get(key, default, fence=fence))
 

@@ -2,13 +2,23 @@
 
 from __future__ import annotations
 
+import json
+import math
+import time
+from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 from urllib.parse import quote, urlencode
 
-from ._errors import ProblemError
+from ._errors import ProblemError, SelarasError, may_pass
+from ._threads import log
 from ._transport import Call, Transport
-from ._values import Duration, Fence, fence_member, given, millis, segment
+from ._values import Duration, Fence, fence_member, given, millis, segment, to_json
+
+_QUICK_SECONDS = 1
+"""The timeout of read-through calls. It is short, since the cache is there to save time."""
+
+_WARNING_PAUSE_SECONDS = 60
 
 
 @dataclass(frozen=True)
@@ -25,6 +35,16 @@ class Cache:
 
     def __init__(self, transport: Transport) -> None:
         self._transport = transport
+        self._warned_at = -math.inf
+
+    def cached(self, key: str, load: Callable[[], Any], *, ttl: Duration) -> Any:
+        """Returns the cached value, or loads it and stores it as recomputable.
+
+        The loaded value is returned even if the cache is full or unavailable. It is not stored if it is None, or if the
+        key was written or deleted during the load. Like a hit, it has been converted to JSON and back.
+        """
+        entry = self._look_up(key)
+        return entry.value if entry and entry.found else self._offer(key, entry, load(), ttl)
 
     def get(self, key: str, default: Any = None, *, fence: Fence | None = None) -> Any:
         """Returns the value, or the default if there is none."""
@@ -63,9 +83,36 @@ class Cache:
             raise
         return True
 
-    def _read(self, path: str) -> Entry:
+    def _look_up(self, key: str) -> Entry | None:
+        """Returns None if the cache is unavailable."""
         try:
-            answer = self._transport.send(Call("GET", path, needs_id=False))
+            return self._read(_path(key, None, "default"), _QUICK_SECONDS)
+        except SelarasError as failure:
+            if not may_pass(failure):
+                raise
+            self._warn(key, failure)
+            return None
+
+    def _offer(self, key: str, miss: Entry | None, loaded: Any, ttl: Duration) -> Any:
+        """Tries to store a loaded value, and returns it as a hit would."""
+        value, ttl_ms = json.loads(to_json(loaded)), millis("ttl", ttl)
+        if miss and value is not None:
+            terms = given(if_version=miss.version, ttl_ms=ttl_ms, ttl_jitter_ms=ttl_ms and ttl_ms // 10)
+            body = {"key": key, "value": value, "recomputable": True, **terms}
+            try:
+                self._transport.send(Call("POST", "/cache", body, needs_id=False, once=True), _QUICK_SECONDS)
+            except SelarasError as failure:
+                self._warn(key, failure)
+        return value
+
+    def _warn(self, key: str, failure: SelarasError) -> None:
+        if failure.title != "version conflict" and time.monotonic() - self._warned_at >= _WARNING_PAUSE_SECONDS:
+            self._warned_at = time.monotonic()
+            log.warning("%r is not cached: %s", key, failure)
+
+    def _read(self, path: str, timeout: float | None = None) -> Entry:
+        try:
+            answer = self._transport.send(Call("GET", path, needs_id=False), timeout)
         except ProblemError as refusal:
             if refusal.status == 404 and "version" in refusal.problem:
                 return Entry(False, None, refusal.problem["version"])

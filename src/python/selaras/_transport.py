@@ -248,7 +248,7 @@ class _Attempts:
             is_early = status in (401, 403, 429) and problem["title"] != "queue full"
             self.may_have_been_applied &= is_early
             waits_not = self._call.once or (self._call.is_shared and not self.may_have_been_applied)
-            if status != 429 or waits_not or problem.get("never_fits"):
+            if status != 429 or waits_not or problem.get("never_fits") or problem["title"] == "cache full":
                 raise error_of(problem, self.may_have_been_applied)
 
     def pause_for_room(self, response: Response) -> float:

@@ -2380,6 +2380,7 @@ paths:
                 value: {$ref: "#/components/schemas/Payload"}
                 ttl_ms: {type: integer, minimum: 1, maximum: 2592000000, description: milliseconds until it expires}
                 ttl_jitter_ms: {type: integer, minimum: 0, default: 0, description: "a random time up to this is added, so that entries do not expire together"}
+                recomputable: {type: boolean, default: false, description: lets the value be evicted when memory is short}
                 consistency: {$ref: "#/components/schemas/CacheConsistency"}
                 if_version: {type: integer, format: int64, minimum: 0, description: "writes only if the entry has this version; 0: only if there is no entry; the version of a 404: only if the key was neither written nor deleted since"}
                 request_id: {$ref: "#/components/schemas/Name"}
@@ -2395,6 +2396,9 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Written"}
               example: {success: true, key: "user:1001", value: John Doe, state: M, version: 1}
+        "429":
+          description: "cache full: nothing was written, because eviction could not free enough memory"
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "409":
           description: "version conflict, or stale fencing token: nothing was written"
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
@@ -2451,6 +2455,69 @@ paths:
               schema: {$ref: "#/components/schemas/Copies"}
               example: {success: true, entries: [{key: "user:1001", state: S, version: 4, served_for_ms: 299473},
                 {key: "user:1003", state: M, version: 1, served_for_ms: 299701}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /cache-keys:
+    get:
+      tags: [cache]
+      operationId: listCacheKeys
+      summary: List the keys in Redis
+      description: >-
+        For the role operator. Each call scans a part of Redis, so pages vary in size and can be empty. Continue until
+        the response has no next. Keys come in no particular order, and rarely twice.
+      parameters:
+        - {name: prefix, in: query, description: only keys that begin with this text, schema: {type: string}, example: "user:"}
+        - {name: after, in: query, description: the next of the previous page, schema: {type: string}}
+      responses:
+        "200":
+          description: A page of keys
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, keys]
+                properties:
+                  success: {type: boolean}
+                  next: {type: string, description: missing on the last page}
+                  keys:
+                    type: array
+                    items:
+                      type: object
+                      required: [key, version, bytes, recomputable]
+                      properties:
+                        key: {type: string}
+                        version: {type: integer, format: int64}
+                        bytes: {type: integer, description: the estimated memory of the entry}
+                        ttl_ms: {type: integer, format: int64, description: missing if the value does not expire}
+                        recomputable: {type: boolean}
+              example: {success: true, keys: [{key: "user:1001", version: 4, bytes: 192, recomputable: false}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      tags: [cache]
+      operationId: deleteCacheKeys
+      summary: Delete the keys with a prefix
+      description: >-
+        For the role operator. Deletes one page of keys, each like a plain deletion. Continue until the response has no
+        next. Keys that are written meanwhile may remain.
+      parameters:
+        - {name: prefix, in: query, required: true, description: cannot be empty, schema: {type: string}, example: "old-prices:"}
+        - {name: after, in: query, description: the next of the previous page, schema: {type: string}}
+      responses:
+        "200":
+          description: The page is deleted
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, deleted]
+                properties:
+                  success: {type: boolean}
+                  next: {type: string, description: missing on the last page}
+                  deleted: {type: integer}
+              example: {success: true, deleted: 12}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}

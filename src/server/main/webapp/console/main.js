@@ -1,6 +1,7 @@
 /** Connects the parts of the page to the status of the node. */
 
 import './queue-page.js';
+import './cache-keys.js';
 import './events.js';
 import './job-page.js';
 import './jobs.js';

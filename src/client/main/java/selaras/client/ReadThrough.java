@@ -228,6 +228,7 @@ final class ReadThrough {
     entry.addProperty("ttl_ms", ttl.toMillis());
     entry.addProperty("ttl_jitter_ms", ttl.toMillis() / JITTER);
     entry.addProperty("if_version", miss.version());
+    entry.addProperty("recomputable", true);
     return calls
         .send(miss.key(), ApiCall.post(Route.CACHE_PUT.of(), entry), TIMEOUTS)
         .thenAccept(answer -> logIfRefused(miss.key(), answer));

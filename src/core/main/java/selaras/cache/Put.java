@@ -2,6 +2,7 @@ package selaras.cache;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import selaras.access.Owner;
 import selaras.store.Fence;
 
 /**
@@ -16,6 +17,8 @@ import selaras.store.Fence;
  *     effect
  * @param fence a fence whose token must not be older than the newest one that the origin has seen;
  *     empty: no lock guards the key
+ * @param isRecomputable whether the value may be evicted to free memory
+ * @param owner whose share of the memory the value counts against
  */
 public record Put(
     String key,
@@ -23,7 +26,20 @@ public record Put(
     OptionalLong ttlMillis,
     OptionalLong ifVersion,
     Optional<String> requestId,
-    Optional<Fence> fence) {
+    Optional<Fence> fence,
+    boolean isRecomputable,
+    Owner owner) {
+
+  /** Creates an anonymous write of a value that is never evicted. */
+  public Put(
+      String key,
+      String value,
+      OptionalLong ttlMillis,
+      OptionalLong ifVersion,
+      Optional<String> requestId,
+      Optional<Fence> fence) {
+    this(key, value, ttlMillis, ifVersion, requestId, fence, false, Owner.NOBODY);
+  }
 
   /** Returns an unconditional write of a value that lives until it is deleted. */
   public static Put of(String key, String value) {

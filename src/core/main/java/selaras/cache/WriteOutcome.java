@@ -1,5 +1,6 @@
 package selaras.cache;
 
+import selaras.memory.MemoryRefusal;
 import selaras.store.Fence;
 
 /** The outcome of a write or a deletion. */
@@ -28,6 +29,9 @@ public sealed interface WriteOutcome {
    * @param currentVersion the present version of the key; 0 if the key is absent
    */
   record VersionConflict(long currentVersion) implements WriteOutcome {}
+
+  /** The write was refused and had no effect, because eviction cannot free enough memory. */
+  record Full(MemoryRefusal refusal) implements WriteOutcome {}
 
   /** The call was refused and had no effect: the origin has seen a newer token of the resource. */
   record StaleFence(Fence fence, long newestToken) implements WriteOutcome {}

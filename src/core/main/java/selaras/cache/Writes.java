@@ -48,6 +48,7 @@ record Writes(LocalCopies copies, Origin origin) {
           copies.writeAnswered(ticket, deleted.version(), answer.sequence(), Optional.empty());
       case WriteOutcome.Absent absent -> copies.foundAbsent(ticket, answer.sequence());
       case WriteOutcome.VersionConflict conflict -> conflicted(ticket, conflict.currentVersion());
+      case WriteOutcome.Full full -> copies.ended(ticket);
       case WriteOutcome.StaleFence stale -> copies.ended(ticket);
     }
   }

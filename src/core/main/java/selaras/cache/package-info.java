@@ -61,6 +61,7 @@
  *       includes the change, so the message about the change does not remove it.
  *   <li><i>Deletion:</i> The same as a write, but without a value and a holder. A deletion that
  *       finds no value publishes nothing.
+ *   <li><i>Eviction of a recomputable value at the origin:</i> The same as a deletion.
  *   <li><i>Write of a value that a reader loaded elsewhere after a miss:</i> Every key has a mark
  *       at the origin. Every write and every deletion of the key raises the mark, even a deletion
  *       that finds no value. A read that finds the key absent returns the mark. The later write
@@ -306,9 +307,9 @@
  *   <li><i>The key is deleted or expires, and is created again.</i> The partition stores a version
  *       that is at least as high as that of every entry that is gone. The new entry gets a higher
  *       one.
- *   <li><i>The origin loses a key without a message (eviction, or a flush by an operator).</i> A
- *       copy is not served beyond its maximum age. In this case the maximum age bounds the
- *       staleness, not the maximum silence.
+ *   <li><i>The origin loses a key without a message (by Redis's own eviction, or a flush by an
+ *       operator).</i> A copy is not served beyond its maximum age. In this case the maximum age
+ *       bounds the staleness, not the maximum silence.
  *   <li><i>Several reads share one call.</i> A read joins a call in flight only if nothing recorded
  *       on its ticket can make the response outdated, and if the node's proof would allow a hit. So
  *       no reader gets a response that is older than what the node knew when the read began, not

@@ -7,9 +7,9 @@ package selaras.store;
  * to do distributed locking", 2016.)
  *
  * <p>The store remembers the greatest token that it has seen for each resource, and refuses smaller
- * ones; it does not ask the lock service. A holder that reads, changes and writes back a value
- * passes its token with the read as well: otherwise the former holder could still write between the
- * read and the write of the new holder.
+ * ones; it asks the lock service only about tokens that it had to forget. A holder that reads,
+ * changes and writes back a value passes its token with the read as well: otherwise the former
+ * holder could still write between the read and the write of the new holder.
  *
  * @param resource the name of the lock
  * @param token at least 1; greater ones are newer

@@ -11,7 +11,7 @@ local change = {}
 -- {0, 0, 0, 'stale', newest token}; this is not remembered, because a token that is too old stays too old. A delayed
 -- duplicate in a series gets {0, 0, 0, 'superseded'}.
 -- action  takes the version of the entry, which is 0 if it is absent. Returns 1 if it has published an invalidation,
---         else 0; and the response
+--         else 0; and the response. The response 'full' is not remembered
 function change.once(args, action)
   local known, keep_answer = require('store/answers').recall(args)
   if known[1] then
@@ -22,7 +22,9 @@ function change.once(args, action)
     return {0, 0, 0, 'stale', newer}
   end
   local published, response = action(tonumber(redis.call('HGET', args.ENTRY, 'n') or 0))
-  keep_answer(1, args.ANSWERS and cjson.encode(response))
+  if response[2] ~= 'full' then
+    keep_answer(1, args.ANSWERS and cjson.encode(response))
+  end
   return {0, published, unpack(response)}
 end
 
@@ -30,14 +32,14 @@ end
 -- The number is at least the time in ms, so a Redis that has lost its last changes does not use their numbers again.
 -- It is not in a smaller unit than ms, because cjson keeps only 14 digits.
 -- Returns the change number.
-function change.publish(args, existed)
+function change.publish(args, key, existed)
   local before = tonumber(redis.call('HGET', args.PARTITION, 's') or 0)
   local sequence = math.max(before + 1, (require('store/clock')()))
   redis.call('HSET', args.PARTITION, 's', string.format('%.0f', sequence))
-  require('cache/mark').raise(args.PARTITION, args.key, sequence)
-  redis.call('PUBLISH', args.changes, string.format('%.0f|%.0f|', sequence, before) .. args.key .. '|' .. args.node)
+  require('cache/mark').raise(args.PARTITION, key, sequence)
+  redis.call('PUBLISH', args.changes, string.format('%.0f|%.0f|', sequence, before) .. key .. '|' .. args.node)
   if existed then
-    redis.call('PUBLISH', args.invalidations, args.key .. '|' .. args.node)
+    redis.call('PUBLISH', args.invalidations, key .. '|' .. args.node)
   end
   return sequence
 end
@@ -51,6 +53,14 @@ function change.raise_floor(partition, version)
   if version > change.floor_of(partition) then
     redis.call('HSET', partition, 'f', version)
   end
+end
+
+-- Deletes an entry that has this version. Returns the change number.
+function change.delete(args, entry, key, version)
+  redis.call('DEL', entry)
+  require('cache/recomputable').remove(args.PARTITION, key, version)
+  change.raise_floor(args.PARTITION, version + 1)
+  return change.publish(args, key, true)
 end
 
 return change

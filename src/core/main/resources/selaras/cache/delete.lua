@@ -9,7 +9,5 @@ return change.once(args, function(current)
     require('cache/mark').raise(args.PARTITION, args.key, (require('store/clock')()))
     return 0, {tonumber(redis.call('HGET', args.PARTITION, 's') or 0), 'absent', 0}
   end
-  redis.call('DEL', args.ENTRY)
-  change.raise_floor(args.PARTITION, current + 1)
-  return 1, {change.publish(args, true), 'deleted', current + 1}
+  return 1, {change.delete(args, args.ENTRY, args.key, current), 'deleted', current + 1}
 end)

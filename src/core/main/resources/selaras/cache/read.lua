@@ -1,5 +1,5 @@
 -- Reads an entry for a node and enters the node among the holders of a copy.
---   ENTRY      a hash with v (value), n (version), h (holders: node:ticket,node:ticket)
+--   ENTRY      a hash with v (value), n (version), h (holders: node:ticket,node:ticket), p (the writer's principal)
 --   PARTITION  see cache/change
 --   key        as the client named it
 --   ticket     that of the node's copy, or '' if it will not store one

@@ -168,6 +168,7 @@ public class Node implements ServletContextListener {
     parts.jobParts.start(parts.settings.sweepInterval);
     parts.queueNotifications.start(parts.longPolls);
     parts.longPolls.start();
+    new EvictionTasks(parts).start();
     UnusedRemoval.start(parts);
     HistoryTasks.start(parts, parts.queueTimer);
     parts.scheduler.start(() -> parts.partitionOwners.isOwnedHere(SCHEDULES));

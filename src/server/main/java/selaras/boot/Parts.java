@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import selaras.access.AccessSettings;
@@ -19,8 +20,11 @@ import selaras.access.jwt.JwtTokens;
 import selaras.access.redis.RedisTokenBoard;
 import selaras.async.ElasticExecutor;
 import selaras.async.ResponseBacklog;
+import selaras.cache.CacheKeys;
 import selaras.cache.CoherentCache;
+import selaras.cache.EvictedValues;
 import selaras.cache.redis.InvalidationListener;
+import selaras.cache.redis.RedisCacheKeys;
 import selaras.cache.redis.RedisOrigin;
 import selaras.cluster.NodeId;
 import selaras.cluster.Peer;
@@ -93,6 +97,7 @@ import selaras.schedule.Timetables;
 import selaras.schedule.cron.CronTimetables;
 import selaras.schedule.redis.RedisScheduleOutlet;
 import selaras.schedule.redis.RedisScheduleStore;
+import selaras.store.Fence;
 import selaras.store.TripsFile;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisMode;
@@ -217,7 +222,7 @@ final class Parts {
           store::refreshUsage,
           () -> this.pages.roomForTexts());
 
-  private final Fences fences = new Fences(settings.fenceMemory, store);
+  final Fences fences = new Fences(settings.fenceMemory, store, this::isHeld);
 
   @Produces @Singleton
   final TokenSync tokenSync =
@@ -240,7 +245,10 @@ final class Parts {
 
   // the cache
 
-  final RedisOrigin cacheOrigin = new RedisOrigin(self, store, settings.cacheChannels, fences);
+  final RedisOrigin cacheOrigin =
+      new RedisOrigin(self, store, settings.cacheChannels, fences, memory);
+  @Produces @Singleton final EvictedValues evictedValues = cacheOrigin.memory()::evictedValues;
+  @Produces @Singleton final CacheKeys cacheKeys = new RedisCacheKeys(store);
 
   @Produces @Singleton
   final CoherentCache cache =
@@ -429,6 +437,12 @@ final class Parts {
   void startDeletingLibraries() {
     store.startDeletingLibraries(
         self.value(), () -> members().stream().map(NodeId::value).toList());
+  }
+
+  private CompletableFuture<Boolean> isHeld(Fence fence) {
+    return locks
+        .current(fence.resource(), fence.token(), Locks.Consistency.LINEARIZABLE)
+        .thenApply(Optional::isPresent);
   }
 
   private List<NodeId> members() {

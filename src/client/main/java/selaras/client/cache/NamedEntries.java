@@ -157,9 +157,11 @@ public final class NamedEntries {
     FAILED
   }
 
-  /** Writes an entry unless it has changed since a read. A failure is logged. */
+  /** Writes a recomputable entry unless it has changed since a read. A failure is logged. */
   CompletableFuture<Written> write(Found read, Content content, Duration ttl) {
-    return writeOrLog(body(read, content, ttl), QUICK);
+    JsonObject body = body(read, content, ttl);
+    body.addProperty("recomputable", true);
+    return writeOrLog(body, QUICK);
   }
 
   /** Writes an entry unless it has changed since a read, so that all nodes serve it afterwards. */

@@ -18,6 +18,7 @@ import selaras.cache.WatchLimits;
 import selaras.cache.WriteOutcome;
 import selaras.cache.WriteOutcome.Written;
 import selaras.cluster.NodeId;
+import selaras.memory.MemoryPolicy;
 import selaras.store.Fence;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisSettings;
@@ -40,6 +41,10 @@ final class CacheNode implements AutoCloseable {
   private final InvalidationListener messages;
 
   CacheNode(String name, RealRedis redis) {
+    this(name, redis, MemoryPolicy.unlimited());
+  }
+
+  CacheNode(String name, RealRedis redis, MemoryPolicy policy) {
     var self = new NodeId(name);
     var silence = SILENCE;
     var settings =
@@ -63,7 +68,7 @@ final class CacheNode implements AutoCloseable {
             Duration.ofMinutes(5));
     this.store =
         new RedisStore(new RedisSettings(redis.uri(), Duration.ofSeconds(10), 16), answers);
-    this.origin = new RedisOrigin(self, store, channels, new Fences(FENCE_MEMORY, store));
+    this.origin = new RedisOrigin(self, store, channels, new Fences(FENCE_MEMORY, store), policy);
     this.cache = new CoherentCache(self, settings, origin, System::nanoTime, answers);
     this.messages = new InvalidationListener(self, store, channels, cache.invalidations());
     messages.start();
@@ -78,6 +83,10 @@ final class CacheNode implements AutoCloseable {
   /** Returns the Redis key of the partition of an entry. */
   static String partition(String key) {
     return EntryKeys.partition(PARTITIONS.of(key));
+  }
+
+  CacheMemory memory() {
+    return origin.memory();
   }
 
   void awaitConnected() {

@@ -47,8 +47,7 @@ class FencesIT {
   private static String show(long token, Duration memory) {
     var fences = new Fences(memory, store);
     var fence = Optional.of(new Fence("file1", token));
-    ScriptCall call = fences.guarded(SHOW.call(), fence).join();
-    return (String) store.scripts().run(call).join();
+    return (String) fences.run(SHOW.call(), fence).join();
   }
 
   @Test

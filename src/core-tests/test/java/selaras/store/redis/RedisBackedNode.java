@@ -120,7 +120,7 @@ final class RedisBackedNode implements AutoCloseable {
     scheduler = new Scheduler(declared, outlet, new CronTimetables(), schedules);
     mirror = new RedisMirror(self, store, "selaras:locks");
     ChannelSettings channels = channels();
-    origin = new RedisOrigin(self, store, channels, fences);
+    origin = new RedisOrigin(self, store, channels, fences, MemoryPolicy.unlimited());
     cache =
         new CoherentCache(
             self,

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import selaras.cache.Partitions;
 import selaras.input.Bound;
+import selaras.store.redis.ScriptCall;
 import selaras.store.redis.pubsub.SubscriptionSettings;
 
 /**
@@ -47,6 +48,11 @@ public record ChannelSettings(
   /** Returns the settings of the subscription to the channels. */
   public SubscriptionSettings subscription() {
     return new SubscriptionSettings(heartbeat, maxSilence, maxBackoff);
+  }
+
+  /** Adds the channels on which {@code cache/change.lua} publishes. */
+  ScriptCall withChannels(ScriptCall call) {
+    return call.with("changes", changes).with("invalidations", invalidations);
   }
 
   /** Returns the channel for acknowledgements to one writer: {@code partition|number|node}. */

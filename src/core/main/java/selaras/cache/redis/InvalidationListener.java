@@ -94,11 +94,7 @@ public final class InvalidationListener implements SubscriptionListener, AutoClo
     this.store = store;
     this.settings = settings;
     this.invalidations = invalidations;
-    List<String> all =
-        IntStream.range(0, settings.partitions().count()).mapToObj(EntryKeys::partition).toList();
-    List<List<String>> keys =
-        store.isPartitioned() ? all.stream().map(List::of).toList() : List.of(all);
-    this.sequenceCalls = keys.stream().map(its -> SEQUENCES.call().key("PARTITIONS", its)).toList();
+    this.sequenceCalls = EntryKeys.forAllPartitions(SEQUENCES, settings.partitions(), store);
     this.answerChannel = settings.answersTo(self.value());
     Set<String> channels =
         Set.of(

@@ -12,6 +12,8 @@ import selaras.cache.Origin;
 import selaras.cache.Put;
 import selaras.cache.WriteOutcome;
 import selaras.cluster.NodeId;
+import selaras.memory.MemoryPolicy;
+import selaras.memory.MemoryRefusal;
 import selaras.store.Fence;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.Fences;
@@ -41,14 +43,23 @@ public final class RedisOrigin implements Origin, AutoCloseable {
   private final ChannelSettings settings;
   private final Fences fences;
   private final DirectoryCleaner directory;
+  private final Evictor evictor;
+  private final CacheMemory memory;
 
-  public RedisOrigin(NodeId self, RedisStore store, ChannelSettings settings, Fences fences) {
+  public RedisOrigin(
+      NodeId self, RedisStore store, ChannelSettings settings, Fences fences, MemoryPolicy policy) {
     this.self = self.value();
     this.store = store;
     this.scripts = store.scripts();
     this.settings = settings;
     this.fences = fences;
     this.directory = new DirectoryCleaner(self, store);
+    this.evictor = new Evictor(self, store, settings);
+    this.memory = new CacheMemory(policy, evictor, store);
+  }
+
+  public CacheMemory memory() {
+    return memory;
   }
 
   @Override
@@ -76,16 +87,17 @@ public final class RedisOrigin implements Origin, AutoCloseable {
   private ScriptCall change(LuaScript script, String verb, String key, Optional<String> requestId) {
     EntryKeys keys = keys(key);
     ScriptCall call =
-        call(script, keys)
-            .with("changes", settings.changes())
-            .with("invalidations", settings.invalidations())
+        settings
+            .withChannels(call(script, keys))
+            .key("INDEX", keys.index())
             .with("answer_ms", settings.answerMemory());
     return requestId.map(id -> call.key("ANSWERS", List.of(keys.answer(verb, id)))).orElse(call);
   }
 
   @Override
   public CompletableFuture<OptionalLong> show(String key, Fence fence) {
-    return begin(SHOW.call().key("ENTRY", keys(key).entry()), Optional.of(fence))
+    return fences
+        .run(SHOW.call().key("ENTRY", keys(key).entry()), Optional.of(fence))
         .thenApply(
             newest ->
                 newest == null
@@ -100,13 +112,52 @@ public final class RedisOrigin implements Origin, AutoCloseable {
             .data("ticket", holder(ticket))
             .data("value", put.value())
             .data("ttl_ms", text(put.ttlMillis()))
-            .data("if_version", text(put.ifVersion()));
-    return begin(call, put.fence()).thenApply(reply -> answer((List<?>) reply, put.fence()));
+            .data("if_version", text(put.ifVersion()))
+            .with("is_recomputable", put.isRecomputable())
+            .with("principal", put.owner().fingerprint());
+    return memory
+        .admit(put)
+        .map(refusal -> writeWhenFull(call, put, refusal))
+        .orElseGet(() -> send(call, put));
+  }
+
+  private CompletableFuture<Answer> send(ScriptCall call, Put put) {
+    return fences.run(call, put.fence()).thenApply(reply -> answerTo(put, (List<?>) reply));
+  }
+
+  /** Asks Redis first, so that a repeated or conflicting write evicts nothing. */
+  private CompletableFuture<Answer> writeWhenFull(ScriptCall call, Put put, MemoryRefusal refusal) {
+    return fences
+        .run(call.with("is_full", true), put.fence())
+        .thenApply(reply -> (List<?>) reply)
+        .thenCompose(
+            reply ->
+                reply.get(3).equals("full")
+                    ? writeAfterEvicting((Long) reply.get(4), call, put, refusal)
+                    : CompletableFuture.completedFuture(answerTo(put, reply)));
+  }
+
+  private CompletableFuture<Answer> writeAfterEvicting(
+      long bytes, ScriptCall call, Put put, MemoryRefusal refusal) {
+    var refused = new Answer(new WriteOutcome.Full(refusal), false, false, 0);
+    return memory
+        .makeSpace(put, bytes)
+        .thenComposeAsync(
+            hasSpace -> hasSpace ? send(call, put) : CompletableFuture.completedFuture(refused),
+            scripts.callbacks());
+  }
+
+  private Answer answerTo(Put put, List<?> reply) {
+    if (put.isRecomputable()) {
+      evictor.noteWritten(settings.partitions().of(put.key()));
+    }
+    return answer(reply, put.fence());
   }
 
   @Override
   public CompletableFuture<Answer> delete(Delete delete) {
-    return begin(change(DELETE, "delete", delete.key(), delete.requestId()), delete.fence())
+    return fences
+        .run(change(DELETE, "delete", delete.key(), delete.requestId()), delete.fence())
         .thenApply(reply -> answer((List<?>) reply, delete.fence()));
   }
 
@@ -186,10 +237,6 @@ public final class RedisOrigin implements Origin, AutoCloseable {
 
   private EntryKeys keys(String key) {
     return new EntryKeys(settings.partitions().of(key), key);
-  }
-
-  private CompletableFuture<Object> begin(ScriptCall call, Optional<Fence> fence) {
-    return fences.guarded(call, fence).thenCompose(scripts::run);
   }
 
   private static String holder(long ticket) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -257,17 +258,19 @@ final class ProduceCall {
     ScriptCall call =
         call(partition, indexes, limits, isWhole ? indexes.size() : 1)
             .with("answer_ms", request.rememberFor());
-    return partitions
-        .runOnce(
-            partition,
-            VERB,
-            request,
-            keys ->
-                fences.guarded(
-                    call.key(
-                        "ANSWERS",
-                        isWhole ? List.of(keys.apply(0)) : answerKeys(partition, indexes, keys)),
-                    command.fence()))
+    Function<IntFunction<String>, ScriptCall> remembered =
+        keys ->
+            call.key(
+                "ANSWERS", isWhole ? List.of(keys.apply(0)) : answerKeys(partition, indexes, keys));
+    return fences
+        .run(
+            command.fence(),
+            guard ->
+                partitions.runOnce(
+                    partition,
+                    VERB,
+                    request,
+                    remembered.andThen(guard).andThen(CompletableFuture::completedFuture)))
         .thenApply(reply -> ((String) reply).split(","));
   }
 

@@ -68,7 +68,12 @@ final class TripCounter implements Acknowledgement {
 
   /** Returns a key of this name in a hash slot. */
   static String keyIn(int slot, String name) {
-    return "selaras:{" + TagOfSlot.TAGS[slot] + "}:" + name;
+    return "selaras:{" + tagOf(slot) + "}:" + name;
+  }
+
+  /** Returns a hash tag that maps to this slot. */
+  static String tagOf(int slot) {
+    return String.valueOf(TagOfSlot.TAGS[slot]);
   }
 
   /** Returns a call of a script that uses the counters of a shard. */

@@ -71,6 +71,9 @@ final class CacheAnswers {
       case WriteOutcome.VersionConflict conflict ->
           throw Problem.of(409, "version conflict", "the entry has another version")
               .with("current_version", conflict.currentVersion());
+      case WriteOutcome.Full full ->
+          throw Problem.of(429, "cache full", full.refusal().detail())
+              .with("limit", full.refusal().limit());
       case WriteOutcome.StaleFence stale ->
           throw Problem.staleFence(stale.fence(), stale.newestToken());
     };

@@ -41,7 +41,9 @@ final class CacheRequests {
         timeToLive(body, limits),
         body.optionalNumber("if_version", 0, 1L << 53),
         body.requestId(),
-        body.fence());
+        body.fence(),
+        body.flag("recomputable"),
+        body.call().owner());
   }
 
   /**

@@ -63,7 +63,10 @@ public class CacheResource {
   @FastPath
   @RequiresRole(Role.CLIENT)
   @ChecksRights
-  @Reads(body = "key value ttl_ms ttl_jitter_ms consistency if_version request_id" + Reads.FENCE)
+  @Reads(
+      body =
+          "key value ttl_ms ttl_jitter_ms recomputable consistency if_version request_id"
+              + Reads.FENCE)
   public CompletionStage<JsonAnswer> put(Body body) {
     Put put = CacheRequests.put(body, limits);
     return write(body, () -> cache.put(put), () -> cache.putStrictly(put))

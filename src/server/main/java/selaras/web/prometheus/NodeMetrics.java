@@ -15,6 +15,7 @@ import selaras.access.TokenSync;
 import selaras.access.Tokens;
 import selaras.cache.CacheStats;
 import selaras.cache.CoherentCache;
+import selaras.cache.EvictedValues;
 import selaras.lock.LockCounters;
 import selaras.lock.LockCounters.Count;
 import selaras.lock.LockSettings;
@@ -46,6 +47,7 @@ class NodeMetrics {
   @Inject private LockCounters lockCounters;
   @Inject private LockSettings lockSettings;
   @Inject private CoherentCache cache;
+  @Inject private EvictedValues evictedValues;
   @Inject private Store store;
   @Inject private Transactions transactions;
   @Inject private WebhookDispatcher webhooks;
@@ -140,6 +142,10 @@ class NodeMetrics {
         "result",
         its -> Map.of("hit", its.hits(), "miss", its.misses()));
     copies.counter("evictions", "Evicted copies.", CacheStats::evictions);
+    copies.counter(
+        "evicted_values",
+        "Recomputable values that this node has evicted from Redis.",
+        its -> evictedValues.count());
     copies.counter(
         "transitions",
         "Changes of the MESI state of copies.",

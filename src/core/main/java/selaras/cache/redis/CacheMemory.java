@@ -1,0 +1,69 @@
+package selaras.cache.redis;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import selaras.async.Futures;
+import selaras.cache.Put;
+import selaras.memory.Account;
+import selaras.memory.Allowances;
+import selaras.memory.MemoryPolicy;
+import selaras.memory.MemoryRefusal;
+import selaras.store.redis.RedisStore;
+
+/**
+ * Applies the {@link MemoryPolicy} to the cache. A write that the policy refuses is still stored if
+ * the cache does not grow by it, because it replaces a value of its size or evicts recomputable
+ * ones. Thread-safe.
+ */
+public final class CacheMemory {
+  private static final int BYTES_PER_ENTRY = 250;
+
+  /** Eviction stays this fraction of the quota ahead, so that few writes have to wait for it. */
+  private static final int QUOTA_PER_HEADROOM = 32;
+
+  /** A cache below this fraction of its quota is not what queues are short of. */
+  private static final int QUOTA_PER_SMALL_CACHE = 8;
+
+  private final MemoryPolicy policy;
+  private final Evictor evictor;
+  private final RedisStore store;
+
+  CacheMemory(MemoryPolicy policy, Evictor evictor, RedisStore store) {
+    this.policy = policy;
+    this.evictor = evictor;
+    this.store = store;
+  }
+
+  Optional<MemoryRefusal> admit(Put put) {
+    long bytes = BYTES_PER_ENTRY + (long) put.key().length() + put.value().length();
+    return policy.admit(Account.CACHE, put.owner(), bytes);
+  }
+
+  /** Evicts values for a refused write. A principal that is over its share evicts only its own. */
+  CompletableFuture<Boolean> makeSpace(Put put, long bytes) {
+    boolean isOverShare = policy.overShare(Account.CACHE, put.owner()).isPresent();
+    return evictor.free(bytes, isOverShare ? put.owner().fingerprint() : Evictor.ANYBODY);
+  }
+
+  /** Forgets expired values. Every node calls this at an interval. Blocks. */
+  public void sweep() {
+    evictor.sweep();
+  }
+
+  /** Gives memory back to growing queues. One node calls this after each sweep. Blocks. */
+  public void shrink() {
+    Allowances now = policy.allowances();
+    long quota = policy.quotaOf(Account.CACHE);
+    long needed = quota / QUOTA_PER_HEADROOM - now.spareBytes();
+    long excess = Math.min(needed, policy.bytesOf(Account.CACHE) - quota / QUOTA_PER_SMALL_CACHE);
+    if (now.isLimited() && excess > 0) {
+      Futures.await(evictor.free(excess, Evictor.ANYBODY));
+      store.refreshUsage();
+    }
+  }
+
+  /** Returns how many values this node has evicted since it started. */
+  public long evictedValues() {
+    return evictor.evictedValues();
+  }
+}

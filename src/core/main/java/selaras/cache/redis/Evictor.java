@@ -1,0 +1,121 @@
+package selaras.cache.redis;
+
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
+import selaras.async.Futures;
+import selaras.cluster.NodeId;
+import selaras.store.Polling;
+import selaras.store.redis.LuaScript;
+import selaras.store.redis.RedisStore;
+import selaras.store.redis.ScriptCall;
+
+/**
+ * Evicts recomputable values, roughly the least recently used first. It picks partitions at random,
+ * weighted by how many such values they have. Thread-safe.
+ */
+final class Evictor {
+  /** Stands for the principal when anybody's values may be evicted. */
+  static final String ANYBODY = "";
+
+  private static final LuaScript SWEEP = LuaScript.load("cache/sweep").alsoWhenFull().expendable();
+  private static final LuaScript EVICT = LuaScript.load("cache/evict").alsoWhenFull();
+  private static final int MAX_SWEEPS = 100;
+  private static final int MAX_ROUNDS = 100;
+  private static final int MAX_CALLS_PER_ROUND = 8;
+  private static final int BYTES_PER_CALL = 16 << 10;
+
+  /** A round that frees nothing counts as this many, so that a hopeless eviction ends soon. */
+  private static final int COST_OF_EMPTY_ROUND = 20;
+
+  private final RedisStore store;
+  private final ScriptCall evict;
+  private final List<ScriptCall> sweeps;
+  private final AtomicLongArray counts;
+  private final LongAdder evicted = new LongAdder();
+
+  Evictor(NodeId self, RedisStore store, ChannelSettings settings) {
+    this.store = store;
+    this.evict = settings.withChannels(EVICT.call().with("node", self.value()));
+    this.sweeps = EntryKeys.forAllPartitions(SWEEP, settings.partitions(), store);
+    this.counts = new AtomicLongArray(settings.partitions().count());
+  }
+
+  long evictedValues() {
+    return evicted.sum();
+  }
+
+  /** Makes a new recomputable value known before the next sweep. */
+  void noteWritten(int partition) {
+    counts.incrementAndGet(partition);
+  }
+
+  /** Removes expired values from the index, and learns where the others are. Blocks. */
+  void sweep() {
+    boolean hasMore = true;
+    for (int round = 0; hasMore && round < MAX_SWEEPS; round++) {
+      List<List<?>> rows =
+          Polling.get(() -> store.scripts().runAll(sweeps)).stream()
+              .flatMap(reply -> ((List<?>) Futures.await(reply)).stream())
+              .<List<?>>map(row -> (List<?>) row)
+              .toList();
+      IntStream.range(0, rows.size()).forEach(i -> counts.set(i, (Long) rows.get(i).getFirst()));
+      hasMore = rows.stream().anyMatch(row -> row.getLast().equals(1L));
+    }
+  }
+
+  /** Evicts values of a principal until these bytes are free. Returns whether it found enough. */
+  CompletableFuture<Boolean> free(long bytes, String principal) {
+    return free(bytes, evict.with("principal", principal), MAX_ROUNDS);
+  }
+
+  private CompletableFuture<Boolean> free(long bytes, ScriptCall call, int roundsLeft) {
+    if (bytes <= 0 || roundsLeft <= 0) {
+      return CompletableFuture.completedFuture(bytes <= 0);
+    }
+    // the first round is one call, since one large value may be enough
+    int calls =
+        roundsLeft == MAX_ROUNDS ? 1 : Math.clamp(bytes / BYTES_PER_CALL, 1, MAX_CALLS_PER_ROUND);
+    List<CompletableFuture<Long>> round =
+        IntStream.range(0, calls)
+            .flatMap(any -> pickPartition().stream())
+            .mapToObj(partition -> evictFrom(partition, Math.ceilDiv(bytes, calls), call))
+            .toList();
+    return Futures.all(round)
+        .thenApply(each -> each.stream().mapToLong(Long::longValue).sum())
+        .thenCompose(
+            freed -> free(bytes - freed, call, roundsLeft - (freed > 0 ? 1 : COST_OF_EMPTY_ROUND)));
+  }
+
+  private OptionalInt pickPartition() {
+    OptionalInt picked = OptionalInt.empty();
+    long total = 0;
+    for (int partition = 0; partition < counts.length(); partition++) {
+      long count = counts.get(partition);
+      total += count;
+      if (count > 0 && ThreadLocalRandom.current().nextLong(total) < count) {
+        picked = OptionalInt.of(partition);
+      }
+    }
+    return picked;
+  }
+
+  private CompletableFuture<Long> evictFrom(int partition, long bytes, ScriptCall call) {
+    String key = EntryKeys.partition(partition);
+    // queue/partition.lua explains the key that is never written
+    return store
+        .scripts()
+        .run(call.key("PARTITION", key).key("NONE", key + ":none").data("bytes", bytes))
+        .thenApply(
+            reply -> {
+              List<?> result = (List<?>) reply;
+              evicted.add((Long) result.get(1));
+              counts.set(partition, (Long) result.get(2));
+              return (Long) result.get(0);
+            });
+  }
+}

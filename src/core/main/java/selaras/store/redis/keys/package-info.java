@@ -1,0 +1,2 @@
+/** Work on the whole keyspace of Redis: scanning it, and keeping fences within their quota. */
+package selaras.store.redis.keys;
