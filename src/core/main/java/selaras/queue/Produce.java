@@ -16,6 +16,8 @@ import selaras.store.Fence;
  * @param owner the owner of the queue if this command creates it
  * @param createsQueue whether this command creates the queue if it does not exist
  * @param join the join that has entered the messages as its parts; all of them are jobs then
+ * @param basis the cached definition from which the messages were made, if they depend on it; the
+ *     outcome is {@link ProduceOutcome.NoSuchQueue} if the queue has another by now
  */
 public record Produce(
     List<NewMessage> messages,
@@ -23,7 +25,8 @@ public record Produce(
     Optional<Fence> fence,
     Owner owner,
     boolean createsQueue,
-    Optional<JoinLink> join) {
+    Optional<JoinLink> join,
+    Optional<QueueDefinition> basis) {
 
   /**
    * How the record of a job names a join of which it is a part.
@@ -32,6 +35,17 @@ public record Produce(
    * @param mayReadAll whether the sender may read the results of the jobs of other senders
    */
   public record JoinLink(String text, long untilMillis, boolean mayReadAll) {}
+
+  /** Creates a command that is valid for any definition of the queue. */
+  public Produce(
+      List<NewMessage> messages,
+      Optional<String> requestId,
+      Optional<Fence> fence,
+      Owner owner,
+      boolean createsQueue,
+      Optional<JoinLink> join) {
+    this(messages, requestId, fence, owner, createsQueue, join, Optional.empty());
+  }
 
   /** Creates a command whose messages are no parts of a join. */
   public Produce(
@@ -52,5 +66,10 @@ public record Produce(
   /** Creates a command without an owner. */
   public Produce(List<NewMessage> messages, Optional<String> requestId, Optional<Fence> fence) {
     this(messages, requestId, fence, Owner.NOBODY);
+  }
+
+  /** Returns this command for an existing queue with exactly this definition. */
+  public Produce basedOn(QueueDefinition definition) {
+    return new Produce(messages, requestId, fence, owner, false, join, Optional.of(definition));
   }
 }

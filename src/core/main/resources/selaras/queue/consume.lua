@@ -39,7 +39,7 @@ local integer = require 'store/integer'
 local recall = require 'queue/recall'
 local states = require 'queue/states'
 
-local p = require('queue/partition').open(args)
+local p, known, keep_answer = require('queue/partition').open_with_answers(args)
 local DUE_AT_ONCE = 256 -- how many messages may move, expire, wait or become dead letters
 local BYTES_AT_ONCE = 4000000 -- more would delay other calls, and a slow network would exceed its timeout
 local BATCHES_MAX, BATCHED_MAX = 500, 20000 -- a script may have to read all batches, and to split them
@@ -48,7 +48,6 @@ local max, keeps_empty = args.max, args.has_request_id and not args.is_long_poll
 local out, all_bytes = {}, 0
 
 local open, tokens = {}, {} -- the calls that have no answer yet, and their tokens
-local known, keep_answer = require('store/answers').recall(args)
 for call = 1, args.calls do
   local messages = known[call] and all_bytes < BYTES_AT_ONCE
     and recall.split_and_read(p, args, args.ANSWERS[call], known[call])

@@ -71,8 +71,7 @@ local named = setmetatable({}, {__mode = 'v'})
 
 -- Aborts the script if the queue has changed since its node read the definition (VersionCheck in Java). A definition
 -- that this call has already verified is only outdated by a deletion. So a script opens its partition before it writes.
-local function check_version(key, args)
-  local versions = redis.call('GET', key)
+local function check_version(versions, args)
   if versions then
     local changed, deleted = string.match(versions, '^(%d+) (%d+)$')
     if tonumber(args.is_verified and deleted or changed) > args.version then
@@ -81,8 +80,7 @@ local function check_version(key, args)
   end
 end
 
--- Returns a partition without the time, for a call that seldom needs it.
-function partition.open_without_clock(args)
+local function create(args)
   local names = named[args.COUNTS]
   if not names then
     local prefix = string.sub(args.COUNTS, 1, -7)
@@ -91,13 +89,17 @@ function partition.open_without_clock(args)
     names = {__index = setmetatable(known, NAMING)}
     named[args.COUNTS] = names
   end
-  if args.version then
-    check_version(names.__index.VERSION, args)
-  end
   return setmetatable({
     now = false, now_text = false, time = false, exists = {}, has_announced = false, has_split = false,
     has_buried = false, in_parts = false
   }, names)
+end
+
+-- Returns a partition without the time, for a call that seldom needs it.
+function partition.open_without_clock(args)
+  local p = create(args)
+  check_version(args.version and redis.call('GET', p.VERSION), args)
+  return p
 end
 
 function partition.read_clock(p)
@@ -107,6 +109,14 @@ end
 
 function partition.open(args)
   return partition.read_clock(partition.open_without_clock(args))
+end
+
+-- Returns the partition and the results of answers.recall, which reads the version at no extra cost.
+function partition.open_with_answers(args)
+  local p = create(args)
+  local known, keep_answer, versions = require('store/answers').recall(args, args.version and p.VERSION)
+  check_version(versions, args)
+  return partition.read_clock(p), known, keep_answer
 end
 
 -- Returns whether a key exists, and asks Redis only once. Whoever creates the key afterwards notes that in p.exists.

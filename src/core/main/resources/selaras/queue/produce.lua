@@ -11,9 +11,8 @@
 --         message that was stored before, 'full', 'superseded', or 'stale' and the newest token. An answer is
 --         remembered unless all its messages were refused. If an earlier attempt had another span, the text may have
 --         only the first result
-local p = require('queue/partition').open(args)
+local p, known, keep_answer = require('queue/partition').open_with_answers(args)
 local append, finish = (args.is_topic and require 'topic/append' or require 'queue/append')(p, args)
-local known, keep_answer = require('store/answers').recall(args)
 local newer -- the newest token if it is newer than that of the calls, else false; nil before the check
 local refusal_of_job, add_job, save_jobs
 if args.has_jobs then

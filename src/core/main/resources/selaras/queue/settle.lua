@@ -13,7 +13,7 @@ local retry = require 'queue/retry'
 local states = require 'queue/states'
 local texts = require 'queue/texts'
 
-local p = require('queue/partition').open(args)
+local p, out, keep_answer = require('queue/partition').open_with_answers(args)
 
 local function extend(seq, meta, call)
   local lease_end = p.now + args.leases_ms[call]
@@ -75,7 +75,6 @@ local function give_up(seq, meta, call)
   return 'done'
 end
 
-local out, keep_answer = require('store/answers').recall(args)
 for call, seq in ipairs(args.seqs) do
   if not out[call] then
     local meta = states.split_out_lease(p, seq, args.deliveries[call], args.tokens[call])

@@ -45,9 +45,10 @@ local function keep_nothing(_, answer) return answer end
 
 -- Returns a list that begins with the remembered answer, 'superseded' or false for each of the ANSWERS. Also returns a
 -- function that takes a place in that list and the answer to remember there, and returns this answer.
-function answers.recall(args)
+-- other_key  a further key to read with the same command; its value is the third result
+function answers.recall(args, other_key)
   if not args.ANSWERS then
-    return {}, keep_nothing
+    return {}, keep_nothing, other_key and redis.call('GET', other_key)
   end
   -- Lists that have their size from the start cost less than ones that grow.
   local count, keys, heads = #args.ANSWERS, {unpack(args.ANSWERS)}, {unpack(args.ANSWERS)}
@@ -60,6 +61,7 @@ function answers.recall(args)
       own_places[i] = #keys
     end
   end
+  keys[#keys + 1] = other_key
   local known = redis.call('MGET', unpack(keys))
   for i = 1, count do
     if heads[i] then
@@ -74,7 +76,7 @@ function answers.recall(args)
       answers.count(args, keys[place], value)
     end
     return answer
-  end
+  end, other_key and known[#keys]
 end
 
 -- Returns the only remembered answer. If there is none, runs the action, and remembers its answer unless it also

@@ -307,6 +307,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
           .thenCompose(
               known ->
                   known
+                      .filter(it -> command.basis().map(it::equals).orElse(true))
                       .map(call)
                       .orElseGet(() -> completedFuture(refused.apply(new NoSuchQueue()))));
     }

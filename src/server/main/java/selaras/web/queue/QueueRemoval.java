@@ -15,8 +15,7 @@ public class QueueRemoval {
   @Inject private Webhooks webhooks;
 
   /**
-   * Deletes a queue and its webhook. The call lasts until no other node can still be using the old
-   * definition.
+   * Deletes a queue and its webhook.
    *
    * @return false if there was neither
    */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import selaras.queue.Ordering;
 import selaras.queue.QueueCatalog;
@@ -43,10 +44,23 @@ public record SqsQueue(String name, QueueDefinition definition) {
           "DeduplicationScope",
           "FifoThroughputLimit");
 
-  /** Finds a queue, or fails with an {@link SqsException} if there is none. */
+  /** Finds a queue in the cache, or fails with an {@link SqsException} if there is none. */
   static CompletableFuture<SqsQueue> find(QueueCatalog catalog, String name) {
+    return find(catalog, name, cached -> true);
+  }
+
+  /** Does the same, but bypasses the cache. */
+  static CompletableFuture<SqsQueue> findLatest(QueueCatalog catalog, String name) {
+    return find(catalog, name, cached -> false);
+  }
+
+  /**
+   * @param isUsable whether the cached settings will do
+   */
+  static CompletableFuture<SqsQueue> find(
+      QueueCatalog catalog, String name, Predicate<SqsQueue> isUsable) {
     return catalog
-        .lookUp(name)
+        .lookUp(name, it -> isUsable.test(new SqsQueue(name, it)))
         .thenApply(
             definition -> new SqsQueue(name, definition.orElseThrow(SqsException::noSuchQueue)));
   }

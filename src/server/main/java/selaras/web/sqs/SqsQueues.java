@@ -104,7 +104,7 @@ public class SqsQueues {
   private void requireTarget(SqsRequest request, String name, String target) {
     request.require(Right.SEND, target);
     boolean isSameType = name.endsWith(SqsQueue.FIFO) == target.endsWith(SqsQueue.FIFO);
-    if (!isSameType || catalog.definition(target).isEmpty()) {
+    if (!isSameType || catalog.latest(target).isEmpty()) {
       throw SqsException.invalid(
           "RedrivePolicy",
           target,

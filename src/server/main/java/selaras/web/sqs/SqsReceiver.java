@@ -30,6 +30,7 @@ import selaras.web.queue.ConsumerNotes;
 public class SqsReceiver {
   private static final int MOST_MESSAGES = 10;
   private static final int MOST_WAIT_SECONDS = 20;
+  private static final String DEFAULT_WAIT = "ReceiveMessageWaitTimeSeconds";
   private static final Pattern APPLICATION = Pattern.compile(" app/([!-~]{1,50})");
 
   /**
@@ -48,7 +49,11 @@ public class SqsReceiver {
 
   CompletableFuture<JsonAnswer> receive(SqsRequest request) {
     var consumer = consumers.caller(request.call(), "sqs", application(request.call()));
-    return SqsQueue.find(catalog, request.queue())
+    // a wait cannot be taken back, so it must not come from an outdated attribute
+    return SqsQueue.find(
+            catalog,
+            request.queue(),
+            cached -> cached.seconds(DEFAULT_WAIT) == 0 || requestedWait(request).isPresent())
         .thenCompose(queue -> receive(queue, request, consumer));
   }
 
@@ -57,12 +62,7 @@ public class SqsReceiver {
     request.call().unlessForeign(queue.name());
     request.require(Right.CONSUME, queue.name()); // the caller may become limited while it waits
     Consume asked = command(queue, request);
-    Duration wait =
-        Duration.ofSeconds(
-            request
-                .number(
-                    "WaitTimeSeconds", 0, MOST_WAIT_SECONDS, "Must be >= 0 and <= 20, if provided.")
-                .orElseGet(() -> queue.seconds("ReceiveMessageWaitTimeSeconds")));
+    Duration wait = waitTime(queue, request);
     Consume command = consumers.noted(queue.name(), consumer, asked);
     SqsDeliveries format = new SqsDeliveries(queue, request, () -> moves.sourcesOf(queue.name()));
     CompletableFuture<List<Delivery>> deliveries =
@@ -71,7 +71,31 @@ public class SqsReceiver {
             : waitFor(queue.name(), command, wait, request.call());
     return largeResponses
         .ofMessages(deliveries, Delivery::chars)
-        .thenApply(all -> result(all, format));
+        .thenCompose(
+            all ->
+                all.isEmpty()
+                    ? afterNoMessages(queue, request, consumer)
+                    : CompletableFuture.completedFuture(result(all, format)));
+  }
+
+  /** Consuming has refreshed the cache, which may now show a deletion or a default wait. */
+  private CompletableFuture<JsonAnswer> afterNoMessages(
+      SqsQueue assumed, SqsRequest request, RecentConsumers.Identity consumer) {
+    return SqsQueue.find(catalog, assumed.name())
+        .thenCompose(
+            current ->
+                waitTime(assumed, request).isZero() && !waitTime(current, request).isZero()
+                    ? receive(current, request, consumer)
+                    : CompletableFuture.completedFuture(new JsonAnswer()));
+  }
+
+  private static Duration waitTime(SqsQueue queue, SqsRequest request) {
+    return Duration.ofSeconds(requestedWait(request).orElseGet(() -> queue.seconds(DEFAULT_WAIT)));
+  }
+
+  private static OptionalInt requestedWait(SqsRequest request) {
+    return request.number(
+        "WaitTimeSeconds", 0, MOST_WAIT_SECONDS, "Must be >= 0 and <= 20, if provided.");
   }
 
   /**
@@ -127,6 +151,6 @@ public class SqsReceiver {
 
   private static JsonAnswer result(List<Delivery> deliveries, SqsDeliveries format) {
     List<JsonAnswer> messages = deliveries.stream().map(format::json).toList();
-    return new JsonAnswer().with("Messages", messages.isEmpty() ? null : messages);
+    return new JsonAnswer().with("Messages", messages);
   }
 }

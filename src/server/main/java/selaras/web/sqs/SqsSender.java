@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import selaras.access.Sha256;
 import selaras.content.Content;
@@ -48,27 +49,70 @@ public class SqsSender {
     }
   }
 
+  /** The messages of a request, and how their outcomes make its response. */
+  private record Draft(List<Letter> letters, Function<List<ProduceOutcome>, JsonAnswer> response) {}
+
   CompletableFuture<JsonAnswer> send(SqsRequest request) {
-    return SqsQueue.find(catalog, request.queue())
-        .thenCompose(
-            queue -> {
-              Letter letter = letter(queue, request);
-              requireSize(letter.bytes(), queue, "are invalid");
-              return produce(queue, List.of(letter), request)
-                  .thenApply(outcomes -> sent(queue, letter, outcomes.get(0)));
-            });
+    return store(
+        request,
+        queue -> {
+          Letter letter = letter(queue, request);
+          requireSize(letter.bytes(), queue, "are invalid");
+          return new Draft(List.of(letter), outcomes -> sent(queue, letter, outcomes.get(0)));
+        });
   }
 
   CompletableFuture<JsonAnswer> sendBatch(SqsRequest request) {
+    return store(
+        request,
+        queue -> {
+          SqsBatch<Letter> batch = batch(queue, request);
+          return new Draft(
+              batch.values(),
+              outcomes ->
+                  batch.results(outcomes, (letter, outcome) -> sent(queue, letter, outcome)));
+        });
+  }
+
+  /**
+   * Messages depend on attributes such as the delay, so they are drafted again if the cached ones
+   * refuse them or prove outdated.
+   */
+  private CompletableFuture<JsonAnswer> store(
+      SqsRequest request, Function<SqsQueue, Draft> drafter) {
     return SqsQueue.find(catalog, request.queue())
+        .thenCompose(cached -> storeIfCurrent(cached, request, drafter))
+        .thenCompose(
+            response ->
+                response
+                    .map(CompletableFuture::completedFuture)
+                    .orElseGet(() -> storeWithLatest(request, drafter)));
+  }
+
+  /** Returns empty if nothing was stored, possibly because of outdated attributes. */
+  private CompletableFuture<Optional<JsonAnswer>> storeIfCurrent(
+      SqsQueue cached, SqsRequest request, Function<SqsQueue, Draft> drafter) {
+    Draft draft;
+    try {
+      draft = drafter.apply(cached);
+    } catch (SqsException refusal) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    return produce(cached, command(draft, request).basedOn(cached.definition()))
+        .thenApply(
+            outcomes ->
+                outcomes.stream().allMatch(ProduceOutcome.NoSuchQueue.class::isInstance)
+                    ? Optional.empty()
+                    : Optional.of(draft.response.apply(outcomes)));
+  }
+
+  private CompletableFuture<JsonAnswer> storeWithLatest(
+      SqsRequest request, Function<SqsQueue, Draft> drafter) {
+    return SqsQueue.findLatest(catalog, request.queue())
         .thenCompose(
             queue -> {
-              SqsBatch<Letter> batch = batch(queue, request);
-              return produce(queue, batch.values(), request)
-                  .thenApply(
-                      outcomes ->
-                          batch.results(
-                              outcomes, (letter, outcome) -> sent(queue, letter, outcome)));
+              Draft draft = drafter.apply(queue);
+              return produce(queue, command(draft, request)).thenApply(draft.response);
             });
   }
 
@@ -100,15 +144,15 @@ public class SqsSender {
     return batch;
   }
 
-  private CompletableFuture<List<ProduceOutcome>> produce(
-      SqsQueue queue, List<Letter> letters, SqsRequest request) {
-    if (letters.isEmpty()) {
-      return CompletableFuture.completedFuture(List.of());
-    }
-    List<NewMessage> messages = letters.stream().map(Letter::message).toList();
-    Produce command =
-        new Produce(messages, Optional.empty(), Optional.empty(), request.call().owner(), false);
-    return queues.produce(queue.name(), command);
+  private static Produce command(Draft draft, SqsRequest request) {
+    List<NewMessage> messages = draft.letters.stream().map(Letter::message).toList();
+    return new Produce(messages, Optional.empty(), Optional.empty(), request.call().owner(), false);
+  }
+
+  private CompletableFuture<List<ProduceOutcome>> produce(SqsQueue queue, Produce command) {
+    return command.messages().isEmpty()
+        ? CompletableFuture.completedFuture(List.of())
+        : queues.produce(queue.name(), command);
   }
 
   private Letter letter(SqsQueue queue, SqsRequest request) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import selaras.async.Futures;
 import selaras.queue.LeaseCommand;
 import selaras.queue.LeaseOutcome;
@@ -22,9 +23,17 @@ public class SqsSettler {
   @Inject private WorkQueue queues;
   @Inject private QueueLimits limits;
 
-  /** Returns the name of the queue in the request, if the queue exists. */
-  private CompletableFuture<String> queue(SqsRequest request) {
-    return SqsQueue.find(catalog, request.queue()).thenApply(SqsQueue::name);
+  /** Settles messages if the queue exists. An unknown receipt may mean that it was just deleted. */
+  private CompletableFuture<List<LeaseOutcome>> settle(
+      SqsRequest request, Function<String, CompletableFuture<List<LeaseOutcome>>> call) {
+    String name = request.queue();
+    return SqsQueue.find(catalog, name)
+        .thenCompose(exists -> call.apply(name))
+        .thenCompose(
+            outcomes ->
+                outcomes.stream().allMatch(LeaseOutcome.NOT_LATEST::equals)
+                    ? SqsQueue.findLatest(catalog, name).thenApply(exists -> outcomes)
+                    : CompletableFuture.completedFuture(outcomes));
   }
 
   private static String receipt(SqsRequest request) {
@@ -42,29 +51,26 @@ public class SqsSettler {
    */
   CompletableFuture<JsonAnswer> delete(SqsRequest request) {
     String receipt = receipt(request);
-    return queue(request)
-        .thenCompose(queue -> queues.ackAll(queue, List.of(receipt), Optional.empty()))
+    return settle(request, queue -> queues.ackAll(queue, List.of(receipt), Optional.empty()))
         .thenApply(outcome -> new JsonAnswer());
   }
 
   CompletableFuture<JsonAnswer> deleteBatch(SqsRequest request) {
     SqsBatch<String> batch = new SqsBatch<>(request, SqsSettler::receipt);
-    return queue(request)
-        .thenCompose(queue -> queues.ackAll(queue, batch.values(), Optional.empty()))
+    return settle(request, queue -> queues.ackAll(queue, batch.values(), Optional.empty()))
         .thenApply(outcomes -> batch.results(outcomes, (receipt, any) -> new JsonAnswer()));
   }
 
   CompletableFuture<JsonAnswer> change(SqsRequest request) {
     LeaseCommand command = command(request);
-    return queue(request)
-        .thenCompose(queue -> queues.settle(queue, command))
-        .thenApply(outcome -> changed(command, outcome));
+    return settle(request, queue -> queues.settle(queue, command).thenApply(List::of))
+        .thenApply(outcomes -> changed(command, outcomes.getFirst()));
   }
 
   CompletableFuture<JsonAnswer> changeBatch(SqsRequest request) {
     SqsBatch<LeaseCommand> batch = new SqsBatch<>(request, this::command);
-    return queue(request)
-        .thenCompose(
+    return settle(
+            request,
             queue ->
                 Futures.all(batch.values().stream().map(it -> queues.settle(queue, it)).toList()))
         .thenApply(outcomes -> batch.results(outcomes, SqsSettler::changed));
