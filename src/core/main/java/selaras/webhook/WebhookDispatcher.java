@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -15,6 +16,7 @@ import selaras.async.RepeatedTask;
 import selaras.lifecycle.NodeState;
 import selaras.queue.consumer.LongPolls;
 import selaras.store.Polling;
+import selaras.store.StoreUnavailableException;
 
 /**
  * Runs a sender for each queue that has a webhook and is owned by this node. At an interval it
@@ -22,8 +24,7 @@ import selaras.store.Polling;
  * queue changes, two nodes may send its messages; the leases prevent them from sending the same
  * message.
  *
- * <p>One daemon thread makes the checks, and a few others process the responses of receivers. While
- * the store does not respond, the senders continue unchanged.
+ * <p>One daemon thread makes the checks, and a few others process the responses of receivers.
  */
 public final class WebhookDispatcher implements AutoCloseable {
   private static final int THREADS = 8;
@@ -104,9 +105,21 @@ public final class WebhookDispatcher implements AutoCloseable {
   }
 
   private WebhookSender begin(Webhook webhook) {
-    WebhookSender sender = new WebhookSender(webhook, shared);
+    WebhookSender sender = new WebhookSender(webhook, shared, () -> isCurrent(webhook));
     sender.start();
     return sender;
+  }
+
+  /**
+   * Checked after messages are leased, so that none goes to a former URL or is signed with a former
+   * secret. As a poll, it costs no disk write.
+   */
+  private boolean isCurrent(Webhook webhook) {
+    try {
+      return Polling.get(() -> webhooks.get(webhook.queue())).equals(Optional.of(webhook));
+    } catch (StoreUnavailableException e) {
+      return false;
+    }
   }
 
   /** Stops all senders, so that no more calls begin. */

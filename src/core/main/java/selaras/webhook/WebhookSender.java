@@ -9,6 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import selaras.async.Futures;
 import selaras.queue.Consume;
@@ -22,8 +23,9 @@ import selaras.queue.consumer.RecentConsumers.Identity;
  * Sends the messages of one queue to its webhook. It consumes them like any other consumer, and
  * acknowledges a message after a 2xx response; otherwise the message is redelivered later.
  *
- * <p>Thread-safe; blocks no thread. The lease of a message is short, and is extended while its call
- * is in flight. So if this node fails, another node soon sends the message.
+ * <p>Thread-safe; blocks a thread only to check its webhook. The lease of a message is short, and
+ * is extended while its call is in flight. So if this node fails, another node soon sends the
+ * message.
  */
 final class WebhookSender implements AutoCloseable {
   private static final Duration WAIT = Duration.ofSeconds(20);
@@ -43,12 +45,17 @@ final class WebhookSender implements AutoCloseable {
 
   private final Webhook webhook;
   private final Shared shared;
+  private final BooleanSupplier isCurrent;
   private final CircuitBreaker breaker;
   private CompletableFuture<ConsumeOutcome> waiting;
   private boolean isPolling;
   private volatile boolean closed;
 
-  WebhookSender(Webhook webhook, Shared shared) {
+  /**
+   * @param isCurrent asks the store whether the webhook is unchanged
+   */
+  WebhookSender(Webhook webhook, Shared shared, BooleanSupplier isCurrent) {
+    this.isCurrent = isCurrent;
     this.webhook = webhook;
     this.shared = shared;
     this.breaker =
@@ -100,12 +107,16 @@ final class WebhookSender implements AutoCloseable {
   private void pollEnded(ConsumeOutcome outcome, Throwable failure) {
     List<Delivery> deliveries =
         outcome instanceof ConsumeOutcome.Delivered it ? it.deliveries() : List.of();
+    boolean maySend = !closed && (deliveries.isEmpty() || isCurrent.getAsBoolean());
     synchronized (this) {
       isPolling = false;
-      breaker.begun(deliveries.size());
+      breaker.begun(maySend ? deliveries.size() : 0);
     }
-    if (closed) {
+    if (!maySend) {
       shared.longPolls().returnToQueue(webhook.queue(), deliveries);
+      if (!closed) {
+        pollAfter(RETRY_PAUSE);
+      }
       return;
     }
     deliveries.forEach(this::send);

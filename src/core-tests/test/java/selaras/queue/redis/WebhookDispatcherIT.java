@@ -210,6 +210,23 @@ class WebhookDispatcherIT {
         .isInstanceOf(Webhooks.Stored.class);
   }
 
+  @Test
+  void messageSentAfterRemoval_isNotDeliveredToTheOldUrl() {
+    for (int round = 1; round <= 3; round++) {
+      define("allowed.example", 4);
+      two.node.redis.produce(queue, "1");
+      one.call(round).status().complete(200);
+
+      two.remove(queue);
+      two.node.redis.produce(queue, "2");
+
+      Eventually.holds(
+          "it stays in the queue", () -> two.node.redis.takeBodies(queue).contains("2"));
+      assertThat(one.calls).extracting(Call::body).containsOnly("1");
+    }
+    two.node.redis.delete(queue); // the fixture allows only a few queues
+  }
+
   /** One principal may have half of at most four webhooks. */
   @Test
   void put_ownerHasItsShare_refusesOneMoreAndNotThatOfOthers() {

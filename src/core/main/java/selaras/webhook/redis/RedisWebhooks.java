@@ -87,7 +87,7 @@ public final class RedisWebhooks implements Webhooks {
 
   @Override
   public Optional<Webhook> get(String queue) {
-    return Optional.ofNullable(store.call(redis -> redis.hget(ALL, queue)))
+    return Optional.ofNullable(store.call(redis -> redis.hmget(ALL, queue)).getFirst())
         .map(json -> parse(queue, json));
   }
 
