@@ -1,7 +1,9 @@
 package selaras.topic;
 
+import java.time.Duration;
 import java.util.Optional;
 import selaras.queue.NewMessage;
+import selaras.queue.QueueDefinition;
 import selaras.queue.property.MessageProperty;
 import selaras.selector.Selector;
 
@@ -16,6 +18,13 @@ public interface CopyRule {
    * published. Its deduplication id is ignored, since the topic has deduplicated.
    */
   Optional<NewMessage> copyOf(PublishedMessage published);
+
+  /**
+   * Returns the delay of a copy that has none of its own, given the current settings of its queue.
+   */
+  default Duration defaultDelay(QueueDefinition queue) {
+    return Duration.ZERO;
+  }
 
   /** Returns the random part of the id of a copy, from that of the published message. */
   default String randomOfCopy(String original) {

@@ -210,7 +210,10 @@ public final class Forwarder {
         new MessageId(id.partition(), id.sequence(), target.rule().randomOfCopy(id.random()));
     return target
         .copyOf(published)
-        .map(copy -> new TopicCopy(ofCopy, published.publishedMillis(), copy));
+        .map(
+            copy ->
+                new TopicCopy(
+                    ofCopy, published.publishedMillis(), copy, target.rule()::defaultDelay));
   }
 
   private void store(List<Copies> all) {

@@ -384,7 +384,7 @@ final class Parts {
   final Forwarders forwarders =
       new Forwarders(
           new RedisTopicLog(store, topicQueues),
-          SnsCopyRule.factory(queueCatalog),
+          SnsCopyRule.factory(),
           topic -> partitionOwners.isOwnedHere(HiddenQueue.partitionOf(topic)));
 
   @Produces @Singleton

@@ -41,7 +41,7 @@ final class UnusedRemoval {
   /** Returns the queues for which a subscription or an open transaction may have messages. */
   private static Set<String> neededQueues(Parts parts) {
     Set<String> needed = new HashSet<>();
-    CopyRule.Factory rules = SnsCopyRule.factory(parts.queueCatalog);
+    CopyRule.Factory rules = SnsCopyRule.factory();
     for (TopicStats topic : parts.topics.list("", Integer.MAX_VALUE)) {
       Stream.concat(topic.subscriptions().stream(), topic.leaving().stream())
           .map(TopicStats.Subscribed::definition)

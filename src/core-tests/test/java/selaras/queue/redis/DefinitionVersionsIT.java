@@ -221,7 +221,8 @@ class DefinitionVersionsIT {
                     new TopicCopy(
                         new MessageId(0, "" + i, RequestId.random()),
                         0,
-                        RedisQueues.message("1", "k" + i)))
+                        RedisQueues.message("1", "k" + i),
+                        any -> Duration.ZERO))
             .toList();
     var stored = copying.add("topic", queue, copies, 0, false);
     copying.send();

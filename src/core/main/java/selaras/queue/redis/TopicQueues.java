@@ -179,7 +179,7 @@ public final class TopicQueues {
                     (script, depth) ->
                         context.versioned(
                             context.forMessages(
-                                call(script, partition, source, those), depth, bytes));
+                                call(script, partition, source, those, definition), depth, bytes));
                 // in a full Redis the queue itself is not full, and drops nothing
                 firstMissing.add(
                     add(
@@ -236,18 +236,23 @@ public final class TopicQueues {
   }
 
   private static ScriptCall call(
-      LuaScript script, Partition partition, String source, List<TopicCopy> copies) {
+      LuaScript script,
+      Partition partition,
+      String source,
+      List<TopicCopy> copies,
+      QueueDefinition queue) {
     return PartitionKeys.add(partition, script.call())
         .key("LAST_COPY", PartitionKeys.answer(partition, "copy", source))
         .data("seqs", copies, it -> it.original().sequence())
         .data("randoms", copies, it -> it.original().random())
         .data("extras", copies, it -> PackedMessage.extras(it.message()))
         .data("contents", copies, it -> PackedMessage.content(it.message()))
-        .data("dues", copies, TopicQueues::dueMillis);
+        .data("dues", copies, it -> dueMillis(it, queue));
   }
 
-  private static long dueMillis(TopicCopy copy) {
-    Duration delay = copy.message().delay();
+  private static long dueMillis(TopicCopy copy, QueueDefinition queue) {
+    Duration own = copy.message().delay();
+    Duration delay = own.isZero() ? copy.defaultDelay().apply(queue) : own;
     return delay.isZero() ? 0 : copy.publishedMillis() + delay.toMillis();
   }
 }

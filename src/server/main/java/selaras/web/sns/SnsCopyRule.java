@@ -10,7 +10,7 @@ import selaras.access.Sha256;
 import selaras.content.Content;
 import selaras.queue.Message;
 import selaras.queue.NewMessage;
-import selaras.queue.QueueCatalog;
+import selaras.queue.QueueDefinition;
 import selaras.queue.property.MessageProperty;
 import selaras.topic.CopyRule;
 import selaras.topic.PublishedMessage;
@@ -21,33 +21,25 @@ import selaras.web.sqs.SqsQueue;
  * Filters the messages for a subscription of SNS, and puts them into its envelope. Not thread-safe.
  */
 public final class SnsCopyRule implements CopyRule {
-  /** How long the delay of a queue is not read again. The catalog caches no missing queue. */
-  private static final long DELAY_KNOWN_NANOS = Duration.ofSeconds(1).toNanos();
-
   private final SubscriptionAttributes subscription;
   private final FilterPolicy policy;
   private final CopyRule selector;
-  private final QueueCatalog catalog;
-  private Duration delay = Duration.ZERO;
-  private long delayKnownUntil = System.nanoTime();
 
   /**
    * @param selector applies the filter that another client may have set
    */
-  private SnsCopyRule(
-      SubscriptionAttributes subscription, CopyRule selector, QueueCatalog catalog) {
+  private SnsCopyRule(SubscriptionAttributes subscription, CopyRule selector) {
     this.subscription = subscription;
     this.policy = subscription.filterPolicy();
     this.selector = selector;
-    this.catalog = catalog;
   }
 
   /** Returns a factory for the rules of all subscriptions, those of SNS and the others. */
-  public static CopyRule.Factory factory(QueueCatalog catalog) {
+  public static CopyRule.Factory factory() {
     return (topic, stored) -> {
       CopyRule selector = CopyRule.Factory.BY_FILTER.ruleOf(topic, stored);
       return SubscriptionAttributes.ofSns(topic, stored.queue(), stored.attributes())
-          .<CopyRule>map(subscription -> new SnsCopyRule(subscription, selector, catalog))
+          .<CopyRule>map(subscription -> new SnsCopyRule(subscription, selector))
           .orElse(selector);
     };
   }
@@ -99,7 +91,7 @@ public final class SnsCopyRule implements CopyRule {
     return new NewMessage(
         Content.ofJson(body),
         published.message().key().filter(group -> keepsGroup),
-        published.delay().isZero() ? delayOfQueue() : published.delay(),
+        published.delay(),
         Optional.empty(),
         Optional.empty(),
         false,
@@ -108,12 +100,8 @@ public final class SnsCopyRule implements CopyRule {
         published.message().terms());
   }
 
-  private Duration delayOfQueue() {
-    long now = System.nanoTime();
-    if (now - delayKnownUntil >= 0) {
-      delay = SqsQueue.delayOf(catalog, subscription.queue());
-      delayKnownUntil = now + DELAY_KNOWN_NANOS;
-    }
-    return delay;
+  @Override
+  public Duration defaultDelay(QueueDefinition queue) {
+    return new SqsQueue(subscription.queue(), queue).delay();
   }
 }

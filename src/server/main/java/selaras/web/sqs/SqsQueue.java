@@ -65,13 +65,9 @@ public record SqsQueue(String name, QueueDefinition definition) {
             definition -> new SqsQueue(name, definition.orElseThrow(SqsException::noSuchQueue)));
   }
 
-  /** Returns the delay of the messages that have none of their own. Blocks. */
-  public static Duration delayOf(QueueCatalog catalog, String name) {
-    return Duration.ofSeconds(
-        catalog
-            .definition(name)
-            .map(it -> new SqsQueue(name, it).seconds("DelaySeconds"))
-            .orElse(0));
+  /** Returns the delay of the messages that have none of their own. */
+  public Duration delay() {
+    return Duration.ofSeconds(seconds("DelaySeconds"));
   }
 
   boolean isFifo() {
