@@ -47,12 +47,13 @@ public final class BackupScope {
 
   /** Returns whether the members of a chunk are the names of pages. */
   static boolean namesPages(KeyChunk chunk) {
-    return chunk.type() == KeyChunk.Type.SORTED_SET && isOfPartition(chunk, "pages");
+    return chunk.type() == KeyChunk.Type.SORTED_SET
+        && (isOfPartition(chunk, "pages") || isOfPartition(chunk, "archive:pages"));
   }
 
   /** Returns the place of the first word that is the name of a page, if every second one is. */
   static OptionalInt firstPageNameIn(KeyChunk chunk) {
-    if (isOfPartition(chunk, "pages") || isOfPartition(chunk, "pages:thin")) {
+    if (namesPages(chunk) || isOfPartition(chunk, "pages:thin")) {
       return OptionalInt.of(1);
     }
     return isOfPartition(chunk, "pages:index") || isOfPartition(chunk, "pages:out")

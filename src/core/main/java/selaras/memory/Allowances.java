@@ -82,6 +82,13 @@ public final class Allowances {
     return isLimited() ? Math.max(1, quota() / Math.ceilDiv(partitions, masters.size())) : 0;
   }
 
+  /** Returns what {@link #partitionQuota} would be without pressure. */
+  public long nominalQuota(int partitions) {
+    return isLimited()
+        ? settings.fullQuota(smallestMax) / Math.ceilDiv(partitions, masters.size())
+        : 0;
+  }
+
   /** Returns whether senders are refused at the quota of their queue or topic. */
   public boolean limitsSenders() {
     return isLimited() && settings.quotaPercent() > 0;

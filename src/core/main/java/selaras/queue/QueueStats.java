@@ -1,5 +1,8 @@
 package selaras.queue;
 
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
 /**
  * The state of a queue, its totals since it was first used, and its rates in the last 10 to 20
  * seconds. The API returns them under the same names.
@@ -36,7 +39,28 @@ public record QueueStats(
     double producedPerSecond,
     double deliveredPerSecond,
     double acknowledgedPerSecond,
-    Pacing pacing) {
+    Pacing pacing,
+    History history) {
+  /**
+   * The finished jobs that can still be read.
+   *
+   * @param jobs their number. Those in a page count until the whole page has expired
+   * @param sinceMs the time from which on none is missing, in ms since 1970; 0 if there are none
+   * @param isTruncated whether older ones were dropped for lack of space
+   */
+  public record History(long jobs, long sinceMs, boolean isTruncated) {
+    public static final History NONE = new History(0, 0, false);
+
+    History plus(History other) {
+      boolean isCut = isTruncated || other.isTruncated;
+      LongStream times =
+          Stream.of(this, other)
+              .filter(it -> it.sinceMs > 0 && it.isTruncated == isCut)
+              .mapToLong(History::sinceMs);
+      return new History(jobs + other.jobs, (isCut ? times.max() : times.min()).orElse(0), isCut);
+    }
+  }
+
   /**
    * @param isPaused whether an operator has stopped the deliveries
    * @param heldMs for how long a hold still stops them
@@ -57,7 +81,7 @@ public record QueueStats(
 
   /** The statistics of a queue that was never used. */
   public static final QueueStats NONE =
-      new QueueStats(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Pacing.NONE);
+      new QueueStats(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Pacing.NONE, History.NONE);
 
   /**
    * Returns the sum of these statistics and those of another partition. The age is the greater one
@@ -79,6 +103,7 @@ public record QueueStats(
         producedPerSecond + other.producedPerSecond,
         deliveredPerSecond + other.deliveredPerSecond,
         acknowledgedPerSecond + other.acknowledgedPerSecond,
-        pacing.plus(other.pacing));
+        pacing.plus(other.pacing),
+        history.plus(other.history));
   }
 }

@@ -1,5 +1,5 @@
 -- Describes the job with one of the ids for each call. With is_awaited, the nodes are told when an open one ends.
--- Returns for each call what jobs.describe does, or an empty list
+-- Returns for each call what jobs.describe does, or else catalog.reply_for
 local jobs = require 'job/jobs'
 
 local p, out = require('queue/partition').open(args), {}
@@ -9,6 +9,6 @@ for call, id in ipairs(args.ids) do
     job.is_awaited = true
     require('job/records').save(p, {job})
   end
-  out[call] = job and jobs.describe(p, job) or {}
+  out[call] = job and jobs.describe(p, job) or require('archive/catalog').reply_for(p, id)
 end
 return out

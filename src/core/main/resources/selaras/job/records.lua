@@ -4,12 +4,14 @@
 --   JOBS_ENDED  list: <ms when it ended>:<size, or j for a join>:<id> of each ended job, in that order
 --   <JOBS_ENDED>:void  hash: id -> how many of its entries in JOBS_ENDED belong to records that were discarded
 --   NOTICES     hash: <link>;<id> -> <state>:<reason>:<value>, until a node has carried it to the join (join/notices).
---               One with a long value ends after the reason and cites the record, so that many joins need no copies
+--               One with a long value ends after the reason and cites the record, so that many joins need no copies.
+--               That of an archived job is @<number of its page>, and pins that page
 --   <NOTICES>:cited  hash: id -> the number of notices that cite its record, which stays until they are carried
 -- These fields of COUNTS belong here:
 --   job_bytes     about the memory of all records, notices and joins. It exists as long as any of them does
 --   result_bytes  the part of it that ended records and notices take
 --   join_bytes    the part that joins take
+--   fixed_join_bytes, copy_bytes  parts of join_bytes; see join/joins and join/parts
 --   deleted_at    the ms when the queue was deleted, which its records outlast
 --
 -- A job is a table with its id, and these fields of its record:
@@ -26,6 +28,8 @@ local integer = require 'store/integer'
 
 local records = {}
 local OPEN_OVERHEAD, ENDED_OVERHEAD, NOTICE_OVERHEAD = 170, 100, 80
+local OLDEST = 2000 -- how many entries at the head of JOBS_ENDED are considered for a page
+local COUNTERS = {'job_bytes', 'result_bytes', 'join_bytes', 'fixed_join_bytes', 'copy_bytes', 'archive_bytes'}
 
 local function pack(job)
   local stored = cmsgpack.pack(job.state, job.message, job.owner, job.created, job.links, job.is_awaited, job.started,
@@ -46,10 +50,10 @@ local function unpack_job(id, stored)
 end
 
 -- Adds to job_bytes, and to one of its parts if that is named.
-function records.count(p, all, part, of_part)
+function records.count(p, all, part, of_part)  local GROWTH_STEP, added = 500000, of_part or all
   redis.call('HINCRBY', p.COUNTS, 'job_bytes', integer(all))
-  if part then
-    redis.call('HINCRBY', p.COUNTS, part, integer(of_part or all))
+  if part and redis.call('HINCRBY', p.COUNTS, part, integer(added)) % GROWTH_STEP < added then
+    redis.call('PUBLISH', 'selaras:q:grown', string.match(p.prefix, '{(.+)}')) -- wakes the pager
   end
 end
 
@@ -136,21 +140,34 @@ function records.has_notice(p, link, id)
   return redis.call('HEXISTS', p.NOTICES, link .. id) == 1
 end
 
--- Tells a join of a job that has ended before it became a part.
-function records.notify(p, job, link)
-  if not records.has_notice(p, link, job.id) then
-    local notices = {}
-    records.count(p, add_notices(p, notices, job, link), 'result_bytes')
-    store_notices(p, notices)
-  end
+local function page_cited_by(notice)
+  return tonumber(string.match(notice, '^@(%d+)$') or '')
 end
 
--- Returns the outcome that a notice tells, with its value.
+-- Tells a join of a job that has ended before it became a part. The job may be an archived one.
+function records.notify(p, job, link)
+  if records.has_notice(p, link, job.id) then
+    return
+  end
+  local notices = job.page and {link .. job.id, '@' .. integer(job.page.number)} or {}
+  if job.page then
+    require('archive/catalog').pin(p, job.page.number, 1)
+    records.count(p, NOTICE_OVERHEAD + #notices[1] + #notices[2], 'result_bytes')
+  else
+    records.count(p, add_notices(p, notices, job, link), 'result_bytes')
+  end
+  store_notices(p, notices)
+end
+
+-- Returns the outcome that a notice tells, with its value; or @<name of its page>, and then also that page.
 function records.read_notice(p, field)
   local notice = redis.call('HGET', p.NOTICES, field)
-  local id = cited_by(field, notice)
-  local job = id and records.get(p, id)
-  return job and notice .. ':' .. job.value or id and 'cancelled:lost:' or notice
+  local id, number = cited_by(field, notice), page_cited_by(notice)
+  local job, name = id and records.get(p, id), number and require('archive/catalog').page_name(p, number)
+  if name then
+    return '@' .. name, require('archive/catalog').page(p, number)
+  end
+  return job and notice .. ':' .. job.value or (id or number) and 'cancelled:lost:' or notice
 end
 
 function records.remove_notices(p, fields)
@@ -160,6 +177,8 @@ function records.remove_notices(p, fields)
     local id = notice and cited_by(field, notice)
     if id and redis.call('HINCRBY', cited(p), id, -1) <= 0 then
       redis.call('HDEL', cited(p), id)
+    elseif notice and page_cited_by(notice) then
+      require('archive/catalog').pin(p, page_cited_by(notice), -1)
     end
     size = size + (notice and NOTICE_OVERHEAD + #field + #notice or 0)
   end
@@ -220,6 +239,65 @@ local function remove_void_mark(p, id)
   end
 end
 
+-- Returns the time, the size and the id in an entry of JOBS_ENDED. A join has no size.
+function records.parse_entry(entry)
+  local time, size, id = string.match(entry, '^(%d+):(%w+):(.*)$')
+  return tonumber(time), tonumber(size), id
+end
+
+function records.oldest_ended(p)
+  return redis.call('LRANGE', p.JOBS_ENDED, 0, OLDEST - 1)
+end
+
+-- Calls a function for each of the oldest entries of JOBS_ENDED in turn, and removes those for which it returns true.
+-- Returns whether there were any.
+function records.take_ended(p, takes)
+  local entries, last, staying = records.oldest_ended(p), 0, {}
+  for i, entry in ipairs(entries) do
+    if takes(entry) then
+      entries[i], last = false, i
+    end
+  end
+  for i = last, 1, -1 do
+    staying[#staying + 1] = entries[i] or nil
+  end
+  redis.call('LTRIM', p.JOBS_ENDED, last, -1)
+  call_with_all('LPUSH', p.JOBS_ENDED, staying)
+  return last > 0
+end
+
+-- Returns the entry of a join to the head of JOBS_ENDED, from where it was taken.
+function records.put_back(p, job)
+  redis.call('LPUSH', p.JOBS_ENDED, integer(job.ended) .. ':j:' .. job.id)
+end
+
+-- Removes those of the oldest entries whose records were discarded. Returns whether there were any.
+function records.drop_void_entries(p)
+  return redis.call('EXISTS', void(p)) == 1 and records.take_ended(p, function(entry)
+    local id = select(3, records.parse_entry(entry))
+    local is_void = redis.call('HEXISTS', void(p), id) == 1
+    if is_void then
+      remove_void_mark(p, id)
+    end
+    return is_void
+  end)
+end
+
+-- Returns a function that tells whether an id cannot be archived now: a notice cites its record, or its entry is void.
+function records.staying_check(p)
+  local has_cited, has_void = redis.call('EXISTS', cited(p)) == 1, redis.call('EXISTS', void(p)) == 1
+  return function(id)
+    return has_cited and redis.call('HEXISTS', cited(p), id) == 1
+      or has_void and redis.call('HEXISTS', void(p), id) == 1
+  end
+end
+
+-- Removes ended records of this total size, whose entries have left JOBS_ENDED.
+function records.delete(p, ids, size)
+  call_with_all('HDEL', p.JOBS, ids)
+  records.count(p, 0 - size, 'result_bytes')
+end
+
 -- Removes some records that have ended before a time. Returns how many it has looked at.
 -- forget_join  removes the rest of a join, and returns false if that is still needed
 function records.forget(p, before, forget_join)
@@ -240,7 +318,7 @@ function records.forget(p, before, forget_join)
     local is_cited = has_cited and redis.call('HEXISTS', cited(p), id) == 1
     if has_void and redis.call('HEXISTS', void(p), id) == 1 then
       remove_void_mark(p, id)
-    elseif not is_cited and (its_size ~= 'j' or forget_join(p, id)) then
+    elseif not is_cited and (its_size ~= 'j' or forget_join(id)) then
       ids[#ids + 1], size = id, size + (its_size == 'j' and records.get(p, id).size or its_size)
     else
       staying[#staying + 1] = p.now_text .. ':' .. its_size .. ':' .. id
@@ -249,26 +327,25 @@ function records.forget(p, before, forget_join)
   end
   redis.call('LTRIM', p.JOBS_ENDED, looked, -1)
   call_with_all('RPUSH', p.JOBS_ENDED, staying)
-  call_with_all('HDEL', p.JOBS, ids)
-  records.count(p, 0 - size, 'result_bytes')
+  records.delete(p, ids, size)
   return looked
 end
 
 function records.exist(p)
-  return redis.call('EXISTS', p.JOBS, p.NOTICES) > 0
+  return redis.call('EXISTS', p.JOBS, p.NOTICES, p.ARCHIVE) > 0
 end
 
 function records.drop_counts(p)
-  redis.call('HDEL', p.COUNTS, 'job_bytes', 'result_bytes', 'join_bytes', 'deleted_at', 'promised')
+  redis.call('HDEL', p.COUNTS, 'deleted_at', 'promised', 'archive_kept', unpack(COUNTERS)) -- 0.7 writes promised
 end
 
 -- Returns the fields that COUNTS has to keep when the queue is deleted, each followed by its value.
 function records.counts_after_deletion(p)
-  local all, results, joins = unpack(redis.call('HMGET', p.COUNTS, 'job_bytes', 'result_bytes', 'join_bytes'))
-  if not all then
-    return {}
+  local values, kept = redis.call('HMGET', p.COUNTS, unpack(COUNTERS)), {'deleted_at', p.now_text}
+  for i, name in ipairs(COUNTERS) do
+    kept[#kept + 1], kept[#kept + 2] = name, values[i] or '0'
   end
-  return {'job_bytes', all, 'result_bytes', results or '0', 'join_bytes', joins or '0', 'deleted_at', p.now_text}
+  return values[1] and kept or {}
 end
 
 return records

@@ -5,19 +5,26 @@ local records = require 'job/records'
 local reuse = {}
 local WAS_THROWN_AWAY = {purged = true, deleted = true, dropped = true, lost = true, join_ended = true}
 
+function reuse.was_thrown_away(job)
+  return WAS_THROWN_AWAY[job.reason] and job.message ~= 'join'
+end
+
+-- job   may be an archived one
 -- args  owner and link as in job/submit; and is_upgraded, because a 0.7 node would remove the new record at the end
 --       of the old one's retention
 function reuse.is_allowed(p, job, args)
   if not args.is_upgraded or job.state == 'open' or args.link and records.has_notice(p, args.link, job.id) then
     return false
   end
-  return WAS_THROWN_AWAY[job.reason] and job.message ~= 'join' and job.owner == (args.owner or '')
+  return reuse.was_thrown_away(job) and job.owner == (args.owner or '')
+    or job.page and require('archive/catalog').is_reusable_by(p, job, args.owner or '')
     or job.ended <= tonumber(redis.call('HGET', p.COUNTS, 'deleted_at') or 0)
 end
 
--- Removes the earlier job with an id, if there is one. The caller then saves the new record.
+-- Removes the earlier job with an id, if there is one. The caller then saves the new record, which hides an
+-- archived one.
 function reuse.free_id(p, job)
-  if job then
+  if job and not job.page then
     if job.message == 'join' then
       require('join/joins').remove(p, job.id)
     end

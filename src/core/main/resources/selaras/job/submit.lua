@@ -16,10 +16,14 @@ return function(p, args)
     ids[i] = message.job_id(extras) or ''
   end
   for from = 1, #ids, 1000 do
-    for _, job in ipairs(records.get_all(p, {unpack(ids, from, math.min(from + 999, #ids))})) do
+    local some = {unpack(ids, from, math.min(from + 999, #ids))}
+    for _, job in ipairs(records.get_all(p, some)) do
       if job and not by_id[job.id] then
         by_id[job.id] = jobs.end_if_orphan(p, job)
       end
+    end
+    for id, job in pairs(require('archive/catalog').find_jobs(p, some)) do
+      by_id[id] = by_id[id] or job
     end
   end
 
@@ -29,6 +33,8 @@ return function(p, args)
       return 'late', false
     elseif not job or reuse.is_allowed(p, job, args) then
       return nil
+    elseif job.page then -- the node reads the id of its message there, and uses join/link to make it a part
+      return 'archived ' .. job.page.name, true
     end
     local why = args.link and job.size > 0 and jobs.link(p, job, args, true)
     return why or 'duplicate ' .. (records.sequence(job) and job.message or '0-0'), not why

@@ -5,15 +5,17 @@ local records = require 'job/records'
 -- Returns how much it has done, and whether the node has notices to carry or parts to visit.
 return function(p, args)
   local AFTER_DELETION_MS = 300000
-  local joins = require 'join/joins'
-  require('job/promises').renew(p, args)
+  local holds, joins = require 'join/holds', require 'join/joins'
   require('job/running').forget_old_cancellations(p)
   local work = require('job/outcomes').end_purged(p) + joins.settle_due(p, args)
   local before, deleted_at = p.now - args.job_retention_ms, tonumber(redis.call('HGET', p.COUNTS, 'deleted_at') or 0)
   if deleted_at + AFTER_DELETION_MS <= p.now then
     before = math.max(before, deleted_at)
   end
-  local forgotten = records.forget(p, before, joins.forget)
+  work = work + holds.release_due(p, before, args.least_share) + require('archive/retention').apply(p, before, args)
+  local forgotten = records.forget(p, before, function(id)
+    return holds.remove_unless_needed(p, id, args.least_share)
+  end)
   if not records.exist(p) then
     records.drop_counts(p)
   elseif forgotten > 0 and p:has('JOB_OF') then

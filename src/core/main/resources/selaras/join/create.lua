@@ -6,7 +6,8 @@
 --   only_on_success          whether the message is stored only if the join succeeds
 --   quiet_ms                 the time without a change after which parts without a job are given up
 -- Returns 'created'; 'duplicate', or 'foreign' if the caller may not read that join; 'no join' if another kind of job
---         has the id, or 'job exists' if one has that of the message; or 'full'
+--         has the id, or 'job exists' if one has that of the message; 'full'; or 'archived' if the node has to read
+--         the job with this id to tell
 local jobs = require 'job/jobs'
 local joins = require 'join/joins'
 local records = require 'job/records'
@@ -15,12 +16,17 @@ local reuse = require 'job/reuse'
 local p = require('queue/partition').open(args)
 local JOIN_BYTES = 900
 
+local function find(id)
+  return jobs.find(p, id) or require('archive/catalog').find_job(p, id)
+end
+
 return require('store/answers').once(args, function()
-  local twin, job_id = jobs.find(p, args.id), args.extras and require('queue/message').job_id(args.extras)
-  local twin_of_message = job_id and jobs.find(p, job_id)
+  local twin, job_id = find(args.id), args.extras and require('queue/message').job_id(args.extras)
+  local twin_of_message = job_id and find(job_id)
   if twin and not reuse.is_allowed(p, twin, args) then
     local is_foreign = not args.may_read and twin.owner ~= (args.owner or '')
-    return twin.message ~= 'join' and 'no join' or is_foreign and 'foreign' or 'duplicate', true
+    return twin.page and 'archived' or twin.message ~= 'join' and 'no join'
+      or is_foreign and 'foreign' or 'duplicate', true
   elseif job_id == args.id or twin_of_message and not reuse.is_allowed(p, twin_of_message, args) then
     return 'job exists', true
   elseif require('pages/memory').is_filled_by_jobs(p, args) then

@@ -1,14 +1,16 @@
 -- Enters parts in the join with an id, by their names, before their jobs are sent. It has the limits of queue/append.
 --   own  the beginning of the names of the jobs in this partition
 -- Returns {'entered', ms when the join was created, ms until which the jobs may be sent, and for each part 'ended' if
---         it has been one before and has its outcome}; or {'not found'}, {'ended'}, {'itself'} or {'full'}
+--         it has been one before and has its outcome}; or {'not found'}, {'ended'}, {'itself'} or {'full'}; or
+--         {'archived', the name of its page}
 local joins = require 'join/joins'
 local parts = require 'join/parts'
 
 local p = require('queue/partition').open(args)
 local join = joins.get(p, args.id)
 if not join then
-  return {'not found'}
+  local page = joins.reply_if_absent(p, args.id)[1]
+  return {page and 'archived' or 'not found', page}
 end
 local found, has = parts.look_up(p, join, args.names), {}
 for i, name in ipairs(args.names) do

@@ -1,10 +1,18 @@
 -- Gives a join the outcomes of the parts with some names, from their notices. It ends the join after the last one.
+-- Without pages, long results beyond the quota are dropped. With pages, they wait in their notices instead.
+-- Returns 'done', or 'later' if they have to wait
 local joins = require 'join/joins'
+local parts = require 'join/parts'
 
 local p = require('queue/partition').open(args)
 local join = joins.get_same(p, args)
-local room = args.least_share > 0 and args.least_share - (redis.call('HGET', p.COUNTS, 'join_bytes') or 0) or math.huge
-if join and require('join/parts').finish(p, join, args.names, args.outcomes, room)[1] then
+local used = redis.call('HGET', p.COUNTS, args.pages_history and 'copy_bytes' or 'join_bytes') or 0
+local is_limited = args.least_share > 0 and (args.counts_texts or args.disks_full or not args.pages_history)
+local room = is_limited and args.least_share - used or math.huge
+if join and args.pages_history and room <= 0 and parts.has_long(args.outcomes) then
+  return 'later'
+elseif join and parts.finish(p, join, args.names, args.outcomes, not args.pages_history and room)[1] then
   join.changed = p.now
   joins.settle(p, join, args)
 end
+return 'done'

@@ -16,6 +16,7 @@
 --   visited, again, paused_until   see join/visited
 --   has_ended    whether it has its outcome, which waits for room for its message; message is then the id of that
 --   bytes        its part of join_bytes
+--   fixed        its part of fixed_join_bytes: what cannot move to pages now. Missing while history is not paged
 --
 -- The limits of these functions are depth_max and bytes_max of queue/append. The share of the memory does not hold a
 -- message back, since the join has taken that memory already.
@@ -34,6 +35,23 @@ end
 function joins.get_same(p, args)
   local join = joins.get(p, args.id)
   return join and join.created == tonumber(args.created) and join or nil
+end
+
+-- Returns what scripts reply if JOINS lacks an id: a list with the name of the page that has its job, or an empty list.
+function joins.reply_if_absent(p, id)
+  return redis.call('HEXISTS', p.JOBS, id) == 0 and require('archive/catalog').reply_for(p, id) or {}
+end
+
+local function set_fixed(p, join, bytes)
+  if join.fixed and join.fixed ~= bytes then
+    redis.call('HINCRBY', p.COUNTS, 'fixed_join_bytes', integer(bytes - join.fixed))
+    join.fixed = bytes
+  end
+end
+
+function joins.save(p, join)
+  set_fixed(p, join, join.has_ended and not join.is_held and 0 or join.bytes - (join.copy_bytes or 0))
+  redis.call('HSET', p.JOINS, join.id, cmsgpack.pack(join))
 end
 
 -- Returns a list: the numbers of its parts and of their outcomes; the ms of its deadline and its latest change; 1 if
@@ -145,7 +163,8 @@ function joins.settle(p, join, limits)
     end_with_message(p, join, limits)
   end
   schedule(p, join)
-  redis.call('HSET', p.JOINS, join.id, cmsgpack.pack(join))
+  join.fixed = join.fixed or limits and limits.pages_history and 0
+  joins.save(p, join)
 end
 
 -- Cancels a join that has not ended. That overrides a verdict whose message still waits for space in the queue.
@@ -184,21 +203,22 @@ function joins.next_to_visit(p)
   return redis.call('ZRANGEBYSCORE', p.JOIN_VISITS, '-inf', p.now_text, 'LIMIT', 0, 1)[1]
 end
 
-function joins.remove(p, id)
-  parts.remove_all(p, joins.get(p, id))
-  redis.call('HDEL', p.JOINS, id)
-  redis.call('ZREM', p.JOIN_VISITS, id)
+-- Removes an ended join, except for its record. Returns the numbers of the pages whose pins the caller takes over.
+function joins.hand_over(p, join)
+  set_fixed(p, join, 0)
+  redis.call('HDEL', p.JOINS, join.id)
+  redis.call('ZREM', p.JOIN_VISITS, join.id)
+  return parts.remove_all(p, join)
 end
 
--- Removes an ended join. Returns false if it has to stay, for the handler of its message or to cancel its parts.
-function joins.forget(p, id)
-  local join = joins.get(p, id)
-  if redis.call('ZSCORE', p.JOIN_VISITS, id)
-    or join.message and require('queue/texts').has_id(p, string.match(join.message, '^(%d+)-(%w+)$')) then
-    return false
+-- Does the same, and releases those pages. Afterwards its record has an entry in JOBS_ENDED, even if it was held.
+function joins.remove(p, id)
+  if redis.call('ZREM', p.JOINS_HELD, id) == 1 then
+    records.put_back(p, records.get(p, id))
   end
-  joins.remove(p, id)
-  return true
+  for _, number in ipairs(joins.hand_over(p, joins.get(p, id))) do
+    require('archive/catalog').pin(p, number, -1)
+  end
 end
 
 return joins

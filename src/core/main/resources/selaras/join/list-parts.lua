@@ -1,14 +1,14 @@
 -- Lists at most max parts of the join with an id, after a place, and no more once they have bytes_max.
 --   which  'all', 'open' or 'failed'
--- Returns an empty list if there is no such join. Else the owner of the join; the place after which more may follow, or
---         0; and for each part its place, and its name with the outcome that join/parts stores, if it has one
+-- Returns the owner of the join; the place after which more may follow, or 0; the ms when it was created; and for each
+--         part its place, and its name with the outcome that join/parts stores, if any. Or else joins.reply_if_absent
 local integer = require 'store/integer'
 local parts = require 'join/parts'
 
 local p = require('queue/partition').open(args)
 local join = require('join/joins').get(p, args.id)
 if not join then
-  return {}
+  return require('join/joins').reply_if_absent(p, args.id)
 end
 
 local places, open_at = {}, {}
@@ -25,7 +25,7 @@ elseif args.which == 'all' then
   end
 end
 
-local out, bytes, looked = {require('job/records').get(p, args.id).owner, 0}, 0, 0
+local out, bytes, looked = {require('job/records').get(p, args.id).owner, 0, join.created}, 0, 0
 while places[looked + 1] and bytes < args.bytes_max do
   looked = looked + 1
   local part = open_at[places[looked]] or parts.outcome_at(p, join, places[looked])

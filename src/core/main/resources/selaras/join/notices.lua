@@ -6,14 +6,21 @@ local joins = require 'join/joins'
 local records = require 'job/records'
 
 local p = require('queue/partition').open(args)
-local NOTICES_MAX, BYTES_MAX, VISITS_MAX = 500, 1000000, 200
+local NOTICES_MAX, BYTES_MAX, VISITS_MAX, PAGES_MAX = 500, 1000000, 200, 4
 
 records.remove_notices(p, args.carried)
-local notices, bytes = {}, 0
+local notices, bytes, pages, has_page = {}, 0, 0, {}
 for _, field in ipairs(redis.call('HRANDFIELD', p.NOTICES, NOTICES_MAX)) do
-  if bytes < BYTES_MAX then
-    notices[#notices + 1], notices[#notices + 2] = field, records.read_notice(p, field)
-    bytes = bytes + #notices[#notices]
+  if bytes >= BYTES_MAX then
+    break
+  end
+  local outcome, page = records.read_notice(p, field)
+  if page and not has_page[page] and pages < PAGES_MAX then
+    has_page[page], pages = true, pages + 1
+  end
+  if not page or has_page[page] then
+    notices[#notices + 1], notices[#notices + 2] = field, outcome
+    bytes = bytes + (page and page.weight / page.jobs or #outcome)
   end
 end
 

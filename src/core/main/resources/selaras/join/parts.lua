@@ -3,8 +3,11 @@
 --   open:<id>      sorted set of the names of the parts without an outcome, scored by their places
 --   known:<id>     hash: name -> the attempts to add the part that were not withdrawn. If all were: <name>; -> its
 --                  place, which it gets again, so that a full queue does not change the order of the results
---   outcomes:<id>  hash: place -> <name>;<state>:<reason>:<value>
+--   outcomes:<id>  hash: place -> <name>;<state>:<reason>:<value>, or <name>;<state>:<reason>@<number of a page>
 --   failed:<id>    sorted set of the places of the parts that have not succeeded
+--   long:<id>      sorted set of the places whose long outcomes may move to a page. Their size is copy_bytes, both in
+--                  the join and in COUNTS, and the sorted set JOINS_COPIES has the joins with any
+--   pins:<id>      sorted set of the numbers of the pages (archive/catalog) that hold some of its parts
 -- The join counts its parts and each kind of outcome, and in dropped the results for which it had no room. Only a part
 -- that leaves the open set is counted, so a repeated notice has no effect.
 local call_with_all = require 'store/call-with-all'
@@ -13,6 +16,7 @@ local records = require 'job/records'
 
 local parts = {}
 local IN_HASH, IN_SORTED_SET = 70, 110
+local LONG = 300 -- a shorter outcome stays with its join
 
 local function key(p, join, kind)
   return p.JOINS .. ':' .. kind .. ':' .. join.id
@@ -88,16 +92,50 @@ function parts.withdraw(p, join, name)
   end
 end
 
+local function add_copy_bytes(p, join, bytes)
+  if bytes == 0 then
+    return
+  end
+  join.copy_bytes = (join.copy_bytes or 0) + bytes
+  redis.call('HINCRBY', p.COUNTS, 'copy_bytes', integer(bytes))
+  if join.copy_bytes > 0 then
+    redis.call('ZADD', p.JOINS_COPIES, 'NX', p.now_text, join.id)
+  else
+    redis.call('ZREM', p.JOINS_COPIES, join.id)
+  end
+end
+
+-- Lets the long ones among new copies move to pages, except for the first failure, which the join's error quotes.
+-- copies  places, each followed by its outcome
+local function offer_to_pager(p, join, copies)
+  local long, bytes, first_failed = {}, 0, parts.failed_after(p, join, 0, 1)[1]
+  for i = 1, #copies, 2 do
+    if #copies[i + 1] > LONG and copies[i] ~= first_failed then
+      long[#long + 1], long[#long + 2], bytes = copies[i], copies[i], bytes + #copies[i + 1]
+    end
+  end
+  call_with_all('ZADD', key(p, join, 'long'), long)
+  add_copy_bytes(p, join, bytes)
+end
+
+function parts.has_long(outcomes)
+  for _, outcome in ipairs(outcomes) do
+    if #outcome > LONG then
+      return true
+    end
+  end
+  return false
+end
+
 -- Copies the outcomes of those parts that are open. Returns the names of these.
--- room  how many more bytes of long results and errors may be kept
+-- room  how many more bytes of long results and errors may be kept, or false if they can move to pages
 function parts.finish(p, join, names, outcomes, room)
-  local ALWAYS_KEPT = 300
   local finished, is_finished, copies, failed, bytes = {}, {}, {}, {}, 0
   for i, place in ipairs(redis.call('ZMSCORE', key(p, join, 'open'), unpack(names))) do
     local name, outcome = names[i], outcomes[i]
     if place and not is_finished[name] then
       local state, reason = string.match(outcome, '^(%l+):([%l_]*)')
-      if #outcome > ALWAYS_KEPT and #outcome > room - bytes then
+      if room and #outcome > LONG and #outcome > room - bytes then
         join.dropped = join.dropped + (state == 'succeeded' and 1 or 0)
         outcome = state .. ':' .. (state == 'succeeded' and 'result_dropped' or reason) .. ':'
       end
@@ -113,6 +151,9 @@ function parts.finish(p, join, names, outcomes, room)
   call_with_all('HSET', key(p, join, 'outcomes'), copies)
   call_with_all('ZADD', key(p, join, 'failed'), failed)
   parts.add_bytes(p, join, bytes)
+  if not room then
+    offer_to_pager(p, join, copies)
+  end
   return finished
 end
 
@@ -145,9 +186,51 @@ function parts.first_failed(p, join)
   return string.match(parts.outcome_at(p, join, parts.failed_after(p, join, 0, 1)[1]), '^(.-);(%l+):(.-):(.*)$')
 end
 
+-- Returns the places of at most so many outcomes that may move to a page.
+function parts.long_copies(p, join, count)
+  return redis.call('ZRANGE', key(p, join, 'long'), 0, count - 1)
+end
+
+local function pin_new_page(p, join, page)
+  page.pins = page.pins + redis.call('ZADD', key(p, join, 'pins'), integer(page.number), integer(page.number))
+end
+
+-- Replaces the outcomes at some places by references to a new page that has them.
+function parts.page_out_copies(p, join, places, page)
+  local references, before, after = {}, 0, 0
+  for _, place in ipairs(places) do
+    if redis.call('ZREM', key(p, join, 'long'), place) == 1 then
+      local outcome = parts.outcome_at(p, join, place)
+      local reference = string.match(outcome, '^[^;]+;%l+:[%l_]*') .. '@' .. integer(page.number)
+      references[#references + 1], references[#references + 2] = place, reference
+      before, after = before + #outcome, after + #reference
+    end
+  end
+  if references[1] then
+    call_with_all('HSET', key(p, join, 'outcomes'), references)
+    pin_new_page(p, join, page)
+    add_copy_bytes(p, join, -before)
+    parts.add_bytes(p, join, after - before)
+  end
+end
+
+-- Notes that a new page has the next parts of a finished join, up to a place. The join keeps that place in archived_to,
+-- and in runs a line for each such page: <last place> <number of the page> <how many of these have not succeeded>
+function parts.note_run(p, join, last, page)
+  local failed = redis.call('ZCOUNT', key(p, join, 'failed'), '(' .. integer(join.archived_to or 0), integer(last))
+  join.runs = (join.runs or '') .. integer(last) .. ' ' .. integer(page.number) .. ' ' .. failed .. '\n'
+  join.archived_to = last
+  pin_new_page(p, join, page)
+end
+
+-- Returns the numbers of the pages that the join has pinned, which the caller releases or takes over.
 function parts.remove_all(p, join)
-  redis.call('UNLINK', key(p, join, 'open'), key(p, join, 'known'), key(p, join, 'outcomes'), key(p, join, 'failed'))
+  local pinned = redis.call('ZRANGE', key(p, join, 'pins'), '0', '-1')
+  redis.call('UNLINK', key(p, join, 'open'), key(p, join, 'known'), key(p, join, 'outcomes'), key(p, join, 'failed'),
+    key(p, join, 'long'), key(p, join, 'pins'))
+  add_copy_bytes(p, join, -(join.copy_bytes or 0))
   parts.add_bytes(p, join, -join.bytes)
+  return pinned
 end
 
 return parts

@@ -1,5 +1,5 @@
 -- Lets the join with an id end once it has no open part. A repeated call has no effect.
--- Returns what jobs.describe does afterwards, or an empty list if there is no such join
+-- Returns what jobs.describe does afterwards, or else joins.reply_if_absent
 local jobs = require 'job/jobs'
 local joins = require 'join/joins'
 
@@ -9,4 +9,4 @@ if join and not join.is_sealed and not join.verdict then
   join.is_sealed, join.changed = true, p.now
   joins.settle(p, join, args)
 end
-return join and jobs.describe(p, jobs.find(p, args.id)) or {}
+return join and jobs.describe(p, jobs.find(p, args.id)) or joins.reply_if_absent(p, args.id)

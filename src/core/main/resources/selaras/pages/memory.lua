@@ -2,6 +2,7 @@
 -- what is known of its deliveries, and its jobs. The limits of queue/append say what counts against the share:
 --   share         the bytes at which senders are refused
 --   counts_texts  whether the texts in Redis count too, since they cannot leave now or Redis is crowded
+--   pages_history  whether finished jobs can move to pages. Those in Redis then count exactly when the texts do
 --   is_crowded    whether Redis is, so that remembered answers and deduplication ids count too
 -- These fields of COUNTS belong here:
 --   share       the bytes that each kind of growth may take which no send causes: deliveries, errors, lanes and chains
@@ -47,14 +48,31 @@ local function delivery_bytes(p)
     + error_bytes, math.max(0, delivered - redis.call('ZCARD', p.LEASED)) * IN_SORTED_SET
 end
 
+-- Returns the bytes of jobs and joins that have to stay in Redis, and those that could move to pages. Neither includes
+-- an archive that gives way to other uses (archive/retention).
+function memory.of_jobs(p, usage, limits)
+  if usage.job_bytes == 0 then
+    return 0, 0
+  end
+  local results, joins, fixed, archive, is_kept = unpack(
+    redis.call('HMGET', p.COUNTS, 'result_bytes', 'join_bytes', 'fixed_join_bytes', 'archive_bytes', 'archive_kept'))
+  local movable = limits.pages_history and math.max(0, (results or 0) + (joins or 0) - (fixed or 0)) or 0
+  return usage.job_bytes - movable - (not is_kept and archive or 0), movable
+end
+
+local function counted_job_bytes(p, usage, limits)
+  local staying, movable = memory.of_jobs(p, usage, limits)
+  return staying + (limits.counts_texts and movable or 0), staying
+end
+
 -- Returns what would be left in Redis if all texts were paged, the part of it that the order takes, and the part that
 -- deliveries take.
 -- usage  see bytes.usage
-function memory.lasting(p, usage)
+function memory.lasting(p, usage, limits)
   local index_bytes = usage.paged and redis.call('HGET', p.COUNTS, 'index_bytes') or 0
   local order = order_bytes(p, usage.messages, index_bytes + (usage.messages - (usage.paged or 0)) * IN_INDEX)
   local deliveries, in_both = delivery_bytes(p)
-  return order + deliveries - in_both + usage.job_bytes, order, deliveries
+  return order + deliveries - in_both + memory.of_jobs(p, usage, limits), order, deliveries
 end
 
 -- The remembered bytes fade as their keys do, most of which last for five minutes.
@@ -78,7 +96,8 @@ end
 -- Returns the bytes that count against the share. The size of a text includes its order, until the partition has pages.
 function memory.used(p, usage, limits)
   local texts = limits.counts_texts and usage.resident_bytes or 0
-  return texts + ((usage.paged or not limits.counts_texts) and memory.lasting(p, usage) or usage.job_bytes)
+  local jobs, staying = counted_job_bytes(p, usage, limits)
+  return texts + jobs + ((usage.paged or not limits.counts_texts) and memory.lasting(p, usage, limits) - staying or 0)
     + (limits.is_crowded and memory.remembered(p) or 0)
 end
 
@@ -92,7 +111,7 @@ end
 -- limits  also has least_share, which holds where a limit in bytes has taken the place of the share
 function memory.is_filled_by_jobs(p, limits)
   local usage = require('queue/bytes').usage(p)
-  return limits.least_share > 0 and usage.job_bytes >= limits.least_share
+  return limits.least_share > 0 and counted_job_bytes(p, usage, limits) >= limits.least_share
     or limits.share and memory.is_full(p, usage, limits)
 end
 

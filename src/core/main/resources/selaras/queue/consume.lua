@@ -17,7 +17,7 @@
 --   max             the maximum number of messages of a call
 --   bytes_max       the size after which a call gets no more messages
 --   in_flight_max   the maximum number of leased messages
---   result_max, result_room, least_share  see job/promises
+--   result_max      see job/result-room, which has further arguments
 --   max_on_return   the deliveries after which a message becomes a dead letter when its lease ends
 --   max_deliveries  the same when it is about to be delivered, if that is another number
 --   per_key         the maximum number of messages with one key in a call, if that is more than 1
@@ -105,11 +105,8 @@ end
 is_plain = is_plain and not pace and not p.has_split
 
 local leases = args.lease_ms > 0 and (is_plain and 0 or redis.call('ZCARD', p.LEASED)) + batched
-local with_room, at_once, promise
-if counts[8] and leases and args.result_max then
-  with_room, at_once, promise = require('job/promises').begin_delivery(p, args)
-end
-local leases_max = with_room and math.min(args.in_flight_max, with_room, leases + at_once) or args.in_flight_max
+local with_room = counts[8] and leases and args.result_max and require('job/result-room')(p, args)
+local leases_max = math.min(args.in_flight_max, with_room or math.huge)
 
 -- What the modules that take messages need to know besides the request.
 local plan = {
@@ -147,7 +144,7 @@ if open[served + 1] then
   local deliver, finish = require('queue/deliver')(p, args, plan)
   for i = served + 1, #open do
     local call = open[i]
-    if all_bytes >= BYTES_AT_ONCE or delivered > 0 and delivered == at_once then
+    if all_bytes >= BYTES_AT_ONCE then
       out[call] = {'later', 0, 0}
     elseif delivered > 0 and args.turns == 'single' and not args.consumer and args.lease_ms > 0 then
       states.note_lease_wanted(p) -- a consumer without a name gets messages only while none is leased
@@ -164,9 +161,6 @@ if open[served + 1] then
   finish()
 end
 
-if promise and delivered > 0 then
-  promise(leases + delivered)
-end
 if pace then
   pace.close(delivered)
 end

@@ -50,9 +50,11 @@ local ENDINGS = {
   -- job/records, job/running and job/outcomes
   JOBS = 'jobs', JOB_OF = 'jobs:open', JOBS_ENDED = 'jobs:ended', NOTICES = 'jobs:notices', RUNNING = 'jobs:running',
   PURGES = 'jobs:purges',
-  -- join/joins
+  -- join/joins, join/holds and join/parts
   JOINS = 'joins', JOIN_TEXTS = 'joins:texts', JOINS_OPEN = 'joins:all-open', JOINS_DUE = 'joins:due',
-  JOIN_VISITS = 'joins:visits',
+  JOIN_VISITS = 'joins:visits', JOINS_HELD = 'joins:held', JOINS_COPIES = 'joins:copies',
+  -- archive/catalog and archive/index
+  ARCHIVE = 'archive', ARCHIVE_PAGES = 'archive:pages', ARCHIVE_INFO = 'archive:info', ARCHIVE_INDEX = 'archive:index',
   -- topic/log
   LOG = 'body', SUBSCRIPTIONS = 'meta', CURRENT = 'tails', POSITIONS = 'next'
 }

@@ -808,6 +808,7 @@ function states.revive(p, letters, by_key)
     local random, content = string.match(packed, '^([^:]+):[^:]+:(.*)$')
     random, extras = message.without_job(random, extras)
     ids[i] = append(random, extras, content, p.now)
+    require('join/holds').follow_redrive(p, extras, letter.seq, ids[i])
   end
   finish()
   states.remove_letters(p, letters)

@@ -23,7 +23,7 @@ return cjson.encode({
   produced = total(sequence) - total(base), producedPerSecond = (total(sequence) - a) / seconds,
   delivered = total(delivered), deliveredPerSecond = (total(delivered) - b) / seconds,
   acknowledged = total(acknowledged), acknowledgedPerSecond = (total(acknowledged) - c) / seconds,
-  expired = total(expired), dropped = total(dropped),
+  expired = total(expired), dropped = total(dropped), history = require('archive/retention').reach(p),
   running = {ignoredCancellations = require('job/running').count_cancelled_before(p, p.now - IGNORED_AFTER_MS)},
   pacing = {
     isPaused = is_paused, heldMs = is_paused and 0 or math.max(0, total(stopped) - p.now),

@@ -5,7 +5,7 @@
 --   retention_ms  the time after which a ready message is removed; missing for never
 --   key_limits    see pace/filing
 --   least_share   see pages/memory; 0 for no limit
---   job_retention_ms, result_max  see job/upkeep and job/promises
+--   job_retention_ms  see job/upkeep; archive/retention has further arguments
 -- Returns how many messages were moved or removed, and 1 more for each other work that is left; and the limit of
 --         queue/append that the partition had reached: 'depth', 'bytes' or ''; and 1 if the carrier of notices
 --         has work, else 0
@@ -32,7 +32,7 @@ if is_sampled then
   local sample = table.concat({p.now_text, sequence, delivered or '0', acknowledged or '0'}, ':')
   local usage, memory = bytes.usage(p), require 'pages/memory'
   redis.call('HSET', p.COUNTS, 'older', newer or '', 'newer', sample)
-  bytes.sample(p, usage.count, usage.bytes, (memory.lasting(p, usage)))
+  bytes.sample(p, usage.count, usage.bytes, (memory.lasting(p, usage, args)))
   memory.fade_remembered(p)
 end
 is_untidy = (is_sampled or is_untidy) and states.remove_leftovers(p)

@@ -3,7 +3,7 @@
 local limits = require 'pace/limits'
 
 local p = require('queue/partition').open(args)
-if redis.call('EXISTS', p.BODY, p.PAGES, p.DEAD, p.JOBS, p.NOTICES) > 0
+if redis.call('EXISTS', p.BODY, p.PAGES, p.DEAD, p.JOBS, p.NOTICES, p.ARCHIVE) > 0
   or limits.stopped_until(p) == limits.PAUSED then
   return -1
 end

@@ -15,8 +15,9 @@ if args.is_topic then
 else
   local usage = require('queue/bytes').usage(p)
   out = {messages = usage.count, bytes = usage.bytes, inMemory = memory.used(p, usage, args)}
-  out.lasting, out.order, out.deliveries = memory.lasting(p, usage)
-  out.jobs = usage.job_bytes
+  out.lasting, out.order, out.deliveries = memory.lasting(p, usage, args)
+  out.jobs, out.history = memory.of_jobs(p, usage, args)
+  out.history = args.counts_texts and out.history or 0
   out.remembered = args.is_crowded and memory.remembered(p) or 0
   out.dropsOldest = require('topic/dropping').is_making_room(p)
 end

@@ -17,8 +17,8 @@ final class JobParts {
   final RedisJobs jobs;
   final RedisJoins joins;
   final JobWaits waits;
+  final FormerQueues former;
   private final Parts parts;
-  private final FormerQueues former;
   private final NoticeCarrier carrier;
 
   JobParts(Parts parts, PartitionCalls calls) {

@@ -1,6 +1,8 @@
 package selaras.boot;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -31,6 +33,7 @@ import selaras.queue.paging.ThinPages;
 import selaras.queue.paging.redis.RedisNeededPages;
 import selaras.queue.paging.redis.RedisPageCatalog;
 import selaras.store.Store;
+import selaras.store.UpgradeLevel;
 import selaras.temporary.TemporaryName;
 import selaras.web.cluster.PageSetup;
 
@@ -100,13 +103,18 @@ final class PageParts implements AutoCloseable {
     } else {
       setup = PageSetup.NONE;
     }
-    needed = new RedisNeededPages(parts.store, () -> parts.workQueue.partitions());
+    needed = new RedisNeededPages(parts.store, () -> partitionsWithPages(parts));
     var keeping = new PageKeeper.Rules(settings.keepUnneeded, isBucket ? 0 : CHECKS_PER_ROUND);
     keeper = new PageKeeper(needed, folder, store, keeping, System::nanoTime);
     comparisons = new PageComparisons(keeper::round, timer);
 
     catalog = new RedisPageCatalog(parts.store);
-    var rules = PagingRules.of(memory, settings.budgetBytes, it -> parts.queueCatalog.shareOf(it));
+    var rules =
+        PagingRules.of(
+            memory,
+            settings.budgetBytes,
+            it -> parts.queueCatalog.shareOf(it),
+            () -> parts.upgradeGate.wasOpen(UpgradeLevel.RELEASE_0_8));
     long keptBytes = Runtime.getRuntime().maxMemory() / SHARE_OF_READ_PAGES;
     reader =
         new PageReader(catalog, store, new PageReader.Limits(fetchers, MAX_FETCH_TIME, keptBytes));
@@ -155,6 +163,13 @@ final class PageParts implements AutoCloseable {
 
   OptionalLong roomForTexts() {
     return room.get();
+  }
+
+  /** Deleted queues are listed last, so that none is missed that is deleted meanwhile. */
+  private static List<Partition> partitionsWithPages(Parts parts) {
+    List<Partition> all = new ArrayList<>(parts.workQueue.partitions());
+    all.addAll(parts.jobParts.former.partitions());
+    return all;
   }
 
   private static ThreadFactory threads(String name) {

@@ -24,7 +24,7 @@ final class PageFaults {
   private static final String CATALOG =
       """
       local names = {}
-      for _, key in ipairs(redis.call('KEYS', 'selaras:q:{' .. ARGV[1] .. '/*}:pages')) do
+      for _, key in ipairs(redis.call('KEYS', 'selaras:q:{' .. ARGV[1] .. '/*}:*pages')) do
         names[#names + 1] = table.concat(redis.call('ZRANGE', key, 0, -1), ' ')
       end
       return table.concat(names, ' ')

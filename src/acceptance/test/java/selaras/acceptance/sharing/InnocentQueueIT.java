@@ -213,13 +213,15 @@ final class InnocentQueueIT {
   @Test
   void results_ofJobsThatRunInManyQueues_allFit() {
     List<BadQueue> queues = new ArrayList<>();
+    List<String> firstIds = new ArrayList<>();
     List<Runnable> acknowledgements = new ArrayList<>();
     for (int n = 0; n < 8; n++) {
       boolean isWide = n == 2;
       int resultBytes = isWide ? HUGE_RESULT : USUAL_RESULT;
       queues.add(bad("results-" + n, DEFINITIONS.get(isWide ? 1 : 0), resultBytes));
       var jobs = new BadJobs(queues.getLast(), resultBytes);
-      List<String> ids = jobs.submit(200);
+      List<String> ids = jobs.submit(isWide ? 60 : 200);
+      firstIds.add(ids.getFirst());
       jobs.joinEach(ids.subList(0, 20), n == 0 ? BadJobs.JOINS_OF_A_JOB : 0);
       List<String> receipts = jobs.lease(ids.size());
       acknowledgements.add(() -> jobs.succeed(receipts));
@@ -227,9 +229,9 @@ final class InnocentQueueIT {
 
     endure(acknowledgements);
 
-    assertThat(api.get(1, "/queue/consume/results-1").text()).contains("results of more jobs");
-    assertThat(queues.get(1).call("produce", "{\"message\":1,\"job_id\":\"more\"}").text())
-        .contains("with the records and results of its jobs");
+    assertThat(api.get(1, "/job/results-1/" + firstIds.get(1)).ok().string("result"))
+        .hasSizeGreaterThan(USUAL_RESULT / 2);
+    queues.get(1).call("produce", "{\"message\":1,\"job_id\":\"more\"}").ok();
   }
 
   @Test

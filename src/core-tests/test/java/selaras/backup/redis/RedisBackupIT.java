@@ -34,11 +34,17 @@ import selaras.ManualPage;
 import selaras.backup.BackupScope;
 import selaras.backup.ClusterBackups;
 import selaras.backup.PageRestore;
+import selaras.backup.PagedSnapshots;
 import selaras.backup.RestoreFile;
 import selaras.backup.SnapshotRefusedException;
 import selaras.consensus.Backup;
 import selaras.failover.Failover;
+import selaras.memory.MemoryPolicy;
 import selaras.page.DiskPages;
+import selaras.page.PageName;
+import selaras.queue.Partition;
+import selaras.queue.redis.JobNode;
+import selaras.queue.redis.TestPages;
 import selaras.store.redis.ClusterSettings;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisSettings;
@@ -116,6 +122,35 @@ final class RedisBackupIT {
   private boolean restore(RestoreFile file, boolean isWriter) throws IOException {
     try (var store = new RedisStore(settings(target), Runnable::run)) {
       return new RedisRestore(store, pages(), file, isWriter, events::add).attempt();
+    }
+  }
+
+  @Test
+  void jobHistoryInPages_isRestored() throws IOException {
+    Path path = directory.resolve("restore");
+    try (var before = JobNode.on(source, MemoryPolicy.unlimited(), JobNode.HOUR);
+        var store = new RedisStore(settings(source), Runnable::run);
+        OutputStream out = Files.newOutputStream(path)) {
+      before.send("orders", JobNode.job("a"));
+      before.ack("orders", before.take("orders"), "7");
+      before.pages.pageOutAll(new Partition("orders", 0), 10);
+      out.write(("selaras-restore " + Instant.now().getEpochSecond() + "\n").getBytes(US_ASCII));
+      var keys = new RedisSnapshots(store, settings(source), Failover.NONE);
+      new ClusterBackups(
+              () -> new Backup(1, 2, new byte[] {3}),
+              new PagedSnapshots(keys, before.pages, (age, time) -> {}))
+          .writeTo(out);
+    }
+    TestPages.FILES.remove(
+        new PageName(from.zrange("selaras:q:{orders/0}:archive:pages", 0, 0).getFirst()));
+
+    try (var after = JobNode.on(target, MemoryPolicy.unlimited(), JobNode.HOUR);
+        var store = new RedisStore(settings(target), Runnable::run)) {
+      var pages = new PageRestore(after.pages, () -> "0123abcd", Set::of);
+      new RedisRestore(store, pages, RestoreFile.at(path).orElseThrow(), true, events::add)
+          .attempt();
+
+      assertThat(after.read("orders", "a").status().value()).isEqualTo("7");
     }
   }
 

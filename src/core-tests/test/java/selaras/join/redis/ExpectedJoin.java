@@ -106,8 +106,14 @@ final class ExpectedJoin {
           .as("the messages of %s", join.name())
           .isEqualTo(isLeftOut ? List.of() : List.of(outcome.state().word()));
     }
-    List<PartsPage.Part> listed =
-        node.joins.parts(join.name(), PartsPage.Which.ALL, 0, 1_000).orElseThrow().parts();
+    List<PartsPage.Part> listed = new ArrayList<>();
+    long after = 0;
+    do {
+      PartsPage page =
+          node.joins.parts(join.name(), PartsPage.Which.ALL, after, 1_000).orElseThrow();
+      listed.addAll(page.parts());
+      after = page.next();
+    } while (after > 0);
     assertThat(listed)
         .map(PartsPage.Part::name)
         .containsAll(parts)

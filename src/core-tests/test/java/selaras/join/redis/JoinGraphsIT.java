@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.LongStream;
@@ -28,7 +29,16 @@ class JoinGraphsIT {
   void eachJoin_endsOnce_afterItsParts_andSendsOneMessage() {
     try (RealRedis redis = RealRedis.inMemory();
         JobNode node = JobNode.on(redis, MemoryPolicy.unlimited(), RandomGraph.QUIET)) {
-      assertThat(failures(node)).isEmpty();
+      assertThat(failures(node, false)).isEmpty();
+    }
+  }
+
+  @Test
+  void theSame_holdsWhileHistoryMovesToPages() {
+    var memory = new MemoryPolicy(List::of, 25, 10, () -> OptionalLong.of(Long.MAX_VALUE));
+    try (RealRedis redis = RealRedis.inMemory();
+        JobNode node = JobNode.on(redis, memory, RandomGraph.QUIET)) {
+      assertThat(failures(node, true)).isEmpty();
     }
   }
 
@@ -38,23 +48,25 @@ class JoinGraphsIT {
     try (RedisCluster cluster = new RedisCluster();
         JobNode node =
             new JobNode(ClusterSettings.of(cluster), MemoryPolicy.unlimited(), RandomGraph.QUIET)) {
-      assertThat(failures(node)).isEmpty();
+      assertThat(failures(node, true)).isEmpty();
     }
   }
 
-  private static List<String> failures(JobNode node) {
+  private static List<String> failures(JobNode node, boolean isPaged) {
     try (var threads = Executors.newFixedThreadPool(AT_ONCE)) {
       var runs =
           LongStream.range(FIRST, FIRST + SEEDS)
-              .mapToObj(seed -> CompletableFuture.supplyAsync(() -> failure(node, seed), threads))
+              .mapToObj(
+                  seed ->
+                      CompletableFuture.supplyAsync(() -> failure(node, seed, isPaged), threads))
               .toList();
       return runs.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();
     }
   }
 
-  private static Optional<String> failure(JobNode node, long seed) {
+  private static Optional<String> failure(JobNode node, long seed, boolean isPaged) {
     try {
-      new RandomGraph(node, seed).run();
+      new RandomGraph(node, seed, isPaged).run();
       return Optional.empty();
     } catch (AssertionError | RuntimeException e) {
       return Optional.of("seed " + seed + ": " + e);

@@ -54,11 +54,16 @@ final class RandomGraph {
   private final List<Held> held = new ArrayList<>();
   private final List<Runnable> delayed = new ArrayList<>();
   private final Set<String> seenMessages = new HashSet<>();
+  private final boolean isPaged;
   private int ids;
 
   private record Held(String queue, Delivery delivery) {}
 
-  RandomGraph(JobNode node, long seed) {
+  /**
+   * @param isPaged whether all that can leave Redis does so all the time
+   */
+  RandomGraph(JobNode node, long seed, boolean isPaged) {
+    this.isPaged = isPaged;
     this.node = node;
     this.random = new Random(seed);
     this.workQueues = List.of("pages-" + seed, "mails-" + seed);
@@ -73,6 +78,7 @@ final class RandomGraph {
     createJoin();
     for (int step = 0; step < STEPS; step++) {
       step();
+      pageOut();
       any(joins).checkOutcome();
     }
     Eventually.holds(
@@ -88,7 +94,23 @@ final class RandomGraph {
         "all messages are handled", BOUND, () -> finishWork() && tend() && finishWork() && tend());
     delayed.forEach(Runnable::run);
     assertThat(finishWork()).as("no message comes after the end").isTrue();
+    pageOut();
     joins.forEach(ExpectedJoin::checkEnd);
+  }
+
+  private void pageOut() {
+    if (isPaged) {
+      Partition[] all =
+          allQueues().stream()
+              .flatMap(it -> DEEP.placed(PARTITIONS, Ordering.FIFO).partitionsOf(it).stream())
+              .toArray(Partition[]::new);
+      node.pages.keepWithin(0, random.nextInt(1, 6), all);
+    }
+  }
+
+  /** Long results are cited by their notices, and leave their joins early. */
+  private String anyResult() {
+    return "\"" + random.nextInt() + "x".repeat(oneIn(2) ? 400 : 0) + "\"";
   }
 
   private void step() {
@@ -233,7 +255,7 @@ final class RandomGraph {
     switch (targets.contains(it.queue) ? -1 : random.nextInt(12)) {
       case 0 -> node.reject(it.queue, it.delivery, "no");
       case 1, 2 -> node.fail(it.queue, it.delivery, "again");
-      default -> node.ack(it.queue, it.delivery, id.isPresent() ? "" + random.nextInt() : "");
+      default -> node.ack(it.queue, it.delivery, id.isPresent() ? anyResult() : "");
     }
   }
 

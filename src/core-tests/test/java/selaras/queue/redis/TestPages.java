@@ -38,6 +38,9 @@ public final class TestPages implements PageStore {
 
   Optional<String> writeFailure = Optional.empty();
 
+  /** False while a 0.7 node may run. */
+  public boolean pagesHistory = true;
+
   final PageCatalog catalog;
   final PageReader reader;
   private final RedisStore store;
@@ -54,7 +57,8 @@ public final class TestPages implements PageStore {
   }
 
   PagingRules rules(long budgetBytes, int pageMessages) {
-    return new PagingRules(() -> budgetBytes, any -> Long.MAX_VALUE, 1 << 20, pageMessages);
+    return new PagingRules(
+        () -> budgetBytes, any -> Long.MAX_VALUE, () -> pagesHistory, 1 << 20, pageMessages);
   }
 
   TextBudget budget(PagingRules rules, LongSupplier nanos) {

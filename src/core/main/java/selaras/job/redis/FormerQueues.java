@@ -81,16 +81,29 @@ public final class FormerQueues {
     RepeatedTask.every(interval, "the sweep of deleted queues", () -> sweep(mine), timer);
   }
 
+  /** Returns the partitions that may hold job history of deleted queues. Blocks. */
+  public List<Partition> partitions() {
+    return entries().entrySet().stream()
+        .flatMap(
+            it ->
+                IntStream.range(0, Entry.parse(it.getValue()).mostPartitions())
+                    .mapToObj(index -> new Partition(it.getKey(), index)))
+        .toList();
+  }
+
+  private Map<String, String> entries() {
+    return Polling.get(() -> store.call(redis -> redis.hgetAll(RedisQueueCatalog.FORMER)));
+  }
+
   /** Sweeps the partitions that no housekeeper knows of, and forgets the queues that are done. */
   public void sweep(Predicate<Partition> mine) {
-    Map<String, String> all =
-        Polling.get(() -> store.call(redis -> redis.hgetAll(RedisQueueCatalog.FORMER)));
-    all.forEach(
-        (queue, text) -> {
-          if (mine.test(new Partition(queue, 0)) && sweep(queue, Entry.parse(text))) {
-            store.scripts().retryAndWait(call(queue).with("outdated", text));
-          }
-        });
+    entries()
+        .forEach(
+            (queue, text) -> {
+              if (mine.test(new Partition(queue, 0)) && sweep(queue, Entry.parse(text))) {
+                store.scripts().retryAndWait(call(queue).with("outdated", text));
+              }
+            });
   }
 
   /** Returns whether nothing is left. */

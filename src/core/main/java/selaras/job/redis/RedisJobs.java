@@ -16,6 +16,7 @@ import selaras.job.Jobs;
 import selaras.queue.JobIds;
 import selaras.queue.Partition;
 import selaras.queue.QueueCatalog;
+import selaras.queue.paging.ArchivePage;
 import selaras.queue.redis.PartitionCalls;
 import selaras.queue.redis.PartitionContext;
 import selaras.store.redis.LuaScript;
@@ -59,7 +60,41 @@ public final class RedisJobs implements Jobs {
         (context, partition) ->
             context
                 .begin(partition, call.apply(context))
-                .thenApply(it -> StoredJobs.parse(partition, it)));
+                .thenCompose(it -> jobIn((List<?>) it, partition, name)));
+  }
+
+  /** A reply with one value names the page to which the job has moved. */
+  private CompletableFuture<Optional<Job>> jobIn(List<?> reply, Partition partition, JobName name) {
+    return reply.size() == 1
+        ? calls
+            .archivePage((String) reply.getFirst())
+            .thenApply(
+                page -> StoredJobs.parse(partition, description(page, storedName(name.id()))))
+        : completedFuture(StoredJobs.parse(partition, reply));
+  }
+
+  /** Returns what {@code jobs.describe} did while the job was in Redis, or an empty list. */
+  private static List<?> description(ArchivePage page, String id) {
+    List<Object> join = ArchivedJoin.in(page, id).map(ArchivedJoin::progress).orElse(List.of());
+    return page.job(id)
+        .<List<?>>map(
+            it ->
+                List.of(
+                    id,
+                    it.head().state(),
+                    it.reason(),
+                    it.value(),
+                    it.progress(),
+                    it.head().message(),
+                    it.head().owner(),
+                    "",
+                    it.head().created(),
+                    it.head().started(),
+                    it.head().ended(),
+                    it.head().deliveries(),
+                    0L,
+                    join))
+        .orElse(List.of());
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import selaras.async.Futures;
 import selaras.job.JobName;
@@ -27,6 +28,7 @@ import selaras.queue.QueueBusyException;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueDefinition;
 import selaras.queue.WorkQueue;
+import selaras.queue.paging.ArchivePage;
 import selaras.queue.redis.PartitionCalls;
 import selaras.queue.redis.PartitionContext;
 import selaras.store.StoreUnavailableException;
@@ -86,6 +88,8 @@ final class AddPartsCall {
     return switch ((String) reply.getFirst()) {
       case "not found" -> JoinOutcome.Refused.NO_SUCH_JOIN;
       case "ended" -> JoinOutcome.Refused.HAS_ENDED;
+      case "archived" ->
+          repeatIn(new PartsReader(queues.calls, home, storedName(joinId)), (String) reply.get(1));
       case "itself" -> JoinOutcome.Refused.WAITS_FOR_ITSELF;
       case "full" -> new JoinOutcome.QueueRefuses(queues.calls.explainFull(home));
       default -> {
@@ -96,6 +100,16 @@ final class AddPartsCall {
         yield new JoinOutcome.Added(List.of(outcomes));
       }
     };
+  }
+
+  /** An archived join has ended, so it accepts only parts that it already has. */
+  private JoinOutcome repeatIn(PartsReader join, String page) {
+    List<Integer> indexes = undecided();
+    indexes.forEach(i -> outcomes[i] = new Duplicate(""));
+    return join.hasAll(page, indexes.stream().map(this::name).toList())
+        .<JoinOutcome>map(
+            has -> has ? new JoinOutcome.Added(List.of(outcomes)) : JoinOutcome.Refused.HAS_ENDED)
+        .orElse(JoinOutcome.Refused.NO_SUCH_JOIN);
   }
 
   /** Finds the partition of a part, and creates its queue if it has a message. */
@@ -145,16 +159,18 @@ final class AddPartsCall {
     Function<String, Produce.JoinLink> link =
         queue -> new Produce.JoinLink(join.link(), untilMillis, caller.readsAllOf().test(queue));
     Map<String, List<Integer>> sent = new LinkedHashMap<>();
-    Map<Partition, List<Integer>> existing = new LinkedHashMap<>();
     for (int i : entered) {
-      (parts.get(i).message().isPresent()
-              ? sent.computeIfAbsent(homes[i].queue(), any -> new ArrayList<>())
-              : existing.computeIfAbsent(homes[i], any -> new ArrayList<>()))
-          .add(i);
+      if (parts.get(i).message().isPresent()) {
+        sent.computeIfAbsent(homes[i].queue(), any -> new ArrayList<>()).add(i);
+      }
     }
     try {
       sent.forEach((queue, indexes) -> produce(queue, indexes, link.apply(queue)));
-      existing.forEach((home, indexes) -> link(home, indexes, link.apply(home.queue())));
+      // a send cannot link a duplicate that is archived, and linking another one twice is harmless
+      entered.stream()
+          .filter(i -> outcomes[i] == null || outcomes[i] instanceof Duplicate)
+          .collect(Collectors.groupingBy(i -> homes[i]))
+          .forEach((home, indexes) -> link(home, indexes, link.apply(home.queue()), false));
       withdraw(join, entered.stream().filter(this::isRefused).toList());
     } catch (QueueBusyException | StoreUnavailableException e) {
       throw new StoreUnavailableException(e.getMessage(), true, e);
@@ -173,15 +189,48 @@ final class AddPartsCall {
     }
   }
 
-  private void link(Partition home, List<Integer> indexes, Produce.JoinLink link) {
+  /**
+   * @param ownsArchived whether the caller is known to have sent those of the jobs that are
+   *     archived
+   */
+  private void link(
+      Partition home, List<Integer> indexes, Produce.JoinLink link, boolean ownsArchived) {
     ScriptCall call =
-        LINK.call().with("owner", caller.owner().fingerprint()).data("ids", indexes, this::id);
+        LINK.call()
+            .with("owner", caller.owner().fingerprint())
+            .with("owns_archived", ownsArchived)
+            .data("ids", indexes, this::id);
     List<?> words = (List<?>) queues.calls.run(home, PartitionCalls.linked(call, link));
+    Map<String, List<Integer>> byPage = new HashMap<>();
     for (int i = 0; i < indexes.size(); i++) {
       String word = (String) words.get(i);
-      outcomes[indexes.get(i)] =
-          word.equals("linked") ? new Duplicate("") : PartitionCalls.refusalOfPart(word);
+      int index = indexes.get(i);
+      if (word.startsWith("@")) {
+        byPage.computeIfAbsent(word.substring(1), any -> new ArrayList<>()).add(index);
+      } else if (!word.equals("linked")) {
+        outcomes[index] = PartitionCalls.refusalOfPart(word);
+      } else if (outcomes[index] == null) {
+        outcomes[index] = new Duplicate("");
+      }
     }
+    List<Integer> own = new ArrayList<>();
+    byPage.forEach((page, those) -> own.addAll(refuseForeign(page, those)));
+    if (!own.isEmpty()) {
+      link(home, own, link, true);
+    }
+  }
+
+  /** Refuses those jobs of a page that others have sent, and returns the rest. */
+  private List<Integer> refuseForeign(String pageName, List<Integer> indexes) {
+    ArchivePage page = Futures.await(queues.calls.archivePage(pageName));
+    Optional<String> sender = Optional.of(caller.owner().fingerprint());
+    Map<Boolean, List<Integer>> isOwn =
+        indexes.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    i -> page.job(id(i)).map(it -> it.head().owner()).equals(sender)));
+    isOwn.get(false).forEach(i -> outcomes[i] = JobRefused.FOREIGN);
+    return isOwn.get(true);
   }
 
   private boolean isRefused(int index) {

@@ -3,7 +3,6 @@ package selaras.join.redis;
 import static selaras.queue.redis.PartitionCalls.storedName;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -11,8 +10,6 @@ import java.util.function.Predicate;
 import selaras.async.Futures;
 import selaras.job.Job;
 import selaras.job.JobName;
-import selaras.job.JobState;
-import selaras.job.JobStatus;
 import selaras.job.redis.RedisJobs;
 import selaras.job.redis.StoredJobs;
 import selaras.join.JoinCaller;
@@ -29,6 +26,7 @@ import selaras.queue.NewMessage;
 import selaras.queue.Partition;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.ProduceOutcome.JobRefused;
+import selaras.queue.QueueBusyException;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueDefinition;
 import selaras.queue.redis.PartitionCalls;
@@ -48,8 +46,6 @@ public final class RedisJoins implements Joins {
   private static final LuaScript LIST = LuaScript.load("join/list").alsoWhenFull().expendable();
   private static final LuaScript LIST_PARTS =
       LuaScript.load("join/list-parts").alsoWhenFull().expendable();
-
-  private static final int PAGE_BYTES = 1 << 20;
 
   private final BlockingCallLimit changes = new BlockingCallLimit(128, "changing joins");
   private final QueueCatalog catalog;
@@ -115,9 +111,25 @@ public final class RedisJoins implements Joins {
       case "duplicate" -> new JoinOutcome.Created(true);
       case "foreign" -> new JoinOutcome.QueueRefuses(JobRefused.FOREIGN);
       case "no join" -> JoinOutcome.Refused.ID_IS_TAKEN;
+      case "archived" ->
+          Futures.await(jobs.read(join.name(), false))
+              .map(twin -> outcomeBeside(twin, caller))
+              .orElseThrow(
+                  () -> new QueueBusyException("the earlier job with this id is just expiring"));
       case "job exists" -> JoinOutcome.Refused.ID_OF_MESSAGE_IS_TAKEN;
       default -> new JoinOutcome.QueueRefuses(calls.explainFull(home));
     };
+  }
+
+  /** Returns what {@code create.lua} does if the job with the same id is still in Redis. */
+  private static JoinOutcome outcomeBeside(Job twin, JoinCaller caller) {
+    if (twin.join().isEmpty()) {
+      return JoinOutcome.Refused.ID_IS_TAKEN;
+    }
+    return caller.readsAllOf().test(twin.name().queue())
+            || twin.sender().equals(caller.owner().fingerprint())
+        ? new JoinOutcome.Created(true)
+        : new JoinOutcome.QueueRefuses(JobRefused.FOREIGN);
   }
 
   private static Optional<ProduceOutcome> refusal(
@@ -167,7 +179,8 @@ public final class RedisJoins implements Joins {
   @Override
   public Optional<Job> seal(JobName join) {
     ScriptCall call = SEAL.call().data("id", storedName(join.id()));
-    return Futures.await(jobs.run(join, it -> it.forStoring(call)));
+    return Futures.await(jobs.run(join, it -> it.forStoring(call)))
+        .filter(it -> it.join().isPresent());
   }
 
   @Override
@@ -179,32 +192,22 @@ public final class RedisJoins implements Joins {
             .with("which", which.name().toLowerCase(Locale.ROOT))
             .with("after", after)
             .with("max", max)
-            .with("bytes_max", PAGE_BYTES);
+            .with("bytes_max", PartsReader.MAX_BYTES);
     return Futures.await(
-        jobs.find(join, (context, home) -> context.begin(home, call).thenApply(RedisJoins::page)));
+            jobs.find(
+                join,
+                (context, home) -> context.begin(home, call).thenApply(it -> Found.in(home, it))))
+        .flatMap(
+            it ->
+                new PartsReader(calls, it.home, storedName(join.id()))
+                    .complete(it.reply, which, after, max));
   }
 
-  private static Optional<PartsPage> page(Object reply) {
-    List<?> values = (List<?>) reply;
-    List<PartsPage.Part> parts = new ArrayList<>();
-    for (int i = 2; i < values.size(); i += 2) {
-      String[] nameAndOutcome = ((String) values.get(i + 1)).split(";", 2);
-      parts.add(
-          new PartsPage.Part(
-              (Long) values.get(i),
-              StoredJobs.nameIn(nameAndOutcome[0]),
-              nameAndOutcome.length == 1
-                  ? Optional.empty()
-                  : Optional.of(status(nameAndOutcome[1]))));
+  /** A reply of the partition that has a join. */
+  private record Found(Partition home, List<?> reply) {
+    static Optional<Found> in(Partition home, Object reply) {
+      return Optional.of(new Found(home, (List<?>) reply)).filter(it -> !it.reply.isEmpty());
     }
-    return values.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new PartsPage(parts, (Long) values.get(1), (String) values.get(0)));
-  }
-
-  private static JobStatus status(String outcome) {
-    String[] fields = outcome.split(":", 3);
-    return new JobStatus(JobState.of(fields[0]), fields[1], fields[2]);
   }
 
   @Override

@@ -2,6 +2,7 @@ package selaras.join.redis;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import selaras.async.Futures;
 import selaras.queue.Partition;
+import selaras.queue.paging.ArchivePage;
 import selaras.queue.redis.PartitionCalls;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.ScriptCall;
@@ -35,8 +37,13 @@ public final class RedisNotices {
 
   /**
    * @param field that of its hash, which names the join and the job
+   * @param outcome as a join stores it; or an at sign and the page of an archived job
    */
-  record Notice(String field, String outcome) {}
+  record Notice(String field, String outcome) {
+    String jobId() {
+      return field.substring(field.indexOf(';') + 1);
+    }
+  }
 
   /**
    * What a partition has to be done next.
@@ -65,7 +72,9 @@ public final class RedisNotices {
         next(partition, carried); // a join that cannot be reached must not hold back the others
         throw e;
       }
-      if (carried.size() < MANY && work.visit.isEmpty()) {
+      if (carried.isEmpty() && work.visit.isEmpty()) {
+        return; // the joins wait for the pager, and the next sweep tries again
+      } else if (carried.size() < MANY && work.visit.isEmpty()) {
         LockSupport.parkNanos(GATHERING.toNanos());
       }
       work = next(partition, carried);
@@ -103,8 +112,9 @@ public final class RedisNotices {
               .toList();
       for (int i = 0; i < some.size(); i++) {
         try {
-          Futures.await(replies.get(i));
-          some.get(i).getValue().forEach(it -> carried.add(it.field));
+          if (!Futures.await(replies.get(i)).equals("later")) {
+            some.get(i).getValue().forEach(it -> carried.add(it.field));
+          }
         } catch (RuntimeException e) {
           failure = e;
         }
@@ -116,13 +126,28 @@ public final class RedisNotices {
   }
 
   private CompletableFuture<Object> finish(StoredJoin join, Partition from, List<Notice> notices) {
+    Map<String, ArchivePage> pages = new HashMap<>();
     String prefix = StoredJoin.prefix(from);
     ScriptCall call =
         join.call(FINISH)
-            .data("names", notices, it -> prefix + it.field.substring(it.field.indexOf(';') + 1))
-            .data("outcomes", notices, Notice::outcome);
+            .data("names", notices, it -> prefix + it.jobId())
+            .data("outcomes", notices, it -> outcomeOf(it, pages));
     return calls.withQueue(
         join.partition().queue(), it -> it.begin(join.partition(), it.forStoring(call)));
+  }
+
+  /**
+   * @param pages those that have been read, by name
+   */
+  private String outcomeOf(Notice notice, Map<String, ArchivePage> pages) {
+    if (!notice.outcome.startsWith("@")) {
+      return notice.outcome;
+    }
+    return pages
+        .computeIfAbsent(notice.outcome.substring(1), it -> Futures.await(calls.archivePage(it)))
+        .job(notice.jobId())
+        .map(it -> it.head().state() + ":" + it.reason() + ":" + it.value())
+        .orElse("cancelled:lost:");
   }
 
   /** Looks for the jobs of some open parts, cancels them if the join says so, and reports back. */

@@ -2,6 +2,7 @@ package selaras.queue.paging;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -81,21 +82,30 @@ public final class LostPages {
   }
 
   /**
-   * @param messages how many messages and dead letters of lost pages a call has counted or removed
+   * @param messages how many messages, dead letters and finished jobs of lost pages a call has
+   *     counted or removed
    * @param next empty if the search has ended
    */
   public record Step(long messages, Optional<Cursor> next) {}
 
   /** Counts the messages that {@link #giveUp} would remove. */
   public Step count(String queue, Cursor from) {
-    return search(queue, from, (partition, page) -> catalog.messagesOnlyIn(partition, page).size());
+    return search(
+        queue,
+        from,
+        (partition, page) -> catalog.messagesOnlyIn(partition, page).size(),
+        catalog.archive()::countJobs);
   }
 
   public Step giveUp(String queue, Cursor from) {
-    return search(queue, from, catalog::giveUp);
+    return search(queue, from, catalog::giveUp, catalog.archive()::giveUp);
   }
 
-  private Step search(String queue, Cursor from, ToLongBiFunction<Partition, PageName> action) {
+  private Step search(
+      String queue,
+      Cursor from,
+      ToLongBiFunction<Partition, PageName> action,
+      ToLongBiFunction<Partition, PageName> onHistory) {
     long end = System.nanoTime() + stepTime.toNanos();
     long messages = 0;
     for (Partition partition : partitions.apply(queue)) {
@@ -104,6 +114,12 @@ public final class LostPages {
       }
       long after = partition.index() == from.partition() ? from.after() : 0;
       Set<PageName> suspects = suspectsOf(partition);
+      if (after == 0) {
+        messages +=
+            lostHistory(partition, suspects).stream()
+                .mapToLong(it -> onHistory.applyAsLong(partition, it))
+                .sum();
+      }
       boolean isInLoss = after > 0;
       while (true) {
         // A node learns late what a bucket has lost, and pages are mostly lost with their
@@ -116,7 +132,7 @@ public final class LostPages {
         if (some.isEmpty()) {
           break;
         }
-        List<PageName> lost = lostAmong(some);
+        List<PageName> lost = lostAmong(some.stream().map(Entry::page).toList());
         messages += lost.stream().mapToLong(it -> action.applyAsLong(partition, it)).sum();
         isInLoss = !lost.isEmpty();
         after = some.getLast().first();
@@ -126,6 +142,16 @@ public final class LostPages {
       }
     }
     return new Step(messages, Optional.empty());
+  }
+
+  private List<PageName> lostHistory(Partition partition, Set<PageName> suspects) {
+    List<PageName> all =
+        catalog.archive().pages(partition).stream().filter(suspects::contains).toList();
+    List<PageName> lost = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += CHECKED_AT_ONCE) {
+      lost.addAll(lostAmong(all.subList(from, Math.min(all.size(), from + CHECKED_AT_ONCE))));
+    }
+    return lost;
   }
 
   private Set<PageName> suspectsOf(Partition partition) {
@@ -149,10 +175,10 @@ public final class LostPages {
     return passed;
   }
 
-  private List<PageName> lostAmong(List<Entry> entries) {
+  private List<PageName> lostAmong(List<PageName> pages) {
     List<CompletableFuture<Optional<PageName>>> checks =
-        entries.stream()
-            .map(it -> Optional.of(it.page()))
+        pages.stream()
+            .map(Optional::of)
             .map(page -> CompletableFuture.supplyAsync(() -> page.filter(this::isLost), threads))
             .toList();
     return Futures.await(Futures.all(checks)).stream().flatMap(Optional::stream).toList();

@@ -19,8 +19,9 @@ public interface PageCatalog {
    * @param delivered the number of all deliveries so far
    * @param residentBytes the size of the messages whose texts are in Redis
    * @param paged the number of the messages whose texts are out
+   * @param historyBytes the size of the job history that is in Redis and could leave
    */
-  record Depth(long delivered, long residentBytes, long paged, long meanBytes) {}
+  record Depth(long delivered, long residentBytes, long paged, long meanBytes, long historyBytes) {}
 
   /**
    * What {@link #choose} has found.
@@ -38,6 +39,9 @@ public interface PageCatalog {
    * @param first the first sequence of its range
    */
   record Entry(PageName page, long first) {}
+
+  /** Returns the catalog of the pages with job history. */
+  ArchiveCatalog archive();
 
   Depth depth(Partition partition);
 

@@ -17,6 +17,7 @@ import selaras.page.PageName;
 import selaras.page.PageStore;
 import selaras.page.PagedText;
 import selaras.queue.Partition;
+import selaras.queue.paging.ArchiveCatalog.Draft;
 import selaras.queue.paging.PageCatalog.Choice;
 import selaras.store.StoreUnavailableException;
 
@@ -77,6 +78,34 @@ public final class PageWriter {
     return bytes;
   }
 
+  /**
+   * Does the same for the job history of a partition. Its pages are written one at a time, because
+   * each starts where the previous one ended.
+   */
+  long beginHistory(Partition partition, long wantedBytes) {
+    awaitAllBut(PAGES_AT_ONCE - 1);
+    Optional<Draft> first = catalog.archive().draft(partition, rules);
+    first.ifPresent(
+        it ->
+            moves.add(
+                CompletableFuture.runAsync(() -> archive(partition, it, wantedBytes), threads)));
+    return first.isPresent() ? wantedBytes : 0;
+  }
+
+  private void archive(Partition partition, Draft first, long wantedBytes) {
+    long left = wantedBytes;
+    for (Optional<Draft> next = Optional.of(first); next.isPresent(); ) {
+      Draft draft = next.get();
+      draft.enter(write(draft.content()));
+      left -= draft.bytes();
+      // a remainder that would not fill a page is left to the next turn, which has fresh counts
+      next =
+          left >= rules.pageBytes() && draft.bytes() >= first.bytes() / 2
+              ? catalog.archive().draft(partition, rules)
+              : Optional.empty();
+    }
+  }
+
   /** Returns 0 if the page stays. The texts in its range then do so too. */
   private long dissolve(Partition partition, PageName page) {
     try {
@@ -104,6 +133,11 @@ public final class PageWriter {
     if (texts.isEmpty()) {
       return;
     }
+    long deadline = choice.storeMillis() + MAX_MOVE_TIME.toMillis();
+    catalog.enter(partition, write(texts), texts, deadline);
+  }
+
+  private PageName write(List<PagedText> texts) {
     PageFile page = PageFile.of(catalog.newName(), texts);
     try {
       store.write(page);
@@ -112,8 +146,7 @@ public final class PageWriter {
       throw new UncheckedIOException(e.getMessage(), e);
     }
     pagesWritten.increment();
-    long deadline = choice.storeMillis() + MAX_MOVE_TIME.toMillis();
-    catalog.enter(partition, page.name(), texts, deadline);
+    return page.name();
   }
 
   /** Returns why a page could not be written, if that has happened lately. */

@@ -17,8 +17,9 @@ import selaras.queue.paging.PageCatalog.Depth;
 import selaras.store.StoreUnavailableException;
 
 /**
- * Keeps the texts of all partitions of each master within one budget. The coldest go first: those
- * that their consumers would take longest to reach. What it remembers only saves work.
+ * Keeps the message bodies and the job history of all partitions of each master within one budget.
+ * The coldest go first: history, and the bodies that their consumers would take longest to reach.
+ * What it remembers only saves work.
  *
  * <p>Any thread may {@link #look}, and one at a time may {@link #makeRoom}.
  */
@@ -48,7 +49,7 @@ public final class TextBudget {
   /** Texts that could not leave when that was last tried. */
   private record Stuck(long bytes, long since) {}
 
-  private record Candidate(Partition partition, long bytes, double coldness) {}
+  private record Candidate(Partition partition, long bytes, long historyBytes, double coldness) {}
 
   private final PageCatalog catalog;
   private final PageWriter writer;
@@ -118,7 +119,17 @@ public final class TextBudget {
 
   private Candidate candidate(Partition partition, Seen it) {
     long stuckBytes = stuck.containsKey(partition) ? stuck.get(partition).bytes : 0;
-    return new Candidate(partition, it.depth.residentBytes() - stuckBytes, it.coldness());
+    long history = historyBytes(it.depth);
+    return new Candidate(
+        partition, movableBytes(it.depth) - stuckBytes, history, it.coldness() + history);
+  }
+
+  private long historyBytes(Depth depth) {
+    return rules.pagesHistory().getAsBoolean() ? depth.historyBytes() : 0;
+  }
+
+  private long movableBytes(Depth depth) {
+    return depth.residentBytes() + historyBytes(depth);
   }
 
   private void makeRoom(String master, List<Candidate> coldestFirst, List<Partition> moved) {
@@ -135,21 +146,25 @@ public final class TextBudget {
       boolean isOverShare = it.bytes >= rules.maxTexts().applyAsLong(it.partition);
       if ((isOverShare || excess > 0) && it.bytes >= Math.min(MIN_PAGE_BYTES, budget / 4)) {
         long wanted = isOverShare ? it.bytes : Math.min(it.bytes, excess);
-        long begun = begin(it.partition, Math.min(wanted, maxTurn));
+        long begun = begin(it, Math.min(wanted, maxTurn));
         excess -= begun > 0 ? wanted : it.bytes;
         if (begun > 0) {
           moved.add(it.partition);
         } else {
-          stuck.put(it.partition, new Stuck(look(it.partition).residentBytes(), nanos.getAsLong()));
+          stuck.put(it.partition, new Stuck(movableBytes(look(it.partition)), nanos.getAsLong()));
         }
       }
     }
   }
 
   /** A partition with damaged data must not keep the others from being paged. */
-  private long begin(Partition partition, long bytes) {
+  private long begin(Candidate candidate, long bytes) {
+    Partition partition = candidate.partition;
+    long history = candidate.historyBytes;
+    boolean isWorthAPage = history >= MIN_PAGE_BYTES || 2 * history > candidate.bytes;
     try {
-      return writer.begin(partition, bytes);
+      long begun = isWorthAPage ? writer.beginHistory(partition, Math.min(bytes, history)) : 0;
+      return begun < bytes ? begun + writer.begin(partition, bytes - begun) : begun;
     } catch (StoreUnavailableException | UncheckedIOException e) {
       throw e;
     } catch (RuntimeException e) {

@@ -18,6 +18,10 @@
  *       so merging is no move of its own, and has no crashes of its own.
  * </ul>
  *
+ * <p>Job history shares the budget, the pager and the store, but has its own pages ({@link
+ * selaras.queue.paging.ArchivePage}) and catalog. It leaves in the same three steps, and never
+ * returns to Redis.
+ *
  * <p>The {@link selaras.queue.paging.Pager} only saves memory. Nothing is wrong if two nodes run it
  * for one Redis, or none does.
  */

@@ -7,9 +7,11 @@ import java.time.Duration;
  *
  * @param retention how long a record lives after its job has ended
  * @param resultBytes the maximum size of a result as JSON
+ * @param isPromised whether the user has set the retention. When space runs out, new jobs are then
+ *     refused; with the default retention, the oldest history is dropped instead
  */
-public record JobPolicy(Duration retention, int resultBytes) {
-  public static final JobPolicy DEFAULT = new JobPolicy(Duration.ofDays(1), 64 << 10);
+public record JobPolicy(Duration retention, int resultBytes, boolean isPromised) {
+  public static final JobPolicy DEFAULT = new JobPolicy(Duration.ofDays(1), 64 << 10, false);
 
   /**
    * A caller that waits needs some time to read the outcome, also if it misses the notification.
@@ -17,4 +19,9 @@ public record JobPolicy(Duration retention, int resultBytes) {
   public static final Duration MIN_RETENTION = Duration.ofSeconds(5);
 
   public static final int MAX_PROGRESS_BYTES = 1 << 10;
+
+  /** Creates a policy whose retention is promised if it differs from the default. */
+  public JobPolicy(Duration retention, int resultBytes) {
+    this(retention, resultBytes, !retention.equals(DEFAULT.retention));
+  }
 }

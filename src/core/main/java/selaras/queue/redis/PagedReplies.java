@@ -2,9 +2,13 @@ package selaras.queue.redis;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +16,7 @@ import selaras.async.Futures;
 import selaras.page.PageName;
 import selaras.page.PagedText;
 import selaras.queue.Partition;
+import selaras.queue.paging.ArchivePage;
 import selaras.queue.paging.PageSlice;
 import selaras.queue.paging.PageTexts;
 import selaras.queue.paging.PagedTexts;
@@ -20,6 +25,7 @@ import selaras.store.redis.StoredText;
 
 /** Understands what scripts say about paged messages, and gets the texts that they lack. */
 public record PagedReplies(PagedTexts texts) {
+  private static final String ARCHIVED = "archived ";
   private static final Pattern OLD_INDEX = Pattern.compile("OLDINDEX ([0-9a-f-]+);");
 
   /** See {@code pages/stand-in.lua}. */
@@ -75,6 +81,45 @@ public record PagedReplies(PagedTexts texts) {
           case "read" -> texts.read(first.get().limitedTo(1)).thenApply(List::of);
           default -> null;
         });
+  }
+
+  /**
+   * Turns each result of {@code produce.lua} that names an archived job into an ordinary duplicate.
+   * Its message id is left unknown if the page cannot be read, so that a send never fails because
+   * of history.
+   *
+   * @param jobIds returns the job id of the message at a position
+   */
+  CompletableFuture<String[]> resolveDuplicates(String[] results, IntFunction<String> jobIds) {
+    Map<String, List<Integer>> byPage = new HashMap<>();
+    for (int i = 0; i < results.length; i++) {
+      if (results[i].startsWith(ARCHIVED)) {
+        byPage
+            .computeIfAbsent(results[i].substring(ARCHIVED.length()), any -> new ArrayList<>())
+            .add(i);
+        results[i] = "duplicate 0-0";
+      }
+    }
+    if (byPage.isEmpty()) {
+      return CompletableFuture.completedFuture(results);
+    }
+    return PartitionScripts.inTurn(
+            byPage.entrySet(),
+            its ->
+                ArchivePage.read(texts, its.getKey())
+                    .thenAccept(
+                        page ->
+                            its.getValue()
+                                .forEach(i -> results[i] = duplicateIn(page, jobIds.apply(i)))))
+        .handle((done, failure) -> results);
+  }
+
+  private static String duplicateIn(ArchivePage page, String jobId) {
+    return "duplicate "
+        + page.job(PackedMessage.storedName(jobId))
+            .map(it -> it.head().message())
+            .filter(it -> Character.isDigit(it.charAt(0)))
+            .orElse("0-0");
   }
 
   /** Tells a script which texts the caller has at hand. */

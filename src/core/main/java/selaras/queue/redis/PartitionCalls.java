@@ -21,6 +21,7 @@ import selaras.queue.ProduceOutcome.JobRefused;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
+import selaras.queue.paging.ArchivePage;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
@@ -107,6 +108,11 @@ public final class PartitionCalls {
     return call.with("may_read", link.mayReadAll())
         .data("link", link.text())
         .data("link_until", link.untilMillis());
+  }
+
+  /** Reads a page of job history, given its name in the reply of a script. */
+  public CompletableFuture<ArchivePage> archivePage(String name) {
+    return ArchivePage.read(partitions.paged().texts(), name);
   }
 
   /** Returns the refusal of a part, given the word of a script. */

@@ -3,6 +3,7 @@ package selaras.queue.redis;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import selaras.memory.Allowances;
 import selaras.queue.HiddenQueue;
 import selaras.queue.Ordering;
 import selaras.queue.Partition;
@@ -90,7 +91,9 @@ public final class PartitionContext {
 
   /** Adds the limits for storing messages, and records of jobs and joins. */
   public ScriptCall forStoring(ScriptCall call) {
-    return forMessages(call, definition.depthMax(), byteLimits()).with("least_share", leastShare());
+    return forMessages(call, definition.depthMax(), byteLimits())
+        .with("least_share", leastShare())
+        .with("disks_full", areDisksFull());
   }
 
   /** Adds the limits of {@code queue/append.lua}, which some senders may exceed. */
@@ -106,6 +109,8 @@ public final class PartitionContext {
   ScriptCall forDelivery(ScriptCall call) {
     int maxDeliveries = definition.maxDeliveries();
     return call.with("in_flight_max", definition.inFlightMax())
+        .with("pages_history", byteLimits().pagesHistory())
+        .with("disks_full", areDisksFull())
         .with("result_max", definition.policy().jobs().resultBytes())
         .with("least_share", leastShare())
         .withIf(
@@ -122,7 +127,13 @@ public final class PartitionContext {
         .withIf(retention > 0, "retention_ms", retention)
         .with("key_limits", definition.policy().pace().keyLimitsText())
         .with("job_retention_ms", definition.policy().jobs().retention().toMillis())
-        .with("result_max", definition.policy().jobs().resultBytes());
+        .with("keeps_history", definition.policy().jobs().isPromised())
+        .with("nominal_share", catalog.memory().allowances().nominalQuota(definition.partitions()));
+  }
+
+  private boolean areDisksFull() {
+    Allowances now = catalog.memory().allowances();
+    return now.hasPages() && !now.canPageOut();
   }
 
   private long leastShare() {

@@ -271,7 +271,13 @@ final class ProduceCall {
                     VERB,
                     request,
                     remembered.andThen(guard).andThen(CompletableFuture::completedFuture)))
-        .thenApply(reply -> ((String) reply).split(","));
+        .thenCompose(
+            reply ->
+                partitions
+                    .paged()
+                    .resolveDuplicates(
+                        ((String) reply).split(","),
+                        i -> message(indexes.get(i)).terms().jobId().orElse("")));
   }
 
   /**

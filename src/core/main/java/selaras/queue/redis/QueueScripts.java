@@ -22,6 +22,8 @@ final class QueueScripts {
   static final LuaScript ROOM = LuaScript.load("transaction/room").alsoWhenFull().expendable();
   static final LuaScript CONSUME = LuaScript.load("queue/consume").alsoWhenFull();
   static final LuaScript ACK = LuaScript.load("queue/ack").alsoWhenFull();
+  static final LuaScript RESULT_BACKLOG =
+      LuaScript.load("archive/backlog").alsoWhenFull().expendable();
   static final LuaScript SETTLE = LuaScript.load("queue/settle").alsoWhenFull();
   static final LuaScript WITHDRAW = LuaScript.load("queue/withdraw").alsoWhenFull();
   static final LuaScript HEARTBEAT = LuaScript.load("queue/heartbeat").alsoWhenFull().expendable();
@@ -41,6 +43,7 @@ final class QueueScripts {
   static final LuaScript PURGE = LuaScript.load("queue/purge").alsoWhenFull();
   static final LuaScript REMOVE = LuaScript.load("queue/remove").alsoWhenFull();
   static final LuaScript DELETE_LETTERS = LuaScript.load("queue/delete-letters").alsoWhenFull();
+  static final LuaScript NOTE_MOVED = LuaScript.load("join/note-moved").alsoWhenFull();
   static final LuaScript REDRIVE = LuaScript.load("queue/redrive").alsoWhenFull();
   static final LuaScript DEFINITION = LuaScript.load("queue/definition").expendable();
   static final LuaScript UNUSED = LuaScript.load("queue/unused").alsoWhenFull().expendable();
@@ -74,6 +77,7 @@ final class QueueScripts {
     }
     return call.with("bytes_max", limits.ownBytes())
         .withIf(share.bytes() > 0, "share", share.bytes())
+        .with("pages_history", limits.pagesHistory())
         .with("counts_texts", share.countsTexts())
         .with("is_crowded", share.isCrowded());
   }

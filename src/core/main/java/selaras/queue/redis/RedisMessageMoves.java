@@ -52,6 +52,7 @@ import selaras.store.redis.RedisStore;
  */
 public final class RedisMessageMoves implements MoveTasks {
   private static final String TASKS = "selaras:q:{catalog}:moves";
+  private static final String JOIN_ID = "selaras_join_id";
   private static final Gson GSON = new Gson();
   private static final int AT_ONCE = 100;
 
@@ -178,12 +179,36 @@ public final class RedisMessageMoves implements MoveTasks {
       }
     }
     if (!stored.isEmpty()) {
+      keepJoinsOf(
+          messages.stream().filter(it -> stored.contains(it.origin().orElseThrow())).toList());
       removal.accept(stored);
     }
     for (List<String> keys : answers.values()) {
       store.scripts().retryAndWait(QueueScripts.forget(keys, limits.rememberFor()));
     }
     return stored.size();
+  }
+
+  /** Tells the joins whose last steps are among moved messages, so that they keep their parts. */
+  private void keepJoinsOf(List<NewMessage> moved) {
+    moved.stream()
+        .filter(it -> it.properties().containsKey(JOIN_ID))
+        .collect(Collectors.groupingBy(it -> it.origin().orElseThrow().partition()))
+        .forEach(
+            (from, steps) ->
+                partitions.runAndWait(
+                    from,
+                    QueueScripts.NOTE_MOVED
+                        .call()
+                        .data(
+                            "ids",
+                            steps,
+                            it -> PackedMessage.storedName(it.properties().get(JOIN_ID).text()))
+                        .data("seqs", steps, RedisMessageMoves::formerSequence)));
+  }
+
+  private static String formerSequence(NewMessage moved) {
+    return MessageId.parse(moved.origin().orElseThrow().messageId()).orElseThrow().sequence();
   }
 
   /** Texts from pages are new to Redis, and so are limited like those of a send. */

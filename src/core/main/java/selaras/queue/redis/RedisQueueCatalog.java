@@ -213,9 +213,11 @@ public final class RedisQueueCatalog implements QueueCatalog {
 
   ByteLimits byteLimits(String queue, QueueDefinition definition) {
     boolean mayBePaged = !HiddenQueue.isOne(queue) && !TemporaryName.QUEUE.matches(queue);
-    return ByteLimits.of(
-        definition.policy().bytesMax(),
-        ByteLimits.Share.of(memory.allowances(), definition.partitions(), mayBePaged));
+    ByteLimits bytes =
+        ByteLimits.of(
+            definition.policy().bytesMax(),
+            ByteLimits.Share.of(memory.allowances(), definition.partitions(), mayBePaged));
+    return isUpgraded() ? bytes.upgraded() : bytes;
   }
 
   /**

@@ -52,21 +52,23 @@ public final class RedisUsages implements Usages {
       long deliveries,
       long remembered,
       long jobs,
+      long history,
       double messagesPerSecond,
       double bytesPerSecond,
       double lastingPerSecond,
       long depthMax,
       long bytesMax,
       boolean dropsOldest) {
-    static final Reading EMPTY = new Reading(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false);
+    static final Reading EMPTY = new Reading(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false);
 
     Limit.Use largestUse() {
-      long texts = inMemory - lasting - remembered;
+      long texts = inMemory - lasting - remembered - history;
       long ofOrder = lasting - deliveries - jobs;
-      long most = LongStream.of(texts, remembered, deliveries, ofOrder, jobs).max().orElseThrow();
+      long most =
+          LongStream.of(texts, remembered, deliveries, ofOrder, jobs + history).max().orElseThrow();
       if (most == ofOrder) {
         return Limit.Use.ORDER;
-      } else if (most == jobs) {
+      } else if (most == jobs + history) {
         return Limit.Use.JOBS;
       } else if (most == deliveries) {
         return Limit.Use.DELIVERIES;

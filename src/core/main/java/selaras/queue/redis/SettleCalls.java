@@ -15,6 +15,7 @@ import selaras.queue.Partition;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.Receipt;
+import selaras.queue.paging.ResultBackpressure;
 import selaras.queue.policy.RetryPolicy;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
@@ -69,6 +70,21 @@ final class SettleCalls {
                 outcome == LeaseOutcome.DONE && makesDeadLetter(command, receipt, definition)
                     ? deadLetters.move(partition, definition).thenApply(moved -> outcome)
                     : CompletableFuture.completedFuture(outcome));
+  }
+
+  private CompletableFuture<Void> paceResults(
+      Partition partition, Collection<Receipt> receipts, Map<String, String> results) {
+    long bytes =
+        receipts.stream().mapToLong(it -> results.getOrDefault(it.toString(), "").length()).sum();
+    return new ResultBackpressure(catalog.memory(), partitions::execute)
+        .afterStoring(bytes, () -> isPagerBehind(partition));
+  }
+
+  private CompletableFuture<Boolean> isPagerBehind(Partition partition) {
+    long quota = catalog.isUpgraded() ? catalog.shareOf(partition) : 0;
+    return partitions
+        .run(partition, QueueScripts.RESULT_BACKLOG.call())
+        .thenApply(bytes -> quota > 0 && (Long) bytes > quota);
   }
 
   /** The time is in a list, so that calls with and without a request id can share a script. */
@@ -174,8 +190,12 @@ final class SettleCalls {
                   ack(
                       those.values(),
                       it -> results.isEmpty() ? "" : results.getOrDefault(it.toString(), ""));
-              return runOnce(partitions, partition, QueueScripts.ACK.name(), request, call)
-                  .thenAccept(reply -> read((String) reply, those.keySet(), outcomes));
+              CompletableFuture<Void> stored =
+                  runOnce(partitions, partition, QueueScripts.ACK.name(), request, call)
+                      .thenAccept(reply -> read((String) reply, those.keySet(), outcomes));
+              return results.isEmpty()
+                  ? stored
+                  : stored.thenCompose(done -> paceResults(partition, those.values(), results));
             })
         .thenApply(done -> List.of(outcomes));
   }

@@ -102,23 +102,21 @@ public class JobMembers {
 
   JobPolicy policy(Body body) {
     JobPolicy usual = JobPolicy.DEFAULT;
-    long retention =
+    var retention =
         body.optionalNumber(
-                "job_retention_ms", JobPolicy.MIN_RETENTION.toMillis(), MAX_RETENTION.toMillis())
-            .orElse(usual.retention().toMillis());
+            "job_retention_ms", JobPolicy.MIN_RETENTION.toMillis(), MAX_RETENTION.toMillis());
     int maxBytes = Math.max(api.valueBytes(), usual.resultBytes());
     return new JobPolicy(
-        Duration.ofMillis(retention),
-        body.count("result_max_bytes", usual.resultBytes(), maxBytes));
+        Duration.ofMillis(retention.orElse(usual.retention().toMillis())),
+        body.count("result_max_bytes", usual.resultBytes(), maxBytes),
+        retention.isPresent());
   }
 
   /** Adds the members that differ from their defaults. */
   static JsonAnswer write(JsonAnswer answer, JobPolicy policy) {
     JobPolicy usual = JobPolicy.DEFAULT;
     return answer
-        .with(
-            "job_retention_ms",
-            policy.retention().equals(usual.retention()) ? null : policy.retention().toMillis())
+        .with("job_retention_ms", policy.isPromised() ? policy.retention().toMillis() : null)
         .with(
             "result_max_bytes",
             policy.resultBytes() == usual.resultBytes() ? null : policy.resultBytes());

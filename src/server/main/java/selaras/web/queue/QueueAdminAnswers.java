@@ -18,11 +18,15 @@ final class QueueAdminAnswers {
   /** Adds the statistics of a queue to a response. */
   static JsonAnswer stats(JsonAnswer answer, QueueStats stats) {
     answer.withAll(stats).members().remove("pacing");
+    answer.members().remove("history");
     return answer
         .withFlag("paused", stats.pacing().isPaused())
         .withPositive("held_ms", stats.pacing().heldMs())
         .withPositive("throttled_keys", stats.pacing().throttledKeys())
         .withPositive("cancelled", stats.pacing().cancelled())
+        .withPositive("finished_jobs", stats.history().jobs())
+        .withPositive("job_history_since", stats.history().sinceMs())
+        .withFlag("job_history_truncated", stats.history().isTruncated())
         .with("produced_per_second", roundToTenths(stats.producedPerSecond()))
         .with("delivered_per_second", roundToTenths(stats.deliveredPerSecond()))
         .with("acknowledged_per_second", roundToTenths(stats.acknowledgedPerSecond()));

@@ -11,7 +11,23 @@ class QueueAdminAnswersTest {
   @Test
   void stats_allFiguresInOrder_andRatesInTenths() {
     var stats =
-        new QueueStats(1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 0.04, 0.16, 10, QueueStats.Pacing.NONE);
+        new QueueStats(
+            1,
+            2,
+            3,
+            4,
+            5,
+            6,
+            7,
+            8,
+            9,
+            11,
+            12,
+            0.04,
+            0.16,
+            10,
+            QueueStats.Pacing.NONE,
+            QueueStats.History.NONE);
     assertThat(QueueAdminAnswers.stats(new JsonAnswer(), stats).text())
         .isEqualTo(
             "{\"depth\":1,\"in_flight\":2,\"delayed\":3,\"waiting\":4,\"dead\":5,"

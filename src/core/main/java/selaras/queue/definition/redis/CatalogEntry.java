@@ -44,6 +44,9 @@ public record CatalogEntry(QueueDefinition definition, boolean deleting) {
   private static final String JOBS = "jobs=";
   private static final String PROPERTY = ".";
 
+  /** Marks a job retention that the user has set to the default value. 0.7 ignores it. */
+  private static final String PROMISED = ",promised";
+
   /** The number of words that every definition has. */
   private static final int PLAIN_WORDS = 8;
 
@@ -87,7 +90,14 @@ public record CatalogEntry(QueueDefinition definition, boolean deleting) {
       words.add(BYTES + policy.bytesMax());
     }
     if (!policy.jobs().equals(JobPolicy.DEFAULT)) {
-      words.add(JOBS + policy.jobs().retention().toMillis() + "," + policy.jobs().resultBytes());
+      JobPolicy jobs = policy.jobs();
+      boolean isImplied = jobs.equals(new JobPolicy(jobs.retention(), jobs.resultBytes()));
+      words.add(
+          JOBS
+              + jobs.retention().toMillis()
+              + ","
+              + jobs.resultBytes()
+              + (isImplied ? "" : PROMISED));
     }
   }
 
@@ -118,8 +128,11 @@ public record CatalogEntry(QueueDefinition definition, boolean deleting) {
 
   private static JobPolicy jobs(String text) {
     String[] numbers = text.split(",");
-    return new JobPolicy(
-        Duration.ofMillis(Long.parseLong(numbers[0])), Integer.parseInt(numbers[1]));
+    var stored =
+        new JobPolicy(Duration.ofMillis(Long.parseLong(numbers[0])), Integer.parseInt(numbers[1]));
+    return text.endsWith(PROMISED)
+        ? new JobPolicy(stored.retention(), stored.resultBytes(), true)
+        : stored;
   }
 
   private static Rate rate(String text) {

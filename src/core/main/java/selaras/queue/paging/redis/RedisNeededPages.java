@@ -11,7 +11,7 @@ import selaras.backup.BackupScope;
 import selaras.page.NeededPages;
 import selaras.page.PageName;
 import selaras.queue.Partition;
-import selaras.queue.paging.PageCatalog.Entry;
+import selaras.queue.redis.PartitionKeys;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 
@@ -26,13 +26,13 @@ public final class RedisNeededPages implements NeededPages {
   private static final LuaScript KEEP = LuaScript.load("pages/keep").alsoWhenFull().expendable();
   private static final LuaScript BACKUP_AGE =
       LuaScript.load("pages/backup-age").alsoWhenFull().expendable();
-  private static final int AT_ONCE = 2_000;
 
   private final RedisStore store;
   private final Supplier<List<Partition>> partitions;
 
   /**
-   * @param partitions returns those of all queues
+   * @param partitions returns those of all queues, including deleted ones that still have job
+   *     history
    */
   public RedisNeededPages(RedisStore store, Supplier<List<Partition>> partitions) {
     this.store = store;
@@ -48,13 +48,9 @@ public final class RedisNeededPages implements NeededPages {
   public Set<PageName> names() {
     Set<PageName> names = new LinkedHashSet<>();
     for (Partition partition : partitions.get()) {
-      long after = 0;
-      List<Entry> some;
-      do {
-        some = RedisPageCatalog.pagesAfter(store, partition, after, AT_ONCE);
-        some.forEach(it -> names.add(it.page()));
-        after = some.isEmpty() ? after : some.getLast().first();
-      } while (some.size() == AT_ONCE);
+      for (String key : List.of("pages", "archive:pages")) {
+        names.addAll(RedisPageCatalog.allPagesIn(store, PartitionKeys.part(partition, key)));
+      }
     }
     return names;
   }

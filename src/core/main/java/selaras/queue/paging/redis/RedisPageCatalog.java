@@ -16,6 +16,7 @@ import selaras.async.Futures;
 import selaras.page.PageName;
 import selaras.page.PagedText;
 import selaras.queue.Partition;
+import selaras.queue.paging.ArchiveCatalog;
 import selaras.queue.paging.PageCatalog;
 import selaras.queue.paging.PageSlice;
 import selaras.queue.paging.PagingRules;
@@ -51,9 +52,19 @@ public final class RedisPageCatalog implements PageCatalog {
   private static final LuaScript OUT = LuaScript.load("pages/list-out").alsoWhenFull().expendable();
   private static final LuaScript GIVE_UP = LuaScript.load("pages/give-up").alsoWhenFull();
 
+  private static final int LISTED_AT_ONCE = 2_000;
   private static final String FIRST_AND_LAST_CURSOR = "0";
   private static final String[] COUNTS = {
-    "delivered", "bytes", "paged_bytes", "paged_dead_bytes", "paged", "paged_dead", "size"
+    "delivered",
+    "bytes",
+    "paged_bytes",
+    "paged_dead_bytes",
+    "paged",
+    "paged_dead",
+    "size",
+    "result_bytes",
+    "join_bytes",
+    "fixed_join_bytes"
   };
 
   /** A dead letter has so many fields before its packed message; see {@code texts.lua}. */
@@ -66,13 +77,19 @@ public final class RedisPageCatalog implements PageCatalog {
   }
 
   @Override
+  public ArchiveCatalog archive() {
+    return new RedisArchiveCatalog(store);
+  }
+
+  @Override
   public Depth depth(Partition partition) {
     long[] counts =
         store.call(redis -> redis.hmget(PartitionKeys.part(partition, "counts"), COUNTS)).stream()
             .mapToLong(it -> it == null ? 0 : Long.parseLong(it))
             .toArray();
     long resident = counts[1] - counts[2] - counts[3];
-    return new Depth(counts[0], resident, counts[4] + counts[5], counts[6]);
+    long history = Math.max(0, counts[7] + counts[8] - counts[9]);
+    return new Depth(counts[0], resident, counts[4] + counts[5], counts[6], history);
   }
 
   @Override
@@ -82,11 +99,23 @@ public final class RedisPageCatalog implements PageCatalog {
 
   @Override
   public List<Entry> pagesAfter(Partition partition, long sequence, int max) {
-    return pagesAfter(store, partition, sequence, max);
+    return pagesAfter(store, PartitionKeys.part(partition, "pages"), sequence, max);
   }
 
-  static List<Entry> pagesAfter(RedisStore store, Partition partition, long sequence, int max) {
-    String key = PartitionKeys.part(partition, "pages");
+  /** Lists a sorted set of pages, a part at a time. */
+  static List<PageName> allPagesIn(RedisStore store, String key) {
+    List<PageName> names = new ArrayList<>();
+    long after = 0;
+    List<Entry> some;
+    do {
+      some = pagesAfter(store, key, after, LISTED_AT_ONCE);
+      some.forEach(it -> names.add(it.page()));
+      after = some.isEmpty() ? after : some.getLast().first();
+    } while (some.size() == LISTED_AT_ONCE);
+    return names;
+  }
+
+  private static List<Entry> pagesAfter(RedisStore store, String key, long sequence, int max) {
     return store
         .call(redis -> redis.zrangeByScoreWithScores(key, "(" + sequence, "+inf", 0, max))
         .stream()

@@ -1,0 +1,65 @@
+package selaras.queue.paging;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import selaras.page.PageName;
+import selaras.page.PagedText;
+
+/**
+ * A page of job history. Its file has the format of any page: the items are numbered from 0, with a
+ * value in place of the message and a key in place of the extras. Immutable.
+ *
+ * <pre>
+ * job:ID                  the record of a finished job or join
+ * join:ID                 the rest of that join, as JSON ({@code archive/choose.lua})
+ * part:PLACE:CREATED:ID   a part of the join with this id and creation time ({@code join/parts.lua})
+ * </pre>
+ *
+ * Ids are escaped as in Redis.
+ */
+public final class ArchivePage {
+  /** The cache of pages trims them from the front, so one that has its first item is complete. */
+  private static final List<Long> FIRST_ITEM = List.of(0L);
+
+  private final Map<String, byte[]> items;
+
+  private ArchivePage(PageTexts texts) {
+    items = HashMap.newHashMap(texts.all().size());
+    texts.all().forEach(it -> items.put(new String(it.extras(), UTF_8), it.packed()));
+  }
+
+  /** Fails as {@link PagedTexts#read} does. */
+  public static CompletableFuture<ArchivePage> read(PagedTexts pages, String name) {
+    return pages.read(new PageSlice(new PageName(name), FIRST_ITEM)).thenApply(ArchivePage::new);
+  }
+
+  /** Adds an item to the content of a new page. */
+  public static void add(List<PagedText> content, String key, byte[] value) {
+    content.add(new PagedText(content.size(), value, key.getBytes(UTF_8)));
+  }
+
+  public static String keyOfJob(String id) {
+    return "job:" + id;
+  }
+
+  public Optional<ArchivedJob> job(String id) {
+    return Optional.ofNullable(items.get(keyOfJob(id))).map(ArchivedJob::of);
+  }
+
+  public Optional<String> join(String id) {
+    return text("join:" + id);
+  }
+
+  public Optional<String> part(String joinId, long joinCreated, long place) {
+    return text("part:" + place + ":" + joinCreated + ":" + joinId);
+  }
+
+  private Optional<String> text(String key) {
+    return Optional.ofNullable(items.get(key)).map(it -> new String(it, UTF_8));
+  }
+}

@@ -1,0 +1,57 @@
+package selaras.queue.paging;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import selaras.memory.Allowances;
+import selaras.memory.MemoryPolicy;
+
+/**
+ * Slows workers down to the speed of the pager when their results would otherwise fill Redis. An
+ * acknowledgement is never refused and takes effect at once; only its response is delayed.
+ */
+public record ResultBackpressure(MemoryPolicy memory, Executor callbacks) {
+  private static final int MIN_BYTES = 4 << 10;
+  private static final Duration MAX_DELAY = Duration.ofSeconds(1);
+  private static final long PAUSE_MILLIS = 20;
+
+  /**
+   * Counts results that have been stored, and returns a future that says when to respond. It never
+   * fails.
+   *
+   * @param isBehind asks whether the results of their partition exceed its quota
+   */
+  public CompletableFuture<Void> afterStoring(
+      long bytes, Supplier<CompletableFuture<Boolean>> isBehind) {
+    memory.noteStored(bytes);
+    if (bytes < MIN_BYTES) {
+      return completedFuture(null);
+    }
+    return waitForPager(isBehind, System.nanoTime() + MAX_DELAY.toNanos())
+        .exceptionally(failure -> null);
+  }
+
+  private CompletableFuture<Void> waitForPager(
+      Supplier<CompletableFuture<Boolean>> isBehind, long deadline) {
+    Allowances now = memory.allowances();
+    if (!now.isUnderPressure() || !now.canPageOut() || System.nanoTime() - deadline >= 0) {
+      return completedFuture(null);
+    }
+    return isBehind
+        .get()
+        .thenCompose(
+            waits ->
+                waits
+                    ? pause().thenCompose(over -> waitForPager(isBehind, deadline))
+                    : completedFuture(null));
+  }
+
+  private CompletableFuture<Void> pause() {
+    return CompletableFuture.runAsync(
+        () -> {}, CompletableFuture.delayedExecutor(PAUSE_MILLIS, MILLISECONDS, callbacks));
+  }
+}

@@ -1,0 +1,10 @@
+-- Notes that the messages with some seqs, which name the joins with some ids, move to another queue (join/holds).
+local p = require('queue/partition').open(args)
+
+for i, id in ipairs(args.ids) do
+  local join = require('join/holds').join_of_step(p, id, args.seqs[i])
+  if join then
+    join.moved_at = p.now
+    require('join/joins').save(p, join)
+  end
+end
