@@ -63,6 +63,11 @@
       <artifactId>microprofile-config-api</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.eclipse.microprofile.health</groupId>
+      <artifactId>microprofile-health-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -184,7 +189,7 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <excludePackageNames>selaras.connector.recovery:selaras.connector.payara:selaras.connector.jms</excludePackageNames>
+          <excludePackageNames>selaras.connector.recovery:selaras.connector.payara:selaras.connector.jms:selaras.connector.health</excludePackageNames>
         </configuration>
       </plugin>
       <plugin>

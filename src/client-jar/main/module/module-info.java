@@ -18,6 +18,8 @@ open module selaras.client {
       selaras.spring.boot.starter;
   exports selaras.client.reentrant to
       selaras.spring.boot.starter;
+  exports selaras.client.handler to
+      selaras.jms;
   exports selaras.client.http to
       selaras.jms;
   exports selaras.client.json to

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import selaras.client.exceptions.JobTimeoutException;
 import selaras.client.exceptions.ResultDroppedException;
 import selaras.client.exceptions.UnavailableException;
 import selaras.client.exceptions.UnknownOutcomeException;
@@ -32,7 +33,7 @@ import selaras.client.http.Route;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
 import selaras.client.job.JobHandle;
-import selaras.client.job.JobInfo;
+import selaras.client.job.JobOptions;
 import selaras.client.job.JoinOptions;
 import selaras.testing.Eventually;
 
@@ -98,6 +99,38 @@ final class JobTrafficTest {
         .filter(it -> it.route() == route)
         .map(it -> it.payload().members())
         .toList();
+  }
+
+  @Test
+  void thousandsOfLongWaits_makeFewCalls_andHoldUpNoShortWait() {
+    direct.submit("slow", 1, JobOptions.id("long"));
+    direct.submit("slow", 2, JobOptions.id("short"));
+    Selaras client =
+        through(
+            (call, real) ->
+                call.target().toString().contains("long") ? new CompletableFuture<>() : real.get());
+    for (int i = 0; i < 2_000; i++) {
+      client.job("slow", "long").resultAsync(String.class, Duration.ofHours(1));
+    }
+
+    assertThat(calls).hasSizeLessThan(300);
+    assertThatThrownBy(() -> client.job("slow", "short").await(Duration.ofMillis(100)))
+        .isInstanceOf(JobTimeoutException.class);
+  }
+
+  @Test
+  void close_waitsForASendThatIsUnderWay() {
+    CompletableFuture<Void> arrival = new CompletableFuture<>();
+    Selaras client = through((call, real) -> arrival.thenCompose(any -> real.get()));
+    var sent = CompletableFuture.supplyAsync(() -> client.send("events", 1));
+    Eventually.holds("the send has begun", WAIT, () -> !calls.isEmpty());
+    Eventually.holds("it is tracked", WAIT, () -> !client.messaging().sender().flush().isDone());
+    // the client's timer drops this task once the transport is closed
+    client.messaging().delayedTasks().after(Duration.ofMillis(100), () -> arrival.complete(null));
+
+    client.close();
+
+    assertThat(sent).succeedsWithin(WAIT);
   }
 
   @Test
@@ -270,7 +303,8 @@ final class JobTrafficTest {
             () -> client.join(JoinOptions.in("joins").withId("j"), parts -> parts.submit("q", 1)))
         .isInstanceOf(UnknownOutcomeException.class);
 
-    assertThat(direct.join("joins", "j").status().state()).isEqualTo(JobInfo.State.CANCELLED);
+    assertThatThrownBy(() -> direct.join("joins", "j").results(String.class))
+        .hasMessageContaining("not sealed");
   }
 
   @Test
@@ -283,7 +317,13 @@ final class JobTrafficTest {
             (call, real) ->
                 CompletableFuture.completedFuture(new Answer(200, page, Duration.ZERO, 0, 0)));
 
-    assertThatThrownBy(() -> client.join("joins", "j").results(String.class).forEach(result -> {}))
+    assertThatThrownBy(
+            () ->
+                client
+                    .join("joins", "j")
+                    .parts()
+                    .map(it -> it.result(String.class))
+                    .forEach(result -> {}))
         .isInstanceOf(ResultDroppedException.class)
         .hasMessageContaining("job a of q");
   }

@@ -9,6 +9,7 @@ import selaras.client.job.JobDelivery;
 import selaras.client.job.JobHandle;
 import selaras.client.job.JobOptions;
 import selaras.client.job.RunningJob;
+import selaras.client.messaging.HandlerRun;
 import selaras.client.messaging.LocalCommit;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.MessageOptions;
@@ -148,15 +149,16 @@ public final class QueueTransaction {
   }
 
   /** Runs a handler, and commits what it has sent together with the acknowledgement. */
-  <T> void handle(Work<T> handler, T content, MessageLease message) throws Exception {
+  <T> void handle(Work<T> handler, T content, MessageLease message, HandlerRun run)
+      throws Exception {
     JobDelivery job = new JobDelivery(jobs, message);
     try {
       job.run(() -> handler.handle(content, job, this));
     } finally {
       end();
     }
-    if (!message.isResultRefused()) {
-      message.watch().ifPresent(WatchedJob::end);
+    message.watch().ifPresent(WatchedJob::end);
+    if (!message.isResultRefused() && !run.isAborted()) {
       work.add(message, 1);
       runUnlessResultIsRefused(message);
     }

@@ -3,6 +3,8 @@ package selaras.client;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -12,8 +14,6 @@ import selaras.client.http.ApplicationLoader.Scope;
 import selaras.client.job.JobClient;
 import selaras.client.job.JobDelivery;
 import selaras.client.job.JobHandler;
-import selaras.client.lease.LossReason;
-import selaras.client.messaging.ConsumeLoop;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.MessageSource;
 import selaras.client.messaging.Messaging;
@@ -27,7 +27,7 @@ final class QueueWorkers {
   private final ClientParts parts;
   private final Messaging messaging;
   private final JobClient jobs;
-  private final Set<ConsumeLoop> loops = ConcurrentHashMap.newKeySet();
+  private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
   QueueWorkers(ClientParts parts, Messaging messaging, JobClient jobs) {
@@ -41,7 +41,8 @@ final class QueueWorkers {
       String queue, String selector, int threads, Type type, MessageHandler<T> handler) {
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(handler, "handler");
-    return start(queue, selector, threads, message -> handler.handle((T) argument(message, type)));
+    return start(
+        queue, selector, threads, (message, run) -> handler.handle((T) argument(message, type)));
   }
 
   @SuppressWarnings("unchecked") // the caller names the type
@@ -52,7 +53,7 @@ final class QueueWorkers {
         queue,
         "",
         threads,
-        message -> {
+        (message, run) -> {
           JobDelivery job = new JobDelivery(jobs, message);
           job.run(() -> handler.handle((T) argument(message, type), job));
         });
@@ -80,9 +81,9 @@ final class QueueWorkers {
         queue,
         "",
         threads,
-        message ->
+        (message, run) ->
             new QueueTransaction(parts, messaging.transactions(), jobs, true)
-                .handle(handler, (T) argument(message, type), message));
+                .handle(handler, (T) argument(message, type), message, run));
   }
 
   private Subscription start(String queue, String selector, int threads, Worker.Handler handler) {
@@ -92,29 +93,34 @@ final class QueueWorkers {
     ClientParts.checkName("queue", queue);
     ApplicationLoader loader = ApplicationLoader.ofCaller();
     Worker.Handler bound =
-        message -> {
+        (message, run) -> {
           Scope scope = loader.enter();
           try (scope) {
-            handler.handle(message);
+            handler.handle(message, run);
           }
         };
     MessageSource source = messaging.workerSource(queue).withSelector(selector);
-    ConsumeLoop loop =
-        new Worker(source, threads, parts.workers(), messaging.timeout(), bound).loop();
-    loops.removeIf(ConsumeLoop::hasEnded);
-    loops.add(loop);
+    Worker worker = new Worker(source, threads, parts.workers(), messaging.timeout(), bound);
+    workers.add(worker);
+    messaging.handlers().add(worker.running(), () -> stopFetching(worker));
     if (closed) {
       throw new IllegalStateException("the client is closed");
     }
-    loop.wake();
-    return new WorkerSubscription(loop);
+    worker.loop().wake();
+    return new WorkerSubscription(worker);
   }
 
   /**
    * Closing returns the messages whose handler has not started. Messages that take longer than it
    * waits are still extended and acknowledged while the client is open.
    */
-  private record WorkerSubscription(ConsumeLoop loop) implements Subscription {
+  private final class WorkerSubscription implements Subscription {
+    private final Worker worker;
+
+    WorkerSubscription(Worker worker) {
+      this.worker = worker;
+    }
+
     @Override
     public void close() {
       close(MAX_CLOSE);
@@ -122,8 +128,14 @@ final class QueueWorkers {
 
     @Override
     public void close(Duration atMost) {
-      loop.stop();
-      ServiceCalls.awaitEnd(loop.allSettled(), atMost);
+      stopFetching(worker);
+      ServiceCalls.awaitEnd(worker.loop().allSettled(), atMost);
+    }
+
+    @Override
+    public void interrupt() {
+      stopFetching(worker);
+      worker.running().interrupt();
     }
   }
 
@@ -139,31 +151,47 @@ final class QueueWorkers {
     return parts.value(message.json(), type);
   }
 
-  /**
-   * Stops fetching messages, returns the messages whose handler has not started, and blocks until
-   * the other messages are settled or the time is over.
-   */
-  void stop(Duration atMost) {
+  /** Refuses further workers. */
+  void close() {
     closed = true;
-    stopFetching();
-    awaitEnd(atMost);
-  }
-
-  void stopFetching() {
-    loops.forEach(ConsumeLoop::stop);
   }
 
   /**
-   * Interrupts the handlers that are still running, so that their messages can be returned to the
-   * queue.
+   * Returns the messages whose handlers have not started, and forgets the worker once it is idle.
    */
-  void interrupt() {
-    loops.forEach(loop -> loop.forEachUnsettled(it -> it.lease().lose(LossReason.CLIENT_CLOSED)));
+  private void stopFetching(Worker worker) {
+    worker.loop().stop();
+    worker
+        .loop()
+        .allSettled()
+        .thenRun(
+            () -> {
+              workers.remove(worker);
+              messaging.handlers().remove(worker.running());
+            });
   }
 
-  void awaitEnd(Duration atMost) {
-    CompletableFuture<?>[] ends =
-        loops.stream().map(ConsumeLoop::allSettled).toArray(CompletableFuture[]::new);
-    ServiceCalls.awaitEnd(CompletableFuture.allOf(ends), atMost);
+  /**
+   * Stops the present workers, and interrupts the handlers that outlast a grace period. Workers
+   * that were interrupted before have had theirs.
+   *
+   * @param afterInterrupt how long to wait for the interrupted handlers
+   */
+  void stop(Duration grace, Duration afterInterrupt) {
+    List<Worker> stopping = workers.stream().filter(it -> !it.running().isInterrupted()).toList();
+    stopping.forEach(this::stopFetching);
+    ServiceCalls.awaitEnd(settled(stopping), grace);
+    stopping.forEach(it -> it.running().interrupt());
+    ServiceCalls.awaitEnd(settled(stopping), afterInterrupt);
+  }
+
+  /** Returns a future that completes when the stopped workers have settled all their messages. */
+  CompletableFuture<Void> settled() {
+    return settled(workers);
+  }
+
+  private static CompletableFuture<Void> settled(Collection<Worker> which) {
+    return CompletableFuture.allOf(
+        which.stream().map(it -> it.loop().allSettled()).toArray(CompletableFuture[]::new));
   }
 }

@@ -17,6 +17,8 @@ import selaras.client.exceptions.LockLostException;
 import selaras.client.exceptions.LockTimeoutException;
 import selaras.client.exceptions.PartlySentException;
 import selaras.client.exceptions.SelarasException;
+import selaras.client.handler.HandlerRegistry;
+import selaras.client.handler.RunningHandlers;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.ApplicationLoader;
@@ -61,6 +63,13 @@ import selaras.client.value.LocalCacheStatistics;
  */
 public final class Selaras implements AutoCloseable {
   private static final Duration LONGEST_CLOSE = Duration.ofSeconds(1);
+
+  /** When a close interrupts handlers, stops waiting for them, and stops waiting for sends. */
+  private static final Duration INTERRUPT_AT = Duration.ofMillis(500);
+
+  private static final Duration HANDLERS_UNTIL = Duration.ofMillis(700);
+  private static final Duration SENDS_UNTIL = Duration.ofMillis(800);
+
   private static final Duration REACHABLE_TIMEOUT = Duration.ofSeconds(2);
   private static final int FORBIDDEN = 403;
   private static final int TOO_MANY = 429;
@@ -505,8 +514,9 @@ public final class Selaras implements AutoCloseable {
    *
    * <p>A message is acknowledged when the handler returns. When it throws, the message is delivered
    * again as the retry policy of the queue says. The lease of the message is extended while the
-   * handler runs, so that no other consumer gets it. If the lease is lost, the thread of the
-   * handler is interrupted. Delivery is at least once: a message can be delivered twice.
+   * handler runs, so that no other consumer gets it. The handler is interrupted if the lease is
+   * lost, and at the queue's time limit. Delivery is at least once: a message can be delivered
+   * twice.
    *
    * <p>The client requests only as many messages as it has free handlers, and its own threads do
    * not keep the program running. The log has each exception of a handler, with its stack trace at
@@ -653,7 +663,8 @@ public final class Selaras implements AutoCloseable {
   /**
    * Creates a join, and runs a block on the calling thread that adds its parts. When the block has
    * returned and all parts are stored, the join is sealed and this method returns. If the block
-   * throws or a part is refused, the join is cancelled with its parts, and this method throws.
+   * throws or a part is refused, this method throws. A join with a chosen id, or whose last step
+   * has one, then stays open so that a retry can finish it. Any other is cancelled with its parts.
    */
   public <E extends Exception> JoinHandle join(JoinOptions options, JoinParts.Block<E> block)
       throws E {
@@ -743,6 +754,27 @@ public final class Selaras implements AutoCloseable {
   }
 
   /**
+   * Returns the queues on which all of this client's handlers and JMS listeners are stuck; a
+   * healthy client has none. A handler is stuck if it is still running two seconds after the
+   * queue's time limit, or ten seconds after its job was cancelled or its lease was lost. Does not
+   * block.
+   */
+  public List<String> stuckQueues() {
+    return messaging.handlers().stuckQueues();
+  }
+
+  /**
+   * Stops the workers before a framework destroys the beans that they use. Handlers that outlast
+   * the grace period are interrupted, and get a few more seconds to stop.
+   *
+   * @hidden This method is internal.
+   */
+  @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+  public void stopWorkers(Duration grace) {
+    workers.stop(grace, RunningHandlers.INTERRUPT_WAIT);
+  }
+
+  /**
    * Ends the consumers of {@link #listen} and the leaderships as {@link #close} does, but leaves
    * the client open. Blocks for one second at most. The Spring starter calls this method while
    * beans are destroyed, and closes the client after them.
@@ -753,14 +785,11 @@ public final class Selaras implements AutoCloseable {
   public void stopListening() {
     long begun = System.nanoTime();
     UnaryOperator<Duration> rest = time -> time.minusNanos(System.nanoTime() - begun);
-    workers.stopFetching();
     CompletableFuture<?>[] leadersEnded =
         leaderships.stream()
             .map(each -> CompletableFuture.runAsync(each::close, parts.delayedTasks().executor()))
             .toArray(CompletableFuture[]::new);
-    workers.awaitEnd(rest.apply(LONGEST_CLOSE.dividedBy(2)));
-    workers.interrupt();
-    workers.awaitEnd(rest.apply(LONGEST_CLOSE));
+    workers.stop(INTERRUPT_AT, LONGEST_CLOSE.minus(INTERRUPT_AT));
     ServiceCalls.awaitEnd(CompletableFuture.allOf(leadersEnded), rest.apply(LONGEST_CLOSE));
   }
 
@@ -770,7 +799,8 @@ public final class Selaras implements AutoCloseable {
    * that could not be given back by then ends with its lease. Work under {@link #withLock} and
    * similar methods is interrupted. Message handlers are interrupted if they need more than half a
    * second to end. Other processes get their messages at once, and the delivery does not count.
-   * Connections of Jakarta Messaging that use this client are closed too.
+   * Connections of Jakarta Messaging that use this client are closed too. Sends that other threads
+   * have begun get time to finish, and otherwise throw.
    */
   @Override
   public void close() {
@@ -794,16 +824,27 @@ public final class Selaras implements AutoCloseable {
    * @param rest returns what is left of a time that has begun with the close
    */
   private void giveBackAll(UnaryOperator<Duration> rest) {
-    Duration ofConsumers = LONGEST_CLOSE.dividedBy(2);
-    CompletableFuture<?> watchEnded = readThrough.calls().close();
-    CompletableFuture<?> connectionsClosed = messaging.dependents().closeAll();
     leaderships.forEach(Leadership::stop);
-    workers.stop(rest.apply(ofConsumers));
-    ServiceCalls.awaitEnd(connectionsClosed, rest.apply(ofConsumers));
-    workers.interrupt();
+    stopHandlers(rest);
+    CompletableFuture<?> watchEnded = readThrough.calls().close();
+    CompletableFuture<?> consumersClosed =
+        CompletableFuture.allOf(messaging.dependents().closeAll(), workers.settled());
+    ServiceCalls.awaitEnd(consumersClosed, rest.apply(INTERRUPT_AT));
+    ServiceCalls.awaitEnd(messaging.sender().flush(), rest.apply(SENDS_UNTIL));
     CompletableFuture<?> deleted = temporaries.deleteAll();
     locker.close(rest.apply(LONGEST_CLOSE));
-    workers.awaitEnd(rest.apply(LONGEST_CLOSE));
-    ServiceCalls.awaitEnd(CompletableFuture.allOf(deleted, watchEnded), rest.apply(LONGEST_CLOSE));
+    // new sends are refused from here on, but other threads may have begun some in the meantime
+    ServiceCalls.awaitEnd(messaging.sender().flush(), rest.apply(SENDS_UNTIL));
+    ServiceCalls.awaitEnd(
+        CompletableFuture.allOf(consumersClosed, deleted, watchEnded), rest.apply(LONGEST_CLOSE));
+  }
+
+  private void stopHandlers(UnaryOperator<Duration> rest) {
+    HandlerRegistry handlers = messaging.handlers();
+    workers.close();
+    handlers.stopFetching();
+    ServiceCalls.awaitEnd(handlers.returned(), rest.apply(INTERRUPT_AT));
+    handlers.interrupt();
+    ServiceCalls.awaitEnd(handlers.returned(), rest.apply(HANDLERS_UNTIL));
   }
 }

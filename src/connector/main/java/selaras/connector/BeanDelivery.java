@@ -4,6 +4,9 @@ import jakarta.resource.spi.work.Work;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import selaras.client.handler.RunningHandlers;
+import selaras.client.messaging.HandlerRun;
 import selaras.client.messaging.Handover;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.MessageSource;
@@ -15,15 +18,21 @@ final class BeanDelivery implements Work {
   /** The pause if the container is stopping or not ready, since the message comes back at once. */
   private static final Duration NOT_READY_PAUSE = Duration.ofMillis(100);
 
-  private final MessageSource source;
+  private final Bean bean;
   private final ActivationSettings settings;
   private final Endpoint endpoint;
   private final Handover handover;
 
-  BeanDelivery(
-      MessageSource source, ActivationSettings settings, Endpoint endpoint, Handover handover) {
-    this.source = source;
-    this.settings = settings;
+  /** What all deliveries to one bean share. */
+  record Bean(
+      MessageSource source,
+      ActivationSettings settings,
+      RunningHandlers running,
+      BooleanSupplier isStopping) {}
+
+  BeanDelivery(Bean bean, Endpoint endpoint, Handover handover) {
+    this.bean = bean;
+    this.settings = bean.settings();
     this.endpoint = endpoint;
     this.handover = handover;
   }
@@ -36,10 +45,29 @@ final class BeanDelivery implements Work {
   private void deliver(MessageLease message) {
     if (message.deliveries() > settings.maxDeliveries()) {
       failed(message, "too many deliveries");
-    } else if (endpoint.deliver(() -> delivered(message), message)) {
+      return;
+    }
+    HandlerRun run = HandlerRun.ofListener(message, bean.running());
+    boolean hasSucceeded;
+    try {
+      hasSucceeded = endpoint.deliver(() -> delivered(message), message, run::end);
+    } finally {
+      run.end();
+    }
+    if (hasSucceeded && !run.isAborted()) {
       message.acknowledge();
     } else if (endpoint.isLeftToTransaction()) {
       message.abandon();
+    } else {
+      returnToQueue(message, run);
+    }
+  }
+
+  private void returnToQueue(MessageLease message, HandlerRun run) {
+    if (run.timeLimitError().isPresent()) {
+      failed(message, run.timeLimitError().get());
+    } else if (run.wasStopped(true) || bean.isStopping().getAsBoolean()) {
+      run.settleAsStopped(); // an undeployment also rolls back beans that were not interrupted
     } else if (endpoint.hasCalled()) {
       if (!message.holdIfAskedBy(endpoint.thrown())) {
         failed(message, endpoint.failure());
@@ -74,7 +102,7 @@ final class BeanDelivery implements Work {
     } else {
       message.giveBack(settings.redeliveryDelay().get(), why);
     }
-    source
+    bean.source()
         .maxDeliveries()
         .thenAccept(
             ofQueue -> {

@@ -5,6 +5,7 @@ import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.System.Logger.Level;
 import java.util.function.Supplier;
+import selaras.client.handler.FailureText;
 import selaras.client.messaging.MessageLease;
 
 /**
@@ -63,8 +64,9 @@ final class Endpoint implements AutoCloseable {
    * Without a transaction, the bean has to return normally.
    *
    * @param asJson called only for a bean that takes its result, since it encodes bytes in Base64
+   * @param afterBean runs when the bean has returned or thrown, before its transaction ends
    */
-  boolean deliver(Supplier<QueueMessage> asJson, MessageLease lease) {
+  boolean deliver(Supplier<QueueMessage> asJson, MessageLease lease, Runnable afterBean) {
     QueueMessage message = method.takesQueueMessage() ? asJson.get() : null;
     if (transaction != null) {
       transaction.begin(lease);
@@ -77,6 +79,7 @@ final class Endpoint implements AutoCloseable {
       endpoint.beforeDelivery(method.method());
       called = true;
       boolean returned = call(message, lease);
+      afterBean.run();
       endpoint.afterDelivery();
       usable = returned;
       return transaction == null ? returned : transaction.isCommitted() && !transaction.isHeld();
@@ -96,8 +99,7 @@ final class Endpoint implements AutoCloseable {
       method.call(endpoint, message, lease);
       return true;
     } catch (Exception | Error e) {
-      thrown = e;
-      failure = e; // the transaction still has to be ended
+      thrown = e; // the transaction still has to be ended
       return false;
     }
   }
@@ -107,14 +109,8 @@ final class Endpoint implements AutoCloseable {
    * that of the bean.
    */
   String failure() {
-    if (failure == null) {
-      return "the transaction was rolled back";
-    }
-    Throwable cause = failure;
-    while (cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    return cause.toString();
+    Throwable cause = thrown == null ? failure : thrown;
+    return cause == null ? "the transaction was rolled back" : FailureText.ofRootCause(cause);
   }
 
   /** Returns what the bean has thrown for the latest message, or null. */

@@ -50,6 +50,15 @@ final class Endpoints {
     return unsettled - inUse < max ? idle.size() : 0;
   }
 
+  /** Returns how many endpoints the container has provided, which may be below the maximum. */
+  synchronized int size() {
+    return idle.size() + inUse;
+  }
+
+  synchronized boolean isClosed() {
+    return closed;
+  }
+
   synchronized boolean isEmpty() {
     return idle.isEmpty() && inUse == 0;
   }

@@ -6,10 +6,12 @@ import java.lang.System.Logger.Level;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import selaras.client.handler.RunningHandlers;
 import selaras.client.messaging.ConsumeLoop;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.MessageSource;
 import selaras.client.xa.TransactedCalls;
+import selaras.connector.health.ActiveBeans;
 
 /**
  * The consumption of one queue by one message-driven bean, from its activation to its deactivation.
@@ -22,6 +24,7 @@ final class QueueConsumer {
   private final ActivationSettings settings;
   private final Endpoints endpoints;
   private final ConsumeLoop loop;
+  private final RunningHandlers running;
 
   /**
    * @param calls makes the calls of transactions that acknowledge a message
@@ -42,22 +45,25 @@ final class QueueConsumer {
             method,
             settings.maxConcurrency(),
             () -> new DeliveryTransaction(calls, caller));
-    this.loop = new Receiver(name, queue, settings, endpoints, context.getWorkManager()).loop();
+    Receiver receiver = new Receiver(name, queue, settings, endpoints, context.getWorkManager());
+    this.loop = receiver.loop();
+    this.running = receiver.running();
   }
 
   void start() {
     LOG.log(Level.INFO, () -> name + ": consumes with " + settings);
+    ActiveBeans.add(running, name);
     loop.wake();
   }
 
   /**
    * Stops receiving messages, and blocks until the running beans have ended, at most for {@code
-   * stopTimeout}. A bean that takes longer may still finish, and its message is acknowledged if the
-   * lease has not ended.
+   * stopTimeout}. A bean that takes longer is interrupted, and its attempt does not count.
    */
   void stop() {
     loop.stop();
-    if (!endpoints.close(settings.stopTimeout())) {
+    ActiveBeans.remove(running);
+    if (!endpoints.close(settings.stopTimeout()) && !interrupt()) {
       LOG.log(
           Level.WARNING,
           () ->
@@ -67,6 +73,12 @@ final class QueueConsumer {
     }
     awaitSettled();
     loop.forEachUnsettled(MessageLease::stopExtending);
+  }
+
+  /** Returns whether all beans have stopped in time. */
+  private boolean interrupt() {
+    running.interrupt();
+    return endpoints.close(RunningHandlers.INTERRUPT_WAIT);
   }
 
   private void awaitSettled() {

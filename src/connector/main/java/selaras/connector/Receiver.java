@@ -6,6 +6,7 @@ import jakarta.resource.spi.work.WorkException;
 import jakarta.resource.spi.work.WorkManager;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
+import selaras.client.handler.RunningHandlers;
 import selaras.client.messaging.ConsumeLoop;
 import selaras.client.messaging.Handover;
 import selaras.client.messaging.LoopSettings;
@@ -21,10 +22,13 @@ final class Receiver implements Recipient {
   /** The maximum number of messages of one response. */
   private static final int BATCH = 10;
 
+  /** How soon the container is asked again for an endpoint that it has refused. */
+  private static final Duration CREATION_PAUSE = Duration.ofSeconds(1);
+
   private static final System.Logger LOG = System.getLogger(Receiver.class.getName());
 
   private final MessageSource source;
-  private final ActivationSettings settings;
+  private final BeanDelivery.Bean bean;
   private final Endpoints endpoints;
   private final WorkManager workManager;
   private final ConsumeLoop loop;
@@ -44,7 +48,8 @@ final class Receiver implements Recipient {
       Endpoints endpoints,
       WorkManager workManager) {
     this.source = source;
-    this.settings = settings;
+    RunningHandlers running = new RunningHandlers(settings.queue(), endpoints::size);
+    this.bean = new BeanDelivery.Bean(source, settings, running, endpoints::isClosed);
     this.endpoints = endpoints;
     this.workManager = workManager;
     this.loop = new ConsumeLoop(source, loopSettings(name, settings), this);
@@ -61,6 +66,10 @@ final class Receiver implements Recipient {
     return loop;
   }
 
+  RunningHandlers running() {
+    return bean.running();
+  }
+
   /**
    * Returns the number of idle endpoints, and has more of them created in the background. If the
    * pool of the container is smaller than the maximum concurrency, the bean works with the
@@ -75,6 +84,8 @@ final class Receiver implements Recipient {
         source.executor().execute(this::scheduleCreation); // a container may block for a thread
       } else if (failure != null && endpoints.isEmpty()) {
         throw new IllegalStateException("no endpoint: " + failure);
+      } else if (failure != null) {
+        loop.wakeAfter(CREATION_PAUSE); // the running beans may not end for a long time
       }
     }
     return Math.min(endpoints.room(unsettled), BATCH);
@@ -117,7 +128,7 @@ final class Receiver implements Recipient {
     Endpoint endpoint = endpoints.take();
     handover.ended().thenRun(() -> putBack(endpoint));
     // startWork() of Payara waits forever for a thread, even if it is given a timeout
-    workManager.scheduleWork(new BeanDelivery(source, settings, endpoint, handover));
+    workManager.scheduleWork(new BeanDelivery(bean, endpoint, handover));
   }
 
   private void putBack(Endpoint endpoint) {

@@ -13,6 +13,7 @@ import java.util.logging.SimpleFormatter;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import selaras.client.handler.RunningHandlers;
 import selaras.client.http.DelayedTasks;
 import selaras.client.messaging.Handover;
 import selaras.client.messaging.MessageSource;
@@ -80,7 +81,10 @@ class LateAnswerTest {
             () -> new DeliveryTransaction(calls, new ThreadTransaction(container, false)));
     endpoints.fill(1);
     Handover handover = new SinglePolls(source, settings).next();
-    new BeanDelivery(source, settings, endpoints.take(), handover).run();
+    var bean =
+        new BeanDelivery.Bean(
+            source, settings, new RunningHandlers("queue", endpoints::size), endpoints::isClosed);
+    new BeanDelivery(bean, endpoints.take(), handover).run();
   }
 
   @Test

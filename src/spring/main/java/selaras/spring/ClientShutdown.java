@@ -1,5 +1,6 @@
 package selaras.spring;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.beans.factory.DisposableBean;
@@ -48,6 +49,10 @@ final class ClientShutdown
   @Override
   public boolean requiresDestruction(Object bean) {
     return bean instanceof Selaras && clients.contains(bean);
+  }
+
+  void stopWorkers(Duration grace) {
+    clients.forEach(client -> client.stopWorkers(grace));
   }
 
   /** Ends handlers and leaders, which would fail without the beans that are destroyed next. */

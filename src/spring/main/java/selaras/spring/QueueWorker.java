@@ -19,7 +19,7 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>A message is acknowledged when the method returns, and delivered again later when it throws.
  * If it returns a future or a reactive type, the end of that decides, and the message counts among
  * the {@link #threads} until then. When the application stops, running methods may end their work
- * for {@code selaras.workers.stop-timeout}.
+ * for {@code selaras.workers.stop-timeout}, and are then interrupted.
  *
  * <p>If the message is a job, the return value is its result: of a future its value, and of a
  * reactive type its last element. A second parameter of the type {@link

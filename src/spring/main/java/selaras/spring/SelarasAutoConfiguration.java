@@ -15,6 +15,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.cache.CacheManager;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.integration.support.locks.LockRegistry;
@@ -53,6 +54,15 @@ public class SelarasAutoConfiguration {
   @Bean
   static ClientShutdown selarasClientShutdown(ConfigurableListableBeanFactory beans) {
     return new ClientShutdown(beans);
+  }
+
+  /** Creates the bean that stops the clients' workers before other beans are destroyed. */
+  @Bean
+  ListenerShutdown selarasListenerShutdown(
+      ConfigurableApplicationContext context,
+      ClientShutdown clients,
+      SelarasProperties properties) {
+    return new ListenerShutdown(context, clients, properties.workers().stopTimeout());
   }
 
   /** Creates the registrar that starts and stops the methods with {@link QueueWorker}. */

@@ -29,6 +29,7 @@ final class WorkerMethod {
   private final String filter;
   private final int threads;
   private final boolean takesJob;
+  private final boolean isAsync;
   private final WorkerDeclarations declarations;
   private final AtomicInteger running = new AtomicInteger();
   private volatile Subscription subscription = () -> {};
@@ -57,7 +58,7 @@ final class WorkerMethod {
         (parameters.size() == 1 || takesJob) && parameters.get(0) != RunningJob.class,
         "needs one parameter, the message, and may have a RunningJob after it");
     require(threads > 0, "needs at least one thread");
-    boolean isAsync =
+    this.isAsync =
         AnnotatedElementUtils.hasAnnotation(method, Async.class)
             || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class);
     require(
@@ -91,6 +92,9 @@ final class WorkerMethod {
         !AopUtils.isCglibProxy(target) || !Modifier.isFinal(method.getModifiers()),
         "must not be final, since the proxy of its bean would run it without the bean's fields");
     ReflectionUtils.makeAccessible(callable);
+    if (isAsync) {
+      AsyncCall.install(target);
+    }
     declarations.declare(selaras);
     if (!topic.isEmpty()) {
       selaras.topic(topic).subscribe(queue, filter);
@@ -103,9 +107,10 @@ final class WorkerMethod {
   private Object handle(Object target, Method callable, Object message, RunningJob job)
       throws Exception {
     running.incrementAndGet();
-    try {
-      return WorkerResult.await(
-          takesJob ? callable.invoke(target, message, job) : callable.invoke(target, message));
+    try (AsyncCall call = AsyncCall.begin(isAsync)) {
+      Object result =
+          takesJob ? callable.invoke(target, message, job) : callable.invoke(target, message);
+      return WorkerResult.await(result, call);
     } catch (InvocationTargetException e) {
       throw WorkerResult.failure(e.getCause());
     } finally {
@@ -117,6 +122,10 @@ final class WorkerMethod {
   boolean stop(Duration atMost) {
     subscription.close(atMost);
     return running.get() == 0;
+  }
+
+  void interrupt() {
+    subscription.interrupt();
   }
 
   @Override

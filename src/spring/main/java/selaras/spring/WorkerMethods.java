@@ -33,6 +33,7 @@ final class WorkerMethods
         SmartLifecycle,
         ApplicationListener<ContextClosedEvent> {
   private static final Logger LOG = System.getLogger("selaras.client");
+  private static final Duration INTERRUPT_WAIT = Duration.ofSeconds(5);
 
   private final ConfigurableListableBeanFactory beans;
 
@@ -201,15 +202,24 @@ final class WorkerMethods
     stop(found);
   }
 
+  /** Lets running methods finish, and interrupts the rest while their beans still work. */
   private void stop(List<WorkerMethod> found) {
     Duration patience = beans.getBean(SelarasProperties.class).workers().stopTimeout();
-    long end = System.nanoTime() + patience.toNanos();
     found.forEach(worker -> worker.stop(Duration.ZERO));
-    for (WorkerMethod worker : found) {
-      if (!worker.stop(Duration.ofNanos(Math.max(0, end - System.nanoTime())))) {
-        LOG.log(Level.WARNING, "{0} did not end within {1}", worker, patience);
-      }
+    List<WorkerMethod> late = stillRunningAfter(patience, found);
+    for (WorkerMethod worker : late) {
+      LOG.log(Level.WARNING, "{0} did not end within {1}, and is interrupted", worker, patience);
+      worker.interrupt();
     }
+    stillRunningAfter(INTERRUPT_WAIT, late)
+        .forEach(worker -> LOG.log(Level.WARNING, "{0} has ignored the interrupt", worker));
+  }
+
+  private static List<WorkerMethod> stillRunningAfter(Duration wait, List<WorkerMethod> stopping) {
+    long end = System.nanoTime() + wait.toNanos();
+    return stopping.stream()
+        .filter(worker -> !worker.stop(Duration.ofNanos(Math.max(0, end - System.nanoTime()))))
+        .toList();
   }
 
   @Override

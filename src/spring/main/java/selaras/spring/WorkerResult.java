@@ -20,20 +20,25 @@ final class WorkerResult {
   private WorkerResult() {}
 
   /**
-   * Blocks until the work has ended, and returns its value or throws what it failed with. Cancels
-   * the work if the thread is interrupted, which means that the message is no longer leased to this
-   * process, or that its job is cancelled.
+   * Blocks until the work has ended, and returns its value or throws what it failed with. An
+   * interrupt cancels a reactive subscription, and is passed on to an {@code @Async} method. A
+   * future is never cancelled: that would hide whether its work is still running.
    */
-  static Object await(Object result) throws Exception {
+  static Object await(Object result, AsyncCall call) throws Exception {
     Future<?> end = end(result);
-    try {
-      Object value = end.get();
-      return value != null && value.getClass().getName().equals("kotlin.Unit") ? null : value;
-    } catch (ExecutionException e) {
-      throw failure(e.getCause());
-    } catch (InterruptedException e) {
-      end.cancel(true);
-      throw e;
+    boolean isFuture = result instanceof Future || result instanceof CompletionStage;
+    while (true) {
+      try {
+        Object value = end.get();
+        return value != null && value.getClass().getName().equals("kotlin.Unit") ? null : value;
+      } catch (ExecutionException e) {
+        throw failure(e.getCause());
+      } catch (InterruptedException e) {
+        boolean hasStopped = isFuture ? call.stop() : end.cancel(true);
+        if (hasStopped) {
+          throw e;
+        }
+      }
     }
   }
 

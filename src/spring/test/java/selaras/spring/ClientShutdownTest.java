@@ -31,6 +31,7 @@ final class ClientShutdownTest {
   private final ApplicationContextRunner application =
       new ApplicationContextRunner()
           .withConfiguration(AutoConfigurations.of(SelarasAutoConfiguration.class))
+          .withPropertyValues("selaras.workers.stop-timeout=200ms")
           .withBean(InMemoryCluster.class, () -> cluster);
 
   /** Finishes its task when it is destroyed. */
@@ -128,7 +129,7 @@ final class ClientShutdownTest {
               Eventually.holds("both run", WAIT, () -> running.getCount() == 0);
               context.getBean(Scheduler.class).restOfTask = () -> events.add("bean");
             });
-    assertThat(events).containsExactly("leader", "handler", "bean");
+    assertThat(events).containsExactly("handler", "leader", "bean");
   }
 
   private static void workUntilInterrupted(String who, CountDownLatch running, List<String> ended)

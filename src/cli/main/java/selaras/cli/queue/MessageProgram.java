@@ -22,10 +22,10 @@ import selaras.cli.terminal.ExitStatus;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
 import selaras.cli.terminal.ValueFormat;
-import selaras.client.messaging.JobChecks;
+import selaras.client.handler.StopReason;
+import selaras.client.messaging.HandlerRun;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.TypedProperties;
-import selaras.client.messaging.WatchedJob;
 
 /** Runs a program for each message, and settles the message by its exit status. Thread-safe. */
 final class MessageProgram {
@@ -42,15 +42,14 @@ final class MessageProgram {
   private final String queue;
   private final List<String> command;
   private final Duration grace;
-  private final JobChecks jobs;
   private final Set<GuardedProgram> running = ConcurrentHashMap.newKeySet();
 
   /** Shared by the starts of programs, so that a signal can wait until each is in the set. */
   private final ReadWriteLock starts = new ReentrantReadWriteLock();
 
-  MessageProgram(
-      Terminal terminal, String queue, List<String> command, Duration grace, JobChecks jobs) {
-    this.jobs = jobs;
+  private volatile boolean isInterrupted;
+
+  MessageProgram(Terminal terminal, String queue, List<String> command, Duration grace) {
     this.terminal = terminal;
     this.queue = queue;
     this.command = command;
@@ -59,6 +58,14 @@ final class MessageProgram {
 
   boolean isRunning() {
     return !begun().isEmpty();
+  }
+
+  /**
+   * Passes a shutdown signal on. Programs may trap it, so any failure after it costs no attempt.
+   */
+  void interrupt(String signal) {
+    isInterrupted = true;
+    signal(signal);
   }
 
   void signal(String name) {
@@ -100,18 +107,19 @@ final class MessageProgram {
       message.giveBackUntried();
       return false;
     }
-    message.lease().onLost(reason -> program.expire());
+    HandlerRun run = HandlerRun.ofProcess(message, reason -> stop(program, reason));
     StringBuffer errors = new StringBuffer();
     start(() -> feed(program.process(), message));
     Thread copier = start(() -> copyErrors(program.process(), errors));
     try {
-      int status = message.jobId().isPresent() ? awaitJob(message, program) : program.await();
+      int status = await(program, run);
       copier.join(ERROR_MILLIS);
-      if (ExitStatus.isOfSignal(status) && stopping.getAsBoolean()) {
+      boolean wasInterrupted = ExitStatus.isOfSignal(status) || (status != 0 && isInterrupted);
+      if (wasInterrupted && stopping.getAsBoolean() && !run.wasStopped(true)) {
         message.giveBackUntried();
         return false;
       }
-      return settle(message, program, status, errors.toString().strip());
+      return settle(message, run, program, status, errors.toString().strip());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       program.expire();
@@ -121,15 +129,20 @@ final class MessageProgram {
     }
   }
 
-  /** Returns the exit status of a program, which gets SIGTERM if its job is cancelled. */
-  private int awaitJob(MessageLease message, GuardedProgram program) throws InterruptedException {
-    WatchedJob job = message.beginWatch(() -> program.signal("TERM"));
-    jobs.add(job);
+  /** A cancellation is a request that the program may ignore. Otherwise SIGKILL follows SIGTERM. */
+  private static void stop(GuardedProgram program, StopReason reason) {
+    if (reason == StopReason.CANCELLED) {
+      program.signal("TERM");
+    } else {
+      program.expire();
+    }
+  }
+
+  private static int await(GuardedProgram program, HandlerRun run) throws InterruptedException {
     try {
       return program.await();
     } finally {
-      jobs.remove(job);
-      job.end();
+      run.end();
     }
   }
 
@@ -153,16 +166,19 @@ final class MessageProgram {
     return builder;
   }
 
-  private boolean settle(MessageLease message, GuardedProgram program, int status, String errors) {
-    if (status == 0 && !program.hasExpired()) {
+  private boolean settle(
+      MessageLease message, HandlerRun run, GuardedProgram program, int status, String errors) {
+    if (status == 0 && !program.hasExpired() && !run.isAborted()) {
       message.acknowledge();
       return true;
-    } else if (message.watch().filter(WatchedJob::isCancelled).isPresent()) {
+    } else if (run.wasStopped(true) && !run.isAborted()) {
       terminal.note("the job " + message.jobId().orElseThrow() + " was cancelled");
-      message.fail("");
+      run.settleAsStopped();
       return true;
     }
-    String outcome = program.hasExpired() ? "the lease was lost" : "exit status " + status;
+    String outcome =
+        run.timeLimitError()
+            .orElse(program.hasExpired() ? "the lease was lost" : "exit status " + status);
     terminal.note("warning: " + message + " failed: " + outcome);
     message.fail(errors.isEmpty() ? outcome : outcome + ": " + errors);
     return false;

@@ -31,7 +31,6 @@ import selaras.cli.terminal.ValueFormat;
 import selaras.client.http.Answer;
 import selaras.client.messaging.ConsumeLoop;
 import selaras.client.messaging.Handover;
-import selaras.client.messaging.JobChecks;
 import selaras.client.messaging.LoopSettings;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.MessageOptions;
@@ -58,12 +57,17 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
   private final ClusterCalls cluster;
   private final CompletableFuture<Void> end = new CompletableFuture<>();
   private final AtomicLong received = new AtomicLong();
+
+  /** The messages that count toward {@code --count}: those received, and those about to be. */
+  private final AtomicLong taken = new AtomicLong();
+
   private final AtomicInteger working = new AtomicInteger();
   private volatile long lastWork;
   private volatile boolean anyFailed;
   private volatile String signal;
   private ExecutorService threads;
   private MessageProgram program;
+  private ConsumeLoop loop;
 
   @Parameters(index = "0", paramLabel = "QUEUE")
   String queue;
@@ -105,8 +109,8 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
             queue, System.getLogger("selaras.cli"), atOnce(), pollWait, cluster.timeout(), false);
     MessageSource source =
         cluster.messages(queue, options.lease(), this::onPoll).withSelector(selector.checked());
-    program = new MessageProgram(terminal, queue, command, options.grace(), new JobChecks(source));
-    ConsumeLoop loop = new ConsumeLoop(command.isEmpty() ? source : source.named(), settings, this);
+    program = new MessageProgram(terminal, queue, command, options.grace());
+    loop = new ConsumeLoop(command.isEmpty() ? source : source.named(), settings, this);
     Signals.onEnding(this::onSignal);
     Signals.on("USR1", program::signal);
     lastWork = System.nanoTime();
@@ -159,7 +163,7 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
     }
     end.complete(null);
     if (isFurther) {
-      program.signal(name);
+      program.interrupt(name);
     } else if (program.isRunning()) {
       terminal.note("waiting for the command to end; a second signal is passed on to it");
     }
@@ -189,7 +193,7 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
 
   @Override
   public int room(int unsettled) {
-    long left = count == null ? Long.MAX_VALUE : count - received.get() - unsettled;
+    long left = count == null ? Long.MAX_VALUE : count - taken.get();
     boolean writes = command.isEmpty() && unsettled > 0;
     return end.isDone() || writes ? 0 : (int) Math.min(left, atOnce() - unsettled);
   }
@@ -197,12 +201,18 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
   @Override
   public void start(Handover handover) {
     working.incrementAndGet();
-    threads.execute(
-        () -> {
-          handover.run(this::handle);
-          lastWork = System.nanoTime();
-          working.decrementAndGet();
-        });
+    taken.incrementAndGet();
+    threads.execute(() -> run(handover));
+  }
+
+  private void run(Handover handover) {
+    boolean hasRun = handover.run(this::handle);
+    lastWork = System.nanoTime();
+    working.decrementAndGet();
+    if (!hasRun) {
+      taken.decrementAndGet();
+      loop.wake();
+    }
   }
 
   private void handle(MessageLease message) {

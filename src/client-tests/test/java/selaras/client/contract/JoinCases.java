@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -109,7 +110,13 @@ interface JoinCases extends ContractCluster {
 
   @Test
   default void join_whoseBlockFails_isCancelledWithItsParts() {
-    describeJoins(name("then"));
+    CompletableFuture<State> outcome = new CompletableFuture<>();
+    two()
+        .work(
+            name("then"),
+            1,
+            String.class,
+            (text, job) -> outcome.complete(job.endedJoin().state()));
     List<JobHandle> sent = new ArrayList<>();
     JoinParts.Block<IOException> block =
         parts -> {
@@ -119,13 +126,12 @@ interface JoinCases extends ContractCluster {
           throw new IOException("no more pages");
         };
 
-    assertThatThrownBy(() -> one().join(JoinOptions.then(name("then"), "").withId("j"), block))
+    assertThatThrownBy(() -> one().join(JoinOptions.then(name("then"), ""), block))
         .hasMessage("no more pages")
         .hasNoSuppressedExceptions();
 
     assertThat(Thread.interrupted()).isTrue();
-    assertThat(one().join(name("then"), "j").lastStep().result(String.class, WAIT))
-        .startsWith("CANCELLED");
+    assertThat(outcome).succeedsWithin(WAIT).isEqualTo(State.CANCELLED);
     assertThat(sent.get(0).await(WAIT).state()).isEqualTo(State.CANCELLED);
   }
 
@@ -142,7 +148,46 @@ interface JoinCases extends ContractCluster {
         .isInstanceOf(RefusedException.class)
         .hasMessageContaining("job unknown of " + name("parts"));
 
-    assertThat(one().join(name("joins"), "j").await(WAIT).state()).isEqualTo(State.CANCELLED);
+    JoinHandle join = one().join(name("joins"), "j");
+    assertThatIllegalStateException()
+        .isThrownBy(() -> join.results(Integer.class))
+        .withMessageContaining("not sealed");
+    join.cancel();
+    join.await(WAIT);
+    assertThatThrownBy(() -> join.results(Integer.class)).isInstanceOf(JobFailedException.class);
+  }
+
+  @Test
+  default void join_withAChosenId_isFinishedByARetry_whoseHandlesShowDuplicates() {
+    two().work(name("parts"), 2, Integer.class, (number, job) -> number);
+    two()
+        .work(
+            name("then"),
+            1,
+            String.class,
+            (text, job) -> job.endedJoin().results(Integer.class).toList());
+
+    for (JoinOptions options :
+        List.of(
+            JoinOptions.then(name("then"), "").withId("july"),
+            JoinOptions.then(name("then"), "", JobOptions.id("report")))) {
+      JoinParts.Block<IOException> failing =
+          parts -> {
+            parts.submit(name("parts"), 1).status();
+            throw new IOException("no more pages");
+          };
+      assertThatThrownBy(() -> one().join(options, failing)).hasMessage("no more pages");
+
+      List<JobHandle> sent = new ArrayList<>();
+      JoinHandle retry =
+          one()
+              .join(
+                  options,
+                  parts -> List.of(1, 2).forEach(it -> sent.add(parts.submit(name("parts"), it))));
+
+      assertThat(retry.lastStep().result(Integer[].class, WAIT)).containsExactly(1, 2);
+      assertThat(sent).map(JobHandle::isDuplicate).containsExactly(true, false);
+    }
   }
 
   @Test

@@ -1,5 +1,7 @@
 package selaras.client.cdi;
 
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
@@ -18,6 +20,7 @@ import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.inject.Singleton;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Stream;
 import selaras.client.Selaras;
@@ -36,7 +39,14 @@ public class ClientExtension implements Extension {
           LockedTransactionInterceptor.class,
           OnOneNodeInterceptor.class,
           OnOneNodeTransactionInterceptor.class,
-          ServiceCheck.class);
+          ServiceCheck.class,
+          WorkersCheck.class);
+
+  /** How long running handlers may continue at an undeployment, as for message-driven beans. */
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
+  /** The client that this extension has created, or null. */
+  private volatile Selaras created;
 
   private boolean hasOwnClient;
   private String user;
@@ -106,9 +116,20 @@ public class ClientExtension implements Extension {
           .<Selaras>addBean()
           .types(Selaras.class, Object.class)
           .scope(Singleton.class)
-          .produceWith(
-              any -> JakartaTransactions.followedBy(ClientFactory.connect(beans.getEvent())))
+          .produceWith(any -> connect(beans))
           .disposeWith((client, any) -> client.close());
+    }
+  }
+
+  private Selaras connect(BeanManager beans) {
+    created = JakartaTransactions.followedBy(ClientFactory.connect(beans.getEvent()));
+    return created;
+  }
+
+  /** Stops the handlers while the beans that they use still exist. */
+  void stopWorkers(@Observes @BeforeDestroyed(ApplicationScoped.class) Object event) {
+    if (created != null) {
+      created.stopWorkers(STOP_TIMEOUT);
     }
   }
 

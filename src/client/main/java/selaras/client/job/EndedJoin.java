@@ -42,8 +42,11 @@ public record EndedJoin(
   public <T> Stream<T> results(Class<T> type) {
     if (!hasSucceeded()) {
       throw new JobFailedException(
-          handle.toString(), state.name().toLowerCase(Locale.ROOT), reason.orElse(""), "");
+          handle.toString(),
+          state.name().toLowerCase(Locale.ROOT),
+          reason.orElse(""),
+          handle.status().error().orElse(""));
     }
-    return handle.results(type);
+    return handle.resultsOfParts(type);
   }
 }

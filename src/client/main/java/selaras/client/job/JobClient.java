@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -30,11 +29,9 @@ import selaras.client.messaging.Messaging;
  */
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class JobClient {
-  /** The waits that a client has at the nodes. Further callers ask again and again. */
-  private static final int MAX_WAITS = 256;
 
   final Messaging messaging;
-  final Semaphore waits = new Semaphore(MAX_WAITS);
+  final WaitSlots waits;
   final Conversions conversions;
   private final Responses responses;
   private volatile boolean areJobsKnown;
@@ -54,6 +51,7 @@ public final class JobClient {
 
   public JobClient(Messaging messaging, Conversions conversions, Responses responses) {
     this.messaging = messaging;
+    this.waits = new WaitSlots(messaging.delayedTasks().executor());
     this.conversions = conversions;
     this.responses = responses;
   }

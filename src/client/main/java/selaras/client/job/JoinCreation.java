@@ -10,7 +10,7 @@ import selaras.client.http.Target;
 import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.RoomWait;
 
-/** Creates one join, has a block add its parts, and then seals or cancels it. */
+/** Creates one join, has a block add its parts, and then seals it. */
 final class JoinCreation {
   private final JobClient calls;
   private final JoinHandle join;
@@ -18,41 +18,42 @@ final class JoinCreation {
   /** Tells this join from an earlier one with its id, whose parts may still have records. */
   private final String identity;
 
-  /**
-   * Whether an earlier run has added all parts, so that a failure of this one takes nothing away.
-   */
-  private final boolean wasSealed;
+  /** Whether a retry finds this join again, so that a failure has to leave it open. */
+  private final boolean isNamed;
 
   JoinCreation(JobClient calls, JoinOptions options) {
     this.calls = calls;
     JsonObject body = options.members.deepCopy();
-    String id = options.id.orElseGet(() -> newId(options));
+    Optional<String> name = nameOf(options);
+    this.isNamed = name.isPresent();
+    String id = name.orElseGet(() -> newId(options));
     options.lastStep.ifPresent(step -> addMessage(body, step, id));
     ApiCall put = ApiCall.put(Target.of("/join/{}/{}", options.queue, id), body);
     Answer created =
         calls.successful(
             calls.await(RoomWait.repeat(calls.messaging.timeout(), () -> calls.send(put))));
-    boolean isDuplicate = options.id.isPresent() && created.body().has("duplicate");
+    boolean isDuplicate = isNamed && created.body().has("duplicate");
     Optional<String> lastStepId = JobInfo.text(body, "job_id").filter(any -> !isDuplicate);
     this.join = new JoinHandle(calls, options.queue, id, isDuplicate, lastStepId);
-    Optional<JsonObject> stored = options.id.map(any -> join.read());
-    this.identity = join + stored.map(it -> " " + it.get("created_at")).orElse("");
-    this.wasSealed =
-        stored.filter(it -> it.getAsJsonObject("join").get("sealed").getAsBoolean()).isPresent();
+    this.identity = join + (isNamed ? " " + join.read().get("created_at") : "");
+  }
+
+  /** Only one join can have a last step with a given id, so that id names the join too. */
+  private static Optional<String> nameOf(JoinOptions options) {
+    return options.id.or(
+        () ->
+            options
+                .lastStep
+                .flatMap(step -> step.options().ownId())
+                .map(own -> beside(own, "join")));
   }
 
   /** Returns an id in the partition that the last step needs. */
   private static String newId(JoinOptions options) {
-    String unique = Names.random();
     return options
         .lastStep
-        .map(JoinOptions.LastStep::options)
-        .map(
-            step ->
-                step.ownId()
-                    .map(own -> beside(own, unique))
-                    .orElseGet(() -> step.toMessageOptions().jobId().orElseThrow()))
-        .orElse(unique);
+        .flatMap(step -> step.options().toMessageOptions().jobId())
+        .orElseGet(Names::random);
   }
 
   /** Returns an id that chooses the same partition as another one. */
@@ -89,7 +90,7 @@ final class JoinCreation {
       parts.finish();
     } catch (Throwable failure) {
       parts.discard();
-      if (!wasSealed) {
+      if (!isNamed) {
         abandonAfter(failure, abandon);
       }
       throw failure;

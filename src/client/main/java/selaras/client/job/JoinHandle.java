@@ -1,10 +1,13 @@
 package selaras.client.job;
 
+import com.google.gson.JsonObject;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import selaras.client.exceptions.JobFailedException;
 import selaras.client.http.ApiCall;
 import selaras.client.http.Target;
+import selaras.client.json.PlainJson;
 
 /**
  * A join by its queue and its id. A join is a job: it can be awaited, cancelled, and added to
@@ -60,8 +63,29 @@ public final class JoinHandle extends JobHandle {
   /**
    * Returns the results of all {@link #parts}. The stream throws what {@link
    * JoinPart#result(Class)} throws, so that no part is missing unnoticed.
+   *
+   * @throws JobFailedException if the join was cancelled or has expired
+   * @throws IllegalStateException if the join is not sealed yet, so that parts may be missing
    */
   public <T> Stream<T> results(Class<T> type) {
+    JsonObject join = read();
+    JobInfo.State state = JobInfo.of(join).state();
+    if (state == JobInfo.State.CANCELLED || state == JobInfo.State.EXPIRED) {
+      throw new JobFailedException(
+          toString(),
+          PlainJson.member(join, "state"),
+          PlainJson.member(join, "reason"),
+          PlainJson.member(join, "error"));
+    }
+    if (!state.hasEnded()
+        && join.get("join") instanceof JsonObject terms
+        && !terms.get("sealed").getAsBoolean()) {
+      throw new IllegalStateException(this + " is not sealed yet, so parts may be missing");
+    }
+    return resultsOfParts(type);
+  }
+
+  <T> Stream<T> resultsOfParts(Class<T> type) {
     return parts().map(part -> part.result(type));
   }
 

@@ -30,7 +30,10 @@ public final class JoinParts {
   /** The code that adds the parts of a new join. */
   @FunctionalInterface
   public interface Block<E extends Exception> {
-    /** The join is sealed when this method returns, and cancelled when it throws. */
+    /**
+     * The join is sealed when this method returns. If it throws, a join without a chosen id is
+     * cancelled.
+     */
     void addTo(JoinParts parts) throws E;
   }
 
@@ -52,7 +55,10 @@ public final class JoinParts {
     return submit(queue, message, JobOptions.defaults());
   }
 
-  /** Adds a new job with options as a part. If its id exists, that job becomes the part. */
+  /**
+   * Adds a new job with options as a part. If its id exists, that job becomes the part, and the
+   * handle {@linkplain JobHandle#isDuplicate says so}.
+   */
   public JobHandle submit(String queue, Object message, JobOptions options) {
     Objects.requireNonNull(queue, "queue");
     JsonElement content = calls.conversions.json().apply(message);

@@ -64,8 +64,31 @@ final class OutcomeWait {
       return;
     }
     Duration wanted = CallTimeouts.shorter(nextWait, left().plusNanos(999_999));
-    boolean waits = mayWait && wanted.toMillis() > 0 && calls.waits.tryAcquire();
-    Duration wait = waits ? wanted : Duration.ZERO;
+    boolean isFirst = nextWait.equals(FIRST_WAIT);
+    if (mayWait && wanted.toMillis() > 0 && calls.waits.tryLongPoll(isFirst)) {
+      send(wanted, calls.waits::endLongPoll);
+    } else {
+      read(isFirst);
+    }
+  }
+
+  /** Reads the job as soon as there is a slot, and at the deadline without one. */
+  private void read(boolean isFirst) {
+    CompletableFuture<Boolean> slot = calls.waits.requestRead(isFirst);
+    Future<?> deadline =
+        calls.messaging.delayedTasks().afterOrAtClose(left(), () -> slot.complete(false));
+    slot.thenAccept(
+        hasSlot -> {
+          deadline.cancel(false);
+          send(Duration.ZERO, hasSlot ? calls.waits::endRead : () -> {});
+        });
+  }
+
+  private void send(Duration wait, Runnable releaseSlot) {
+    if (result.isDone()) {
+      releaseSlot.run();
+      return;
+    }
     CompletableFuture<Answer> sent =
         calls
             .messaging
@@ -77,11 +100,9 @@ final class OutcomeWait {
     }
     sent.whenComplete(
         (answer, failure) -> {
-          if (waits) {
-            calls.waits.release();
-          }
+          releaseSlot.run();
           try {
-            take(answer, failure, waits);
+            take(answer, failure, !wait.isZero());
           } catch (RuntimeException | Error e) {
             result.completeExceptionally(e);
           }

@@ -5,14 +5,18 @@ import static selaras.client.http.CallTimeouts.shorter;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import selaras.client.http.Answer;
 import selaras.client.http.Backoff;
+import selaras.client.http.LogLimit;
 
 /**
  * Consumes a queue for a {@link Recipient}: polls for as many messages as it has room for, starts a
@@ -30,7 +34,6 @@ public final class ConsumeLoop {
   private static final Duration MIN_WAIT = Duration.ofMillis(50);
 
   private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(1);
-  private static final Duration REFUSAL_INTERVAL = Duration.ofMinutes(1);
 
   /** The pauses of a consumer whose turn it is not: while a sign of life is awaited, and else. */
   private static final Duration UNCONFIRMED_PAUSE = Duration.ofMillis(100);
@@ -51,8 +54,13 @@ public final class ConsumeLoop {
   private final Backoff afterFailure = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
   private final Backoff whenEmpty = new Backoff(Duration.ofMillis(10), Duration.ofMillis(250));
 
+  /** Limits the log for each kind of failure: the status of a response, or zero for any other. */
+  private final Map<Integer, LogLimit> failureLogs = new HashMap<>();
+
   /** The calls of {@link #wake} since the loop last had no room; zero while it waits for room. */
   private final AtomicLong wakes = new AtomicLong();
+
+  private final AtomicBoolean isWakePending = new AtomicBoolean();
 
   /**
    * Whether the next poll waits at its node for a message. Before each poll that waits there is one
@@ -65,7 +73,7 @@ public final class ConsumeLoop {
   private Duration standby = Duration.ZERO;
 
   private boolean hasCheckedQueue;
-  private long nextRefusalLine;
+  private boolean hasLoggedFailure;
   private volatile Poll poll;
 
   /** Completed when the messages of the latest poll are started or withdrawn. */
@@ -82,7 +90,6 @@ public final class ConsumeLoop {
   /** Creates a loop, which begins at the first call of {@link #wake}. */
   public ConsumeLoop(MessageSource source, LoopSettings settings, Recipient recipient) {
     this.source = source;
-    this.nextRefusalLine = source.clock.getAsLong();
     this.settings = settings;
     this.recipient = recipient;
     this.handovers = new OpenHandovers(settings, source.delayedTasks, this::wake);
@@ -93,6 +100,18 @@ public final class ConsumeLoop {
   public void wake() {
     if (wakes.getAndIncrement() == 0) {
       step();
+    }
+  }
+
+  /** Wakes the loop after a pause, unless such a wake is pending already. */
+  public void wakeAfter(Duration pause) {
+    if (!isWakePending.getAndSet(true)) {
+      source.delayedTasks.after(
+          pause,
+          () -> {
+            isWakePending.set(false);
+            wake();
+          });
     }
   }
 
@@ -225,8 +244,9 @@ public final class ConsumeLoop {
         return failed("no thread: " + e);
       }
     }
-    if (!afterFailure.isFresh()) {
-      afterFailure.reset();
+    afterFailure.reset();
+    if (hasLoggedFailure) {
+      hasLoggedFailure = false;
       log(Level.INFO, "consumes again");
     }
     return messages.isEmpty() ? foundNothing() : foundMessages();
@@ -278,26 +298,21 @@ public final class ConsumeLoop {
     }
   }
 
-  /**
-   * Does the same as {@link #failed(String)} for a response. No retry mends a 401 or 403, so that
-   * is logged again and again.
-   */
   private Duration refused(Answer answer) {
-    long now = source.clock.getAsLong();
-    if ((answer.status() != 401 && answer.status() != 403) || now - nextRefusalLine < 0) {
-      return failed(answer.description());
-    }
-    nextRefusalLine = now + REFUSAL_INTERVAL.toNanos();
-    return failed(Level.ERROR, answer.description());
+    return failed(answer.status(), answer.description());
   }
 
-  /** Logs a failure, and returns the pause before the next poll. */
   private Duration failed(String why) {
-    return failed(afterFailure.isFresh() ? Level.WARNING : Level.DEBUG, why);
+    return failed(0, why);
   }
 
-  private Duration failed(Level level, String why) {
-    log(level, "cannot consume, will retry: " + why);
+  /** Logs each kind of failure once a minute, and returns the pause before the next poll. */
+  private Duration failed(int status, String why) {
+    boolean isDue =
+        failureLogs.computeIfAbsent(status, any -> new LogLimit()).allows(source.clock.getAsLong());
+    Level level = status == 401 || status == 403 ? Level.ERROR : Level.WARNING;
+    log(isDue ? level : Level.DEBUG, "cannot consume, will retry: " + why);
+    hasLoggedFailure |= isDue;
     nextPollWaits = false;
     return afterFailure.next();
   }
@@ -363,11 +378,6 @@ public final class ConsumeLoop {
 
   private CompletableFuture<Void> settled(Predicate<Handover> which) {
     return (stopped ? left : pollEnded).thenCompose(ended -> handovers.settled(which));
-  }
-
-  /** Returns whether the loop is stopped and all its messages are settled. */
-  public boolean hasEnded() {
-    return stopped && pollEnded.isDone() && handovers.size() == 0;
   }
 
   /** Runs an action for each message that is not settled. */

@@ -6,6 +6,10 @@ import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import selaras.client.json.PlainJson;
 
 /**
@@ -20,6 +24,11 @@ public final class CurrentTrace {
   /** The longest {@code tracestate} that the service accepts. */
   private static final int STATE_CHARS = 512;
 
+  private static final Pattern PARENT =
+      Pattern.compile("(?!ff)[0-9a-f]{2}-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}");
+  private static final Pattern STATE_ENTRY =
+      Pattern.compile("[a-z0-9][a-z0-9_*/@-]*=[ -~&&[^,=]]*");
+
   private static final boolean HAS_API = hasApi();
 
   private CurrentTrace() {}
@@ -33,9 +42,25 @@ public final class CurrentTrace {
     }
   }
 
-  /** Returns the given context, or that of the calling thread if the given one is empty. */
+  /**
+   * Returns the given context, or that of the calling thread if the given one is empty. Whatever a
+   * node would refuse is left out, since tracing must never fail a send.
+   */
   public static Map<String, String> givenOrCurrent(Map<String, String> given) {
-    return HAS_API && given.isEmpty() ? OpenTelemetry.context() : given;
+    Map<String, String> context = HAS_API && given.isEmpty() ? OpenTelemetry.context() : given;
+    String parent = context.get(TRACEPARENT);
+    return parent != null && PARENT.matcher(parent).matches()
+        ? of(parent, validState(Objects.requireNonNullElse(context.get(TRACESTATE), "")))
+        : Map.of();
+  }
+
+  private static String validState(String state) {
+    String valid =
+        Stream.of(state.split(","))
+            .map(String::strip)
+            .filter(STATE_ENTRY.asMatchPredicate())
+            .collect(Collectors.joining(","));
+    return valid.length() > STATE_CHARS ? "" : valid;
   }
 
   /** Returns the context that is in the JSON of a message. */
@@ -66,11 +91,12 @@ public final class CurrentTrace {
   private static final class OpenTelemetry implements TextMapGetter<Map<String, String>> {
     static Map<String, String> context() {
       Map<String, String> context = new LinkedHashMap<>();
-      W3CTraceContextPropagator.getInstance().inject(Context.current(), context, Map::put);
-      if (context.getOrDefault(TRACESTATE, "").length() > STATE_CHARS) {
-        context.remove(TRACESTATE);
+      try {
+        W3CTraceContextPropagator.getInstance().inject(Context.current(), context, Map::put);
+        return context;
+      } catch (RuntimeException brokenTracer) {
+        return Map.of();
       }
-      return context;
     }
 
     static void run(Map<String, String> context, Runnable work) {

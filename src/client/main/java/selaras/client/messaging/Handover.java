@@ -26,6 +26,7 @@ public final class Handover {
    */
   Handover(MessageLease message) {
     this.message = message;
+    message.deferTimeLimit();
     this.mayBegin = message.begin(Duration.ofNanos(message.lease().length().toNanos() / 2));
   }
 
@@ -38,17 +39,21 @@ public final class Handover {
    * returned or another consumer may have it.
    *
    * @param work handles the message and settles it
+   * @return whether the work was run
    */
-  public void run(Consumer<MessageLease> work) {
-    if (begin()) {
-      try {
-        CurrentTrace.run(message.trace(), () -> work.accept(message));
-      } catch (Throwable e) {
-        message.abandon();
-        throw e;
-      } finally {
-        ended.complete(null);
-      }
+  public boolean run(Consumer<MessageLease> work) {
+    if (!begin()) {
+      return false;
+    }
+    message.started();
+    try {
+      CurrentTrace.run(message.trace(), () -> work.accept(message));
+      return true;
+    } catch (Throwable e) {
+      message.abandon();
+      throw e;
+    } finally {
+      ended.complete(null);
     }
   }
 

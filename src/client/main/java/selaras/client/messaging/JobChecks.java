@@ -10,23 +10,23 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * since the responses tell which jobs are cancelled. It does nothing while no job runs. Safe for
  * use by many threads.
  */
-public final class JobChecks {
+final class JobChecks {
   private static final Duration INTERVAL = Duration.ofMillis(750);
 
   private final MessageSource source;
   private final Set<WatchedJob> running = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isDue = new AtomicBoolean();
 
-  public JobChecks(MessageSource source) {
+  JobChecks(MessageSource source) {
     this.source = source;
   }
 
-  public void add(WatchedJob job) {
+  void add(WatchedJob job) {
     running.add(job);
     schedule();
   }
 
-  public void remove(WatchedJob job) {
+  void remove(WatchedJob job) {
     running.remove(job);
   }
 

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import selaras.client.handler.FailureText;
 import selaras.client.http.Answer;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.Route;
@@ -30,13 +30,13 @@ import selaras.link.PushedMessage;
  */
 public final class MessageLease extends QueuedMessage {
   private static final Logger LOG = System.getLogger("selaras.client");
-  private static final int MAX_CAUSES = 10;
   private static final Duration SHORTEST_PAUSE = Duration.ofMillis(100);
 
-  /** The length of an error that a node keeps. */
-  private static final int MAX_ERROR_CHARS = 1_000;
+  /** How much of the cluster's grace beyond a time limit may pass before a handler starts. */
+  private static final Duration UNTRIED_INTERVAL = Duration.ofMillis(250);
 
-  private final MessageSource source;
+  final MessageSource source;
+  private final Optional<Duration> timeLimit;
   private final String receipt;
   private final Lease lease;
   private final Renewal renewal;
@@ -46,13 +46,19 @@ public final class MessageLease extends QueuedMessage {
   private volatile WatchedJob watch;
   private volatile JsonElement result = JsonNull.INSTANCE;
   private volatile String resultFailure;
+  private volatile String handlerError;
+  private volatile boolean isStarted;
+  private volatile boolean isExcused;
+  private volatile boolean isBeingExtended = true;
 
   /**
    * @param delivery the message as the service returned it
    * @param asked the time at which the request was sent that got the message
    */
-  MessageLease(MessageSource source, PushedMessage delivery, long asked) {
+  MessageLease(
+      MessageSource source, PushedMessage delivery, long asked, Optional<Duration> timeLimit) {
     super(delivery);
+    this.timeLimit = timeLimit;
     this.source = source;
     this.receipt = delivery.receipt();
     this.lease = new Lease(source.lease, source.clock, asked);
@@ -67,13 +73,48 @@ public final class MessageLease extends QueuedMessage {
     return source.queue;
   }
 
+  /** Returns the queue's limit for one attempt, as it was at the delivery. */
+  Optional<Duration> timeLimit() {
+    return timeLimit;
+  }
+
+  /** Keeps restarting the time limit in the cluster until the message is {@link #started}. */
+  void deferTimeLimit() {
+    if (timeLimit.isPresent()) {
+      source.delayedTasks.after(UNTRIED_INTERVAL, this::extendUntried);
+    }
+  }
+
+  private void extendUntried() {
+    if (!isStarted && isBeingExtended && !lease.left().isZero()) {
+      long end = source.clock.getAsLong() + source.beforeNext.multipliedBy(3).toNanos();
+      source.untriedExtensions.send(new Receipt(receipt, end));
+      deferTimeLimit();
+    }
+  }
+
+  /** Records that the application gets the message now, which starts its time limit. */
+  public void started() {
+    isStarted = true;
+  }
+
+  /** Records why the handler has failed, as the error of a later rollback, recovery or close. */
+  public void noteError(String error) {
+    handlerError = error;
+  }
+
+  /** Makes a later {@linkplain #fail failure} cost no attempt. */
+  void excuse() {
+    isExcused = true;
+  }
+
   /** Returns the watch of a job that a worker handles, and empty for any other message. */
   public Optional<WatchedJob> watch() {
     return Optional.ofNullable(watch);
   }
 
   /** Begins the watch of a job, which the caller adds to its {@link JobChecks} and ends. */
-  public WatchedJob beginWatch(Runnable onCancel) {
+  WatchedJob beginWatch(Runnable onCancel) {
     watch = new WatchedJob(this, source.delayedTasks, onCancel);
     return watch;
   }
@@ -139,7 +180,12 @@ public final class MessageLease extends QueuedMessage {
 
   /** Stops extending the lease. The message can still be settled until the lease ends. */
   public void stopExtending() {
+    isBeingExtended = false;
     renewal.stop();
+  }
+
+  boolean isBeingExtended() {
+    return isBeingExtended;
   }
 
   /** Extends the lease once if half of it is over. */
@@ -186,8 +232,7 @@ public final class MessageLease extends QueuedMessage {
   }
 
   private void lost(LossReason why) {
-    Level level = why == LossReason.CLIENT_CLOSED ? Level.DEBUG : Level.WARNING;
-    LOG.log(level, "{0} is lost: {1}", this, why);
+    LOG.log(Level.WARNING, "{0} is lost: {1}", this, why);
   }
 
   /**
@@ -251,7 +296,7 @@ public final class MessageLease extends QueuedMessage {
    * @param error why the message has failed, which its dead letter will show; may be empty
    */
   public void giveBack(Duration delay, String error) {
-    if (delay.isZero() && error.isEmpty()) {
+    if (delay.isZero() && error.isEmpty() && handlerError == null) {
       settle(Route.NACK, source.returns::send);
       return;
     }
@@ -269,7 +314,7 @@ public final class MessageLease extends QueuedMessage {
    */
   public void fail(String error) {
     boolean isExcused = isExcused();
-    if (error.isEmpty()) {
+    if (error.isEmpty() && handlerError == null) {
       settle(Route.NACK, (isExcused ? source.excusedReturns : source.retries)::send);
       return;
     }
@@ -282,16 +327,19 @@ public final class MessageLease extends QueuedMessage {
 
   /**
    * Returns whether the cluster has not taken a send of this thread since the message arrived, or
-   * this thread has held its queue or key.
+   * this thread has held its queue or key, or a shutdown has interrupted the handler.
    */
   public boolean isExcused() {
-    return RoomWait.hasFailedSince(arrived) || ThreadHold.covers(source.queue, key(), arrived);
+    return isExcused
+        || RoomWait.hasFailedSince(arrived)
+        || ThreadHold.covers(source.queue, key(), arrived);
   }
 
   private JsonObject failureBody(String error) {
     JsonObject body = receiptBody();
-    if (!error.isEmpty()) {
-      body.addProperty("error", error.substring(0, Math.min(error.length(), MAX_ERROR_CHARS)));
+    String cause = Objects.requireNonNullElse(handlerError, error);
+    if (!cause.isEmpty()) {
+      body.addProperty("error", FailureText.truncated(cause));
     }
     return body;
   }
@@ -313,17 +361,12 @@ public final class MessageLease extends QueuedMessage {
    */
   public boolean holdIfAskedBy(Throwable failure) {
     Optional<HoldException> asked =
-        causesOf(failure)
+        FailureText.causesOf(failure)
             .filter(HoldException.class::isInstance)
             .map(HoldException.class::cast)
             .findFirst();
     asked.ifPresent(this::hold);
     return asked.isPresent();
-  }
-
-  /** Returns a failure and its first causes, since these may form a circle. */
-  static Stream<Throwable> causesOf(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
   }
 
   private void hold(HoldException hold) {
@@ -362,7 +405,7 @@ public final class MessageLease extends QueuedMessage {
 
   private void endLease() {
     lease.giveBack();
-    renewal.stop();
+    stopExtending();
   }
 
   private void returnWith(Route route, JsonObject body) {

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import selaras.client.http.Answer;
@@ -36,6 +37,8 @@ public final class MessageSender {
 
   /** The calls of the latest destinations. */
   private final Map<Target, SharedCalls<Payload.Message>> shared = new ConcurrentHashMap<>();
+
+  private final Set<CompletableFuture<Answer>> inFlight = ConcurrentHashMap.newKeySet();
 
   MessageSender(Transport transport, DelayedTasks delayedTasks, CallTimeouts timeouts) {
     this.transport = transport;
@@ -100,6 +103,16 @@ public final class MessageSender {
     JsonObject members = new JsonObject();
     fence.ifPresent(it -> members.add("fence", it));
     ApiCall call = new ApiCall("POST", to, new Payload(members, entries));
-    return transport.send(call.withRequestId(), timeouts);
+    CompletableFuture<Answer> answer = transport.send(call.withRequestId(), timeouts);
+    inFlight.add(answer);
+    answer.whenComplete((response, failure) -> inFlight.remove(answer));
+    return answer;
+  }
+
+  /** Returns a future that completes when the sends now under way have succeeded or failed. */
+  public CompletableFuture<Void> flush() {
+    shared.values().forEach(SharedCalls::sendWaiting);
+    return CompletableFuture.allOf(inFlight.toArray(CompletableFuture[]::new))
+        .exceptionally(reportedToSender -> null);
   }
 }

@@ -62,6 +62,11 @@ public final class MessageSource {
   final SharedCalls<Receipt> retries;
   final SharedCalls<Receipt> excusedReturns;
 
+  /** Extensions that restart the time limit of messages whose handlers have not started. */
+  final SharedCalls<Receipt> untriedExtensions;
+
+  final JobChecks jobChecks = new JobChecks(this);
+
   /**
    * Creates a source of messages; sends nothing.
    *
@@ -100,8 +105,24 @@ public final class MessageSource {
     this.acknowledgements = shared(Route.ACK, body -> body.addProperty("brief", true));
     this.extensions =
         shared(Route.EXTEND, body -> body.addProperty("visibility_ms", lease.toMillis()));
-    this.returns = shared(Route.NACK, body -> body.addProperty("delay_ms", 0));
-    this.retries = shared(Route.NACK, body -> {});
+    this.untriedExtensions =
+        shared(
+            Route.EXTEND,
+            body -> {
+              body.addProperty("visibility_ms", lease.toMillis());
+              body.addProperty("untried", true);
+            });
+    this.returns =
+        shared(
+            Route.NACK,
+            body -> {
+              body.addProperty("delay_ms", 0);
+              body.addProperty("error", "the consumer closed without acknowledging the message");
+            });
+    this.retries =
+        shared(
+            Route.NACK,
+            body -> body.addProperty("error", "the session was rolled back or recovered"));
     this.excusedReturns = shared(Route.NACK, body -> body.addProperty("excused", true));
     this.untriedReturns = shared(Route.NACK, body -> body.addProperty("untried", true));
   }
@@ -285,9 +306,12 @@ public final class MessageSource {
    * acknowledged: no node was reached for that before their last lease ended.
    */
   public List<MessageLease> messages(Answer answer) {
+    Optional<Duration> timeLimit =
+        Optional.ofNullable(answer.body().get("time_limit_ms"))
+            .map(it -> Duration.ofMillis(it.getAsLong()));
     Map<Boolean, List<MessageLease>> byWhetherProcessed =
         DeliveredMessages.of(answer).stream()
-            .map(delivery -> new MessageLease(this, delivery, answer.sent()))
+            .map(delivery -> new MessageLease(this, delivery, answer.sent(), timeLimit))
             .collect(Collectors.partitioningBy(MessageLease::wasProcessed));
     byWhetherProcessed.get(true).forEach(MessageLease::acknowledge);
     consumer.ifPresent(it -> it.received(answer, byWhetherProcessed.get(false)));

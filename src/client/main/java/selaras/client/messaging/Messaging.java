@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import selaras.client.handler.HandlerRegistry;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
@@ -31,6 +32,7 @@ public final class Messaging {
   private final Heartbeats ofWorkers;
   private final Heartbeats ofSessions;
   private final Dependents dependents;
+  private final HandlerRegistry handlers = new HandlerRegistry();
 
   /**
    * @param clock the clock of the leases, in nanoseconds
@@ -66,6 +68,10 @@ public final class Messaging {
 
   public Dependents dependents() {
     return dependents;
+  }
+
+  public HandlerRegistry handlers() {
+    return handlers;
   }
 
   public Duration timeout() {

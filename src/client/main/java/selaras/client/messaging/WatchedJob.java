@@ -99,9 +99,14 @@ public final class WatchedJob {
             delayedTasks.executor());
   }
 
+  /** The cluster refuses extensions once a listener has begun to commit. */
+  private boolean isWatched() {
+    return !hasEnded && message.isBeingExtended();
+  }
+
   /** Asks whether the job is cancelled, with the next shared call. */
   void check() {
-    if (!hasEnded && !isCancelled() && message.lease().isHeld() && !isChecking.getAndSet(true)) {
+    if (isWatched() && !isCancelled() && message.lease().isHeld() && !isChecking.getAndSet(true)) {
       message
           .extendSoon()
           .whenCompleteAsync(
@@ -117,7 +122,7 @@ public final class WatchedJob {
    * @param answer null if no node has responded
    */
   private void take(Answer answer) {
-    if (answer == null || hasEnded) {
+    if (answer == null || !isWatched()) {
       return;
     }
     if (answer.isSuccess()) {

@@ -3,11 +3,10 @@ package selaras.client.messaging;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
-import selaras.client.lease.InterruptGuard;
-import selaras.client.lease.LossReason;
+import selaras.client.handler.FailureText;
+import selaras.client.handler.HandlerThreads;
+import selaras.client.handler.RunningHandlers;
 
 /**
  * Runs a handler for the messages of a queue. A message is acknowledged when the handler returns,
@@ -24,11 +23,11 @@ public final class Worker implements Recipient {
   private final Handler handler;
   private final ConsumeLoop loop;
   private final HandlerThreads threads;
-  private final JobChecks jobs;
+  private final RunningHandlers running;
 
   /** Handles a message. It may leave the message to a transaction, but not settle it otherwise. */
   public interface Handler {
-    void handle(MessageLease message) throws Exception;
+    void handle(MessageLease message, HandlerRun run) throws Exception;
   }
 
   /**
@@ -42,7 +41,7 @@ public final class Worker implements Recipient {
       MessageSource source, int handlers, Executor executor, Duration timeout, Handler handler) {
     String name = "worker on " + source.queue;
     this.handler = handler;
-    this.jobs = new JobChecks(source);
+    this.running = new RunningHandlers(source.queue, () -> handlers);
     this.loop =
         new ConsumeLoop(
             source, new LoopSettings(name, LOG, handlers, POLL_WAIT, timeout, false), this);
@@ -51,6 +50,10 @@ public final class Worker implements Recipient {
 
   public ConsumeLoop loop() {
     return loop;
+  }
+
+  public RunningHandlers running() {
+    return running;
   }
 
   @Override
@@ -63,63 +66,35 @@ public final class Worker implements Recipient {
     threads.run(() -> handover.run(this::handle));
   }
 
-  /**
-   * Calls the handler. The thread is interrupted if the lease is lost or the job is cancelled, but
-   * only while the handler runs.
-   */
   private void handle(MessageLease message) {
-    InterruptGuard guard = new InterruptGuard();
-    message.lease().onLost(why -> guard.interrupt());
+    HandlerRun run = HandlerRun.ofHandler(message, running);
+    Throwable failure = null;
     try {
-      if (message.jobId().isPresent()) {
-        handleJob(message, guard);
-      } else {
-        handler.handle(message);
-      }
-    } catch (Exception | Error e) {
-      guard.end();
-      failed(message, e);
-      return;
+      handler.handle(message, run);
+    } catch (Throwable e) {
+      failure = e;
     }
-    guard.end();
-    if (!message.settled().isDone()) {
+    run.end();
+    if (message.settled().isDone()) {
+      return; // by the handler's transaction
+    }
+    if (run.wasStopped(failure != null)) {
+      run.settleAsStopped();
+    } else if (failure != null) {
+      failed(message, failure);
+    } else {
       message.acknowledge();
     }
   }
 
-  private void handleJob(MessageLease message, InterruptGuard guard) throws Exception {
-    WatchedJob job = message.beginWatch(guard::interrupt);
-    jobs.add(job);
-    try {
-      handler.handle(message);
-    } finally {
-      jobs.remove(job);
-      job.end();
-    }
-  }
-
   private static void failed(MessageLease message, Throwable why) {
-    if (message.watch().filter(WatchedJob::isCancelled).isPresent()) {
-      LOG.log(Level.DEBUG, message + " has stopped, since it is cancelled", why);
-      message.fail("");
-      return;
-    }
-    if (message.lease().loss().equals(Optional.of(LossReason.CLIENT_CLOSED))) {
-      // the handler was stopped and did not fail, so another process can begin at once
-      LOG.log(Level.DEBUG, message + " is returned to its queue, since the client is closed", why);
-      message.giveBackUntried();
-      return;
-    }
     if (message.holdIfAskedBy(why)) {
       return;
     }
-    String causes =
-        MessageLease.causesOf(why)
-            .map(Throwable::toString)
-            .collect(Collectors.joining("; caused by "));
+    String causes = FailureText.of(why);
     String what = message + " failed, and is retried unless this was its last delivery: ";
     if (LOG.isLoggable(Level.DEBUG)) {
-      LOG.log(Level.WARNING, what + why, why);
+      LOG.log(Level.WARNING, what + causes, why);
     } else {
       LOG.log(Level.WARNING, what + causes + "; the level DEBUG has the stack trace");
     }

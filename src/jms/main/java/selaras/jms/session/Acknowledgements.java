@@ -11,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import selaras.client.handler.FailureText;
+import selaras.client.messaging.HandlerRun;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.Messaging;
 import selaras.jms.session.Deliveries.Delivery;
@@ -72,6 +74,7 @@ final class Acknowledgements {
    * @throws JMSException if the transaction cannot take the message, which is returned then
    */
   boolean delivering(MessageLease message) throws JMSException {
+    message.started();
     if (transaction != null && addToTransaction(message)) {
       return false;
     }
@@ -147,8 +150,20 @@ final class Acknowledgements {
     if (forget(message)) {
       deliveries.holdUntil(message.settled());
       if (!message.holdIfAskedBy(why)) {
-        message.fail(why.toString());
+        message.fail(FailureText.of(why));
       }
+      Waits.end(message.settled(), messaging.timeout());
+    }
+  }
+
+  /**
+   * Returns the message of a listener that was stopped, in any mode, since the session may never
+   * settle it. A transaction that has the message can then only roll back.
+   */
+  void stopped(MessageLease message, HandlerRun run) {
+    if (forget(message) || inTransactions.contains(message)) {
+      deliveries.holdUntil(message.settled());
+      run.settleAsStopped();
       Waits.end(message.settled(), messaging.timeout());
     }
   }

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import selaras.client.handler.RunningHandlers;
 import selaras.client.messaging.MessageLease;
 import selaras.jms.session.Deliveries.Delivery;
 
@@ -44,7 +45,9 @@ final class LoadedMessages {
         continue;
       }
       try {
-        session.deliver(delivery, loaded.from(), listener);
+        // the pool's size is unknown, so its listeners have no part in the client's health
+        RunningHandlers alone = new RunningHandlers(loaded.message().queue(), () -> 1);
+        session.deliver(delivery, loaded.from(), listener, alone);
       } finally {
         session.deliveries().end(delivery);
       }

@@ -13,6 +13,7 @@ import jakarta.jms.TopicSubscriber;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import selaras.client.handler.RunningHandlers;
 import selaras.client.messaging.MessageSource;
 import selaras.client.messaging.Messaging;
 import selaras.jms.destination.ConsumedQueue;
@@ -28,6 +29,7 @@ final class SelarasConsumer implements QueueReceiver, TopicSubscriber, CheckingC
   private final Terms terms;
   private final ConsumedQueue queue;
   private final Inbox inbox;
+  private final RunningHandlers running;
   private volatile MessageListener listener;
   private volatile boolean isClosed;
 
@@ -38,6 +40,7 @@ final class SelarasConsumer implements QueueReceiver, TopicSubscriber, CheckingC
     this.session = session;
     this.terms = terms;
     this.queue = queue;
+    this.running = new RunningHandlers(queue.name(), () -> 1);
     Messaging messaging = session.messaging();
     MessageSource source =
         messaging.sessionSource(queue.name(), session.serial()).withSelector(queue.selector());
@@ -89,8 +92,13 @@ final class SelarasConsumer implements QueueReceiver, TopicSubscriber, CheckingC
       queue.checkNotLost();
     }
     listener = its;
-    setHandler(
-        its == null ? null : delivery -> session.deliver(delivery, terms.destination(), its));
+    if (its == null) {
+      setHandler(null);
+      session.messaging().handlers().remove(running);
+    } else {
+      session.messaging().handlers().add(running, () -> setHandler(null));
+      setHandler(delivery -> session.deliver(delivery, terms.destination(), its, running));
+    }
   }
 
   void setHandler(Consumer<Delivery> handler) {
@@ -204,6 +212,7 @@ final class SelarasConsumer implements QueueReceiver, TopicSubscriber, CheckingC
   void endClose() {
     isClosed = true;
     setHandler(null); // its last listener may have set another
+    session.messaging().handlers().remove(running);
     Waits.despiteInterrupt(queue::close);
     session.consumers().remove(this);
   }

@@ -14,7 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import selaras.client.handler.FailureText;
+import selaras.client.handler.RunningHandlers;
 import selaras.client.messaging.CurrentTrace;
+import selaras.client.messaging.HandlerRun;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.Messaging;
 import selaras.client.messaging.SerialConsumer;
@@ -115,7 +118,8 @@ final class SessionParts {
    * Calls a listener. If it throws, a message that would have been acknowledged automatically is
    * delivered again at once; any other one stays with the session.
    */
-  void deliver(Delivery delivery, Destination from, MessageListener listener) {
+  void deliver(
+      Delivery delivery, Destination from, MessageListener listener, RunningHandlers running) {
     MessageLease message = delivery.message();
     boolean isAutomatic;
     try {
@@ -124,18 +128,35 @@ final class SessionParts {
       pauseAfter(e);
       return;
     }
+    HandlerRun run = HandlerRun.ofListener(message, running);
+    Throwable failure = call(listener, message, from);
+    run.end();
+    if (run.wasStopped(failure != null)) {
+      acknowledgements.stopped(message, run);
+    } else if (failure != null) {
+      failed(message, from, failure, isAutomatic);
+    } else if (isAutomatic) {
+      acknowledgements.processed(delivery);
+    }
+  }
+
+  /** Returns what the listener has thrown, or null. */
+  private Throwable call(MessageListener listener, MessageLease message, Destination from) {
     try {
       CurrentTrace.run(message.trace(), () -> listener.onMessage(decode(message, from)));
-    } catch (Exception | Error e) {
-      Level level = isAutomatic && e instanceof HoldException ? Level.DEBUG : Level.WARNING;
-      LOG.log(level, "the listener of " + from + " has failed with " + message, e);
-      if (isAutomatic) {
-        acknowledgements.failed(message, e);
-      }
-      return;
+      return null;
+    } catch (Throwable e) {
+      return e;
     }
+  }
+
+  private void failed(MessageLease message, Destination from, Throwable why, boolean isAutomatic) {
+    Level level = isAutomatic && why instanceof HoldException ? Level.DEBUG : Level.WARNING;
+    LOG.log(level, "the listener of " + from + " has failed with " + message, why);
     if (isAutomatic) {
-      acknowledgements.processed(delivery);
+      acknowledgements.failed(message, why);
+    } else {
+      message.noteError(FailureText.of(why));
     }
   }
 

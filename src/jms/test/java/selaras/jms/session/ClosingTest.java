@@ -84,10 +84,18 @@ final class ClosingTest extends InMemoryFixture {
               listener(
                   message -> {
                     entered.countDown();
-                    mayReturn.await();
+                    awaitDespiteInterrupt(mayReturn);
                   }));
     }
     entered.await();
+  }
+
+  private static void awaitDespiteInterrupt(CountDownLatch latch) throws InterruptedException {
+    try {
+      latch.await();
+    } catch (InterruptedException byTheClosingClient) {
+      latch.await();
+    }
   }
 
   /** Spring's exception listener closes the connection under a lock that a send needs. */

@@ -1,4 +1,4 @@
-package selaras.client.messaging;
+package selaras.client.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -34,6 +34,15 @@ final class HandlerThreadsTest {
   void room_handlersOfUnknownSpeed_isOneForEachFreeOne() {
     HandlerThreads threads = new HandlerThreads(3, task -> {}, HandlerThreadsTest::nothing);
     assertThat(threads.room(0)).isEqualTo(3);
+  }
+
+  @Test
+  void room_executorStartsItsTasksLate_isStillOneForEachFreeHandler() {
+    HandlerThreads threads = new HandlerThreads(3, task -> {}, HandlerThreadsTest::nothing);
+    for (int taken = 1; taken <= 3; taken++) {
+      threads.run(HandlerThreadsTest::nothing);
+      assertThat(threads.room(taken)).isEqualTo(3 - taken);
+    }
   }
 
   @Test

@@ -1,4 +1,4 @@
-package selaras.client.messaging;
+package selaras.client.handler;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -48,8 +48,9 @@ public final class HandlerThreads {
   }
 
   /**
-   * Returns how many messages can be fetched now. There are none while messages wait for a handler,
-   * or while too many handled ones are not settled. A single handler never has more than one
+   * Returns how many messages can be fetched now. There are none while messages are queued and
+   * every handler has one, or while too many handled ones are not settled. A message whose thread
+   * is still starting does not hold up the free handlers. A single handler never has more than one
    * message, so that it keeps their order.
    *
    * @param unsettled the number of messages that are in hand or not settled
@@ -59,7 +60,8 @@ public final class HandlerThreads {
     try {
       boolean areQuick = most > 1 && averageNanos < QUICK_NANOS;
       int limit = areQuick ? IN_ADVANCE * most : most;
-      return waiting.isEmpty() && unsettled - inHand < limit ? limit - inHand : 0;
+      boolean hasBacklog = inHand >= most && !waiting.isEmpty();
+      return !hasBacklog && unsettled - inHand < limit ? limit - inHand : 0;
     } finally {
       lock.unlock();
     }
