@@ -11,6 +11,7 @@ import {
   type Part,
   partsOf,
   type PartsOptions,
+  requireComplete,
   runAfter,
   runJoin,
   runJoinOf,
@@ -27,7 +28,9 @@ import {
   type OutgoingJob,
 } from "./messages";
 import { type Endpoint, Node } from "./node";
+import { Pending } from "./pending";
 import { Sender } from "./sender";
+import { now } from "./time";
 import { type TokenSource, Transport } from "./transport";
 import { apiNames, checkOptions, type Logger, millis, processName, segment } from "./values";
 import {
@@ -44,6 +47,8 @@ import {
 
 const LOCAL_NODES = "localhost:8001,localhost:8002,localhost:8003";
 const STOP_SIGNALS = ["SIGTERM", "SIGINT"];
+/** A send can take one timeout in line, one in a shared call, and part of one alone. */
+const DRAIN_TIMEOUTS = 3;
 const WORKER_OPTIONS = ["concurrency", "leaseMs", "selector", "timeLimitMs"] as const;
 
 export interface ClientOptions {
@@ -81,6 +86,7 @@ export class Selaras {
   readonly #jobs: Jobs;
   readonly #name: string;
   readonly #workers = new Set<Worker>();
+  readonly #openJoins = new Pending();
   #onWorkerEnd = () => {};
 
   /** Makes no call. */
@@ -172,9 +178,12 @@ export class Selaras {
     return new Job(this.#jobs, { queue, id });
   }
 
-  /** Makes a join whose parts the function adds. Its end seals the join, and an error cancels it. */
+  /**
+   * Creates a join whose parts the function adds, and seals it at the end. An error cancels the join, unless it has a
+   * `joinId`: then it stays open for a retry.
+   */
   async join(options: JoinOptions, work: JoinWork): Promise<Join> {
-    return runJoin(this.#jobs, options, work);
+    return this.#openJoins.track(runJoin(this.#jobs, options, work));
   }
 
   /** Lets the handler of a part add parts to its join. A second delivery adds none twice. */
@@ -183,12 +192,12 @@ export class Selaras {
   async joinOf(message: JobMessage, second: { joinId?: string } | JoinWork, third?: JoinWork): Promise<Join> {
     const [options, work] = typeof second === "function" ? [{}, second] : [second, third];
     checkOptions(options, "joinId");
-    return runJoinOf(this.#jobs, message, options.joinId, work);
+    return this.#openJoins.track(runJoinOf(this.#jobs, message, options.joinId, work));
   }
 
   /** Returns a job of the queue `then`, the last step of a join of these. By default it needs their success. */
   async after<R = unknown>(jobs: Iterable<JobName>, options: JoinOptions & { then: string }): Promise<Job<R>> {
-    return runAfter(this.#jobs, jobs, options) as Promise<Job<R>>;
+    return this.#openJoins.track(runAfter(this.#jobs, jobs, options)) as Promise<Job<R>>;
   }
 
   /** Reads the parts of a join page by page, given its handle or the message of its last step. */
@@ -196,8 +205,9 @@ export class Selaras {
     return partsOf(this.#jobs, join, options);
   }
 
-  /** Gives the result of each of those parts. Throws a JobFailedError at one that has none. */
+  /** Yields the result of every part. Throws a JobFailedError if the join is incomplete or a part has no result. */
   async *results<R = unknown>(join: JoinSource): AsyncGenerator<R> {
+    await requireComplete(this.#jobs, join);
     for await (const part of this.parts<R>(join)) yield part.result();
   }
 
@@ -291,11 +301,16 @@ export class Selaras {
     if (failure) throw failure;
   }
 
-  /** Stops the workers, ends the waits for jobs and closes idle connections. Locks stay held until released. */
+  /** Stops the workers, ends the waits for jobs and lets pending sends finish. Locks stay held until released. */
   async close(options: StopOptions = {}): Promise<void> {
+    const end = now() + graceOf(options);
     await Promise.all([...this.#workers].map((worker) => worker.stop(options)));
     this.#jobs.endWaits();
-    this.#transport.closeIdle();
+    const transport = this.#transport;
+    if (!(await this.#openJoins.drain(end - now()))) transport.warn("the client is closing with unfinished joins");
+    const patienceMs = Math.max(end - now(), DRAIN_TIMEOUTS * transport.timeoutMs);
+    if (!(await transport.pending.drain(patienceMs))) transport.warn("the client is closing with unfinished calls");
+    transport.closeIdle();
   }
 }
 

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { setMaxListeners } from "node:events";
+import { performance } from "node:perf_hooks";
 import { CancelRequestedError, isRefusal, SelarasError, UnavailableError } from "./errors";
 import type { Nack } from "./failures";
 import { Taken } from "./handling";
@@ -22,8 +23,11 @@ export interface Polled extends Partial<Delivery> {
   heartbeat_ms?: number;
   active?: boolean;
   standby?: string;
+  time_limit_ms?: number;
   /** When the poll was sent. */
   sent: number;
+  /** The earliest time at which the response can have arrived. A blocked event loop reads it late. */
+  arrived: number;
 }
 
 type Body = object | string;
@@ -46,6 +50,7 @@ export class Consumer {
   private readonly abandoning = new AbortController();
   private readonly acks: SharedCalls<Ack>;
   private readonly extensions: SharedCalls<Extension>;
+  private readonly restarts: SharedCalls<string>;
   /** The receipts whose acknowledgements have not left the program yet. */
   private readonly unwritten = new Set<string>();
   private writing?: Promise<void>;
@@ -78,6 +83,10 @@ export class Consumer {
       together: (all) =>
         extension({ receipts: all.map((it) => it.receipt) }, Math.min(...all.map((it) => it.timeoutMs))),
     });
+    this.restarts = new SharedCalls<string>(transport, {
+      alone: (receipt) => extension({ receipt, untried: true }, SHORT_CALL_MS),
+      together: (receipts) => extension({ receipts, untried: true }, SHORT_CALL_MS),
+    });
   }
 
   /** Aborts when the worker waits no longer for its calls. */
@@ -96,11 +105,11 @@ export class Consumer {
     const id = (this.unanswered = randomUUID());
     const parameters = query({ max, wait_ms: waitMs, visibility_ms: this.leaseMs, poll_id: id, consumer: this.name });
     const call = this.call("consume", { selector: this.selector }, POLL_MS, signal);
-    const sent = now();
+    const [sent, load] = [now(), performance.eventLoopUtilization()];
     try {
       const answer = await this.transport.send({ ...call, path: `${call.path}?${parameters}`, waitMs, once: true });
       this.unanswered = undefined;
-      return { ...answer, sent };
+      return { ...answer, sent, arrived: now() - performance.eventLoopUtilization(load).active };
     } catch (failure) {
       if (failure instanceof SelarasError && !failure.mayHaveBeenApplied) this.unanswered = undefined;
       throw failure;
@@ -123,6 +132,12 @@ export class Consumer {
     };
     const lease = new Lease(this.transport, what, extendJob, this.leaseMs, sent, JOB_BEAT_MS);
     return new Taken(this.queue, delivery, lease, progress);
+  }
+
+  /** Restarts the queue's time limit for messages that had to wait, or else ends their leases. Returns the time. */
+  async restartClocks(list: Taken[]): Promise<number> {
+    await Promise.all(list.map((it) => this.restarts.send(it.delivery.receipt).catch(() => it.lease.stop())));
+    return now();
   }
 
   /**
@@ -163,7 +178,12 @@ export class Consumer {
   async nack(taken: Taken, nack: Nack, stopping: AbortSignal): Promise<void> {
     const { receipt } = taken.delivery;
     if (taken.progress?.hasNews) await this.reportLast(taken, stopping);
-    await this.settle("nack", () => this.transport.send(this.settlement("nack", { receipt, ...nack })), stopping);
+    const send = () =>
+      this.transport.send(this.settlement("nack", { receipt, ...nack })).catch((failure: unknown) => {
+        // After a loss, which is logged, the server may have ended the attempt first.
+        if (!(taken.lease.loss && isRefusal(failure, 409))) throw failure;
+      });
+    await this.settle("nack", send, stopping);
   }
 
   async heartbeat(): Promise<void> {

@@ -14,6 +14,7 @@ export interface QueueDefinition {
   retryDelayMaxMs?: number;
   retryJitterPercent?: number;
   visibilityMs?: number;
+  timeLimitMs?: number;
   depthMax?: number;
   depthMaxBytes?: number;
   inFlightMax?: number;

@@ -26,6 +26,11 @@ export function nackOf(failure: unknown, isAborted: boolean): Nack {
   return isAborted || isExcused ? { error, excused: true } : { error };
 }
 
+/** Past the time limit, the attempt counts and names the limit, whatever the interrupted handler has thrown. */
+export function overdue({ error = "", ...nack }: Nack, cause: string): Nack {
+  return { ...nack, excused: undefined, error: error.includes(cause) ? error : textOf(`${cause}: ${error}`) };
+}
+
 /** The functions of Node.js wrap the reason of a signal in an AbortError. */
 function causeOf(failure: unknown): unknown {
   return failure instanceof SelarasError ? failure : isError(failure) && failure.cause;

@@ -1,16 +1,14 @@
-// Runs a handler for its messages, and decides what becomes of each.
-import { AsyncLocalStorage } from "node:async_hooks";
+// The messages that a worker has taken, and their results.
 import { types } from "node:util";
 import { Reject } from "./errors";
 import { payload, stringify } from "./json";
 import type { Lease } from "./lease";
 import { type BatchMessage, type Delivery, messageOf } from "./messages";
 import type { Progress } from "./progress";
-import { after } from "./time";
-import { inTrace } from "./traces";
 
-/** In a handler: the messages that it was called for. */
-export const handled = new AsyncLocalStorage<Taken[]>();
+const MISSING = "a batch handler must return one result for each message, or nothing";
+const AMBIGUOUS =
+  "the batch handler changed its list, so its results have no clear order; return a Map keyed by message";
 
 /** A message that a worker has taken. */
 export class Taken {
@@ -32,6 +30,7 @@ export class Taken {
 
   /** Another delivery would return the same, so a result that cannot be stored ends its job. */
   keep(result: unknown): void {
+    if (this.delivery.job_id === undefined) return;
     try {
       if (result !== undefined && result !== null) this.result = stringify(payload(result));
     } catch (failure) {
@@ -55,35 +54,15 @@ export class Taken {
 
 function ignore(): void {}
 
-/** Gives each job its result. A handler of lists returns a list of them. */
-export function keepResults(all: Taken[], result: unknown, takesLists: boolean): void {
-  if (result === undefined || result === null) return;
+/** Gives each job of a batch its result, from a Map by message or from an array in the order of delivery. */
+export function keepResults(all: Taken[], results: unknown, isReordered: boolean): void {
+  if (results === undefined || results === null) return;
+  const list = Array.isArray(results) && results.length === all.length ? (results as unknown[]) : undefined;
+  const isAmbiguous = isReordered && list?.some((it) => it !== list[0]);
   all.forEach((it, place) => {
     if (it.delivery.job_id === undefined) return;
-    if (!takesLists) it.keep(result);
-    else if (Array.isArray(result) && result.length === all.length) it.keep(result[place]);
-    else it.reject("a handler of lists must return one result for each message, or nothing");
+    if (types.isMap(results) && results.has(it.message)) it.keep(results.get(it.message));
+    else if (list && !isAmbiguous) it.keep(list[place]);
+    else it.reject(isAmbiguous ? AMBIGUOUS : MISSING);
   });
-}
-
-/** Returns the result of the handler, and notes the failure of each message. */
-export async function handle(
-  all: Taken[],
-  handler: (messages: BatchMessage[]) => unknown,
-  timeLimitMs: number,
-): Promise<unknown> {
-  const reach = () => all.forEach((it) => it.lease.lose("its handler has reached the time limit"));
-  const limit = timeLimitMs < Infinity ? after(timeLimitMs, reach) : undefined;
-  const messages = all.map((it) => it.message);
-  try {
-    const result = await inTrace(all.length === 1 ? messages[0]! : {}, () => handled.run(all, handler, messages));
-    if (types.isGeneratorObject(result)) throw new TypeError("the handler has returned a generator, which has not run");
-    all.forEach((it) => it.failIfLost());
-    return result;
-  } catch (reason) {
-    const failed = { reason };
-    all.forEach((it) => (it.failed ??= failed));
-  } finally {
-    clearTimeout(limit);
-  }
 }

@@ -1,7 +1,7 @@
 // Submits jobs, and asks what has become of them.
 import { randomUUID } from "node:crypto";
 import { setMaxListeners } from "node:events";
-import { isRefusal, JobFailedError, JobTimeoutError, ProblemError, SelarasError, UnavailableError } from "./errors";
+import { isRefusal, JobFailedError, JobTimeoutError, SelarasError, UnavailableError } from "./errors";
 import type { JobOptions, OutgoingJob } from "./messages";
 import { entriesOf, entryOf, JOB_OPTIONS, type Sender } from "./sender";
 import type { Outcome } from "./shared";
@@ -14,6 +14,7 @@ const TURN_MS = 5000;
 const CROWDED_TURN_MS = 500;
 /** More waits than this take short turns, since they share a limited number of connections. */
 const CROWD = 32;
+const NEWEST = 16;
 const ANSWER_MS = 3000;
 
 export type JobState = "waiting" | "running" | "succeeded" | "failed" | "cancelled" | "expired";
@@ -64,10 +65,13 @@ export interface JobRecord extends Pick<JobStatus, "queue" | "state" | "reason" 
 export class Job<R = unknown> implements JobName {
   readonly queue: string;
   readonly id: string;
-  /** Whether the id was taken already, so that the call which gave this handle has stored nothing. */
+  /**
+   * Whether the id was already taken, so that nothing was stored. For a part of a join, this is known once the join's
+   * function has ended or status() has returned.
+   */
   readonly duplicate: boolean;
   readonly #jobs: Jobs;
-  readonly #store?: () => Promise<void>;
+  #store?: () => Promise<void>;
 
   /**
    * @internal
@@ -91,7 +95,6 @@ export class Job<R = unknown> implements JobName {
   async wait(options: WaitOptions = {}): Promise<JobStatus<R>> {
     checkOptions(options, "timeoutMs", "signal");
     const timeoutMs = millis("timeoutMs", options.timeoutMs ?? WAIT_MS);
-    if (this.#store) await this.#store();
     return this.#jobs.wait(this, timeoutMs, options.signal);
   }
 
@@ -112,14 +115,19 @@ export class Job<R = unknown> implements JobName {
   stored(): Promise<void> | undefined {
     return this.#store?.();
   }
+
+  /** @internal */
+  noteStored(duplicate: boolean): void {
+    Object.assign(this, { duplicate });
+    this.#store = undefined;
+  }
 }
 
 /** @internal What the handles of one client share. */
 export class Jobs {
-  private areAvailable = false;
-  private asking?: Promise<unknown>;
   private closing = closer();
-  private readonly turns = new Slots();
+  private readonly lanes = { due: new Slots(), newest: new Slots(), others: new Slots() };
+  private waitsBegun = 0;
   private waits = 0;
 
   constructor(
@@ -127,30 +135,15 @@ export class Jobs {
     private readonly sender: Sender,
   ) {}
 
-  /** Asks once whether all nodes have jobs, since one of release 0.6 would store a plain message. */
-  async require(): Promise<void> {
-    if (this.areAvailable) return;
-    const ask = () => this.ask({ method: "GET", path: "/jobs" });
-    // A function may give each caller another token, whose refusal is not that of the others.
-    await (this.transport.hasTokenFunction ? ask() : (this.asking ??= ask().finally(() => (this.asking = undefined))));
-    this.areAvailable = true;
-  }
-
   /** Makes a call whose repetition does no harm. */
-  async ask<T = JobRecord>(call: Call): Promise<T> {
-    try {
-      return await this.transport.send<T>({ ...call, isRepeatable: true });
-    } catch (failure) {
-      if (!isRefusal(failure, 404) || failure.detail !== "no such path") throw failure;
-      throw new ProblemError("jobs need release 0.7 or newer on all nodes", failure.problem);
-    }
+  ask<T = JobRecord>(call: Call): Promise<T> {
+    return this.transport.send<T>({ ...call, isRepeatable: true });
   }
 
   async submit<R>(queue: string, body: unknown, options: JobOptions & { fence?: Fence }): Promise<Job<R>> {
     checkOptions(options, ...JOB_OPTIONS, "fence");
     const path = this.sender.pathOf("queue", queue);
     const json = entryOf(body, withId(options), fenceMember(options.fence));
-    if (!this.areAvailable) await this.require();
     return this.stored(queue, await this.sender.store(path, json, !!options.fence));
   }
 
@@ -158,18 +151,20 @@ export class Jobs {
     checkOptions(options, "fence");
     const path = this.sender.pathOf("queue", queue);
     const entries = entriesOf(jobs, JOB_OPTIONS, withId);
-    await this.require();
     return (await this.sender.storeMany(path, entries, options.fence)).map((it) => this.stored(queue, it));
   }
 
   /** Waits in turns, each with one node, and so outlasts any outage that ends in time. */
-  async wait<R>(job: JobName, timeoutMs: number, given?: AbortSignal): Promise<JobStatus<R>> {
+  async wait<R>(job: Job<R>, timeoutMs: number, given?: AbortSignal): Promise<JobStatus<R>> {
     const end = now() + timeoutMs;
     const { signal, forget } = either(this.closing.signal, given);
     this.waits++;
+    const number = ++this.waitsBegun;
     try {
+      await awaitStoring(job, timeoutMs, signal);
       for (let failures = 0; ;) {
-        const status = await this.takeTurn<R>(job, end, signal);
+        const lane = await this.awaitTurn(number, end, signal);
+        const status = await this.takeTurn<R>(job, end, signal).finally(() => lane.leave());
         if (status?.ended) return status;
         if (status && now() + 1 >= end) {
           throw new JobTimeoutError(
@@ -190,13 +185,28 @@ export class Jobs {
     this.closing = closer();
   }
 
+  /** Returns the lane in which the wait now holds a slot. */
+  private async awaitTurn(number: number, end: number, signal: AbortSignal): Promise<Slots> {
+    for (;;) {
+      const [lane, patienceMs] = this.laneOf(number, end - now());
+      const turn = lane.enter();
+      if (await within(patienceMs, turn, signal)) return lane;
+      void turn.then(() => lane.leave());
+      signal.throwIfAborted();
+    }
+  }
+
+  /** The newest waits and those at their deadline have their own lanes, so a backlog of others cannot delay them. */
+  private laneOf(number: number, leftMs: number): [lane: Slots, patienceMs: number] {
+    if (leftMs <= 0) return [this.lanes.due, Infinity];
+    const isNew = this.waits > CROWD && this.waitsBegun - number < NEWEST;
+    return isNew ? [this.lanes.newest, Math.min(leftMs, CROWDED_TURN_MS)] : [this.lanes.others, leftMs];
+  }
+
   /** Returns nothing if the node has failed, and time is left for another. */
   private async takeTurn<R>(job: JobName, end: number, signal: AbortSignal): Promise<JobStatus<R> | undefined> {
-    const turn = this.turns.enter();
-    let waitMs = 0;
+    const waitMs = Math.max(0, Math.ceil(Math.min(this.waits > CROWD ? CROWDED_TURN_MS : TURN_MS, end - now())));
     try {
-      if (this.waits > CROWD) await within(Infinity, turn, signal);
-      waitMs = Math.max(0, Math.ceil(Math.min(this.waits > CROWD ? CROWDED_TURN_MS : TURN_MS, end - now())));
       const [path, timeoutMs] = [
         `${pathOf("job", job)}?wait_ms=${waitMs}`,
         Math.min(this.transport.timeoutMs, ANSWER_MS),
@@ -208,14 +218,11 @@ export class Jobs {
       signal.throwIfAborted();
       if (waitMs && (failure instanceof UnavailableError || isRefusal(failure, 429))) return undefined;
       throw failure;
-    } finally {
-      void turn.then(() => this.turns.leave());
     }
   }
 
   private stored<R>(queue: string, { job_id: id, duplicate }: Outcome): Job<R> {
     if (typeof id === "string") return new Job(this, { queue, id }, duplicate === true);
-    this.areAvailable = false;
     throw new SelarasError("a node older than release 0.7 has stored a plain message, and no job", undefined, true);
   }
 }
@@ -229,6 +236,13 @@ export function pathOf(kind: "job" | "join", { queue, id }: JobName): string {
 export function placed({ key, name }: JobOptions, id: string): string {
   const place = key ?? name;
   return place ? `{${place}}${id}` : id;
+}
+
+async function awaitStoring(job: Job, timeoutMs: number, signal: AbortSignal): Promise<void> {
+  const stored = job.stored();
+  if (!stored || (await within(timeoutMs, stored, signal))) return stored;
+  signal.throwIfAborted();
+  throw new JobTimeoutError(`the job ${job.id} of "${job.queue}" is not stored yet after ${timeoutMs} ms`);
 }
 
 function withId(options: JobOptions): JobOptions {

@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { JobFailedError } from "./errors";
 import { Job, type JobName, type JobRecord, type Jobs, type JobState, pathOf, placed } from "./jobs";
 import { stringify, withMembers } from "./json";
-import type { JobMessage, JobOptions, Message } from "./messages";
+import { type JobMessage, type JobOptions, joinIn, type Message } from "./messages";
 import { NewParts, PartIds } from "./parts";
 import { entryOf, JOB_OPTIONS, TERMS } from "./sender";
 import { checkOptions, optionalMillis, query, segment } from "./values";
@@ -67,17 +67,17 @@ export class Join extends Job<void> {
     return new Job(this.#jobs, { queue: this.queue, id: this.#lastStep }, this.duplicate);
   }
 
-  /**
-   * Adds a new job. It is stored by the end of the function, and its handle cannot tell a duplicate. Await it, so that
-   * the parts cannot pile up in memory.
-   */
+  /** Adds a new job, which is stored by the end of the function. Await it, so that parts cannot pile up in memory. */
   submit<R = unknown>(queue: string, body: unknown, options: JobOptions = {}): Promise<Job<R>> {
     checkOptions(options, ...JOB_OPTIONS);
     segment(queue);
     const entry = entryOf(body, { ...options, jobId: undefined });
     const id = options.jobId ?? placed(options, this.#ids.nextFor(queue, entry));
     const job = new Job<R>(this.#jobs, { queue, id }, false, this.#parts.flush);
-    return this.#parts.put(withMembers(entry, { queue, job_id: id }), job);
+    // A random id is a duplicate only of a retried request.
+    const isRandom = options.jobId === undefined && this.#ids.areRandom;
+    const onStored = (duplicate: boolean) => job.noteStored(duplicate && !isRandom);
+    return this.#parts.put({ json: withMembers(entry, { queue, job_id: id }), onStored }, job);
   }
 
   /** Adds jobs or joins that exist, also ones that have ended. */
@@ -112,12 +112,12 @@ function checkWork(work: unknown): asserts work is JoinWork {
 /** @internal */
 export async function runJoin(jobs: Jobs, options: JoinOptions, work: JoinWork, sparesParts = false): Promise<Join> {
   checkWork(work);
-  const { join, wasSealed } = await create(jobs, options);
+  const join = await create(jobs, options);
   const seal = () => jobs.ask({ method: "POST", path: `${pathOf("join", join)}/seal` });
   try {
     await join.fill(work);
   } catch (failure) {
-    if (wasSealed) throw failure; // an earlier run has added all parts
+    if (options.joinId !== undefined) throw failure; // the join stays open, so that a retry can finish it
     await (sparesParts ? join.lastStep.cancel().then(seal) : join.cancel()).catch((why: unknown) => {
       jobs.transport.warn(`the join ${join.id} could not be cancelled, and ends at its deadline: ${String(why)}`);
     });
@@ -138,7 +138,7 @@ export async function runAfter(jobs: Jobs, parts: Iterable<JobName>, options: Jo
   return (await runJoin(jobs, { ...options, onlyOnSuccess: options.onlyOnSuccess ?? true }, addAll, true)).lastStep;
 }
 
-async function create(jobs: Jobs, options: JoinOptions): Promise<{ join: Join; wasSealed: boolean }> {
+async function create(jobs: Jobs, options: JoinOptions): Promise<Join> {
   checkOptions(options, "then", "message", "queue", "joinId", "deadlineMs", "failFast", "onlyOnSuccess", ...TERMS);
   const { then, message, queue, joinId, deadlineMs, failFast, onlyOnSuccess, ...terms } = options;
   if ((then === undefined) === (queue === undefined)) {
@@ -156,16 +156,13 @@ async function create(jobs: Jobs, options: JoinOptions): Promise<{ join: Join; w
     fail_fast: failFast,
     only_on_success: onlyOnSuccess,
   });
-  await jobs.require();
   const { duplicate = false } = await jobs.ask<{ duplicate?: boolean }>({ method: "PUT", path, body });
   // With a new id, a duplicate is that of a repeated attempt.
-  if (joinId === undefined) {
-    return { join: new Join(jobs, name, new PartIds(undefined), false, lastStep), wasSealed: false };
-  }
+  if (joinId === undefined) return new Join(jobs, name, new PartIds(undefined), false, lastStep);
   const stored = await jobs.ask({ method: "GET", path: pathOf("job", name) });
   // The time tells this join from an earlier one with its id, whose parts may still have records.
   const ids = new PartIds([name.queue, name.id, String(stored.created_at)]);
-  return { join: new Join(jobs, name, ids, duplicate, lastStep), wasSealed: stored.join?.sealed ?? false };
+  return new Join(jobs, name, ids, duplicate, lastStep);
 }
 
 /** @internal */
@@ -186,12 +183,31 @@ export async function runJoinOf(jobs: Jobs, message: JobMessage, joinId: string 
   return join;
 }
 
+function nameOf(source: JoinSource): JobName {
+  const id = "properties" in source ? source.properties.selaras_join_id : source.id;
+  if (typeof id !== "string") throw new TypeError(`the message ${source.id} is not the last step of a join`);
+  return { queue: source.queue, id };
+}
+
+/** @internal Throws a JobFailedError if the parts of the join may be only some of those that were meant. */
+export async function requireComplete(jobs: Jobs, source: JoinSource): Promise<void> {
+  const name = nameOf(source);
+  const { state, reason, error, join }: Pick<JobRecord, "state" | "reason" | "error" | "join"> =
+    "properties" in source ? joinIn(source.properties)! : await jobs.ask({ method: "GET", path: pathOf("job", name) });
+  const isOpen = state === "waiting" || state === "running";
+  if (state === "succeeded" || (isOpen && join?.sealed)) return;
+  if (reason === "part_failed") {
+    for await (const part of partsOf(jobs, name, { state: "failed" })) {
+      if (part.reason !== "join_ended") part.result(); // those were cancelled because of the real failure
+    }
+  }
+  throw new JobFailedError({ ...name, state: isOpen ? "open" : state, reason, error });
+}
+
 /** @internal Reads the parts of a join in the order in which they were added. */
 export async function* partsOf<R>(jobs: Jobs, source: JoinSource, options: PartsOptions): AsyncGenerator<Part<R>> {
   checkOptions(options, "state");
-  const id = "properties" in source ? source.properties.selaras_join_id : source.id;
-  if (typeof id !== "string") throw new TypeError(`the message ${source.id} is not the last step of a join`);
-  const parts = `${pathOf("join", { queue: source.queue, id })}/parts`;
+  const parts = `${pathOf("join", nameOf(source))}/parts`;
   for (let after: number | undefined = 0; after !== undefined;) {
     const path: string = `${parts}?${query({ state: options.state ?? "all", max: PAGE_MAX, after })}`;
     const page = await jobs.ask<{ parts: JobRecord[]; next?: number }>({ method: "GET", path });

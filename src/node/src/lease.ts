@@ -19,6 +19,9 @@ export class Lease {
   loss?: LockLostError;
   /** Whether the cluster has said that it has ended. After any other loss, nobody else need have taken over. */
   isGone = false;
+  /** When it was found to be gone, and when its holder was first interrupted. */
+  goneAt = Infinity;
+  interruptedAt = Infinity;
   // Most leases of messages end before anybody needs these two, and a controller costs more than all the rest.
   private lost?: AbortController;
   private renewing?: AbortController;
@@ -84,6 +87,7 @@ export class Lease {
   lose(why: string, isGone = false): void {
     if (this.isOver) return;
     this.isGone = isGone;
+    if (isGone) this.goneAt = now();
     this.stop();
     this.loss = this.lossFor(why);
     this.transport.warn(this.loss.message);
@@ -94,6 +98,7 @@ export class Lease {
   interrupt(reason: Error): void {
     if (this.isOver) return;
     this.interruption ??= reason;
+    this.interruptedAt = Math.min(this.interruptedAt, now());
     this.lost?.abort(reason);
   }
 

@@ -16,6 +16,10 @@ export class PartIds {
 
   constructor(private readonly scope: string[] | undefined) {}
 
+  get areRandom(): boolean {
+    return !this.scope;
+  }
+
   nextFor(queue: string, entry: string): string {
     const number = this.count++;
     if (!this.scope) return `${this.unique}-${number}`;
@@ -37,8 +41,13 @@ function sorted(value: unknown): unknown {
   return Object.fromEntries(members.map(([name, it]) => [name, sorted(it)]));
 }
 
+interface Entry {
+  readonly json: string;
+  readonly onStored?: (duplicate: boolean) => void;
+}
+
 interface Batch {
-  readonly parts: string[];
+  readonly parts: Entry[];
   bytes: number;
   /** Is fulfilled when the batch is on its way, which is when those before it are stored. */
   readonly begun: Promise<void>;
@@ -61,7 +70,7 @@ export class NewParts {
   ) {}
 
   /** Gives the value when there is room for the next part. */
-  put<T>(part: string, value: T): Promise<T> {
+  put<T>(part: Entry, value: T): Promise<T> {
     this.requireOpen();
     return this.append(part, value);
   }
@@ -70,7 +79,7 @@ export class NewParts {
   putAfter(ready: Promise<unknown>, parts: string[]): Promise<void> {
     this.requireOpen();
     const put = ready.then(async () => {
-      for (const part of parts) await this.append(part, undefined);
+      for (const json of parts) await this.append({ json }, undefined);
     });
     this.postponed.add(put);
     put.then(() => this.postponed.delete(put)).catch(() => {});
@@ -95,8 +104,8 @@ export class NewParts {
     if (this.isClosed) throw new TypeError("a join takes parts only within its function");
   }
 
-  private append<T>(part: string, value: T): Promise<T> {
-    const [bytes, last] = [Buffer.byteLength(part), this.filling];
+  private append<T>(part: Entry, value: T): Promise<T> {
+    const [bytes, last] = [Buffer.byteLength(part.json), this.filling];
     const isFull = last && (last.parts.length >= BATCH_MAX || last.bytes + bytes > BATCH_MAX_BYTES);
     const batch = last && !isFull ? last : this.nextBatch();
     batch.parts.push(part);
@@ -121,8 +130,11 @@ export class NewParts {
     const callOf = (parts: string[]): Call => {
       return { method: "POST", path, body: `{"parts":[${parts.join()}]}`, isRepeatable: true, signal: dropping.signal };
     };
-    const failure = (await sendBatch(this.transport, batch.parts, callOf)).find((it) => it instanceof SelarasError);
-    if (failure) throw failure;
+    const texts = batch.parts.map((it) => it.json);
+    for (const [place, outcome] of (await sendBatch(this.transport, texts, callOf)).entries()) {
+      if (outcome instanceof SelarasError) throw outcome;
+      batch.parts[place]!.onStored?.(outcome.duplicate === true);
+    }
   }
 }
 

@@ -60,7 +60,11 @@ export class Sender {
   }
 
   /** Returns what the node says of the message. */
-  async store(path: string, json: string, hasFence: boolean): Promise<Outcome> {
+  store(path: string, json: string, hasFence: boolean): Promise<Outcome> {
+    return this.transport.pending.track(this.shareOrSend(path, json, hasFence));
+  }
+
+  private async shareOrSend(path: string, json: string, hasFence: boolean): Promise<Outcome> {
     const entry = { json, began: now() };
     const mayShare = !hasFence && json.length <= SHARED_MAX_BYTES;
     // A function may give each caller another token, and only callers with the same one may share a call.
@@ -96,7 +100,11 @@ export class Sender {
     return (await this.storeMany(path, entriesOf(messages, OPTIONS), options.fence)).map((it) => it.message_id);
   }
 
-  async storeMany(path: string, entries: string[], fence: Fence | undefined): Promise<Outcome[]> {
+  storeMany(path: string, entries: string[], fence: Fence | undefined): Promise<Outcome[]> {
+    return this.transport.pending.track(this.sendBatches(path, entries, fence));
+  }
+
+  private async sendBatches(path: string, entries: string[], fence: Fence | undefined): Promise<Outcome[]> {
     const members = { fence: fenceMember(fence) };
     const callOf = (batch: string[]): Call => {
       // only a call with a single message may be as large as its queue allows

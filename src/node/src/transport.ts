@@ -3,6 +3,7 @@ import { NoResponse, TIMED_OUT } from "./connection";
 import { describe, errorOf, type Problem, type SelarasError, UnavailableError } from "./errors";
 import { stringify } from "./json";
 import type { Endpoint, Response } from "./node";
+import { Pending } from "./pending";
 import { backoff, now, sleep, within } from "./time";
 import type { Logger } from "./values";
 
@@ -59,6 +60,7 @@ export class Series {
 
 /** Sends a call to one node after the other, with a request id that makes the repetitions safe. */
 export class Transport {
+  readonly pending = new Pending();
   private current: number;
   private lastSuccess = -Infinity;
   private readonly idleSeries: Series[] = [];
@@ -116,7 +118,13 @@ export class Transport {
   }
 
   /** Returns the body of a successful response. */
-  async send<T = Record<string, unknown>>(call: Call): Promise<T> {
+  send<T = Record<string, unknown>>(call: Call): Promise<T> {
+    const response = this.sendInTurn<T>(call);
+    const isWaitOrRenewal = call.isUrgent && (call.waitMs || call.signal);
+    return isWaitOrRenewal ? response : this.pending.track(response);
+  }
+
+  private async sendInTurn<T>(call: Call): Promise<T> {
     // The body is converted at once, since the caller may change it while the call waits in line.
     const body = typeof call.body === "object" ? stringify(call.body) : call.body;
     const repeat = (series?: Series) => this.repeat(call, body, series) as Promise<T>;

@@ -3,10 +3,11 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { inspect } from "node:util";
 import type { Consumer, Polled } from "./consumer";
 import { isRefusal, SelarasError } from "./errors";
-import { describeFailure, nackOf } from "./failures";
-import { handle, handled, keepResults, type Taken } from "./handling";
+import { describeFailure } from "./failures";
+import type { Taken } from "./handling";
 import type { BatchMessage, Delivery, JobMessage, Message } from "./messages";
 import { isUntrusted } from "./node";
+import { currentRun, Run } from "./run";
 import { backoff, now, sleep, within } from "./time";
 import { checkOptions, millis } from "./values";
 
@@ -15,6 +16,10 @@ export const POLL_MAX = 100;
 /** So many finished messages may wait for their acknowledgements, before the worker takes no more. */
 const UNSETTLED_MAX = 200;
 const ABORT_MS = 2000;
+/** The wait for a handler that the time limit of a queue allows for. */
+const LATE_MS = 250;
+/** The same reason for getting no work is logged at most this often. */
+const LOG_MS = 20_000;
 /** A program that is alive shows that within a second, so a shorter standby is not worth a line. */
 const QUIET_STANDBY_MS = 2000;
 
@@ -36,7 +41,7 @@ export interface WorkerOptions {
   /** After this time, the messages of a program that has died or is blocked come again; 30 seconds by default. */
   leaseMs?: number;
   selector?: string;
-  /** After this time, the signal of a handler aborts and its lease is no longer extended; no limit by default. */
+  /** After this time, the signal of a handler aborts and its attempt fails. A shorter limit of the queue wins. */
   timeLimitMs?: number;
 }
 
@@ -79,14 +84,14 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
   failure?: Error;
   /** @internal Is fulfilled when the worker has stopped. */
   readonly ended: Promise<void>;
-  /** The lists of messages that are not settled yet, and the promise of that. */
-  private readonly open = new Map<Taken[], Promise<void>>();
+  /** The runs that have not ended or are not settled yet, and the promise of that. */
+  private readonly open = new Map<Run, Promise<void>>();
+  private readonly logged = new Map<unknown, number>();
   private readonly stopping = new AbortController();
   private busyHandlers = 0;
   /** The finished messages whose acknowledgements are open, and those of them that were delivered before. */
   private unsettled = 0;
   private unsettledRepeats = 0;
-  private isAborting = false;
   private isActive = false;
   private hasEnded = false;
   private heartbeatMs = 1000;
@@ -109,6 +114,11 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
     return !this.hasEnded;
   }
 
+  /** False if the worker has stopped, or if all its handlers are stuck: told to stop, but still running. */
+  get healthy(): boolean {
+    return this.running && !this.isStuck();
+  }
+
   /** Takes no more messages, and waits for the running handlers. Returns false if they needed more than the grace. */
   async stop(options: StopOptions = {}): Promise<boolean> {
     const graceMs = graceOf(options);
@@ -116,7 +126,7 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
     this.stopping.abort();
     this.wake();
     const stopped = this.awaitStop(graceMs);
-    const own = handled.getStore();
+    const own = currentRun.getStore();
     return own && this.open.has(own) ? true : stopped; // a handler cannot wait for its own end
   }
 
@@ -128,9 +138,9 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
   private async awaitStop(graceMs: number): Promise<boolean> {
     const isClean = await within(graceMs, Promise.all(this.open.values()));
     if (!isClean) {
-      this.isAborting = true;
-      for (const { lease } of [...this.open.keys()].flat()) lease.lose("its worker stops");
+      for (const run of this.open.keys()) run.abort();
       await within(ABORT_MS, Promise.all(this.open.values()));
+      await within(ABORT_MS, Promise.all([...this.open.keys()].map((run) => run.giveUp())));
       this.consumer.abandon();
     }
     await this.ended;
@@ -150,7 +160,7 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
 
   private async pollUntilStopped(): Promise<void> {
     const { signal } = this.stopping;
-    let untrusted: Error | undefined, loggedStatus: number | undefined;
+    let untrusted: Error | undefined;
     for (let failures = 0, hasPolled = false; !signal.aborted;) {
       try {
         await this.poll();
@@ -165,11 +175,8 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
           return this.warn(`has stopped: ${String(this.failure)}`);
         }
         const status = failure instanceof SelarasError ? failure.status : undefined;
-        if (failures++ % 60 === 0 || (isMistake && status !== loggedStatus)) {
-          loggedStatus = status;
-          this.warn(`cannot consume, and keeps trying: ${String(failure)}`);
-        }
-        await sleep(backoff(failures), signal).catch(() => {});
+        this.warnRarely(status, `cannot consume, and keeps trying: ${String(failure)}`);
+        await sleep(backoff(++failures), signal).catch(() => {});
       }
     }
   }
@@ -188,10 +195,12 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
     this.isActive = answer.active ?? false;
     const deliveries = answer.messages ?? (answer.receipt ? [answer as Delivery] : []);
     const taken = deliveries.map((it) => this.consumer.take(it, answer.sent));
+    const limitMs = Math.min(this.work.timeLimitMs, answer.time_limit_ms ?? Infinity);
+    const clockStart = answer.time_limit_ms ? answer.arrived : Infinity;
     for (let first = 0; first < taken.length; first += size) {
-      const list = taken.slice(first, first + size);
+      const run = new Run(taken.slice(first, first + size), limitMs, (it) => this.giveBack(it, it.list));
       this.busyHandlers++;
-      this.open.set(list, this.deliver(list, taken.length === room && room > 1));
+      this.open.set(run, this.deliver(run, clockStart, taken.length === room && room > 1));
     }
     if (answer.standby) return this.standBy(answer);
     this.standby = undefined;
@@ -224,42 +233,57 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
     const { abandoned } = this.consumer;
     while (!abandoned.aborted) {
       await sleep(this.heartbeatMs, abandoned).catch(() => {});
+      if (!this.stopping.signal.aborted && this.isStuck()) {
+        this.warnRarely("stuck", "takes no messages, because all its handlers are stuck");
+        // Without heartbeats, another worker can become the single active consumer.
+        if (![...this.open.keys()].some((run) => run.list.some((it) => it.lease.isHeld()))) continue;
+      }
       if (this.open.size || this.isActive) await this.consumer.heartbeat();
     }
   }
 
-  private async deliver(list: Taken[], isOfBacklog: boolean): Promise<void> {
+  private isStuck(): boolean {
+    return [...this.open.keys()].filter((run) => run.isStuck).length >= this.work.concurrency;
+  }
+
+  /** @param clockStart when the server started to count towards the time limit of the queue, if that has one */
+  private async deliver(run: Run, clockStart: number, isOfBacklog: boolean): Promise<void> {
+    const { list } = run;
     const { signal } = this.stopping;
     const hasBegun = await Promise.all(list.map((it) => it.lease.begin(signal).catch(() => false)));
-    // This handler may block the event loop or end the program, and a finished message must not come again for that.
-    for (let writing; (writing = this.consumer.writeAcks());) await writing;
+    for (;;) {
+      // This handler may block the event loop or end the program, and a finished message must not come again for that.
+      for (let writing; (writing = this.consumer.writeAcks());) await writing;
+      if (signal.aborted || now() - clockStart <= LATE_MS) break;
+      clockStart = await this.consumer.restartClocks(list);
+    }
     // Another handler of the same poll may have blocked the event loop beyond these leases.
     const isTried = !signal.aborted && list.every((it, place) => hasBegun[place] && it.lease.isHeld());
-    const result = isTried ? await handle(list, this.work.handler, this.work.timeLimitMs) : undefined;
+    const result = isTried ? await run.handle(this.work.handler, this.work.takesLists) : undefined;
     for (const { lease } of list) lease.stop();
-    keepResults(list, result, this.work.takesLists);
-    const acks = list.filter((it) => isTried && !it.failed).map((it) => this.acknowledge(it, result, isOfBacklog));
+    const acks = list.filter((it) => isTried && !it.failed).map((it) => this.acknowledge(run, it, result, isOfBacklog));
     // The next poll need not wait for an acknowledgement. But it must not overtake a message that comes back.
-    if (acks.length < list.length) await this.giveBack(isTried ? list.filter((it) => it.failed) : list);
+    if (run.givenUp) await run.givenUp;
+    else if (acks.length < list.length) await this.giveBack(run, isTried ? list.filter((it) => it.failed) : list);
     this.busyHandlers--;
     this.wake();
     for (const ack of acks) await ack;
-    this.open.delete(list);
+    this.open.delete(run);
   }
 
-  private async acknowledge(taken: Taken, result: unknown, isOfBacklog: boolean): Promise<void> {
+  private async acknowledge(run: Run, taken: Taken, result: unknown, isOfBacklog: boolean): Promise<void> {
     const repeats = Number(taken.delivery.deliveries > 1);
     this.unsettled++;
     this.unsettledRepeats += repeats;
     const isConfirmed = await this.consumer.ack(taken, isOfBacklog, this.stopping.signal);
-    if (taken.failed) await this.giveBack([taken]);
+    if (taken.failed) await this.giveBack(run, [taken]);
     this.unsettled--;
     this.unsettledRepeats -= repeats;
     this.wake();
     if (isConfirmed) this.tell("completed", taken.message, result);
   }
 
-  private async giveBack(list: Taken[]): Promise<void> {
+  private async giveBack(run: Run, list: Taken[]): Promise<void> {
     const nacks = list.map(async (taken, place) => {
       const { message, failed } = taken;
       if (failed && failed !== list[place - 1]?.failed) {
@@ -267,8 +291,7 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
         const what = ids.length > 1 ? `each of the messages ${ids.join(", ")}` : `the message ${message.id}`;
         this.consumer.transport.warn(`${what} of "${this.consumer.queue}" ${describeFailure(failed.reason)}`);
       }
-      const nack = failed ? nackOf(failed.reason, this.isAborting) : { untried: true };
-      await this.consumer.nack(taken, nack, this.stopping.signal);
+      await this.consumer.nack(taken, run.nackOf(taken), this.stopping.signal);
       if (failed) this.tell("failed", message, failed.reason);
     });
     await Promise.all(nacks);
@@ -280,6 +303,12 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
     } catch (failure) {
       this[captureRejectionSymbol](failure as Error, event);
     }
+  }
+
+  private warnRarely(reason: unknown, text: string): void {
+    if (now() < (this.logged.get(reason) ?? -Infinity) + LOG_MS) return;
+    this.logged.set(reason, now());
+    this.warn(text);
   }
 
   private warn(text: string): void {

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import crypto from "node:crypto";
 import { once } from "node:events";
 import { test } from "node:test";
 import { FakeSelaras, makeMessage } from "selaras/testing";
@@ -24,22 +25,19 @@ const record = (state, members) => ({ queue: "q", job_id: "j", state, deliveries
 const submitted = ({ messages, job_id }) =>
   messages ? { results: messages.map(submitted) } : { success: true, message_id: "m", job_id };
 const added = ({ parts }) => ({ results: parts.map(() => ({ success: true })) });
+const lastStepOf = (state, reason = "") =>
+  makeMessage(0, {
+    queue: "q",
+    properties: { selaras_join_id: "j", selaras_join_state: state, selaras_join_reason: reason },
+  });
 const jobs = (...numbers) => ({ messages: numbers.map((n) => delivery(n, { job_id: `j${n}` })) });
 
-test("a node without jobs gets none", async (t) => {
-  const { client, requests } = await standIn(t, { "/jobs": [problem(404, "not found", { detail: "no such path" })] });
-  await assert.rejects(client.submit("q", 1), /release 0\.7/);
-  await assert.rejects(client.submitAll("q", [{ body: 1 }]), /release 0\.7/);
-  await assert.rejects(client.join(NAMED, assert.fail), /release 0\.7/);
-  assert.ok(requests.every((it) => it.path === "/jobs"));
-});
-
-test("submits share the check and a call, and take no plain message for a job", async (t) => {
+test("submits share a call, and take no plain message for a job", async (t) => {
   const { client, bodies } = await standIn(t, { [SEND]: [submitted, { success: true, message_id: "m" }] });
   const all = await Promise.all([client.submit("q", 1, { key: "ann" }), client.submit("q", 2, { jobId: "j" })]);
   assert.match(all.map((it) => it.id).join(), /^\{ann\}.+,j$/);
   await assert.rejects(client.submit("q", 3), { message: /plain message/, mayHaveBeenApplied: true });
-  assert.deepEqual([bodies("/jobs").length, bodies(SEND).length], [1, 2]);
+  assert.equal(bodies(SEND).length, 2);
 });
 
 test("a wait outlasts failures and gives the error", async (t) => {
@@ -50,16 +48,16 @@ test("a wait outlasts failures and gives the error", async (t) => {
   await assert.rejects(client.job("q", "j").result(), expected);
 });
 
-test("many waits share 64 connections, and end with their signal or a close", async (t) => {
+test("many waits share 80 connections, and end with their signal or a close", async (t) => {
   const { client, bodies } = await standIn(t, { [JOB]: [() => new Promise(() => {})] });
   const [job, last] = [client.job("q", "j"), new AbortController()];
-  const waits = Array.from({ length: 100 }, () => assert.rejects(job.wait(), /was closed/));
+  const waits = Array.from({ length: 200 }, () => assert.rejects(job.wait(), /was closed/));
   const aborted = assert.rejects(job.wait({ signal: last.signal }), { name: "AbortError" });
-  await eventually(() => bodies(JOB).length >= 64);
+  await eventually(() => bodies(JOB).length >= 80);
   last.abort();
   await aborted;
   await Promise.all([client.close(), ...waits]);
-  assert.equal(bodies(JOB).length, 64);
+  assert.equal(bodies(JOB).length, 80);
 });
 
 test("only jobs have results and progress, and small results share a call", async (t) => {
@@ -134,20 +132,22 @@ test("parts wait in bounded batches, and are stored before the seal", async (t) 
 test("a refused part cancels the join, also if nobody awaits it", async (t) => {
   const { client, bodies } = await standIn(t, { [PARTS]: [problem(413, "too large")] });
   const addMany = (join) => new Array(2000).fill(1).forEach((it) => join.submit("pages", it));
-  await assert.rejects(client.join(NAMED, addMany), /too large/);
+  t.mock.method(crypto, "randomUUID", () => "j");
+  await assert.rejects(client.join({ then: "q" }, addMany), /too large/);
   assert.deepEqual([bodies(PARTS).length, bodies(CANCEL).length, bodies(SEAL).length], [1, 1, 0]);
 });
 
-test("a failed second run leaves a sealed join alone", async (t) => {
-  const { client, bodies } = await standIn(t, { [JOB]: [record("running", { join: { sealed: true } })] });
+test("an error leaves a named join open for the retry", async (t) => {
+  const { client, bodies } = await standIn(t, { [JOB]: [record("running", { join: { sealed: false } })] });
   const fail = () => assert.fail("no list");
   await assert.rejects(client.join(NAMED, fail), /no list/);
-  assert.deepEqual(bodies(CANCEL), []);
+  assert.deepEqual([bodies(CANCEL), bodies(SEAL)], [[], []]);
 });
 
 test("a failed after() cancels only its last step", async (t) => {
   const { client, requests } = await standIn(t, { [PARTS]: [{ results: [problem(404, "not found")] }] });
-  await assert.rejects(client.after([client.job("pages", "gone")], NAMED), /not found/);
+  t.mock.method(crypto, "randomUUID", () => "j");
+  await assert.rejects(client.after([client.job("pages", "gone")], { then: "q" }), /not found/);
   const last = requests.slice(-3).map((it) => it.path);
   assert.deepEqual(last, [PARTS, "/job/q/%7Bj%7Dthen/cancel", SEAL]);
 });
@@ -177,7 +177,7 @@ test("a dropped result is an error", async (t) => {
   const part = { queue: "pages", job_id: "p", state: "succeeded" };
   const pages = [{ parts: [{ ...part, result: 1 }], next: 7 }, { parts: [{ ...part, reason: "result_dropped" }] }];
   const { client } = await standIn(t, { [PARTS]: pages });
-  const results = client.results(makeMessage(0, { queue: "q", properties: { selaras_join_id: "j" } }));
+  const results = client.results(lastStepOf("succeeded"));
   assert.equal((await results.next()).value, 1);
   await assert.rejects(results.next(), { name: "JobFailedError", reason: "result_dropped" });
 });
@@ -189,4 +189,84 @@ test("the fakes record jobs, joins and progress", async () => {
   message.progress([1, 2]);
   assert.deepEqual(message.reported, [[1, 2]]);
   assert.throws(() => message.progress("x".repeat(1024)), RangeError);
+});
+
+test("a part with a reused id is a duplicate", async (t) => {
+  const answer = ({ parts }) => ({ results: parts.map((it) => ({ success: true, duplicate: it.job_id !== "new" })) });
+  const { client } = await standIn(t, { [PARTS]: [answer] });
+  t.mock.method(crypto, "randomUUID", () => "j");
+  const parts = [];
+  await client.join({ queue: "q" }, async (join) => {
+    for (const jobId of ["old", "new", undefined]) parts.push(await join.submit("pages", 1, { jobId }));
+  });
+  assert.equal(parts.map((it) => it.duplicate).join(), "true,false,false");
+});
+
+for (const [state, reason] of [
+  ["expired", "never_sealed"],
+  ["cancelled", "requested"],
+  ["running", ""],
+]) {
+  test(`an unsealed join that is ${state} has no results`, async (t) => {
+    const answers = { [JOB]: [record(state, { reason })], [PARTS]: [{ parts: [record("succeeded", { result: 1 })] }] };
+    const { client } = await standIn(t, answers);
+    for (const join of [client.job("q", "j"), lastStepOf(state, reason)]) {
+      await assert.rejects(client.results(join).next(), { name: "JobFailedError", reason });
+    }
+  });
+}
+
+test("the results name the part that failed the join", async (t) => {
+  const parts = [record("cancelled", { reason: "join_ended" }), record("failed", { job_id: "p", error: "torn" })];
+  const { client } = await standIn(t, { [PARTS]: [{ parts }] });
+  await assert.rejects(client.results(lastStepOf("failed", "part_failed")).next(), { jobId: "p", error: "torn" });
+});
+
+for (const [kind, resultsOf, expected] of [
+  ["a Map", (batch) => new Map(batch.map((it) => [it, it.body])), ["r2 2", "r1 1"]],
+  ["an incomplete Map", ([first]) => new Map([[first, first.body]]), ["r1 1"]],
+  ["no values", (batch) => batch.map(() => {}), ["r2 undefined", "r1 undefined"]],
+  ["an array", (batch) => batch.map((it) => it.body), []],
+]) {
+  test(`a handler that sorts its batch and returns ${kind} gives no job the result of another`, async (t) => {
+    const { client, bodies, receipts } = await standIn(t, { [CONSUME]: [jobs(2, 1), EMPTY] });
+    client.batchWorker("q", (batch) => resultsOf(batch.sort((a, b) => a.body - b.body)));
+    await eventually(() => receipts(ACK).length + receipts(NACK).length === 2);
+    const results = bodies(ACK).flatMap((it) => it.results ?? it.result);
+    assert.deepEqual(
+      receipts(ACK).map((it, place) => `${it} ${results[place]}`),
+      expected,
+    );
+  });
+}
+
+test("a wait does not queue behind a backlog of others", async (t) => {
+  const { client, bodies } = await standIn(t, {
+    [JOB]: [() => sleep(500, record("waiting"))],
+    "/job/q/done": [record("succeeded", { result: 7 })],
+  });
+  const short = client.job("q", "j").wait({ timeoutMs: 1000 });
+  for (let n = 0; n < 2000; n++)
+    client
+      .job("q", "j")
+      .wait()
+      .catch(() => {});
+  await assert.rejects(short, { name: "JobTimeoutError" });
+  assert.equal(await client.job("q", "done").result(), 7);
+  assert.ok(bodies(JOB).length < 1000);
+});
+
+test("close waits for sends, submits and joins that nobody awaits", async (t) => {
+  const { client } = await standIn(t, { [SEND]: [(body) => sleep(50, submitted(body))], [PARTS]: [added] });
+  for (const begin of [
+    () => Promise.all(Array.from({ length: 300 }, (_, n) => client.send("q", n))),
+    () => client.submitAll("q", new Array(300).fill({ body: 1 })),
+    () => client.declareQueue("q"),
+    () => client.join(NAMED, (join) => join.submit("pages", 1)),
+  ]) {
+    let isStored = false;
+    void begin().then(() => (isStored = true));
+    await client.close();
+    assert.ok(isStored, `${begin}`);
+  }
 });

@@ -23,3 +23,16 @@ test("a trace goes on from a message to its sends, and no further", async (t) =>
     [Object.values(TRACE), [undefined, undefined], [OWN, undefined]],
   );
 });
+
+test("an invalid trace context never makes a send fail", async (t) => {
+  context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable());
+  const { client, bodies } = await standIn(t, { [SEND]: [stored()] });
+  const [, traceId, spanId] = OWN.split("-");
+  for (const serialize of [() => "sentry.url=x,a=b,c=d=e", () => `a=b,c=${"x".repeat(600)}`, assert.fail]) {
+    const span = trace.setSpanContext(context.active(), { traceId, spanId, traceFlags: 0, traceState: { serialize } });
+    await context.with(span, () => client.send("q", 1));
+  }
+  await client.send("q", 1, { traceparent: "00-0-0-00", tracestate: "a=b" });
+  const sent = bodies(SEND).map((it) => [it.traceparent, it.tracestate].join());
+  assert.deepEqual(sent, [`${OWN},a=b`, `${OWN},a=b`, ",", ","]);
+});

@@ -11,6 +11,7 @@ import inspect
 import sys
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
+from functools import partial
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 from ._aio_calls import Calls, in_thread
@@ -21,7 +22,7 @@ from ._definitions import QueueDefinition, ScheduleDefinition
 from ._errors import LockLostError
 from ._handling import Run
 from ._jobs import NamedJob
-from ._joins import JoinOptions, Pages, Part, Which, create, prepare_after, reopen
+from ._joins import JoinOptions, Pages, Part, Which, create, prepare_after, reopen, require_complete
 from ._lease import Leased
 from ._lock import HeldLock, Lock, LockOptions
 from ._messages import JobOptions, Message, MessageOptions, Outgoing
@@ -33,6 +34,8 @@ if TYPE_CHECKING:
     from typing_extensions import Unpack
 
 T = TypeVar("T")
+
+_NESTED_TASKS = 5
 
 
 class AsyncLock(HeldLock):
@@ -56,6 +59,11 @@ class AsyncWorker:
     @property
     def running(self) -> bool:
         return self._worker.running
+
+    @property
+    def healthy(self) -> bool:
+        """Like Worker.healthy."""
+        return self._worker.healthy
 
     @property
     def failure(self) -> BaseException | None:
@@ -161,8 +169,6 @@ class AsyncSelaras:
         self, queue: str, body: Any, *, fence: Fence | None = None, **options: Unpack[JobOptions]
     ) -> AsyncJob:
         send = self._jobs.send_of(queue, Outgoing(body, **options), fence)
-        if not self._jobs.are_available:
-            await self._make(self._jobs.require)
         return AsyncJob(self._jobs.stored(queue, await self._store(send)), self._calls)
 
     async def submit_all(self, queue: str, messages: Iterable[Any], *, fence: Fence | None = None) -> list[AsyncJob]:
@@ -173,10 +179,10 @@ class AsyncSelaras:
         return AsyncJob(self._client.job(queue, job_id), self._calls)
 
     def join(self, **options: Unpack[JoinOptions]) -> AbstractAsyncContextManager[AsyncJoin]:
-        return filling(self._calls, lambda: create(self._jobs, **options), is_own=True)
+        return filling(self._jobs, self._calls, lambda: create(self._jobs, **options), is_own=True)
 
     def join_of(self, message: Message, *, join_id: str | None = None) -> AbstractAsyncContextManager[AsyncJoin]:
-        return filling(self._calls, lambda: reopen(self._jobs, message, join_id), is_own=False)
+        return filling(self._jobs, self._calls, lambda: reopen(self._jobs, message, join_id), is_own=False)
 
     async def after(self, jobs: Iterable[NamedJob], **options: Unpack[JoinOptions]) -> AsyncJob:
         parts = prepare_after(jobs, options)
@@ -188,13 +194,19 @@ class AsyncSelaras:
     def parts(self, join: Message | NamedJob, *, state: Which = "all") -> AsyncIterator[Part]:
         return parts_in(self._calls, Pages(self._jobs, join, state))
 
-    def results(self, join: Message | NamedJob) -> AsyncIterator[Any]:
-        return (part.result() async for part in self.parts(join))
+    async def results(self, join: Message | NamedJob) -> AsyncIterator[Any]:
+        await self._make(lambda: require_complete(self._jobs, join))
+        async for part in self.parts(join):
+            yield part.result()
 
     async def _send(self, send: Send) -> str:
         return str((await self._store(send))["message_id"])
 
     async def _store(self, send: Send) -> dict[str, Any]:
+        with self._client._transport.pending.track():
+            return await self._share_or_send(send)
+
+    async def _share_or_send(self, send: Send) -> dict[str, Any]:
         if send.may_share and self._client._transport.has_token_function:  # the function may block
             await self._make(lambda: self._sender.ask_token(send), send.path)
         if send.may_share:
@@ -227,7 +239,8 @@ class AsyncSelaras:
     async def call(
         self, method: str, path: str, body: dict[str, Any] | None = None, *, wait: Duration = 0
     ) -> dict[str, Any]:
-        return await self._make(lambda: self._client.call(method, path, body, wait=wait))
+        call = partial(self._client.call, method, path, body, wait=wait)
+        return await (in_thread(call) if wait else self._make(call))  # a long poll must not hold up other calls
 
     def worker(
         self, queue: str, handler: Callable[[Message], Awaitable[object]], **options: Unpack[WorkerOptions]
@@ -245,7 +258,8 @@ class AsyncSelaras:
         **options: Unpack[WorkerOptions],
     ) -> AsyncWorker:
         """Like worker, with a list of up to `size` messages. The loss of any of their leases cancels the task."""
-        return AsyncWorker(self._client._start_worker(queue, _HandlerTasks(handler, list), size, True, **options))
+        tasks = _HandlerTasks(handler, lambda messages: messages)
+        return AsyncWorker(self._client._start_worker(queue, tasks, size, True, **options))
 
     async def run(self, grace: Duration = 25) -> None:
         """Waits until SIGTERM or SIGINT, or until no worker runs. Then it closes the client, also if cancelled."""
@@ -255,10 +269,19 @@ class AsyncSelaras:
                 while not received and self._client._is_working():
                     await asyncio.sleep(TICK_SECONDS)
         finally:
-            await in_thread(lambda: self._client._end_run(grace))
+            await _close(lambda: self._client._end_run(grace))
 
     async def close(self, grace: Duration = 25) -> None:
-        await in_thread(lambda: self._client.close(grace))
+        await _close(lambda: self._client.close(grace))
+
+
+async def _close(work: Callable[[], None]) -> None:
+    """First lets tasks that were just created begin their sends, even inside gather or wait_for."""
+    try:
+        for _ in range(_NESTED_TASKS):
+            await asyncio.sleep(0)
+    finally:
+        await in_thread(work)
 
 
 class _HandlerTasks:
@@ -270,6 +293,8 @@ class _HandlerTasks:
         self._call: Callable[[list[Message]], object] = lambda messages: handler(argument_of(messages))
         self._loop = asyncio.get_running_loop()
         self._tasks: dict[asyncio.Task[None], Run] = {}
+        self._idle: asyncio.Future[None] | None = None
+        """A task of its own awaits this while handlers run. So it is cancelled if a shutdown cancels all tasks."""
 
     def start(self, runs: list[Run], busy: int) -> None:
         self._loop.call_soon_threadsafe(self._create, runs, context=contextvars.Context())
@@ -281,24 +306,29 @@ class _HandlerTasks:
         """The tasks have ended, or were cancelled."""
 
     def _create(self, runs: list[Run]) -> None:
+        if not self._idle or self._idle.done():
+            self._idle = self._loop.create_future()
+            self._sentinel = self._loop.create_task(asyncio.wait_for(self._idle, None))
         for run in runs:
-            task = self._loop.create_task(self._handle(run))
+            task = self._loop.create_task(self._handle(run, self._idle))
             self._tasks[task] = run
             task.add_done_callback(self._end)  # a task can be cancelled before its first step
 
     def _end(self, task: asyncio.Task[None]) -> None:
         self._tasks.pop(task).end()
+        if not self._tasks and self._idle and not self._idle.done():
+            self._idle.set_result(None)
 
-    async def _handle(self, run: Run) -> None:
+    async def _handle(self, run: Run, idle: asyncio.Future[None]) -> None:
         try:
             if run.begin():
                 with _CancelOnLoss(run.messages, run.messages):
-                    result = self._call(run.messages)
-                    run.returned(await result if inspect.isawaitable(result) else result)
+                    result = self._call(batch := list(run.messages))
+                    run.returned(await result if inspect.isawaitable(result) else result, batch)
         except GeneratorExit:
             raise
         except BaseException as failure:
-            run.fail(failure, run.messages)
+            run.fail(failure, run.messages, is_shutdown=idle.cancelled())
 
 
 class _CancelOnLoss:

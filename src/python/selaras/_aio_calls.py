@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import concurrent.futures
 import contextvars
+import math
 import threading
 from collections.abc import Callable, Coroutine
 from contextlib import suppress
@@ -67,7 +68,22 @@ class Calls:
     async def make(self, work: Callable[[], T], destination: str = "") -> T:
         """Each queue or topic has its own limit, so that a full one holds up no other call."""
         began = now()
-        async with self.slots(destination):
-            if now() - max(began, self._transport.last_decision) > self._transport.timeout:
-                raise UnavailableError("the call was not sent, since those before it get no answer or no room")
-            return await in_thread(work)
+        with self._transport.pending.track():
+            async with self.slots(destination):
+                if now() - max(began, self._transport.last_decision) > self._transport.timeout:
+                    raise UnavailableError("the call was not sent, since those before it get no answer or no room")
+                return await in_thread(work)
+
+    async def make_if_free(self, work: Callable[[], T], purpose: object, patience: float) -> T | None:
+        """Returns None if no slot becomes free within `patience` seconds."""
+        slots = self.slots(purpose)
+        if not slots.locked():
+            async with slots:
+                return await in_thread(work)
+        entry = asyncio.ensure_future(slots.acquire())  # before Python 3.12, wait_for can swallow a cancellation
+        try:
+            await asyncio.wait([entry], timeout=None if patience == math.inf else patience)
+            return await in_thread(work) if entry.done() and entry.result() else None
+        finally:
+            if not entry.cancel() and not entry.cancelled():
+                slots.release()

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ._aio_calls import Calls, in_thread
-from ._jobs import WAIT_SECONDS, Job, JobState, JobStatus, NamedJob, Wait, result_of
+from ._jobs import WAIT_SECONDS, Job, Jobs, JobState, JobStatus, NamedJob, Wait, result_of
 from ._joins import Join, Pages, Part, existing_part
 from ._messages import JobOptions, Outgoing
 from ._values import Duration, to_json
@@ -20,9 +21,14 @@ class AsyncJob(NamedJob):
     """Has the methods of Job. Cancelling a task that waits does not cancel the job."""
 
     def __init__(self, job: Job, calls: Calls) -> None:
-        super().__init__(job.queue, job.id, job.duplicate, job._store)
+        super().__init__(job.queue, job.id, job._duplicate, job._store)
         self._job = job
         self._calls = calls
+
+    @property
+    def duplicate(self) -> bool:
+        """For a part of a join, this is known once the block has ended or status() has returned."""
+        return bool(self._job._duplicate)
 
     async def status(self) -> JobStatus:
         return await self._calls.make(self._job.status)
@@ -30,9 +36,10 @@ class AsyncJob(NamedJob):
     async def wait(self, timeout: Duration = WAIT_SECONDS) -> JobStatus:
         with Wait(self._job, timeout) as wait:
             while True:
-                async with self._calls.slots(Wait):
-                    if status := await in_thread(lambda: wait.take_turn(shares_threads=True)):
-                        return status
+                lane, patience = wait.lane()
+                turn = partial(wait.take_turn, shares_threads=True)
+                if status := await self._calls.make_if_free(turn, (Wait, lane), patience):
+                    return status
 
     async def result(self, timeout: Duration = WAIT_SECONDS) -> Any:
         return result_of(await self.wait(timeout))
@@ -54,37 +61,38 @@ class AsyncJoin(AsyncJob):
 
     async def submit(self, queue: str, body: Any, **options: Unpack[JobOptions]) -> AsyncJob:
         job, part = self._join._new_part(queue, Outgoing(body, **options))
-        await self._put(part)
+        await self._put(part, job)
         return AsyncJob(job, self._calls)
 
     async def add(self, *jobs: NamedJob) -> None:
         for job in jobs:
             part = existing_part(job)
             if job._store:
-                await self._calls.make(job._store)
+                await self._calls.make(job._await_storing)
             await self._put(part)
 
-    async def _put(self, part: dict[str, Any]) -> None:
+    async def _put(self, part: dict[str, Any], job: Job | None = None) -> None:
         parts, text = self._join._parts, to_json(part)
-        if not parts.offer(text):
+        if not parts.offer(text, job):
             async with self._calls.slots(parts):
-                await in_thread(lambda: parts.put_json(text))
+                await in_thread(lambda: parts.put(text, job))
 
 
 @asynccontextmanager
-async def filling(calls: Calls, open_join: Callable[[], Join], is_own: bool) -> AsyncIterator[AsyncJoin]:
-    """Is that of threads for tasks. A join is cancelled also if its task is."""
-    join = await in_thread(open_join, undo=Join._abandon if is_own else None)
-    try:
-        yield AsyncJoin(join, calls)
-        await in_thread(join._parts.close)
-    except BaseException:
-        join._parts.drop()
+async def filling(jobs: Jobs, calls: Calls, open_join: Callable[[], Join], is_own: bool) -> AsyncIterator[AsyncJoin]:
+    """Like the function for threads. Cancelling the task counts as an exception in the block."""
+    with jobs.open_joins.track():
+        join = await in_thread(open_join, undo=Join._abandon if is_own else None)
+        try:
+            yield AsyncJoin(join, calls)
+            await in_thread(join._parts.close)
+        except BaseException:
+            join._parts.drop()
+            if is_own:
+                await in_thread(join._abandon)
+            raise
         if is_own:
-            await in_thread(join._abandon)
-        raise
-    if is_own:
-        await calls.make(join._seal)
+            await calls.make(join._seal)
 
 
 async def parts_in(calls: Calls, pages: Pages) -> AsyncIterator[Part]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextvars
 import inspect
 import math
 import os
@@ -11,6 +12,7 @@ import threading
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, TypedDict
 
@@ -19,13 +21,13 @@ from ._consumer import Consumer
 from ._definitions import QueueDefinition, ScheduleDefinition
 from ._handling import Handlers, HandlerThreads
 from ._jobs import Job, Jobs, NamedJob, path_of
-from ._joins import Join, JoinOptions, Pages, Part, Which, create, filling, prepare_after, reopen
+from ._joins import Join, JoinOptions, Pages, Part, Which, create, filling, prepare_after, reopen, require_complete
 from ._lease import LEASE_MIN_SECONDS
 from ._lock import Lock, LockBlock, LockOptions, acquire, process_name
 from ._messages import JobOptions, Message, MessageOptions, Outgoing, encode_properties
 from ._node import Node
 from ._sender import Send, Sender, reply_to, unless_caller_has_gone
-from ._threads import now
+from ._threads import now, side_by_side
 from ._transport import Call, Transport
 from ._values import Duration, Fence, given, seconds, segment
 from ._worker import POLL_MAX, Work, Worker, WorkerOptions
@@ -35,6 +37,8 @@ if TYPE_CHECKING:
 
 _LOCAL_NODES = "localhost:8001,localhost:8002,localhost:8003"
 TICK_SECONDS = 0.05
+_DRAIN_TIMEOUTS = 3
+"""A send can take one timeout in line, one in a shared call, and part of one alone."""
 
 
 class ClientOptions(TypedDict, total=False):
@@ -126,14 +130,17 @@ class Selaras:
 
     @contextmanager
     def join(self, **options: Unpack[JoinOptions]) -> Iterator[Join]:
-        """Makes a join that takes parts in a with block. The end of the block seals it, and an exception cancels it."""
-        with filling(create(self._jobs, **options), is_own=True) as join:
+        """Creates a join that takes parts in a with block, and seals it at the end.
+
+        An exception cancels the join, unless it has a `join_id`: then it stays open for a retry.
+        """
+        with self._jobs.open_joins.track(), filling(create(self._jobs, **options), is_own=True) as join:
             yield join
 
     @contextmanager
     def join_of(self, message: Message, *, join_id: str | None = None) -> Iterator[Join]:
         """Lets the handler of a part add parts to its join, in a with block. A second delivery adds none twice."""
-        with filling(reopen(self._jobs, message, join_id), is_own=False) as join:
+        with self._jobs.open_joins.track(), filling(reopen(self._jobs, message, join_id), is_own=False) as join:
             yield join
 
     def after(self, jobs: Iterable[NamedJob], **options: Unpack[JoinOptions]) -> Job:
@@ -149,8 +156,10 @@ class Selaras:
         return iter(Pages(self._jobs, join, state))
 
     def results(self, join: Message | NamedJob) -> Iterator[Any]:
-        """Gives the result of each of those parts. Raises JobFailedError at one that has none."""
-        return (part.result() for part in self.parts(join))
+        """Yields the result of every part. Raises JobFailedError if the join is incomplete or a part has no result."""
+        require_complete(self._jobs, join)
+        for part in self.parts(join):
+            yield part.result()
 
     def subscribe(
         self,
@@ -230,14 +239,19 @@ class Selaras:
         self._end_run(grace)
 
     def close(self, grace: Duration = 25) -> None:
-        """Stops the workers, ends the waits for jobs and closes idle connections. Locks stay held until released."""
+        """Stops the workers, ends the waits for jobs and lets pending sends finish. Locks stay held until released."""
         end = now() + seconds("grace", grace)
         workers = [worker for worker in list(self._workers) if worker.running]
         for worker in workers:
             worker._begin_stop()
-        for worker in workers:
+
+        def stop(worker: Worker) -> None:
             worker.stop(max(0, end - now()))
+
+        list(side_by_side([partial(contextvars.copy_context().run, stop, worker) for worker in workers]))
         self._jobs.end_waits()
+        self._jobs.open_joins.drain(end)
+        self._transport.pending.drain(max(end, now() + _DRAIN_TIMEOUTS * self._transport.timeout))
         self._transport.close()
 
     def _is_working(self) -> bool:

@@ -64,11 +64,17 @@ class Consumer:
         return Message(lease, self.queue, delivery, fail)
 
     def extend(
-        self, messages: list[Message], timeout: float | None, cancel: Flag, on_end: Callable[[Message], object] = id
+        self,
+        messages: list[Message],
+        timeout: float | None,
+        cancel: Flag,
+        on_end: Callable[[Message], object] = id,
+        is_untried: bool = False,
     ) -> None:
         """Extends the leases with one call, and tells each of its outcome as soon as that is known."""
         sent, by_receipt = now(), {message._receipt: message for message in messages}
-        for outcomes in self._for_each(self._call("extend", self._visibility), list(by_receipt), timeout, cancel, {}):
+        call = self._call("extend", self._visibility | given(untried=is_untried or None))
+        for outcomes in self._for_each(call, list(by_receipt), timeout, cancel, {}):
             for receipt, outcome in outcomes.items():
                 _note_extension(by_receipt[receipt], outcome, sent)
                 on_end(by_receipt[receipt])
@@ -141,6 +147,8 @@ class Consumer:
                 for receipt, failure in outcomes.items():
                     if not isinstance(failure, SelarasError):
                         continue
+                    if verb == "nack" and failure.status == 409 and by_receipt[receipt]._lease.is_lost:
+                        continue  # the server has ended the attempt first, and the loss is logged
                     if receipt in results and failure.status in (400, 413):
                         self._reject(by_receipt[receipt], failure, stopping, cancel)
                     elif stopping.is_set() or not may_pass(failure):

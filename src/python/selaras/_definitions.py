@@ -19,6 +19,7 @@ class QueueDefinition(TypedDict, total=False):
     retry_delay_max_ms: int
     retry_jitter_percent: int
     visibility_ms: int
+    time_limit_ms: int
     depth_max: int
     depth_max_bytes: int
     in_flight_max: int

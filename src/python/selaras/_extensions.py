@@ -2,16 +2,21 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable
+from contextlib import suppress
 from functools import partial
 
 from ._consumer import Consumer
-from ._handling import Run
+from ._handling import STOP_SECONDS, Run
 from ._messages import Message
 from ._shared import ENTRIES_MAX
 from ._threads import Cancelled, Flag, now, run_pooled_or_here
 
 _PAUSE_MIN_SECONDS = 0.002
+_PAUSE_MAX_SECONDS = 0.1
+_LATE_SECONDS = 0.15
+"""With the pause above, this is the wait for a handler that the time limit of a queue allows for."""
 _JOB_SECONDS = 1
 """So often the leases of all jobs are extended, which reports their progress and tells of cancellations."""
 
@@ -19,12 +24,15 @@ _JOB_SECONDS = 1
 class Extensions:
     """One thread watches all leases and time limits. It makes no call itself, since a call can hang."""
 
-    def __init__(self, consumer: Consumer, runs: Callable[[], list[Run]], time_limit: float) -> None:
+    def __init__(self, consumer: Consumer, runs: Callable[[], list[Run]], give_up: Callable[[Run], None]) -> None:
         self._consumer = consumer
         self._runs = runs
+        self._give_up = give_up
+        self._stop_seconds = min(STOP_SECONDS, consumer.lease / 3)
         self._retry = consumer.lease / 30
-        self._pause_max = min(self._retry, max(time_limit, 0.01), 1)
+        self._pause_max = min(self._retry, _PAUSE_MAX_SECONDS)
         self._open: set[Message] = set()
+        self._is_restarting = False
         self._next_call = self._next_for_jobs = 0.0
 
     def keep_until(self, ended: Flag) -> None:
@@ -35,11 +43,12 @@ class Extensions:
         """Returns when to look again."""
         moment = now()
         again, due, jobs = moment + self._pause_max, [], []
-        for run in self._runs():
+        runs = self._runs()
+        self._restart_clocks(runs, moment, ended)
+        for run in runs:
+            self._enforce_limits(run, moment)
             for message in run.messages:
                 lease = message._lease
-                if moment >= run.deadline:
-                    lease.lose("its handler has reached the time limit")
                 if lease.is_held():
                     again = min(again, run.deadline, moment + lease.left())
                     if message.job_id is not None:
@@ -53,6 +62,33 @@ class Extensions:
             due = list(dict.fromkeys(due + [job for job in jobs if job not in self._open]))
         self._start_all(due, ended)
         return min(again, self._next_for_jobs) if jobs else again
+
+    def _enforce_limits(self, run: Run, moment: float) -> None:
+        run.watch(moment)
+        is_loop_blocked = run.began == math.inf and moment > run.received + self._consumer.lease
+        if is_loop_blocked or moment >= run.deadline + self._stop_seconds:
+            self._give_up(run)
+
+    def _restart_clocks(self, runs: list[Run], moment: float, ended: Flag) -> None:
+        """The wait for a busy event loop must not count towards the time limit of the queue."""
+        if self._is_restarting:
+            return
+        late = []
+        for run in runs:
+            if min(moment, run.began) - run.server_clock_start > _LATE_SECONDS:
+                run.server_clock_start = moment
+                late += [message for message in run.messages if message._lease.is_held()]
+        if late:
+            self._is_restarting = True
+            run_pooled_or_here(partial(self._restart, late, ended))
+
+    def _restart(self, messages: list[Message], ended: Flag) -> None:
+        try:
+            with suppress(Cancelled):
+                for first in range(0, len(messages), ENTRIES_MAX):
+                    self._consumer.extend(messages[first : first + ENTRIES_MAX], None, ended, is_untried=True)
+        finally:
+            self._is_restarting = False
 
     def _start_all(self, messages: list[Message], ended: Flag) -> None:
         """A progress needs a call of its own."""

@@ -40,6 +40,12 @@ def nack_of(failure: BaseException, is_aborted: bool) -> dict[str, Any]:
     return error
 
 
+def overdue(nack: dict[str, Any], cause: str) -> dict[str, Any]:
+    """Past the time limit, the attempt counts and names the limit, whatever the interrupted handler has raised."""
+    error = nack["error"] if cause in nack["error"] else f"{cause}: {nack['error']}"[:_TEXT_MAX_CHARS]
+    return {name: value for name, value in nack.items() if name != "excused"} | {"error": error}
+
+
 def log_failure(failure: BaseException, queue: str, ids: list[str]) -> None:
     what = f"the message {ids[0]}" if len(ids) == 1 else f"each of the messages {', '.join(ids)}"
     if isinstance(failure, Reject):

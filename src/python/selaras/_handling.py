@@ -5,17 +5,22 @@ from __future__ import annotations
 import contextvars
 import inspect
 import math
+import threading
 from collections.abc import Callable
 from queue import SimpleQueue
 from typing import Any, Protocol
 
-from ._failures import Reject, log_failure, nack_of
+from ._failures import log_failure, nack_of, overdue
 from ._messages import Message
+from ._results import keep_result, keep_results
 from ._threads import Flag, now, spawn
 from ._traces import continue_trace
-from ._values import to_json
 
 UNTRIED = {"untried": True}
+STOP_SECONDS = 1
+"""How long a handler may take to stop after its time limit, or after its message was taken away."""
+_CANCEL_SECONDS = 10
+"""How long it may take to stop after a cancellation, before it counts as stuck."""
 
 current_run: contextvars.ContextVar[Run | None] = contextvars.ContextVar("current_run", default=None)
 
@@ -31,68 +36,99 @@ class Run:
         self._stopping = stopping
         self._aborting = aborting
         self._on_end = on_end
-        self._is_tried = self._has_ended = False
+        self._mutex = threading.Lock()
+        self._has_ended = self._is_claimed = False
+        self._stuck_at = math.inf
+        self._overdue: str | None = None
         self.messages: list[Message] = []
         self.is_of_backlog = False
         """Whether more messages were ready than its poll could take."""
-        self.deadline = math.inf
+        self.received = now()
+        self.began = self.deadline = math.inf
+        self.server_clock_start = math.inf
+        """When the server started to count towards the time limit of the queue, if that has one."""
         self.exit: SystemExit | None = None
 
     def begin(self) -> bool:
         """Prepares the context of the handler. Returns False if the messages are to go back untried."""
         if self._stopping.is_set() or not all(message._lease.is_held() for message in self.messages):
             return False
-        self._is_tried = True
-        self.deadline = now() + self._time_limit
+        with self._mutex:
+            if self._is_claimed:
+                return False
+            self.began = now()
+        self.deadline = self.began + self._time_limit
         current_run.set(self)
         if len(self.messages) == 1:
             continue_trace(self.messages[0].traceparent, self.messages[0].tracestate)
         return True
 
-    def returned(self, result: object) -> None:
+    def returned(self, result: object, batch: list[Message]) -> None:
         """A handler may have returned early because of a loss, so that message has failed.
 
         But a stop, a time limit or a lease that has run out costs no finished work, if the handler has not known of it.
+        `batch` is the list as the handler has left it.
         """
         _refuse_unrun(result)
-        for place, message in enumerate(self.messages):
-            lease = message._lease
-            if message._knows_of_loss or lease.is_gone:
-                message.fail(lease.loss())
-            elif message.job_id is not None and result is not None:
-                self._keep(result, place)
-
-    def _keep(self, result: object, place: int) -> None:
-        """Another delivery would return the same, so a result that cannot be stored ends its job."""
-        message = self.messages[place]
+        for message in self.messages:
+            if message._knows_of_loss or message._lease.is_gone:
+                message.fail(message._lease.loss())
         if self._takes_list:
-            if not isinstance(result, list | tuple) or len(result) != len(self.messages):
-                return message.fail(Reject("a handler of lists must return one result for each message, or None"))
-            result = result[place]
-        try:
-            message._result = None if result is None else to_json(result)
-        except Exception as failure:
-            message.fail(Reject(f"the result is no JSON: {failure}"))
+            keep_results(self.messages, result, is_reordered=batch != self.messages)
+        else:
+            keep_result(self.messages[0], result)
 
-    def fail(self, failure: BaseException, messages: list[Message]) -> None:
+    def fail(self, failure: BaseException, messages: list[Message], is_shutdown: bool = False) -> None:
         """Keeps only the text of the failure, since that refers to all the memory of its handler."""
         if isinstance(failure, SystemExit):
             self.exit = failure
         if not self._has_ended and (failed := [message for message in messages if message._nack is None]):
             log_failure(failure, failed[0].queue, [message.id for message in failed])
-            nack = nack_of(failure, self._aborting.is_set())
+            nack = self._nack(nack_of(failure, is_shutdown or self._aborting.is_set()))
             for message in failed:
                 message._nack = nack
 
+    def _nack(self, members: dict[str, Any]) -> dict[str, Any]:
+        return overdue(members, self._overdue) if self._overdue else members
+
+    def watch(self, moment: float) -> None:
+        """Interrupts the handler at its time limit, and notes by when it should have stopped."""
+        if moment >= self.deadline and not self._overdue and not self._aborting.is_set():
+            self._overdue = f"the handler exceeded the time limit of {round(self._time_limit * 1000)} ms"
+            for message in self.messages:
+                message._lease.lose(self._overdue)
+        if all(message._lease.is_gone for message in self.messages):
+            self._stuck_at = min(self._stuck_at, moment + STOP_SECONDS)
+        elif all(message.cancel_requested for message in self.messages):
+            self._stuck_at = min(self._stuck_at, moment + _CANCEL_SECONDS)
+
+    def is_stuck(self) -> bool:
+        return not self._has_ended and (self._is_claimed or now() >= self._stuck_at)
+
+    def give_up(self) -> list[Message]:
+        """Returns the messages to nack without waiting for the handler, which keeps its slot until it ends."""
+        messages = self.claim()
+        error = f"{self._overdue or 'the worker has stopped'}; the handler may still be running"
+        for message in messages:
+            message._nack = message._nack or self._nack({"error": error, "excused": True})
+        return messages
+
+    def claim(self) -> list[Message]:
+        """Returns the messages to the first caller, who must settle them."""
+        with self._mutex:
+            messages = [] if self._is_claimed else self.messages
+            self._is_claimed = True
+        for message in messages:
+            message._lease.end()
+            if self.began == math.inf:
+                message._nack = UNTRIED
+        return messages
+
     def end(self) -> None:
-        """Has the messages settled. A second call does nothing."""
+        """Frees the slot and has the messages settled. A second call does nothing."""
         if self._has_ended:
             return
         self._has_ended = True
-        for message in self.messages:
-            message._lease.end()
-            if not self._is_tried:
-                message._nack = UNTRIED
         self._on_end(self)
         self.messages = []  # they refer to this run
 
@@ -138,7 +174,7 @@ class HandlerThreads:
     def _handle(self, run: Run) -> None:
         try:
             if run.begin():
-                run.returned(self._handler(list(run.messages)))
+                run.returned(self._handler(batch := list(run.messages)), batch)
         except BaseException as failure:
             run.fail(failure, run.messages)
         finally:

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import math
 import os
 import uuid
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from typing import Any, Literal, TypeAlias
 
-from ._errors import JobFailedError, JobTimeoutError, ProblemError, SelarasError, UnavailableError, may_pass
+from ._errors import JobFailedError, JobTimeoutError, SelarasError, UnavailableError, may_pass
 from ._messages import Outgoing
+from ._pending import Pending
 from ._sender import Send, Sender, outgoing
 from ._threads import Cancelled, Flag, now
 from ._transport import Call, Transport, backoff
@@ -17,11 +19,15 @@ from ._values import Duration, Fence, millis, seconds, segment
 
 JobState: TypeAlias = Literal["waiting", "running", "succeeded", "failed", "cancelled", "expired"]
 
+Store: TypeAlias = Callable[[float], bool]
+"""Waits for up to so many seconds until a part of a join is stored, and returns whether it is."""
+
 WAIT_SECONDS = 60
 _TURN_SECONDS = 5
 _CROWDED_TURN_SECONDS = 0.5
 _CROWD = 32
 """More waits of tasks than this take short turns, since they share a limited number of threads."""
+_NEWEST = 16
 _ANSWER_SECONDS = 3
 
 
@@ -50,17 +56,27 @@ class JobStatus:
 class NamedJob:
     """A job or a join, by its name. It holds no state of that."""
 
-    def __init__(self, queue: str, job_id: str, duplicate: bool, store: Callable[[], None] | None = None) -> None:
-        """`store` waits until the job is stored, for a part that may still wait for its batch."""
+    def __init__(self, queue: str, job_id: str, duplicate: bool | None, store: Store | None = None) -> None:
+        """`duplicate` is None while that is unknown, because the job is a part that waits for its batch."""
         self._store = store
+        self._duplicate = duplicate
         self.queue = queue
         self.id = job_id
-        self.duplicate = duplicate
-        """Whether the id was taken already, so that the call which gave this handle has stored nothing."""
+
+    @property
+    def duplicate(self) -> bool:
+        """Whether the id was already taken, so that nothing was stored. For a part, this waits for its batch."""
+        if self._duplicate is None:
+            self._await_storing()
+        return bool(self._duplicate)
+
+    def _note_stored(self, duplicate: bool) -> None:
+        self._duplicate = self._duplicate is None and duplicate
+        self._store = None
 
     def _await_storing(self) -> None:
-        if self._store:
-            self._store()
+        if store := self._store:
+            store(math.inf)
 
     def __repr__(self) -> str:
         return f"<{type(self).__name__} {self.id} of {self.queue!r}>"
@@ -70,7 +86,7 @@ class Job(NamedJob):
     """The handle of a job."""
 
     def __init__(
-        self, jobs: Jobs, queue: str, job_id: str, duplicate: bool = False, store: Callable[[], None] | None = None
+        self, jobs: Jobs, queue: str, job_id: str, duplicate: bool | None = False, store: Store | None = None
     ) -> None:
         super().__init__(queue, job_id, duplicate, store)
         self._jobs = jobs
@@ -97,7 +113,7 @@ class Job(NamedJob):
 
     def _ask(self, method: str, rest: str = "") -> dict[str, Any]:
         self._await_storing()
-        return self._jobs.ask(Call(method, path_of("job", self) + rest, needs_id=False))
+        return self._jobs.transport.send(Call(method, path_of("job", self) + rest, needs_id=False))
 
 
 class Wait:
@@ -110,6 +126,7 @@ class Wait:
         self._end = now() + self._seconds
         self._ended = Flag()
         self._failures = 0
+        self._number = self._jobs.waits_begun = self._jobs.waits_begun + 1
 
     def __enter__(self) -> Wait:
         self._jobs.waits[self._ended] = os.getpid()
@@ -119,9 +136,22 @@ class Wait:
         del self._jobs.waits[self._ended]
         self._ended.set()
 
+    def lane(self) -> tuple[str, float]:
+        """Returns the line in which a task queues for its next turn, and for how long at most.
+
+        The newest waits and those at their deadline have their own lines, so a backlog of others cannot delay them.
+        """
+        left = self._end - now()
+        if left <= 0:
+            return "due", math.inf
+        if len(self._jobs.waits) > _CROWD and self._jobs.waits_begun - self._number < _NEWEST:
+            return "newest", min(left, _CROWDED_TURN_SECONDS)
+        return "others", left
+
     def take_turn(self, shares_threads: bool = False) -> JobStatus | None:
         """Returns None if another turn is needed."""
-        self._job._await_storing()
+        if (store := self._job._store) and not store(self._end - now()):
+            raise JobTimeoutError(f"{self._job!r} is not stored yet after {self._seconds:g} seconds")
         longest = _CROWDED_TURN_SECONDS if shares_threads and len(self._jobs.waits) > _CROWD else _TURN_SECONDS
         try:
             return self._look(max(0, min(longest, self._end - now())))
@@ -131,8 +161,9 @@ class Wait:
     def _look(self, wait: float) -> JobStatus | None:
         path = f"{path_of('job', self._job)}?wait_ms={millis('wait', wait)}"
         call = Call("GET", path, wait=wait, needs_id=False, once=wait > 0)
+        transport = self._jobs.transport
         try:
-            status = _status_of(self._jobs.ask(call, min(self._jobs.transport.timeout, _ANSWER_SECONDS), self._ended))
+            status = _status_of(transport.send(call, min(transport.timeout, _ANSWER_SECONDS), self._ended))
         except SelarasError as failure:
             if not wait or not may_pass(failure):
                 raise
@@ -153,40 +184,24 @@ class Jobs:
     def __init__(self, transport: Transport, sender: Sender) -> None:
         self._sender = sender
         self.transport = transport
-        self.are_available = False
+        self.open_joins = Pending("joins")
+        self.waits_begun = 0
         self.waits: dict[Flag, int] = {}
         """What ends each wait, and its process."""
-
-    def require(self) -> None:
-        """Asks once whether all nodes have jobs, since one of release 0.6 would store a plain message."""
-        if not self.are_available:
-            self.ask(Call("GET", "/jobs", needs_id=False))
-            self.are_available = True
-
-    def ask(self, call: Call, timeout: float | None = None, cancel: Flag | None = None) -> dict[str, Any]:
-        try:
-            return self.transport.send(call, timeout, cancel)
-        except ProblemError as refusal:
-            if refusal.detail == "no such path":
-                raise ProblemError("jobs need release 0.7 or newer on all nodes", refusal.problem) from None
-            raise
 
     def send_of(self, queue: str, message: Outgoing, fence: Fence | None) -> Send:
         return Send(self._sender.path_of("queue", queue), _with_id(message), fence, is_job=True)
 
     def submit(self, queue: str, message: Outgoing, fence: Fence | None) -> Job:
         send = self.send_of(queue, message, fence)
-        self.require()
         return self.stored(queue, self._sender.store(send))
 
     def submit_all(self, queue: str, messages: Iterable[Any], fence: Fence | None) -> list[Job]:
         path, jobs = self._sender.path_of("queue", queue), [_with_id(message) for message in outgoing(messages)]
-        self.require()
         return [self.stored(queue, answer) for answer in self._sender.store_many(path, jobs, fence, are_jobs=True)]
 
     def stored(self, queue: str, answer: dict[str, Any]) -> Job:
         if "job_id" not in answer:
-            self.are_available = False
             raise SelarasError("a node older than release 0.7 has stored a plain message, and no job", None, True)
         return Job(self, queue, answer["job_id"], answer.get("duplicate", False))
 

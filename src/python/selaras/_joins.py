@@ -15,7 +15,7 @@ from ._parts import NewParts, PartIds
 from ._sender import entry_of
 from ._threads import log
 from ._transport import Call
-from ._values import Duration, given, millis, segment
+from ._values import Duration, given, millis, segment, to_json
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -64,8 +64,6 @@ class Join(Job):
         super().__init__(jobs, name.queue, name.id, name.duplicate)
         self._ids = ids
         self._last_step = last_step
-        self._was_sealed = False
-        """Whether an earlier run has added all parts, so that a failure of this one takes nothing away."""
         self._spares_parts = False
         """Whether a failure cancels only the last step, since the parts are the work of others."""
         self._parts = NewParts(jobs.transport, path_of("join", self) + "/parts")
@@ -78,9 +76,9 @@ class Join(Job):
         return Job(self._jobs, self.queue, self._last_step, self.duplicate)
 
     def submit(self, queue: str, body: Any, **options: Unpack[JobOptions]) -> Job:
-        """Adds a new job. It is stored by the end of the block, and its handle cannot tell a duplicate."""
+        """Adds a new job, which is stored by the end of the block."""
         job, part = self._new_part(queue, Outgoing(body, **options))
-        self._parts.put(part)
+        self._parts.put(to_json(part), job)
         return job
 
     def add(self, *jobs: NamedJob) -> None:
@@ -88,20 +86,23 @@ class Join(Job):
         for job in jobs:
             part = existing_part(job)
             job._await_storing()
-            self._parts.put(part)
+            self._parts.put(to_json(part))
 
     def _new_part(self, queue: str, message: Outgoing) -> tuple[Job, dict[str, Any]]:
         segment(queue)
         part = {"queue": queue, **entry_of(message, is_job=True)}
         if message.job_id is None:
             part["job_id"] = placed(message, self._ids.next_for(part))
-        return Job(self._jobs, queue, part["job_id"], store=self._parts.flush), part
+        # A random id is a duplicate only of a retried request.
+        duplicate = False if message.job_id is None and self._ids.are_random else None
+        return Job(self._jobs, queue, part["job_id"], duplicate, self._parts.flush), part
 
     def _seal(self) -> None:
-        self._jobs.ask(Call("POST", path_of("join", self) + "/seal", needs_id=False))
+        self._jobs.transport.send(Call("POST", path_of("join", self) + "/seal", needs_id=False))
 
     def _abandon(self) -> None:
-        if self._was_sealed:
+        """A join with a chosen id stays open, so that a retry can finish it."""
+        if not self._ids.are_random:
             return
         try:
             if self._spares_parts:
@@ -142,16 +143,13 @@ def create(
     if then is not None:
         has_place = name.id.startswith("{") and name.id.rfind("}") > 1
         body |= entry_of(last) | {"job_id": f"{name.id}:then" if has_place else f"{{{name.id}}}then"}
-    jobs.require()
-    answer = jobs.ask(Call("PUT", path, body, needs_id=False))
-    name.duplicate = join_id is not None and answer.get("duplicate", False)  # else it is of a repeated attempt
+    answer = jobs.transport.send(Call("PUT", path, body, needs_id=False))
+    name._duplicate = join_id is not None and answer.get("duplicate", False)  # else it is of a repeated attempt
     if join_id is None:
         return Join(jobs, name, PartIds(None), body.get("job_id"))
     stored = Job(jobs, name.queue, name.id)._ask("GET")
     # The time tells this join from an earlier one with its id, whose parts may still have records.
-    join = Join(jobs, name, PartIds([name.queue, name.id, str(stored.get("created_at"))]), body.get("job_id"))
-    join._was_sealed = stored.get("join", {}).get("sealed", False)
-    return join
+    return Join(jobs, name, PartIds([name.queue, name.id, str(stored.get("created_at"))]), body.get("job_id"))
 
 
 def reopen(jobs: Jobs, message: Message, join_id: str | None) -> Join:
@@ -192,23 +190,43 @@ def prepare_after(jobs: Iterable[NamedJob], options: JoinOptions) -> list[NamedJ
     return [job for job in jobs if existing_part(job)]
 
 
+def _name_of(join: Message | NamedJob) -> NamedJob:
+    if not isinstance(join, Message):
+        return join
+    if join.join is None:
+        raise ValueError(f"{join!r} is not the last step of a join")
+    return NamedJob(join.queue, join.join.id, False)
+
+
+def require_complete(jobs: Jobs, join: Message | NamedJob) -> None:
+    """Raises JobFailedError if the parts of the join may be only some of those that were meant."""
+    name = _name_of(join)
+    outcome = join.join if isinstance(join, Message) else None
+    record = vars(outcome) if outcome else Job(jobs, name.queue, name.id)._ask("GET")
+    state, reason = record["state"], record.get("reason")
+    is_open = state in ("waiting", "running")
+    if state == "succeeded" or (is_open and record.get("join", {}).get("sealed")):
+        return
+    if reason == "part_failed":
+        for part in Pages(jobs, name, "failed"):
+            if part.reason != "join_ended":  # those were cancelled because of the real failure
+                part.result()
+    raise JobFailedError.of(name.queue, name.id, "open" if is_open else state, reason, record.get("error"))
+
+
 class Pages:
     """Reads the parts of a join in the order in which they were added."""
 
     def __init__(self, jobs: Jobs, join: Message | NamedJob, state: Which) -> None:
         if state not in ("all", "open", "failed"):
             raise ValueError(f"state must be 'all', 'open' or 'failed', not {state!r}")
-        if isinstance(join, Message):
-            if join.join is None:
-                raise ValueError(f"{join!r} is not the last step of a join")
-            join = NamedJob(join.queue, join.join.id, False)
         self._jobs = jobs
-        self._path = f"{path_of('join', join)}/parts?state={state}&max={_PAGE_MAX}"
+        self._path = f"{path_of('join', _name_of(join))}/parts?state={state}&max={_PAGE_MAX}"
         self._after = 0
         self.has_more = True
 
     def read(self) -> list[Part]:
-        page = self._jobs.ask(Call("GET", f"{self._path}&after={self._after}", needs_id=False))
+        page = self._jobs.transport.send(Call("GET", f"{self._path}&after={self._after}", needs_id=False))
         self._after, self.has_more = page.get("next", 0), "next" in page
         return [
             Part(it["queue"], it["job_id"], it["state"], it.get("reason"), it.get("error"), it.get("result"))

@@ -6,12 +6,14 @@ import contextvars
 import hashlib
 import itertools
 import json
+import math
 import threading
 import uuid
 from functools import partial
 from typing import Any
 
 from ._errors import SelarasError
+from ._jobs import NamedJob
 from ._sender import BATCH_MAX_BYTES, send_batch
 from ._threads import Flag, run_pooled_or_here
 from ._transport import Call, Transport
@@ -20,12 +22,16 @@ from ._values import to_json
 _BATCH_MAX = 500
 _CONTENTS_MAX = 100_000
 
+_Entry = tuple[bytes, NamedJob | None]
+"""The JSON of a part, and its handle if it is a new job."""
+
 
 class PartIds:
     """Makes the ids of parts. Within a scope they follow from the content, so that a second run adds none twice."""
 
     def __init__(self, scope: list[str] | None) -> None:
         self._scope = scope
+        self.are_random = scope is None
         self._unique = uuid.uuid4().hex[:24]
         self._numbers = itertools.count()
         self._repeats: dict[str, itertools.count[int]] = {}
@@ -49,25 +55,22 @@ class NewParts:
         self._transport = transport
         self._path = path
         self._changed = threading.Condition(threading.Lock())
-        self._waiting: list[bytes] = []
+        self._waiting: list[_Entry] = []
         self._bytes = 0
         self._token: str | None = None
         self._is_sending = self._is_closed = False
         self._failure: BaseException | None = None
         self._dropped = Flag()
 
-    def put(self, part: dict[str, Any]) -> None:
-        self.put_json(to_json(part))
-
-    def put_json(self, part: bytes) -> None:
+    def put(self, part: bytes, job: NamedJob | None = None) -> None:
         """Waits for room, which comes when the open call ends."""
         if self._transport.has_token_function and not self._waiting:
             self._token = self._transport.token_of_caller()  # the function may not know it on another thread
-        while not self.offer(part):
+        while not self.offer(part, job):
             with self._changed:
                 self._changed.wait_for(lambda: self._has_room(part))
 
-    def offer(self, part: bytes) -> bool:
+    def offer(self, part: bytes, job: NamedJob | None) -> bool:
         """Returns False if the next batch is full."""
         with self._changed:
             if self._failure:
@@ -76,19 +79,20 @@ class NewParts:
                 raise ValueError("a join takes parts only within its block")
             if not self._has_room(part):
                 return False
-            self._waiting.append(part)
+            self._waiting.append((part, job))
             self._bytes += len(part)
             needs_sender, self._is_sending = not self._is_sending, True
         if needs_sender:
             run_pooled_or_here(partial(contextvars.copy_context().run, self._send_all))
         return True
 
-    def flush(self) -> None:
-        """Returns when all parts are stored."""
+    def flush(self, timeout: float = math.inf) -> bool:
+        """Waits until all parts are stored. Returns False on timeout."""
         with self._changed:
-            self._changed.wait_for(lambda: not self._is_sending)
+            self._changed.wait_for(lambda: not self._is_sending, min(timeout, threading.TIMEOUT_MAX))
             if self._failure:
                 raise self._failure
+            return not self._is_sending
 
     def close(self) -> None:
         with self._changed:
@@ -111,13 +115,16 @@ class NewParts:
     def _send_all(self) -> None:
         try:
             while batch := self._take():
-                for outcome in send_batch(self._transport, batch, self._call_of, self._dropped):
+                outcomes = send_batch(self._transport, [part for part, _ in batch], self._call_of, self._dropped)
+                for (_, job), outcome in zip(batch, outcomes, strict=True):
                     if isinstance(outcome, SelarasError):
                         raise outcome
+                    if job:
+                        job._note_stored(outcome.get("duplicate", False))
         except BaseException as failure:
             self._fail(failure)
 
-    def _take(self) -> list[bytes]:
+    def _take(self) -> list[_Entry]:
         with self._changed:
             batch, self._waiting, self._bytes = self._waiting, [], 0
             self._is_sending = bool(batch)

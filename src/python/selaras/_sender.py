@@ -84,6 +84,10 @@ class Sender:
 
     def store(self, send: Send) -> dict[str, Any]:
         """Returns what the node says of the message."""
+        with self._transport.pending.track():
+            return self._store(send)
+
+    def _store(self, send: Send) -> dict[str, Any]:
         self.ask_token(send)
         if not send.may_share:
             return self.send_alone(send)
@@ -136,11 +140,12 @@ class Sender:
             return Call("POST", path, members | given(fence=fence_member(fence)))
 
         results: list[dict[str, Any] | SelarasError] = []
-        for batch in list(_batches([entry_of(message, are_jobs) for message in messages])):
-            results += send_batch(self._transport, batch, call_of, task_cancel.get() or Flag())
-            if errors := [result for result in results[-len(batch) :] if isinstance(result, SelarasError)]:
-                ids = [it if isinstance(it, SelarasError) else it.get("job_id", it["message_id"]) for it in results]
-                raise _failure(ids, errors, len(messages))
+        with self._transport.pending.track():
+            for batch in list(_batches([entry_of(message, are_jobs) for message in messages])):
+                results += send_batch(self._transport, batch, call_of, task_cancel.get() or Flag())
+                if errors := [result for result in results[-len(batch) :] if isinstance(result, SelarasError)]:
+                    ids = [it if isinstance(it, SelarasError) else it.get("job_id", it["message_id"]) for it in results]
+                    raise _failure(ids, errors, len(messages))
         return [result for result in results if isinstance(result, dict)]
 
     def _calls_of(self, send: Send) -> SharedCalls[Share]:

@@ -7,12 +7,13 @@ import random
 import uuid
 from collections import deque
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass
 from typing import Any
 
 from ._errors import SelarasError, UnavailableError, describe, error_of
 from ._node import Node, NoResponse, Response
+from ._pending import Pending
 from ._threads import Cancelled, Flag, now, task_cancel
 from ._values import to_json
 
@@ -82,6 +83,7 @@ class Transport:
         self._token = token
         self._idle_series: deque[Series] = deque(maxlen=1024)
         self._unshared_until: dict[str, float] = {}
+        self.pending = Pending("calls")
         self.node_count = len(nodes)
         self.has_token_function = has_token_function
         self.timeout = timeout
@@ -126,11 +128,13 @@ class Transport:
     ) -> dict[str, Any]:
         """Returns the body of a successful response. A call that waits may outlast the timeout."""
         timeout = self.timeout if timeout is None else timeout
-        cancel = cancel or task_cancel.get() or Flag()
-        if series or not call.needs_id:
-            return self._repeat(call, timeout, cancel, series)
-        with self.series() as lent:
-            return self._repeat(call, timeout, cancel, lent)
+        # A call with its own flag is part of something larger, whose owner decides when it ends.
+        with nullcontext() if call.wait or cancel else self.pending.track():
+            cancel = cancel or task_cancel.get() or Flag()
+            if series or not call.needs_id:
+                return self._repeat(call, timeout, cancel, series)
+            with self.series() as lent:
+                return self._repeat(call, timeout, cancel, lent)
 
     def _repeat(self, call: Call, timeout: float, cancel: Flag, series: Series | None) -> dict[str, Any]:
         end = now() + max(timeout, call.wait + min(timeout, _AFTER_WAIT_SECONDS))

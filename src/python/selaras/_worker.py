@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import math
 import os
 import threading
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
@@ -24,6 +26,8 @@ POLL_MAX = 100
 _UNSETTLED_MAX = 200
 """So many finished messages may wait for their acknowledgements, before the worker takes no more."""
 _ABORT_SECONDS = 2
+_LOG_SECONDS = 20
+"""The same reason for getting no work is logged at most this often."""
 _ACK_SECONDS = 1
 """How long the only handler waits for the acknowledgement of the message before."""
 _QUIET_STANDBY_SECONDS = 2
@@ -68,6 +72,7 @@ class Worker:
         self._acks = SharedCalls(self._acknowledge)
         self._heartbeat_seconds = 1.0
         self._is_active = self._has_logged_standby = False
+        self._logged: dict[object, float] = {}
         self._standby_since: float | None = None
         self._stopping, self._aborting, self._abandoned, self._ended = Flag(), Flag(), Flag(), Flag()
         self.failure: BaseException | None = None
@@ -80,6 +85,14 @@ class Worker:
     def running(self) -> bool:
         """Whether the worker takes messages or has handlers at work. It is false in a forked process."""
         return self._owner == os.getpid() and not self._ended.is_set()
+
+    @property
+    def healthy(self) -> bool:
+        """False if the worker has stopped, or if all its handlers are stuck: told to stop, but still running."""
+        return self.running and not self._is_stuck()
+
+    def _is_stuck(self) -> bool:
+        return sum(run.is_stuck() for run in self._open_runs()) >= self._work.concurrency
 
     def stop(self, grace: Duration = 25) -> bool:
         """Takes no more messages, and waits for the running handlers. Returns False if they outlast `grace`."""
@@ -97,6 +110,10 @@ class Worker:
         if not is_clean:
             self._abort()
             self._await_handlers(_ABORT_SECONDS)
+            for run in self._open_runs():
+                self._give_up(run)
+            with self._changed:
+                self._changed.wait_for(lambda: not self._unsettled, _ABORT_SECONDS)
             self._abandoned.set()
             self._notify()
         self._ended.wait(3 * _ABORT_SECONDS)
@@ -110,7 +127,7 @@ class Worker:
 
     def _keep_leases(self) -> None:
         try:
-            Extensions(self._consumer, self._open_runs, self._work.time_limit).keep_until(self._ended)
+            Extensions(self._consumer, self._open_runs, self._give_up).keep_until(self._ended)
         except BaseException as failure:
             self.failure = failure
             log.exception("the worker of %r stops, since it cannot extend its leases", self._consumer.queue)
@@ -151,7 +168,7 @@ class Worker:
             self._ended.set()
 
     def _poll_until_stopped(self) -> None:
-        failures, has_polled, logged_status, untrusted = 0, False, None, None
+        failures, has_polled, has_warned, untrusted = 0, False, False, None
         while room := self._await_room():
             try:
                 self._poll(room)
@@ -164,15 +181,19 @@ class Worker:
                 if not has_polled and untrusted and failures + 1 >= self._consumer.node_count:
                     raise untrusted from untrusted.__cause__
                 status = getattr(failure, "status", None)
-                if failures % 60 == 0 or (_is_mistake(failure) and status != logged_status):
-                    logged_status = status
-                    log.warning("the worker of %r cannot consume, and keeps trying: %s", self._consumer.queue, failure)
+                has_warned |= self._warn(status, f"cannot consume, and keeps trying: {failure}")
                 failures += 1
                 self._stopping.sleep(backoff(failures))
             else:
-                if failures:
+                if has_warned:
                     log.info("the worker of %r consumes again", self._consumer.queue)
-                failures, has_polled = 0, True
+                failures, has_polled, has_warned = 0, True, False
+
+    def _warn(self, reason: object, text: str) -> bool:
+        if is_due := now() >= self._logged.get(reason, -math.inf) + _LOG_SECONDS:
+            self._logged[reason] = now()
+            log.warning("the worker of %r %s", self._consumer.queue, text)
+        return is_due
 
     def _await_room(self) -> int:
         with self._changed:
@@ -194,8 +215,8 @@ class Worker:
             return self._stand_by(answer["standby"], sent)
         self._standby_since, self._has_logged_standby = None, False
         if deliveries := answer.get("messages") or ([answer] if "receipt" in answer else []):
-            size = self._work.size
-            runs = [self._run_of(deliveries[at : at + size], sent) for at in range(0, len(deliveries), size)]
+            size, limit = self._work.size, answer.get("time_limit_ms", math.inf) / 1000
+            runs = [self._run_of(deliveries[at : at + size], sent, limit) for at in range(0, len(deliveries), size)]
             for run in runs:
                 run.is_of_backlog = len(deliveries) == room > 1
             self._start(runs)
@@ -215,8 +236,11 @@ class Worker:
             log.warning("the worker of %r stands by: %s", self._consumer.queue, _STANDBY_REASONS.get(reason, reason))
         self._stopping.sleep(sent + (0.5 if reason == "inactive" else 0.1) - now())
 
-    def _run_of(self, deliveries: list[dict[str, Any]], sent: float) -> Run:
-        run = Run(self._work.takes_lists, self._work.time_limit, self._stopping, self._aborting, self._settle)
+    def _run_of(self, deliveries: list[dict[str, Any]], sent: float, queue_limit: float) -> Run:
+        limit = min(self._work.time_limit, queue_limit)
+        run = Run(self._work.takes_lists, limit, self._stopping, self._aborting, self._settle)
+        if queue_limit < math.inf:
+            run.server_clock_start = run.received
         run.messages = [self._consumer.message_of(delivery, sent, run.fail) for delivery in deliveries]
         return run
 
@@ -242,6 +266,10 @@ class Worker:
                 for run in self._open_runs():
                     run.fail(UnavailableError("the event loop of the worker is closed"), run.messages)
                     run.end()
+            if self._is_stuck():
+                self._warn("stuck", "takes no messages, because all its handlers are stuck")
+                if not any(message._lease.is_held() for run in self._open_runs() for message in run.messages):
+                    continue  # so another worker can become the single active consumer
             if self._runs or self._unsettled or self._is_active:
                 self._consumer.heartbeat(self._ended)
 
@@ -250,8 +278,9 @@ class Worker:
         if run.exit:
             self.failure = run.exit
             self._begin_stop()
-        done = [message for message in run.messages if message._nack is None]
-        failed = [message for message in run.messages if message._nack is not None]
+        messages = run.claim()
+        done = [message for message in messages if message._nack is None]
+        failed = [message for message in messages if message._nack is not None]
         with self._changed:
             self._unsettled.update(message._receipt for message in done)
             self._unsettled_repeats.update(message._receipt for message in done if message.deliveries > 1)
@@ -265,20 +294,27 @@ class Worker:
         # The next poll need not wait for an acknowledgement. But it must not overtake a message that comes back.
         if not failed:
             return self._forget(run)
-        run_pooled_or_here(partial(self._give_back, run, failed))
+        run_pooled_or_here(partial(self._give_back, failed, partial(self._forget, run)))
+
+    def _give_up(self, run: Run) -> None:
+        if messages := run.give_up():
+            receipts = [message._receipt for message in messages]
+            with self._changed:
+                self._unsettled.update(receipts)
+            run_pooled_or_here(partial(self._give_back, messages, partial(self._note_settled, receipts)))
 
     def _forget(self, run: Run) -> None:
         with self._changed:
             self._runs.discard(run)
             self._changed.notify_all()
 
-    def _give_back(self, run: Run, messages: list[Message]) -> None:
+    def _give_back(self, messages: list[Message], on_end: Callable[[], None]) -> None:
         try:
             with suppress(Cancelled):  # the messages come again when their leases end
                 for message in messages:
                     self._consumer.nack(message, self._stopping, self._abandoned)
         finally:
-            self._forget(run)
+            on_end()
 
     def _acknowledge(self, messages: list[Message]) -> None:
         try:

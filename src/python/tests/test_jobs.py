@@ -6,7 +6,7 @@ import time
 import pytest
 from conftest import ACK, CONSUME, EMPTY, EXTEND, HANG_UP, NACK, SEND, delivery, eventually, problem
 
-from selaras import CancelRequestedError, JobFailedError, Outgoing, ProblemError, SelarasError
+from selaras import CancelRequestedError, JobFailedError, JobTimeoutError, Outgoing, ProblemError, SelarasError
 from selaras.testing import AsyncFakeSelaras, FakeMessage, FakeSelaras, Sent
 
 JOB, JOIN, PARTS, SEAL, CANCEL = "/job/q/j", "/join/q/j", "/join/q/j/parts", "/join/q/j/seal", "/job/q/j/cancel"
@@ -26,16 +26,21 @@ def added(body):
     return {"results": [{"success": True} for _ in body["parts"]]}
 
 
+def last_step_of(state, reason=""):
+    outcome = {"selaras_join_id": "j", "selaras_join_state": state, "selaras_join_reason": reason}
+    return FakeMessage(0, queue="q", properties=outcome)
+
+
+def results_in(acks):
+    results = {}
+    for body in acks:
+        receipts = body.get("receipts") or [body["receipt"]]
+        results |= zip(receipts, body.get("results") or [body.get("result")] * len(receipts), strict=True)
+    return results
+
+
 def jobs(*numbers):
     return {"messages": [delivery(number, job_id=f"j{number}") for number in numbers]}
-
-
-def test_node_without_jobs_gets_none(node, client):
-    node.on("/jobs", problem(404, "not found", detail="no such path"))
-    for call in (lambda: client.submit("q", 1), lambda: client.submit_all("q", [1]), client.join(then="q").__enter__):
-        with pytest.raises(ProblemError, match=r"release 0\.7"):
-            call()
-    assert {request.path for request in node.requests} == {"/jobs"}
 
 
 def test_plain_message_is_not_taken_for_a_job(node, client):
@@ -44,9 +49,6 @@ def test_plain_message_is_not_taken_for_a_job(node, client):
     with pytest.raises(SelarasError, match="plain message") as failure:
         client.submit("q", 2)
     assert failure.value.may_have_been_applied
-    assert len(node.bodies("/jobs")) == 1
-    client.submit("q", 3)
-    assert len(node.bodies("/jobs")) == 2
     with pytest.raises(TypeError, match="submit"):
         client.send_all("q", [Outgoing(1, job_id="j")])
 
@@ -78,11 +80,7 @@ def test_only_jobs_have_results_and_progress(node, client):
     node.on(CONSUME, {"messages": [delivery(0), *jobs(1, 2, 3)["messages"]]}, EMPTY)
     client.batch_worker("q", handle)
     eventually(lambda: len(node.receipts(ACK)) == 4)
-    results = {}
-    for body in node.bodies(ACK):
-        receipts = body.get("receipts") or [body["receipt"]]
-        results |= zip(receipts, body.get("results") or [body.get("result")] * len(receipts), strict=True)
-    assert results == {"r0": None, "r1": "small", "r2": None, "r3": "x" * 9000}
+    assert results_in(node.bodies(ACK)) == {"r0": None, "r1": "small", "r2": None, "r3": "x" * 9000}
     assert any(body.get("receipt") == "r3" for body in node.bodies(ACK))
     assert not any("r0" in str(body) for body in node.bodies(EXTEND))
 
@@ -141,30 +139,55 @@ def test_parts_wait_in_bounded_batches_and_are_stored_before_the_seal(node, clie
         join.submit("pages", 1)
 
 
+@pytest.fixture
+def random_id_is_j(monkeypatch):
+    monkeypatch.setattr("selaras._joins.placed", lambda *_: "j")
+
+
+@pytest.mark.usefixtures("random_id_is_j")
 def test_refused_part_cancels_the_join(node, client):
     node.on(PARTS, {"results": [problem(413, "too large")]})
     node.on(CANCEL, record("cancelled"))
-    with pytest.raises(ProblemError, match="too large"), client.join(then="q", join_id="j") as join:
+    with pytest.raises(ProblemError, match="too large"), client.join(then="q") as join:
         join.submit("pages", 1)
     assert node.bodies(CANCEL) and not node.bodies(SEAL)
 
 
-def test_failed_rerun_leaves_a_sealed_join_alone(node, client):
-    node.on(JOB, record("running", join={"sealed": True}))
+def test_exception_leaves_a_named_join_open_for_the_retry(node, client, async_client):
+    node.on(PARTS, {"results": [problem(404, "not found")]})
     with pytest.raises(OSError, match="no list"), client.join(then="q", join_id="j"):
         raise OSError("no list")
-    assert not node.bodies(CANCEL)
+    with pytest.raises(ProblemError, match="not found"):
+        asyncio.run(async_client.after([client.job("pages", "gone")], then="q", join_id="j"))
+    assert {it.path for it in node.requests} == {JOIN, JOB, PARTS}
 
 
+@pytest.mark.usefixtures("random_id_is_j")
 def test_failed_after_cancels_only_its_last_step(node, client, async_client):
     last_step, earlier = "/job/q/%7Bj%7Dthen/cancel", [client.job("pages", "gone")]
     node.on(PARTS, {"results": [problem(404, "not found")]})
     node.on(last_step, record("cancelled"))
     with pytest.raises(ProblemError, match="not found"):
-        client.after(earlier, then="q", join_id="j")
+        client.after(earlier, then="q")
     with pytest.raises(ProblemError, match="not found"):
-        asyncio.run(async_client.after(earlier, then="q", join_id="j"))
+        asyncio.run(async_client.after(earlier, then="q"))
     assert [it.path for it in node.requests if it.path in (last_step, SEAL, CANCEL)] == [last_step, SEAL] * 2
+
+
+@pytest.mark.usefixtures("random_id_is_j")
+def test_part_with_a_reused_id_is_a_duplicate(node, client, async_client):
+    def answer(body):
+        return {"results": [{"success": True, "duplicate": it["job_id"] != "new"} for it in body["parts"]]}
+
+    async def main():
+        async with async_client.join(queue="q") as join:
+            return [await join.submit("pages", 1, job_id=it) for it in ids]
+
+    ids = ["old", "new", None]
+    node.on(PARTS, answer)
+    with client.join(queue="q") as join:
+        assert [join.submit("pages", 1, job_id=it).duplicate for it in ids] == [True, False, False]
+    assert [part.duplicate for part in asyncio.run(main())] == [True, False, False]
 
 
 def test_later_join_with_the_same_id_has_new_parts(node, client):
@@ -177,9 +200,10 @@ def test_later_join_with_the_same_id_has_new_parts(node, client):
     assert part_id() == part_id() != part_id()
 
 
+@pytest.mark.usefixtures("random_id_is_j")
 def test_cancelled_task_cancels_its_join(node, async_client):
     async def fill():
-        async with async_client.join(then="q", join_id="j"):
+        async with async_client.join(then="q"):
             asyncio.current_task().cancel()
             await asyncio.sleep(20)
 
@@ -204,7 +228,7 @@ def test_ids_of_added_parts_follow_from_the_part_and_the_content():
 def test_dropped_result_is_an_error(node, client):
     part = {"queue": "pages", "job_id": "p", "state": "succeeded"}
     node.on(PARTS, {"parts": [part | {"result": 1}], "next": 7}, {"parts": [part | {"reason": "result_dropped"}]})
-    results = client.results(FakeMessage(0, queue="q", properties={"selaras_join_id": "j"}))
+    results = client.results(last_step_of("succeeded"))
     assert next(results) == 1
     with pytest.raises(JobFailedError, match="no room for the result"):
         next(results)
@@ -225,3 +249,77 @@ def test_fakes_record_jobs_joins_and_progress():
     message.request_cancel()
     with pytest.raises(CancelRequestedError):
         message.check()
+
+
+@pytest.mark.parametrize(
+    ("state", "reason"), [("expired", "never_sealed"), ("cancelled", "requested"), ("running", "")]
+)
+def test_incomplete_join_has_no_results(node, client, async_client, state, reason):
+    async def first(join):
+        return await anext(async_client.results(join))
+
+    node.on(JOB, record(state, reason=reason, join={"sealed": False}))
+    node.on(PARTS, {"parts": [record("succeeded", result=1)]})
+    for join in client.job("q", "j"), last_step_of(state, reason):
+        with pytest.raises(JobFailedError, match=reason or "has not ended"):
+            next(client.results(join))
+        with pytest.raises(JobFailedError, match=reason or "has not ended"):
+            asyncio.run(first(join))
+
+
+def test_results_name_the_part_that_failed_the_join(node, client):
+    node.on(PARTS, {"parts": [record("cancelled", reason="join_ended"), record("failed", job_id="p", error="torn")]})
+    with pytest.raises(JobFailedError, match="job p of 'q' has failed: torn"):
+        next(client.results(last_step_of("failed", "part_failed")))
+
+
+@pytest.mark.parametrize("kind", ["threads", "asyncio"])
+@pytest.mark.parametrize(
+    ("results_of", "expected"),
+    [
+        (lambda batch: {it: it.body for it in batch}, {"r1": 1, "r2": 2}),
+        (lambda batch: {batch[0]: batch[0].body}, {"r1": 1}),
+        (lambda batch: [None for _ in batch], {"r1": None, "r2": None}),
+        (lambda batch: [it.body for it in batch], {}),
+        (lambda batch: [batch.pop(0).body, batch.pop(0).body], {}),
+    ],
+)
+def test_sorted_batch_gives_no_job_the_result_of_another(node, client, async_client, kind, results_of, expected):
+    def handle(batch):
+        batch.sort(key=lambda it: it.body)
+        return results_of(batch)
+
+    async def main():
+        async with async_client:
+            (client if kind == "threads" else async_client).batch_worker("q", handle)
+            await asyncio.to_thread(eventually, lambda: len(node.receipts(ACK) + node.receipts(NACK)) == 2)
+
+    node.on(CONSUME, jobs(2, 1), EMPTY)
+    asyncio.run(main())
+    assert results_in(node.bodies(ACK)) == expected
+
+
+def test_wait_does_not_queue_behind_a_backlog_of_others(node, async_client, monkeypatch):
+    async def short_wait():
+        async with async_client:
+            short = asyncio.ensure_future(async_client.job("q", "open").wait(1))
+            others = asyncio.gather(*(async_client.job("q", "j").wait(600) for _ in range(80)), return_exceptions=True)
+            with pytest.raises(JobTimeoutError):
+                await asyncio.wait_for(short, 20)
+        await others
+
+    async def newcomer():
+        async with async_client:
+            others = asyncio.gather(*(async_client.job("q", "j").wait(600) for _ in range(32)), return_exceptions=True)
+            await asyncio.sleep(0)
+            assert await asyncio.wait_for(async_client.job("q", "done").result(600), 20) == 7
+        await others
+
+    end = threading.Event()
+    monkeypatch.setattr("selaras._aio_calls._CALLS_MAX", 2)
+    node.on(JOB, lambda: end.wait(60) and HANG_UP)
+    node.on("/job/q/open", record("waiting"))
+    node.on("/job/q/done", record("succeeded", result=7))
+    asyncio.run(short_wait())
+    asyncio.run(newcomer())
+    end.set()

@@ -86,6 +86,7 @@ def test_stop_or_time_limit_costs_the_work_only_of_a_handler_that_saw_it(
     node, client, monkeypatch, is_stop, asks, verb
 ):
     monkeypatch.setattr("selaras._worker._ABORT_SECONDS", 20)
+    monkeypatch.setattr("selaras._extensions.STOP_SECONDS", 20)
     messages = []
 
     def handle(message):
@@ -170,7 +171,7 @@ def test_partly_sent_batch_is_not_excused(node, client):
 def test_extreme_message_is_not_given_back_uncounted(node, client, text, verb):
     node.on(CONSUME, json.dumps(DELIVERY).replace('"message": 1', f'"message": {text}').encode(), EMPTY)
     client.worker("q", id)
-    eventually(lambda: len(node.bodies(CONSUME)) > 1)
+    eventually(lambda: len(node.bodies(CONSUME)) > 1 and (not verb or node.bodies(verb)))
     assert (bool(node.bodies(ACK)), node.bodies(NACK)) == (verb == ACK, [])
 
 
@@ -281,6 +282,13 @@ def test_right_that_is_withdrawn_in_an_outage_is_logged_with_its_detail(node, cl
     node.on(CONSUME, EMPTY, HANG_UP, problem(403, "no right"))
     client.worker("q", id)
     eventually(lambda: "403 no right: words about no right" in caplog.text)
+
+
+def test_intermittent_refusal_is_logged_once(node, client, caplog):
+    node.on(CONSUME, *[DELIVERY, problem(429, "too many calls")] * 4, EMPTY)
+    client.worker("q", id)
+    eventually(lambda: len(node.bodies(CONSUME)) > 8)
+    assert caplog.text.count("cannot consume") == 1
 
 
 def test_message_that_arrives_after_its_lease_goes_back_untried(node, client):

@@ -175,17 +175,35 @@ final class ClientJobCasesIT extends ClientCases {
   }
 
   @Test
-  void join_blockFails_isCancelledAndItsLastStepIsTold() throws Exception {
+  void join_blockFails_isCancelledAndItsLastStepGetsNoResults() throws Exception {
     each(
         driver -> {
-          String members = "options:{then:'$',join_id:'j'},parts:[{to:'$-parts',message:1}]";
+          driver.run("declare_queue", "name:'$',definition:{max_deliveries:1}");
+          String members = "options:{then:'$',message:{work:{results:true}}},parts:[]";
           int join = driver.start("join", members + ",fail:'no more pages'");
 
           driver.run("worker", "queue:'$'");
 
-          assertThat(outcome(driver).get("state")).isEqualTo(json("cancelled"));
-          assertThat(failure(driver, json("{queue:'$',job_id:'j'}"))).contains("was cancelled");
+          JsonObject outcome = outcome(driver);
+          assertThat(outcome.get("state")).isEqualTo(json("cancelled"));
+          String last = "{queue:'$',job_id:'{%s}then'}".formatted(outcome.get("id").getAsString());
+          assertThat(failure(driver, json(last))).contains("JobFailedError", "was cancelled");
           assertThat(text(driver.answer(join))).isEqualTo("no more pages");
+        });
+  }
+
+  @Test
+  void namedJoin_blockFailsOnce_isFinishedByTheRetry() throws Exception {
+    each(
+        driver -> {
+          String options = "options:{then:'$',join_id:'j',message:{work:{results:true}}},parts:";
+          String part = "{work:{result:%d}},to:'$'";
+          driver.answer(driver.start("join", options + messages(2, part) + ",fail:'torn'"));
+
+          JsonElement last = driver.run("join", options + messages(4, part));
+
+          driver.run("worker", "queue:'$'");
+          assertThat(result(driver, last)).isEqualTo(json("[0,1,2,3]"));
         });
   }
 
