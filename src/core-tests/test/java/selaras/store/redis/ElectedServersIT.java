@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import selaras.async.Futures;
 import selaras.failover.Position;
-import selaras.failover.node.ElectedMaster;
 import selaras.failover.rules.MasterRecord;
 import selaras.failover.rules.MasterRecord.Phase;
 import selaras.failover.rules.MasterRecord.Reign;
+import selaras.store.ElectedMaster;
 import selaras.store.StoreUnavailableException;
 import selaras.store.StoreWarning;
 import selaras.testing.Eventually;
@@ -194,7 +194,7 @@ final class ElectedServersIT {
   }
 
   /** Its masters need no replicas, and its time stands still until the test takes the next step. */
-  private static final class Election implements ElectedMaster {
+  private static final class Election implements ElectedMaster<MasterRecord> {
     final AtomicInteger waiting = new AtomicInteger();
     final AtomicInteger roundTrips = new AtomicInteger();
     volatile boolean isStuck;
@@ -237,7 +237,7 @@ final class ElectedServersIT {
     }
 
     @Override
-    public boolean awaitStored(MasterRecord serving, Position position, Duration maxWait) {
+    public boolean awaitStored(MasterRecord serving, long counter, Duration maxWait) {
       return true;
     }
 

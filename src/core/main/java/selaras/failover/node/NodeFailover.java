@@ -20,11 +20,12 @@ import selaras.failover.rules.MajorityProof;
 import selaras.failover.rules.MasterRecord;
 import selaras.failover.rules.Relief;
 import selaras.failover.rules.Situation;
+import selaras.store.ElectedMaster;
 import selaras.store.StoreUnavailableException;
 import selaras.store.StoreWarning;
 
 /** This node's part in the choice of the master. Thread-safe. */
-public final class NodeFailover implements Failover, ElectedMaster, AutoCloseable {
+public final class NodeFailover implements Failover, ElectedMaster<MasterRecord>, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(NodeFailover.class.getName());
 
   private static final long CHANGE_NANOS = CHANGE_MAX.toNanos();
@@ -251,7 +252,8 @@ public final class NodeFailover implements Failover, ElectedMaster, AutoCloseabl
   }
 
   @Override
-  public boolean awaitStored(MasterRecord serving, Position position, Duration maxWait) {
+  public boolean awaitStored(MasterRecord serving, long counter, Duration maxWait) {
+    var position = new Position(serving.epoch(), counter);
     return lookout.await(
         () -> {
           boolean isStored = MajorityProof.isStored(situation(serving), position);

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import selaras.cluster.NodeId;
 import selaras.failover.Position;
+import selaras.store.ElectedMaster;
 
 /**
  * What the log says about the Redis servers. A server is known by its address, {@code host:port}.
@@ -25,7 +26,8 @@ public record MasterRecord(
     Phase phase,
     Reign reign,
     Position recovery,
-    String reason) {
+    String reason)
+    implements ElectedMaster.EpochRecord {
 
   /** The record of a log to which no node has written one. */
   public static final MasterRecord EMPTY =
@@ -61,14 +63,17 @@ public record MasterRecord(
     voters = Collections.unmodifiableSortedMap(new TreeMap<>(voters));
   }
 
+  @Override
   public long epoch() {
     return reign.epoch();
   }
 
+  @Override
   public String master() {
     return reign.master();
   }
 
+  @Override
   public boolean isServing() {
     return phase == Phase.SERVING;
   }
@@ -92,7 +97,7 @@ public record MasterRecord(
     return phase == other.phase && epoch() == other.epoch();
   }
 
-  /** Returns how many voters are a majority. */
+  @Override
   public int majority() {
     return voters.size() / 2 + 1;
   }

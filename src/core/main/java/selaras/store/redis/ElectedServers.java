@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
-import selaras.failover.node.ElectedMaster;
-import selaras.failover.rules.MasterRecord;
+import selaras.store.ElectedMaster;
 import selaras.store.StoreWarning;
 
 /**
  * The master that the nodes have chosen. Each epoch has connections of its own. A node may use an
  * epoch that has ended, since no reply of its master is accepted any more.
  */
-final class ElectedServers implements Servers {
-  private final ElectedMaster elected;
+final class ElectedServers<E extends ElectedMaster.EpochRecord> implements Servers {
+  private final ElectedMaster<E> elected;
   private final ConnectionFactory connections;
   private volatile Current current;
 
@@ -23,7 +22,7 @@ final class ElectedServers implements Servers {
    */
   private record Current(long epoch, RedisServer master, AtomicReference<Long> firstRefusalAt) {}
 
-  ElectedServers(ElectedMaster elected, ConnectionFactory connections) {
+  ElectedServers(ElectedMaster<E> elected, ConnectionFactory connections) {
     this.elected = elected;
     this.connections = connections;
   }
@@ -56,7 +55,7 @@ final class ElectedServers implements Servers {
   /** While the master changes, this is the former one. */
   @Override
   public List<RedisServer> masters() {
-    MasterRecord record = elected.record();
+    E record = elected.record();
     if (record.isServing()) {
       return List.of(masterOf(record));
     }
@@ -70,15 +69,15 @@ final class ElectedServers implements Servers {
     return elected.record().isServing() && Servers.super.isUp(connection);
   }
 
-  private RedisServer masterOf(MasterRecord serving) {
+  private RedisServer masterOf(E serving) {
     Current known = current;
     return known != null && known.epoch() >= serving.epoch() ? known.master() : change(serving);
   }
 
-  private synchronized RedisServer change(MasterRecord serving) {
+  private synchronized RedisServer change(E serving) {
     Current before = current;
     if (before == null || before.epoch() < serving.epoch()) {
-      var majority = new MajorityAcknowledgement(elected, serving, connections.timeout());
+      var majority = new MajorityAcknowledgement<>(elected, serving, connections.timeout());
       RedisServer master =
           connections.server(HostAndPort.from(serving.master()), new PolledReplies(majority));
       current = new Current(serving.epoch(), master, new AtomicReference<>());

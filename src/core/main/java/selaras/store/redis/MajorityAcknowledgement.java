@@ -14,9 +14,7 @@ import redis.clients.jedis.StaticCommandFlagsRegistry;
 import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
-import selaras.failover.Position;
-import selaras.failover.node.ElectedMaster;
-import selaras.failover.rules.MasterRecord;
+import selaras.store.ElectedMaster;
 
 /**
  * Accepts the replies of the master of one epoch only if a majority of the voters has on disk all
@@ -24,7 +22,8 @@ import selaras.failover.rules.MasterRecord;
  * and reads how many links the master has had. {@link selaras.failover.rules.MajorityProof} says
  * when that is enough, and when the replicas themselves are asked.
  */
-final class MajorityAcknowledgement implements Acknowledgement {
+final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
+    implements Acknowledgement {
   private static final LuaScript ADVANCE = LuaScript.load("store/advance").alsoWhenFull();
   private static final CommandArguments STATS = new CommandArguments(Command.INFO).add("stats");
 
@@ -32,8 +31,8 @@ final class MajorityAcknowledgement implements Acknowledgement {
   private static final Set<ProtocolCommand> WITHOUT_DATA =
       Set.of(Command.PUBLISH, Command.INFO, Command.WAIT);
 
-  private final ElectedMaster elected;
-  private final MasterRecord serving;
+  private final ElectedMaster<E> elected;
+  private final E serving;
   private final Duration timeout;
   private final int replicas;
   private final ScriptCall advance;
@@ -42,7 +41,7 @@ final class MajorityAcknowledgement implements Acknowledgement {
    * @param timeout the timeout for one reply of Redis; the master waits for its replicas for three
    *     quarters of it
    */
-  MajorityAcknowledgement(ElectedMaster elected, MasterRecord serving, Duration timeout) {
+  MajorityAcknowledgement(ElectedMaster<E> elected, E serving, Duration timeout) {
     this.elected = elected;
     this.serving = serving;
     this.timeout = timeout;
@@ -72,7 +71,7 @@ final class MajorityAcknowledgement implements Acknowledgement {
 
   @Override
   public boolean hasEnded() {
-    MasterRecord latest = elected.record();
+    E latest = elected.record();
     return !latest.isServing() || latest.epoch() > serving.epoch();
   }
 
@@ -103,8 +102,7 @@ final class MajorityAcknowledgement implements Acknowledgement {
     boolean isCounted =
         trustedLinks.isPresent()
             && trustedLinks.getAsLong() == ServerInfo.linksIn(SafeEncoder.encode(stats));
-    var position = new Position(serving.epoch(), counter);
-    return confirmed >= replicas && (isCounted || elected.awaitStored(serving, position, time))
+    return confirmed >= replicas && (isCounted || elected.awaitStored(serving, counter, time))
         ? Optional.empty()
         : Optional.of("no majority of the Redis servers has confirmed the call");
   }

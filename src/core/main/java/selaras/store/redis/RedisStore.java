@@ -18,7 +18,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.RedisProtocol;
-import selaras.failover.node.ElectedMaster;
+import selaras.store.ElectedMaster;
 import selaras.store.MasterUsage;
 import selaras.store.PoolStats;
 import selaras.store.Store;
@@ -65,7 +65,7 @@ public final class RedisStore implements Store, AutoCloseable {
    * @param elected the master, if the nodes choose it
    */
   public RedisStore(
-      RedisSettings settings, Executor callbacks, Optional<? extends ElectedMaster> elected) {
+      RedisSettings settings, Executor callbacks, Optional<? extends ElectedMaster<?>> elected) {
     this(settings, callbacks, elected, Optional.empty());
   }
 
@@ -75,7 +75,7 @@ public final class RedisStore implements Store, AutoCloseable {
   public RedisStore(
       RedisSettings settings,
       Executor callbacks,
-      Optional<? extends ElectedMaster> elected,
+      Optional<? extends ElectedMaster<?>> elected,
       Optional<TripsFile> trips) {
     this.settings = settings;
     this.losses = new DataLossWatch(trips);

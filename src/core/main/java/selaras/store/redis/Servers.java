@@ -7,7 +7,7 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 import redis.clients.jedis.util.SafeEncoder;
-import selaras.failover.node.ElectedMaster;
+import selaras.store.ElectedMaster;
 import selaras.store.StoreUnavailableException;
 import selaras.store.StoreWarning;
 
@@ -22,14 +22,14 @@ interface Servers extends AutoCloseable {
   static Servers of(
       RedisSettings settings,
       ConnectionFactory connections,
-      Optional<? extends ElectedMaster> elected) {
+      Optional<? extends ElectedMaster<?>> elected) {
     return switch (settings.form()) {
       case RedisMode.Standalone one -> connections.server(one.server());
       case RedisMode.Sentinel watched ->
           new SentinelServers(watched, connections, settings.refresh());
       case RedisMode.Cluster cluster ->
           new ClusterServers(cluster, connections, settings.refresh());
-      case RedisMode.Raft own -> new ElectedServers(elected.orElseThrow(), connections);
+      case RedisMode.Raft own -> new ElectedServers<>(elected.orElseThrow(), connections);
     };
   }
 
