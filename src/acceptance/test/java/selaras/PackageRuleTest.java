@@ -69,7 +69,10 @@ final class PackageRuleTest {
     "selaras..prometheus.."
   };
 
-  private static final JavaClasses CLASSES =
+  /** The top-level packages of the core, from the bottom up. */
+private static final List<String> CORE_LAYERS = List.of("input", "async", "cluster", "lifecycle", "pem", "store", "access", "memory", "page", "consensus", "failover", "lock", "cache", "temporary", "queue", "topic", "job", "join", "schedule", "webhook", "history", "backup");
+
+private static final JavaClasses CLASSES =
       new ClassFileImporter().importPaths(Modules.folders("target/classes"));
 
   @Test
@@ -346,6 +349,15 @@ final class PackageRuleTest {
   }
 
   @Test
+void corePackages_dependOnlyOnLowerOnes() {
+assertThat(Path.of("src/core/main/java/selaras").toFile().list()).hasSameElementsAs(CORE_LAYERS);
+List<String> packages = CORE_LAYERS.stream().map(it -> "selaras." + it + "..").toList();
+for (int layer = 1; layer < packages.size(); layer++) {
+noClasses().that().resideInAnyPackage(packages.subList(0, layer).toArray(String[]::new)).should().dependOnClassesThat().resideInAPackage(packages.get(layer)).check(CLASSES);
+}
+}
+
+@Test
   void packages_haveNoCycles() {
     slices().matching("selaras.(**)").should().beFreeOfCycles().check(CLASSES);
   }

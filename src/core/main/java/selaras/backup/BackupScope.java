@@ -17,8 +17,7 @@ public final class BackupScope {
   /** The key that tells the nodes how far a restore has come. */
   public static final String RESTORE = "selaras:restore";
 
-  /** The key that exists while a backup runs, so that its pages are not deleted. */
-  public static final String RUNNING = "selaras:backup";
+  
 
   /** The names in the summary, in their order. */
   static final List<String> COUNTED = List.of("queues", "topics", "messages", "dead");

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import selaras.async.Futures;
-import selaras.backup.BackupScope;
 import selaras.page.NeededPages;
 import selaras.page.PageName;
 import selaras.queue.Partition;
@@ -23,7 +22,10 @@ public final class RedisNeededPages implements NeededPages {
    */
   static final String CATALOG_ID = "selaras:q:{catalog}:page-id";
 
-  private static final LuaScript KEEP = LuaScript.load("pages/keep").alsoWhenFull().expendable();
+  /** The key that exists while a backup runs, so that its pages are not deleted. */
+private static final String BACKUP_RUNNING = "selaras:backup";
+
+private static final LuaScript KEEP = LuaScript.load("pages/keep").alsoWhenFull().expendable();
   private static final LuaScript BACKUP_AGE =
       LuaScript.load("pages/backup-age").alsoWhenFull().expendable();
 
@@ -57,13 +59,13 @@ public final class RedisNeededPages implements NeededPages {
 
   /** Keeps all nodes for a time from deleting the pages that a backup of this age may need. */
   public void keepForBackup(Duration age, Duration time) {
-    var call = KEEP.call().key("RUNNING", BackupScope.RUNNING).with("keep_ms", time);
+    var call = KEEP.call().key("RUNNING", BACKUP_RUNNING).with("keep_ms", time);
     Futures.await(store.scripts().runWithRetries(call.data("age_ms", age.toMillis())));
   }
 
   @Override
   public Duration ageOfOldestBackup() {
-    var call = BACKUP_AGE.call().key("RUNNING", BackupScope.RUNNING);
+    var call = BACKUP_AGE.call().key("RUNNING", BACKUP_RUNNING);
     return Duration.ofMillis((Long) store.scripts().runAndWait(call));
   }
 }

@@ -1,4 +1,4 @@
-package selaras.temporary.redis;
+package selaras.topic.temporary.redis;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package selaras.temporary.redis;
+package selaras.topic.temporary.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

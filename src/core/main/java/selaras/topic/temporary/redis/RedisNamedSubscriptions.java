@@ -1,5 +1,11 @@
-package selaras.temporary.redis;
+package selaras.topic.temporary.redis;
 
+import selaras.temporary.NamedSubscriptions.Conflict;
+import selaras.temporary.NamedSubscriptions.Deletion;
+import selaras.join.JoinOutcome;
+import selaras.temporary.NamedSubscriptions.Joined;
+import selaras.queue.transaction.TransactionOutcome.OverLimit;
+import selaras.temporary.NamedSubscriptions.Terms;
 import com.google.gson.Gson;
 import java.time.Duration;
 import java.util.List;

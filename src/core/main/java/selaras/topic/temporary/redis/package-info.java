@@ -1,0 +1,2 @@
+/** Temporaries on Redis, built from queues and topics. {@code temporary/temporaries.lua} describes their keys. */
+package selaras.topic.temporary.redis;
