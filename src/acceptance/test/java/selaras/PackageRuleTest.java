@@ -70,9 +70,32 @@ final class PackageRuleTest {
   };
 
   /** The top-level packages of the core, from the bottom up. */
-private static final List<String> CORE_LAYERS = List.of("input", "async", "cluster", "lifecycle", "pem", "store", "access", "memory", "page", "consensus", "failover", "lock", "cache", "temporary", "queue", "topic", "job", "join", "schedule", "webhook", "history", "backup");
+  private static final List<String> CORE_LAYERS =
+      List.of(
+          "input",
+          "async",
+          "cluster",
+          "lifecycle",
+          "pem",
+          "store",
+          "access",
+          "memory",
+          "page",
+          "consensus",
+          "failover",
+          "lock",
+          "cache",
+          "temporary",
+          "queue",
+          "topic",
+          "job",
+          "join",
+          "schedule",
+          "webhook",
+          "history",
+          "backup");
 
-private static final JavaClasses CLASSES =
+  private static final JavaClasses CLASSES =
       new ClassFileImporter().importPaths(Modules.folders("target/classes"));
 
   @Test
@@ -349,15 +372,22 @@ private static final JavaClasses CLASSES =
   }
 
   @Test
-void corePackages_dependOnlyOnLowerOnes() {
-assertThat(Path.of("src/core/main/java/selaras").toFile().list()).hasSameElementsAs(CORE_LAYERS);
-List<String> packages = CORE_LAYERS.stream().map(it -> "selaras." + it + "..").toList();
-for (int layer = 1; layer < packages.size(); layer++) {
-noClasses().that().resideInAnyPackage(packages.subList(0, layer).toArray(String[]::new)).should().dependOnClassesThat().resideInAPackage(packages.get(layer)).check(CLASSES);
-}
-}
+  void corePackages_dependOnlyOnLowerOnes() {
+    assertThat(Path.of("src/core/main/java/selaras").toFile().list())
+        .hasSameElementsAs(CORE_LAYERS);
+    List<String> packages = CORE_LAYERS.stream().map(it -> "selaras." + it + "..").toList();
+    for (int layer = 1; layer < packages.size(); layer++) {
+      noClasses()
+          .that()
+          .resideInAnyPackage(packages.subList(0, layer).toArray(String[]::new))
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage(packages.get(layer))
+          .check(CLASSES);
+    }
+  }
 
-@Test
+  @Test
   void packages_haveNoCycles() {
     slices().matching("selaras.(**)").should().beFreeOfCycles().check(CLASSES);
   }

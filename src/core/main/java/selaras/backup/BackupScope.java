@@ -17,8 +17,6 @@ public final class BackupScope {
   /** The key that tells the nodes how far a restore has come. */
   public static final String RESTORE = "selaras:restore";
 
-  
-
   /** The names in the summary, in their order. */
   static final List<String> COUNTED = List.of("queues", "topics", "messages", "dead");
 

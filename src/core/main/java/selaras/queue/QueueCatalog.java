@@ -3,6 +3,7 @@ package selaras.queue;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import selaras.access.Owner;
@@ -24,8 +25,21 @@ public interface QueueCatalog {
    * @param creator the owner of the queue if it is new
    * @param requestId the same id within {@link QueueLimits#rememberFor} changes the queue only once
    */
-  DefineOutcome define(
-      Owner creator, String queue, QueueDefinition definition, Optional<String> requestId);
+  default DefineOutcome define(
+      Owner creator, String queue, QueueDefinition definition, Optional<String> requestId) {
+    return update(creator, queue, before -> definition, requestId);
+  }
+
+  /**
+   * Defines the queue from its current definition, if any, without losing a concurrent change.
+   *
+   * @param change may be called several times
+   */
+  DefineOutcome update(
+      Owner creator,
+      String queue,
+      Function<Optional<QueueDefinition>, QueueDefinition> change,
+      Optional<String> requestId);
 
   /**
    * Creates the queue like {@link #define}, but leaves an existing one as it is and returns its
@@ -86,6 +100,9 @@ public interface QueueCatalog {
         .map(it -> it.partitionsOf(queue))
         .orElse(List.of());
   }
+
+  /** Rereads all definitions in one round trip, for a request that shows many of them. */
+  void refresh();
 
   /** Returns the names of queues that follow the given name, in order, at most {@code max}. */
   List<String> names(String after, int max);

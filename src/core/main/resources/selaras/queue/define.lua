@@ -1,10 +1,11 @@
--- Creates a queue, or changes its definition if may_change. The first two words of a definition can never change.
+-- Creates a queue, or replaces the expected definition. The first two words of a definition can never change.
 -- The catalog of queues has these keys, in a hash slot of its own:
 --   NAMES        sorted set of the names, all with score 0 and so in lexicographic order
 --   DEFINITIONS  hash: name -> definition
 --   CREATORS     hash: name -> principal, of queues that were created by a caller with a name
 -- Returns 'created', 'changed' or 'placed otherwise', and the definition that the queue has now. Or a refusal, which is
---         not remembered: 'deleting' and the definition, or one of store/capacity
+--         not remembered: 'deleting' and the definition, 'conflict' if the entry is not the expected one (if given;
+--         '' for none), or one of store/capacity
 local function placement_of(definition)
   return string.match(definition, '^%S+ %S+')
 end
@@ -25,12 +26,15 @@ end
 
 return require('store/answers').once(args, function()
   local known = redis.call('HGET', args.DEFINITIONS, args.queue)
+  if args.expected and args.expected ~= (known or '') then
+    return {'conflict'}, true
+  end
   local refusal = known and string.match(known, '^(deleting) ') or not known and record_creator()
   if refusal then
     return {refusal, known or nil}, true
   elseif known and placement_of(known) ~= placement_of(args.definition) then
     return {'placed otherwise', known}
-  elseif known and not args.may_change then
+  elseif known and not args.expected then
     return {'changed', known}
   end
   redis.call('ZADD', args.NAMES, 0, args.queue)

@@ -343,14 +343,35 @@ public final class RedisQueueCatalog implements QueueCatalog {
   }
 
   @Override
-  public DefineOutcome define(
-      Owner creator, String queue, QueueDefinition definition, Optional<String> requestId) {
-    return define(creator, queue, definition, RequestId.of(requestId, limits), true);
+  public DefineOutcome update(
+      Owner creator,
+      String queue,
+      Function<Optional<QueueDefinition>, QueueDefinition> change,
+      Optional<String> requestId) {
+    RequestId request = requestId(requestId);
+    for (int attempt = 0; attempt < CHANGE_ATTEMPTS; attempt++) {
+      var start = cache.beginRead(queue);
+      String before = (String) scripts.retryAndWait(call(QueueScripts.DEFINITION, queue));
+      QueueDefinition wanted = change.apply(unlessDeleting(cache.put(start, before)));
+      List<?> reply = write(creator, queue, wanted, request, Optional.of(before));
+      if (!reply.getFirst().equals("conflict")) {
+        return published(queue, outcome(creator, reply));
+      }
+    }
+    throw new QueueBusyException("many other calls are changing the queue");
+  }
+
+  private DefineOutcome published(String queue, DefineOutcome outcome) {
+    if (outcome instanceof DefineOutcome.Defined it && !it.created()) {
+      versions.publishChange(it.definition().partitionsOf(queue));
+    }
+    return outcome;
   }
 
   @Override
   public DefineOutcome create(Owner creator, String queue, QueueDefinition definition) {
-    return define(creator, queue, definition, RequestId.of(Optional.empty(), limits), false);
+    return outcome(
+        creator, write(creator, queue, definition, RequestId.ofNode(), Optional.empty()));
   }
 
   @Override
@@ -374,26 +395,25 @@ public final class RedisQueueCatalog implements QueueCatalog {
     throw new QueueBusyException("many other calls are changing the queue");
   }
 
-  private DefineOutcome define(
+  /**
+   * @param expected the entry to replace; empty to leave an existing queue as it is
+   */
+  private List<?> write(
       Owner creator,
       String queue,
       QueueDefinition definition,
       RequestId request,
-      boolean mayChange) {
+      Optional<String> expected) {
     if (TemporaryName.QUEUE.matches(queue)) {
       throw TemporaryRefusedException.unsupported("a temporary queue cannot be defined");
     }
     ScriptCall call =
         defining(creator, queue, CatalogEntry.text(definition, limits.defaults()))
-            .with("may_change", mayChange)
             .rememberedIn(answer("define", queue, request), request.rememberFor());
-    List<?> reply = Futures.await(runMakingRoom(creator, call, CHANGE_ATTEMPTS));
+    ScriptCall checked = expected.map(it -> call.data("expected", it)).orElse(call);
+    List<?> reply = Futures.await(runMakingRoom(creator, checked, CHANGE_ATTEMPTS));
     cache.evict(queue);
-    DefineOutcome outcome = outcome(creator, reply);
-    if (mayChange && outcome instanceof DefineOutcome.Defined it && !it.created()) {
-      versions.publishChange(it.definition().partitionsOf(queue));
-    }
-    return outcome;
+    return reply;
   }
 
   @Override
@@ -430,6 +450,11 @@ public final class RedisQueueCatalog implements QueueCatalog {
     String from = after.isEmpty() ? "-" : "(" + after;
     return store.call(
         redis -> redis.zrange(NAMES, ZRangeParams.zrangeByLexParams(from, "+").limit(0, atMost)));
+  }
+
+  @Override
+  public void refresh() {
+    allPartitions();
   }
 
   /** Returns the partitions of all queues, including queues that are being deleted. */

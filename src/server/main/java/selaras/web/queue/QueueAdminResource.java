@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import selaras.access.Role;
 import selaras.access.rules.NameKind;
@@ -68,14 +69,22 @@ public class QueueAdminResource {
   @RequiresRight(to = Right.MANAGE, on = NameKind.QUEUE)
   @Reads(body = QueueRequests.DEFINITION + " request_id")
   public Response define(Body body) {
+    QueueDefinition wanted = requests.definition(body.call().name(), body);
+    return store(body, before -> wanted);
+  }
+
+  /** Keeps the attributes of SQS, which this API cannot set. */
+  private Response store(Body body, Function<Optional<QueueDefinition>, QueueDefinition> change) {
     String queue = body.call().name();
-    QueueDefinition definition =
-        requests
-            .definition(queue, body)
-            .withProperties(
-                catalog.latest(queue).map(QueueDefinition::properties).orElse(Map.of()));
     DefineOutcome outcome =
-        catalog.define(body.call().owner(), queue, definition, body.requestId());
+        catalog.update(
+            body.call().owner(),
+            queue,
+            before ->
+                change
+                    .apply(before)
+                    .withProperties(before.map(QueueDefinition::properties).orElse(Map.of())),
+            body.requestId());
     return switch (outcome) {
       case Defined it ->
           Response.status(it.created() ? 201 : 200)

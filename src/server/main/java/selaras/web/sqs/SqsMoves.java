@@ -47,6 +47,7 @@ public class SqsMoves {
 
   JsonAnswer sources(SqsRequest request) {
     String queue = request.queue();
+    catalog.refresh();
     if (catalog.definition(queue).isEmpty()) {
       throw SqsException.noSuchQueue();
     }
@@ -75,6 +76,7 @@ public class SqsMoves {
             .number(
                 "MaxNumberOfMessagesPerSecond", 1, MOST_PER_SECOND, "Must be between 1 and 500.")
             .orElse(0);
+    catalog.refresh();
     if (sourcesOf(source).isEmpty()) {
       throw SqsException.invalid("Source queue must be configured as a Dead Letter Queue.");
     }
@@ -95,7 +97,7 @@ public class SqsMoves {
   private String existing(SqsRequest request, Right right, String parameter, String arn) {
     return QueueAddress.nameInArn(arn)
         .map(name -> request.require(right, name))
-        .filter(name -> catalog.definition(name).isPresent())
+        .filter(name -> catalog.latest(name).isPresent())
         .orElseThrow(
             () ->
                 SqsException.noSuchResource(

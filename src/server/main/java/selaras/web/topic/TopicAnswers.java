@@ -5,6 +5,7 @@ import jakarta.inject.Singleton;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueLimits;
 import selaras.queue.limit.Backlogs;
+import selaras.store.Polling;
 import selaras.topic.SubscriptionDefinition;
 import selaras.topic.TopicChange;
 import selaras.topic.TopicDefinition;
@@ -39,6 +40,11 @@ class TopicAnswers {
   /** Says if a topic has a limit that the memory cannot honour. Blocks. */
   JsonAnswer withWarning(JsonAnswer answer, String topic) {
     return answer.with("limit_warning", backlogs.ofTopic(topic).warning().orElse(null));
+  }
+
+  /** Makes the following responses show which subscribed queues have just been deleted. */
+  void refreshQueues() {
+    Polling.run(queues::refresh);
   }
 
   JsonAnswer stats(JsonAnswer answer, TopicStats stats) {

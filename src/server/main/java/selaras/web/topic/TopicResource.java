@@ -111,6 +111,7 @@ public class TopicResource {
   @RequiresRight(to = Right.KNOW, on = NameKind.TOPIC)
   public JsonAnswer get(@Context Call call) {
     var stats = topics.stats(call.name()).orElseThrow(TopicResource::noTopic);
+    answers.refreshQueues();
     return answers.stats(JsonAnswer.success(), stats.withQueues(call.rights()::seesQueue));
   }
 

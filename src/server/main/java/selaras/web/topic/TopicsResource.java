@@ -40,6 +40,7 @@ public class TopicsResource {
     String after = call.query().optionalName("after").orElse("");
     return lists.run(
         () -> {
+          answers.refreshQueues();
           List<TopicStats> page = call.rights().topics(topics, after, max);
           return JsonAnswer.success()
               .with(

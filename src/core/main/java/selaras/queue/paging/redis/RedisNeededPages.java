@@ -23,9 +23,9 @@ public final class RedisNeededPages implements NeededPages {
   static final String CATALOG_ID = "selaras:q:{catalog}:page-id";
 
   /** The key that exists while a backup runs, so that its pages are not deleted. */
-private static final String BACKUP_RUNNING = "selaras:backup";
+  private static final String BACKUP_RUNNING = "selaras:backup";
 
-private static final LuaScript KEEP = LuaScript.load("pages/keep").alsoWhenFull().expendable();
+  private static final LuaScript KEEP = LuaScript.load("pages/keep").alsoWhenFull().expendable();
   private static final LuaScript BACKUP_AGE =
       LuaScript.load("pages/backup-age").alsoWhenFull().expendable();
 

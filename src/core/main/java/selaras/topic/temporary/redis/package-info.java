@@ -1,2 +1,5 @@
-/** Temporaries on Redis, built from queues and topics. {@code temporary/temporaries.lua} describes their keys. */
+/**
+ * Temporaries on Redis, built from queues and topics. {@code temporary/temporaries.lua} describes
+ * their keys.
+ */
 package selaras.topic.temporary.redis;
