@@ -2682,6 +2682,50 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /status/memory:
+    get:
+      tags: [node]
+      operationId: memoryAccounts
+      summary: Show what uses the memory of Redis
+      description: For the role reader. The sizes are up to half a minute old, and estimates if Redis has many keys.
+      responses:
+        "200":
+          description: "The accounts, the largest first"
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, used_bytes, under_pressure, accounts, largest]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  used_bytes: {type: integer, format: int64, description: 0 until this node has measured the accounts}
+                  max_bytes: {type: integer, format: int64, description: missing without maxmemory}
+                  quota_bytes: {type: integer, format: int64, description: the current quota of a queue or topic on one master}
+                  under_pressure: {type: boolean, description: whether quotas have shrunk}
+                  advice: {type: string, description: "under pressure, the main cause and what to do"}
+                  accounts:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        kind: {type: string, description: "queue, topic, cache, fences, schedules, transactions, locks, metadata, foreign, overhead or unexplained"}
+                        label: {type: string}
+                        bytes: {type: integer, format: int64}
+                  largest:
+                    type: array
+                    description: up to 20 queues and topics that the caller may see
+                    items:
+                      type: object
+                      properties:
+                        kind: {type: string, enum: [queue, topic]}
+                        name: {type: string}
+                        bytes: {type: integer, format: int64}
+              example: {success: true, used_bytes: 9000000, under_pressure: false,
+                accounts: [{kind: queue, label: queues, bytes: 6000000}, {kind: overhead, label: Redis overhead, bytes: 3000000}],
+                largest: [{kind: queue, name: orders, bytes: 6000000}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
   /status/pages:
     get:
       tags: [node]
@@ -3732,6 +3776,7 @@ components:
         depth: {type: integer, format: int64, description: messages that some subscription has not got yet}
         depth_max_bytes: {type: integer, format: int64}
         bytes: {type: integer, format: int64, description: "of the stored messages and dead letters, as the limits count them"}
+        memory_bytes: {type: integer, format: int64, description: "all that it keeps in Redis, as last measured"}
         limit: {type: integer, format: int64, description: "the limit that is reached first, in messages or bytes"}
         limit_kind: {$ref: "#/components/schemas/LimitKind"}
         limit_setting: {type: string, description: the setting that raises this limit}
@@ -3890,6 +3935,7 @@ components:
         delivered_per_second: {type: number}
         acknowledged_per_second: {type: number}
         bytes: {type: integer, format: int64, description: "of the stored messages and dead letters, as the limits count them"}
+        memory_bytes: {type: integer, format: int64, description: "all that it keeps in Redis, as last measured"}
         limit: {type: integer, format: int64, description: "the limit that is reached first, in messages or bytes"}
         limit_kind: {$ref: "#/components/schemas/LimitKind"}
         limit_setting: {type: string, description: the setting that raises this limit}

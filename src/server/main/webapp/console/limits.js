@@ -21,7 +21,8 @@ export function describeLimit(stats) {
   const limit = (KINDS[stats.limit_kind] ?? String)(stats.limit);
   const when = stats.full_in_ms === undefined ? '' : ` At its present rate, it is full in ${duration(stats.full_in_ms)}.`;
   const drops = stats.drops_oldest ? ' There it drops its oldest messages.' : '';
-  return `It holds ${size(stats.bytes)}. The limit that it reaches first is ${limit}; ${stats.limit_setting} raises that.${when}${drops}`;
+  const memory = stats.memory_bytes > 0 ? ` of messages, and uses ${size(stats.memory_bytes)} of Redis in all` : '';
+  return `It holds ${size(stats.bytes)}${memory}. The limit that it reaches first is ${limit}; ${stats.limit_setting} raises that.${when}${drops}`;
 }
 
 export function limitCells() {

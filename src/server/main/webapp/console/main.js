@@ -5,6 +5,7 @@ import './cache-keys.js';
 import './events.js';
 import './job-page.js';
 import './jobs.js';
+import './memory.js';
 import './principal.js';
 import './schedules.js';
 import './topics.js';

@@ -318,6 +318,8 @@ final class ConsoleIT extends OnConsole {
       operator.configSet("maxmemory", "900mb");
       try {
         browser.await("#masters li", "MB of 900 MB. It has 2 working replicas.");
+        browser.await("#memory-summary", "The quota of a queue is 225");
+        browser.await("#memory tbody th", "Redis overhead");
       } finally {
         operator.configSet("maxmemory", "0");
       }

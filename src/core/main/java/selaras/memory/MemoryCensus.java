@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -55,16 +56,21 @@ public record MemoryCensus(
     return totals;
   }
 
-  /** Returns sentences that name what uses the most memory, and what to do about it. */
-  public String advice() {
-    if (usedBytes == 0) {
-      return "Consume messages, or raise maxmemory.";
-    }
+  /** Returns sentences that name what uses the most memory and what to do, once that is known. */
+  public Optional<String> advice() {
     var largest = Collections.max(byKind().entrySet(), Map.Entry.comparingByValue());
     Account.Kind kind = largest.getKey();
-    String leader =
-        "The largest part, %s, is taken by %s."
-            .formatted(ByteText.of(largest.getValue()), kind.label());
-    return leader + " " + kind.advice() + ", or raise maxmemory.";
+    return usedBytes == 0
+        ? Optional.empty()
+        : Optional.of(
+            "The largest part, %s, is taken by %s. %s, or raise maxmemory."
+                .formatted(ByteText.of(largest.getValue()), kind.label(), kind.advice()));
+  }
+
+  /** Returns that advice if the largest part is something other than queues. */
+  public Optional<String> adviceBeyondQueues() {
+    Map<Account.Kind, Long> totals = byKind();
+    return advice()
+        .filter(any -> totals.get(Account.Kind.QUEUE) < Collections.max(totals.values()));
   }
 }

@@ -32,7 +32,7 @@ public record MemoryRefusal(Cause cause, long limit, String detail) {
         "Redis is nearly out of memory, and keeps the rest for the work that empties queues."
             + " The cluster has reached the %s that sends may fill in Redis. "
                 .formatted(ByteText.of(capacity))
-            + census.advice()
+            + census.advice().orElse("Free memory, or raise maxmemory.")
             + (now.hasPages() && !now.canPageOut() ? disks : ""));
   }
 

@@ -35,6 +35,8 @@ public final class StatusCommand implements Callable<Integer> {
             connection.timeoutOr(ClusterSurvey.AFTER_FIRST));
     LimitReport limits = LimitReport.ask(survey.readersOfRedis());
     List<JsonObject> nodes = survey.members().stream().map(it -> describe(it, limits)).toList();
+    Optional<MemoryReport> memory = MemoryReport.ask(survey.readersOfRedis());
+    memory.ifPresent(it -> nodes.forEach(node -> node.add("memory", it.json())));
     new TextTable(terminal)
         .column("NODE", "node_id")
         .column("ADDRESS", "address")
@@ -50,6 +52,7 @@ public final class StatusCommand implements Callable<Integer> {
     List<JsonObject> statuses = survey.members().stream().map(NodeReport::status).toList();
     if (!terminal.isJson()) { // the JSON of each node has that node's view of the servers
       failover.ifPresent(this::write);
+      memory.ifPresent(it -> it.write(terminal));
       writeParagraph(limits.lines());
       writeParagraph(new PageReport(statuses).lines());
     }

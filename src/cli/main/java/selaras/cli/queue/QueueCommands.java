@@ -34,6 +34,7 @@ public final class QueueCommands {
   private static final List<String> FULLNESS =
       List.of(
           "bytes",
+          "memory_bytes",
           "limit",
           "limit_kind",
           "limit_setting",

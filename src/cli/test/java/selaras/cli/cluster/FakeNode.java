@@ -65,6 +65,7 @@ final class FakeNode implements AutoCloseable {
         });
     server.createContext(
         "/queues/limits", call -> answer(call, 200, "{'findings':[],'omitted':0}"));
+    server.createContext("/status/memory", call -> answer(call, 404, "{}"));
     server.start();
   }
 

@@ -69,7 +69,7 @@ final class RedisCensusIT {
     assertThat(result.bytesOf(Account.CACHE)).isCloseTo(cache, withinPercentage(10));
     assertThat(result.cacheByWriter().get("team1")).isCloseTo(cache / 2, withinPercentage(10));
     assertThat(result.bytesOf(Account.FOREIGN)).isCloseTo(foreign, withinPercentage(10));
-    assertThat(result.advice())
+    assertThat(result.advice().orElseThrow())
         .contains("the cache", "Delete cached values")
         .doesNotContain("Consume");
     assertExplained(result);

@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
 import selaras.async.Futures;
+import selaras.memory.Account;
+import selaras.memory.MemoryCensus;
 import selaras.memory.MemoryPolicy;
 import selaras.queue.MessageCountLimit;
 import selaras.queue.Ordering;
@@ -223,6 +225,24 @@ final class BacklogsIT {
     ageSample(counts, "newer", minutes);
     ageSample(counts, "newer_usage", minutes);
     queues.work.sweep(only);
+  }
+
+  @Test
+  void memoryTakenByTheCache_isBlamedOnTheCache() {
+    queues.produce("orders", "1");
+    used.set(35_000);
+    memory.measured(
+        new MemoryCensus(
+            35_000, Map.of(Account.CACHE, 30_000L, Account.queue("orders"), 700L), Map.of()));
+
+    assertThat(backlogs.ofQueue("orders").memoryBytes()).isEqualTo(700);
+    assertThat(findings())
+        .hasSize(2)
+        .allSatisfy(
+            it ->
+                assertThat(it)
+                    .contains("30,000 bytes, is taken by the cache", "Delete cached values")
+                    .doesNotContain("Consume"));
   }
 
   @Test

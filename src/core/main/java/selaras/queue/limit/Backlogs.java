@@ -80,9 +80,29 @@ public final class Backlogs {
 
   /** Returns the limits that all queues reach together, without their growth. Does not block. */
   public List<Fullness> ofCluster() {
+    return sharedLimits().stream().map(this::withCause).toList();
+  }
+
+  private List<Fullness> sharedLimits() {
     return Stream.concat(
             MemoryFullness.of(memory.allowances()).stream(), messageCount.fullness().stream())
         .toList();
+  }
+
+  /** Adds the advice that fits whatever has filled Redis. */
+  private Fullness withCause(Fullness it) {
+    Optional<String> advice = Optional.empty();
+    if (it.limit().kind() == Limit.Kind.MEMORY) {
+      advice = memory.census().advice();
+    } else if (it.limit().kind() == Limit.Kind.MEMORY_SHARE
+        && memory.allowances().isUnderPressure()) {
+      advice =
+          memory
+              .census()
+              .adviceBeyondQueues()
+              .map("Quotas have shrunk since Redis is short of memory. "::concat);
+    }
+    return new Fullness(it.limit().advising(advice), it.used(), it.growth());
   }
 
   /** Returns the warning that an empty queue with this definition has. Does not block. */
@@ -111,14 +131,16 @@ public final class Backlogs {
             .min(nearness)
             .orElseThrow();
     Fullness first =
-        Stream.concat(Stream.of(own), growing(ofCluster(), parts).stream())
+        Stream.concat(Stream.of(own), growing(sharedLimits(), parts).stream())
             .min(nearness)
             .orElseThrow();
     boolean dropsOldest =
         own.limit().kind() != Limit.Kind.PRINCIPAL_MESSAGES
             && parts.stream().anyMatch(PartitionUsage::dropsOldest)
             && parts.stream().allMatch(it -> it.dropsOldest() || it.messages() == 0);
-    return new Backlog(queue, bytes, first, own, warning(parts), dropsOldest);
+    long inRedis = memory.census().bytesOf(HiddenQueue.accountOf(queue));
+    return new Backlog(
+        queue, bytes, inRedis, withCause(first), withCause(own), warning(parts), dropsOldest);
   }
 
   /**

@@ -1,6 +1,7 @@
 package selaras.queue.policy;
 
 import java.util.Locale;
+import java.util.Optional;
 import selaras.memory.ByteText;
 
 /**
@@ -9,8 +10,10 @@ import selaras.memory.ByteText;
  * @param value in bytes or in messages, as its kind counts
  * @param isPerPartition whether the queue has several partitions, each of which may hold that much
  * @param use what takes most of a share of the memory
+ * @param advice replaces the usual remedy if the cause lies elsewhere
  */
-public record Limit(Kind kind, long value, boolean isPerPartition, Use use) {
+public record Limit(
+    Kind kind, long value, boolean isPerPartition, Use use, Optional<String> advice) {
 
   /** What a limit counts, and which settings raise it. */
   public enum Kind {
@@ -73,7 +76,7 @@ public record Limit(Kind kind, long value, boolean isPerPartition, Use use) {
         "Consume jobs, lower job_retention_ms"),
     TRANSACTIONS(" with transactions that are prepared and have not ended", "End them"),
     TEXTS(" with texts that have not gone into pages yet", "Wait for the disks"),
-    CALL(" with this call alone, since Redis is crowded", "Wait, send less in one call"),
+    CALL(" with this call alone, since Redis is short of memory", "Wait, send less in one call"),
     ANSWERS(
         " with the request ids and deduplication ids that it remembers",
         "Wait for those to expire, number the request ids");
@@ -92,11 +95,15 @@ public record Limit(Kind kind, long value, boolean isPerPartition, Use use) {
   }
 
   public Limit(Kind kind, long value, boolean isPerPartition) {
-    this(kind, value, isPerPartition, Use.MESSAGES);
+    this(kind, value, isPerPartition, Use.MESSAGES, Optional.empty());
   }
 
   public Limit filledBy(Use other) {
-    return new Limit(kind, value, isPerPartition, other);
+    return new Limit(kind, value, isPerPartition, other, advice);
+  }
+
+  public Limit advising(Optional<String> other) {
+    return new Limit(kind, value, isPerPartition, use, other);
   }
 
   /** Returns the setting that moves the limit most directly. */
@@ -127,7 +134,7 @@ public record Limit(Kind kind, long value, boolean isPerPartition, Use use) {
   }
 
   public String remedy() {
-    return use.remedy + ", or " + howToRaise() + ".";
+    return advice.orElseGet(() -> use.remedy + ", or " + howToRaise() + ".");
   }
 
   public static String messagesText(long messages) {

@@ -47,6 +47,7 @@ public class MetricRegistry {
       PageMetrics pages,
       TopicMetrics topics,
       LimitMetrics limits,
+      MemoryMetrics memory,
       ScheduleMetrics schedules,
       JoinMetrics joins,
       NodeState state) {
@@ -58,6 +59,7 @@ public class MetricRegistry {
     pages.describe(metrics);
     topics.describe(metrics);
     limits.describe(metrics);
+    memory.describe(metrics);
     schedules.describe(metrics);
     joins.describe(metrics);
     Info.builder()

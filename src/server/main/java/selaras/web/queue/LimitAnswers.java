@@ -22,6 +22,7 @@ public final class LimitAnswers {
   /** Adds what a queue or topic holds, and the limit that it reaches first. */
   public static JsonAnswer withBacklog(JsonAnswer answer, Backlog backlog) {
     return withFullness(answer.with("bytes", backlog.bytes()), backlog.first())
+        .with("memory_bytes", backlog.memoryBytes())
         .withFlag("drops_oldest", backlog.dropsOldest() && backlog.first().equals(backlog.own()))
         .with("limit_warning", backlog.warning().orElse(null));
   }

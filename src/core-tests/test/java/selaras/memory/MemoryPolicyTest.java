@@ -1,0 +1,136 @@
+package selaras.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import selaras.access.Owner;
+import selaras.access.PrincipalShare;
+import selaras.memory.MemoryRefusal.Cause;
+import selaras.store.MasterUsage;
+
+/** The policy for a Redis of 40 MB, whose reserve begins at 36 MB. */
+final class MemoryPolicyTest {
+  private static final long MB = 1_000_000;
+  private static final Account ORDERS = Account.queue("orders");
+  private static final Owner BILLING = new Owner("billing");
+
+  private final MemoryPolicy policy =
+      new MemoryPolicy(
+          new MemorySettings(25, 10, new PrincipalShare(50)),
+          () -> List.of(master(this.used)),
+          () -> {},
+          OptionalLong::empty);
+  private long used;
+
+  private static MasterUsage master(long bytes) {
+    return new MasterUsage(
+        "a", OptionalLong.of(bytes), OptionalLong.of(40 * MB), OptionalLong.empty());
+  }
+
+  private long quotaAt(long bytes) {
+    used = bytes;
+    return policy.allowances().partitionQuota(1);
+  }
+
+  private Optional<Cause> refusal(Account account, Owner owner, long bytes) {
+    return policy.admit(account, owner, bytes).map(MemoryRefusal::cause);
+  }
+
+  private Cause fill(Account account, Owner owner) {
+    Optional<Cause> cause;
+    while ((cause = refusal(account, owner, 10_000)).isEmpty()) {
+      used += 10_000;
+    }
+    return cause.get();
+  }
+
+  @Test
+  void quota_shrinksWithTheSquareOfTheFreeMemory_butNeverToNothing() {
+    assertThat(quotaAt(23 * MB)).isEqualTo(10 * MB);
+    assertThat(quotaAt(24 * MB)).isEqualTo(5 * MB);
+    assertThat(quotaAt(29_500_000)).isEqualTo(10 * MB / 4);
+    assertThat(quotaAt(32_750_000)).isEqualTo(10 * MB / 16);
+    assertThat(quotaAt(41 * MB)).isEqualTo(20_000);
+  }
+
+  @Test
+  void everyAccountAndThirtyQueues_filledInTurn_leaveSpaceForASmallQueue() {
+    List.of(Account.CACHE, Account.SCHEDULES, Account.FENCES).forEach(it -> fill(it, Owner.NOBODY));
+    for (int queues = 0; queues < 30; queues++) {
+      for (long own = 0; own < quotaAt(used); own += 1_000) {
+        used += 1_000;
+      }
+    }
+
+    assertThat(used).isLessThan(35_500_000);
+    assertThat(refusal(ORDERS, Owner.NOBODY, 16_000)).isEmpty();
+    assertThat(refusal(ORDERS, Owner.NOBODY, 100_000)).contains(Cause.CALL);
+  }
+
+  @Test
+  void cache_borrowsHalfOfRedis_withoutShrinkingAnyQuota() {
+    assertThat(fill(Account.CACHE, Owner.NOBODY)).isEqualTo(Cause.QUOTA);
+    assertThat(used).isEqualTo(20 * MB);
+    assertThat(policy.allowances().isUnderPressure()).isFalse();
+  }
+
+  @Test
+  void oneTeam_getsOnlyItsShareOfTheCache() {
+    assertThat(fill(Account.CACHE, BILLING)).isEqualTo(Cause.PRINCIPAL_MEMORY);
+    assertThat(used).isEqualTo(10 * MB);
+    policy.measured(
+        new MemoryCensus(used, Map.of(Account.CACHE, used), Map.of(BILLING.fingerprint(), used)));
+
+    assertThat(refusal(Account.CACHE, BILLING, 1)).contains(Cause.PRINCIPAL_MEMORY);
+    assertThat(refusal(Account.CACHE, new Owner("shop"), 1)).isEmpty();
+    assertThat(refusal(ORDERS, BILLING, 1)).isEmpty();
+  }
+
+  @Test
+  void overwritingAValue_usesUpNoShare() {
+    for (int i = 0; i < 100; i++) {
+      assertThat(refusal(Account.CACHE, BILLING, MB)).isEmpty();
+    }
+  }
+
+  @Test
+  void reserve_admitsOnlySmallTransactions() {
+    used = 36 * MB;
+    assertThat(refusal(ORDERS, Owner.NOBODY, 1)).contains(Cause.RESERVE);
+    assertThat(refusal(Account.TRANSACTIONS, Owner.NOBODY, 16_000)).isEmpty();
+    assertThat(refusal(Account.TRANSACTIONS, Owner.NOBODY, 17_000)).contains(Cause.CALL);
+  }
+
+  @Test
+  void inARedisCluster_theFullestMasterSetsThePressure() {
+    Allowances now =
+        new MemoryPolicy(() -> List.of(master(0), master(24 * MB)), 25, 10).allowances();
+    assertThat(now.partitionQuota(4)).isEqualTo(5 * MB / 2);
+    assertThat(now.spareBytes()).isEqualTo(-8 * MB);
+  }
+
+  @Test
+  void census_isRepeatedAfterAChangeOrWithAge_butRestsFirst() {
+    var millis = new AtomicLong();
+    List<Long> starts = new ArrayList<>();
+    Supplier<MemoryCensus> census =
+        () -> {
+          starts.add(millis.getAndAdd(100));
+          return new MemoryCensus(used, Map.of(), Map.of());
+        };
+    var task = new CensusTask(policy, census, () -> millis.get() * 1_000_000);
+    for (int second = 0; second < 30; second++) {
+      millis.set(second * 1_000L);
+      used = second < 2 ? 10 * MB : 11 * MB;
+      task.run();
+    }
+    assertThat(starts).containsExactly(0L, 6_000L, 22_000L);
+  }
+}
