@@ -4,7 +4,7 @@ import { call, segment } from './api.js';
 import { action } from './rows.js';
 import { createRow, updateRow } from './queue-row.js';
 import { describeLimit } from './limits.js';
-import { duration, el, number, write } from './text.js';
+import { count, date, duration, el, number, write } from './text.js';
 import { may, updateRights } from './rights.js';
 import { MessageList } from './queue-messages.js';
 import { openDetails } from './details.js';
@@ -53,10 +53,18 @@ function showPresent(queue, section, messages) {
     const stats = await call('GET', `/queue/stats/${segment(queue)}`);
     updateRow(row, stats);
     messages.showCounts(stats);
-    write(limit, `${describeLimit(stats)} ${stats.limit_warning ?? ''}`);
+    write(limit, `${describeLimit(stats)} ${stats.limit_warning ?? ''} ${describeJobHistory(stats)}`);
     const isMissing = await call('GET', `/queue/${segment(queue)}`).then(() => false, (failure) => failure.status === 404);
     showAbsence(isMissing ? 'There is no queue with this name now.' : '');
   }, section.querySelector('.trouble'));
+}
+
+function describeJobHistory({ finished_jobs: jobs, job_history_since: since, job_history_truncated: isTruncated }) {
+  if (!since) {
+    return '';
+  }
+  const dropped = isTruncated ? ' Older ones were dropped to free space.' : '';
+  return `Job history: ${count(jobs ?? 0, 'finished job', 'finished jobs')} since ${date(since)}.${dropped}`;
 }
 
 function createRowWithDetails(queue) {

@@ -17,7 +17,7 @@
 --   jobs       how many of its jobs are in the index. It may hold a few more, which expired while it was being written
 --   live       its entries in the index. A job whose sender may reuse its id (job/reuse) has a second one, <id>;<owner>
 --   succeeded, failed, cancelled, expired   the number of its records in each state
---   weight     the memory that its content took in Redis
+--   weight     the memory that its jobs would take in Redis, with all results of those that are joins
 --   pins       how many joins, notices and later pages refer to it
 --   holds      the numbers of the pages that it pins, which hold parts of its joins
 local index = require 'archive/index'

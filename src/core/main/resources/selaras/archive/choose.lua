@@ -2,8 +2,8 @@
 -- copied. A finished join leaves with all its parts; if they do not fit, they go first, one run of places per page.
 --   page_bytes, page_items  the size and the number of items at which a page ends
 -- Returns the time in ms; the size; the chosen entries of JOBS_ENDED, whose records the node reads itself; the key and
---         the value of each other item (ArchivePage in Java); the plan for archive/enter, as JSON; and 1 if it has only
---         cleared entries out of the way, so that another call may find more
+--         the value of each other item (ArchivePage in Java); the plan for archive/enter, as JSON; and 1 if another
+--         call may find more
 local holds = require 'join/holds'
 local integer = require 'store/integer'
 local joins = require 'join/joins'
@@ -75,4 +75,5 @@ for _, id in ipairs(redis.call('ZRANGE', p.JOINS_COPIES, 0, JOINS_AT_ONCE - 1)) 
   end
   plan.copies[id] = places[1] and {created = join.created, places = places}
 end
-return {p.now, bytes, entries, items, cjson.encode(plan), (has_skipped or next(held)) and 1 or 0}
+local is_full = not has_space() or joins_seen == JOINS_AT_ONCE
+return {p.now, bytes, entries, items, cjson.encode(plan), (is_full or has_skipped or next(held)) and 1 or 0}

@@ -19,7 +19,7 @@ local plan, page = cjson.decode(args.plan), catalog.new_page(p)
 local function count_job_bytes()
   return redis.call('HGET', p.COUNTS, 'job_bytes') or 0
 end
-local bytes_before, complete = count_job_bytes(), {}
+local complete = {}
 
 for id, run in pairs(plan.runs) do
   local join = joins.get_same(p, {id = id, created = run.created})
@@ -40,6 +40,7 @@ for id, copies in pairs(plan.copies) do
   end
 end
 
+page.weight = count_job_bytes()
 local is_chosen, must_stay, ids, times, record_bytes = {}, records.staying_check(p), {}, {}, 0
 for _, entry in ipairs(args.entries) do
   is_chosen[entry] = true
@@ -55,6 +56,7 @@ records.take_ended(p, function(entry)
   for _, number in ipairs(size and {} or joins.hand_over(p, complete[id])) do
     page.holds[#page.holds + 1] = tonumber(number)
   end
+  page.weight = page.weight + (not size and complete[id].paged_bytes or 0)
   ids[#ids + 1], times[#times + 1], record_bytes = id, time, record_bytes + (size or records.get(p, id).size)
   return true
 end)
@@ -67,7 +69,7 @@ if ids[1] or page.pins > 0 then  for i, state in ipairs({'succeeded', 'failed', 
     reusable[#reusable + 1] = require('job/reuse').was_thrown_away(job) and job or nil
   end
   records.delete(p, ids, record_bytes)
-  page.name, page.from, page.weight = args.page, args.ended_from, bytes_before - count_job_bytes()
+  page.name, page.from, page.weight = args.page, args.ended_from, page.weight - count_job_bytes()
   catalog.append_page(p, page, ids, times, reusable)
 if p:has('JOB_OF') then
     p:announce() -- results may have held back the deliveries

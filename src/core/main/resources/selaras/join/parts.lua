@@ -195,7 +195,8 @@ local function pin_new_page(p, join, page)
   page.pins = page.pins + redis.call('ZADD', key(p, join, 'pins'), integer(page.number), integer(page.number))
 end
 
--- Replaces the outcomes at some places by references to a new page that has them.
+-- Replaces the outcomes at some places by references to a new page that has them. The join counts the memory that this
+-- frees in paged_bytes.
 function parts.page_out_copies(p, join, places, page)
   local references, before, after = {}, 0, 0
   for _, place in ipairs(places) do
@@ -211,6 +212,7 @@ function parts.page_out_copies(p, join, places, page)
     pin_new_page(p, join, page)
     add_copy_bytes(p, join, -before)
     parts.add_bytes(p, join, after - before)
+    join.paged_bytes = (join.paged_bytes or 0) + before - after
   end
 end
 

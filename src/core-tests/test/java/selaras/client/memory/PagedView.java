@@ -40,7 +40,8 @@ final class PagedView extends Jedis {
     }
     String withoutCatalog =
         script.replace(
-            "if kind == 'hash'", "if string.find(key, '}:pages') then elseif kind == 'hash'");
+            "if kind == 'hash'",
+            "if string.find(key, '}:pages') or string.find(key, '}:archive') then elseif kind == 'hash'");
     Map<String, List<String>> keys = new TreeMap<>();
     for (String key : ((String) super.eval(withoutCatalog, keyCount, params)).split("\3", -1)) {
       List<String> words = List.of(key.split("\2", -1));

@@ -100,7 +100,9 @@ final class StoredRecords {
     partition.require(sorted(listed).equals(ids(false)), "each ended record is listed once");
     Map<String, String> counts = partition.key("counts");
     partition.require(
-        number(counts.get("job_bytes")) == bytes(true) + bytes(false), "records are counted");
+        number(counts.get("job_bytes")) - number(counts.get("archive_bytes"))
+            == bytes(true) + bytes(false),
+        "records are counted");
     partition.require(number(counts.get("result_bytes")) == bytes(false), "results are counted");
   }
 

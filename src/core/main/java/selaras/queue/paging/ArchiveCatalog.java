@@ -18,6 +18,9 @@ public interface ArchiveCatalog {
     /** Returns about how much memory the content takes in Redis. */
     long bytes();
 
+    /** Returns false if it has all the history that can leave now. */
+    boolean mayHaveMore();
+
     /**
      * Adds the page, which must be safely stored, and removes its content from Redis. Does nothing
      * after {@link PageWriter#MAX_MOVE_TIME}.

@@ -81,15 +81,21 @@ public final class PageWriter {
   /**
    * Does the same for the job history of a partition. Its pages are written one at a time, because
    * each starts where the previous one ended.
+   *
+   * @param minBytes less history than this is not worth a page
    */
-  long beginHistory(Partition partition, long wantedBytes) {
+  long beginHistory(Partition partition, long wantedBytes, long minBytes) {
     awaitAllBut(PAGES_AT_ONCE - 1);
-    Optional<Draft> first = catalog.archive().draft(partition, rules);
+    Optional<Draft> first =
+        catalog
+            .archive()
+            .draft(partition, rules)
+            .filter(it -> it.mayHaveMore() || it.bytes() >= minBytes);
     first.ifPresent(
         it ->
             moves.add(
                 CompletableFuture.runAsync(() -> archive(partition, it, wantedBytes), threads)));
-    return first.isPresent() ? wantedBytes : 0;
+    return first.map(it -> it.mayHaveMore() ? wantedBytes : it.bytes()).orElse(0L);
   }
 
   private void archive(Partition partition, Draft first, long wantedBytes) {
@@ -100,7 +106,7 @@ public final class PageWriter {
       left -= draft.bytes();
       // a remainder that would not fill a page is left to the next turn, which has fresh counts
       next =
-          left >= rules.pageBytes() && draft.bytes() >= first.bytes() / 2
+          left >= rules.pageBytes() && draft.mayHaveMore()
               ? catalog.archive().draft(partition, rules)
               : Optional.empty();
     }

@@ -33,6 +33,10 @@ public final class TextBudget {
   private static final int PAGES_PER_TURN = 32;
 
   private static final Duration RETRY_STUCK_AFTER = Duration.ofSeconds(10);
+
+  /** Results usually wait only for their notices to be carried. */
+  private static final Duration RETRY_HISTORY_AFTER = Duration.ofMillis(200);
+
   private static final Duration RATE_WINDOW = Duration.ofSeconds(1);
 
   /**
@@ -47,7 +51,7 @@ public final class TextBudget {
   }
 
   /** Texts that could not leave when that was last tried. */
-  private record Stuck(long bytes, long since) {}
+  private record Stuck(long bytes, long until) {}
 
   private record Candidate(Partition partition, long bytes, long historyBytes, double coldness) {}
 
@@ -99,7 +103,7 @@ public final class TextBudget {
   /** Moves texts out if the latest looks ask for it, and returns whether it has. Blocks. */
   public boolean makeRoom() {
     long now = nanos.getAsLong();
-    stuck.values().removeIf(it -> now - it.since >= RETRY_STUCK_AFTER.toNanos());
+    stuck.values().removeIf(it -> now - it.until >= 0);
     Map<String, List<Candidate>> byMaster =
         seen.entrySet().stream()
             .map(it -> candidate(it.getKey(), it.getValue()))
@@ -144,27 +148,42 @@ public final class TextBudget {
     long maxTurn = (long) PAGES_PER_TURN * rules.pageBytes();
     for (Candidate it : coldestFirst) {
       boolean isOverShare = it.bytes >= rules.maxTexts().applyAsLong(it.partition);
-      if ((isOverShare || excess > 0) && it.bytes >= Math.min(MIN_PAGE_BYTES, budget / 4)) {
+      if ((isOverShare || excess > 0) && it.bytes >= minPageBytes()) {
         long wanted = isOverShare ? it.bytes : Math.min(it.bytes, excess);
         long begun = begin(it, Math.min(wanted, maxTurn));
         excess -= begun > 0 ? wanted : it.bytes;
         if (begun > 0) {
           moved.add(it.partition);
         } else {
-          stuck.put(it.partition, new Stuck(movableBytes(look(it.partition)), nanos.getAsLong()));
+          noteStuck(it.partition);
         }
       }
     }
+  }
+
+  private long minPageBytes() {
+    return Math.min(MIN_PAGE_BYTES, rules.budget().getAsLong() / 4);
+  }
+
+  private void noteStuck(Partition partition) {
+    Depth depth = look(partition);
+    Duration pause =
+        historyBytes(depth) > depth.residentBytes() ? RETRY_HISTORY_AFTER : RETRY_STUCK_AFTER;
+    stuck.put(partition, new Stuck(movableBytes(depth), nanos.getAsLong() + pause.toNanos()));
   }
 
   /** A partition with damaged data must not keep the others from being paged. */
   private long begin(Candidate candidate, long bytes) {
     Partition partition = candidate.partition;
     long history = candidate.historyBytes;
-    boolean isWorthAPage = history >= MIN_PAGE_BYTES || 2 * history > candidate.bytes;
     try {
-      long begun = isWorthAPage ? writer.beginHistory(partition, Math.min(bytes, history)) : 0;
-      return begun < bytes ? begun + writer.begin(partition, bytes - begun) : begun;
+      long begun =
+          history > 0 && history >= minPageBytes()
+              ? writer.beginHistory(partition, Math.min(bytes, history), minPageBytes())
+              : 0;
+      return begun < bytes && (begun == 0 || candidate.bytes - history >= minPageBytes())
+          ? begun + writer.begin(partition, bytes - begun)
+          : begun;
     } catch (StoreUnavailableException | UncheckedIOException e) {
       throw e;
     } catch (RuntimeException e) {

@@ -48,7 +48,7 @@ final class RedisArchiveCatalog implements ArchiveCatalog {
     Chosen chosen;
     do {
       chosen = new Chosen(partition, (List<?>) run(partition, call));
-    } while (chosen.content.isEmpty() && chosen.hasSkipped);
+    } while (chosen.bytes == 0 && chosen.mayHaveMore);
     return chosen.content.isEmpty() ? Optional.empty() : Optional.of(chosen);
   }
 
@@ -58,7 +58,7 @@ final class RedisArchiveCatalog implements ArchiveCatalog {
     private final long chosenAt;
     private final long bytes;
     private final String plan;
-    private final boolean hasSkipped;
+    private final boolean mayHaveMore;
     private final List<String> entries = new ArrayList<>();
     private final List<ArchivedJob.Head> jobs = new ArrayList<>();
     private final List<PagedText> content = new ArrayList<>();
@@ -74,7 +74,7 @@ final class RedisArchiveCatalog implements ArchiveCatalog {
             content, (String) items.get(i), ((String) items.get(i + 1)).getBytes(UTF_8));
       }
       plan = (String) reply.get(4);
-      hasSkipped = reply.get(5).equals(1L);
+      mayHaveMore = reply.get(5).equals(1L);
     }
 
     /** Uses no script, which would copy each result twice. */
@@ -101,6 +101,11 @@ final class RedisArchiveCatalog implements ArchiveCatalog {
     @Override
     public long bytes() {
       return bytes;
+    }
+
+    @Override
+    public boolean mayHaveMore() {
+      return mayHaveMore;
     }
 
     @Override
