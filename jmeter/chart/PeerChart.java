@@ -14,13 +14,13 @@ import java.util.stream.Stream;
  * a change of their tables: {@code java jmeter/chart/PeerChart.java}.
  *
  * <p>A table counts if it has a column "Selaras / X" and stands under a heading that ends with
- * "beside X". If a heading has several, the bold words before each tell them apart.
+ * "compared with X". If a heading has several, the bold words before each tell them apart.
  */
 public final class PeerChart {
   private static final Path TABLES = Path.of("docs/reference/benchmarks.md");
   private static final Path CHART = Path.of("docs/pictures/peers.svg");
 
-  private static final Pattern HEADING = Pattern.compile("#+ (.* beside (.+))\\n");
+  private static final Pattern HEADING = Pattern.compile("#+ (.* compared with (.+))\\n");
   private static final Pattern TABLE = Pattern.compile("(?m)(?:^\\|.*\\n)+");
   private static final Pattern BOLD_OPENING = Pattern.compile("(?m)^\\*\\*(.+?)\\.?\\*\\*");
   private static final Pattern RATIO =
