@@ -2761,6 +2761,7 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Revocations"}
+              example: {success: true, revoked: [9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08], enforced: true, pending_nodes: []}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
@@ -2781,12 +2782,15 @@ paths:
                 token: {type: string, description: a static token or a JWT}
                 sha256: {type: string, pattern: "^[0-9a-fA-F]{64}$", description: the digest of a static token}
                 principal: {type: string, description: revokes the static tokens that this principal has now}
+            examples:
+              digest: {value: {sha256: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08}}
       responses:
         "200":
           description: The tokens that this call has revoked
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Revocations"}
+              example: {success: true, revoked: [9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08], enforced: true, pending_nodes: []}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
@@ -4422,10 +4426,11 @@ components:
         connected: {type: boolean, description: "whether messages arrive; if not, every read goes to Redis"}
     Revocations:
       type: object
-      required: [success, revoked, pending_nodes]
+      required: [success, revoked, enforced, pending_nodes]
       properties:
         success: {$ref: "#/components/schemas/Success"}
         revoked: {type: array, items: {type: string}, description: SHA-256 digests}
+        enforced: {type: boolean, description: "false in open mode, which checks no tokens"}
         pending_nodes: {type: array, items: {type: string}, description: the members that have not yet applied all revocations}
     Status:
       type: object

@@ -35,7 +35,8 @@ final class TokensTest {
     var tokens =
         new StaticTokens(
             "here", List.of("# mine", "", "  alice  client\t" + SECRET.toUpperCase(Locale.ROOT)));
-    assertThat(tokens.find("secret")).hasValue(proof("alice", Role.CLIENT, Long.MAX_VALUE));
+    assertThat(tokens.find("secret"))
+        .hasValue(proof("secret", "alice", Role.CLIENT, Long.MAX_VALUE));
     assertThat(tokens.find(SECRET)).isEmpty();
     assertThat(tokens.find("")).isEmpty();
     assertThat(new StaticTokens("here", List.of("#")).isEmpty()).isTrue();
@@ -62,7 +63,7 @@ final class TokensTest {
     write(file, "bob reader " + OTHER, 2);
     assertThat(tokens.find("other")).isEmpty();
     clock.addAndGet(10);
-    assertThat(tokens.find("other")).hasValue(proof("bob", Role.READER, Long.MAX_VALUE));
+    assertThat(tokens.find("other")).hasValue(proof("other", "bob", Role.READER, Long.MAX_VALUE));
     assertThat(tokens.find("secret")).isEmpty();
     assertThat(tokens.areOutdated()).isFalse();
     // the last three are files of which only a part has been written
@@ -94,7 +95,7 @@ final class TokensTest {
     Path file = directory.resolve("tokens");
     write(file, "\uFEFFalice client " + SECRET + "\r", 1);
     assertThat(new TokenFile(file, Duration.ofNanos(10), clock::get).find("secret"))
-        .hasValue(proof("alice", Role.CLIENT, Long.MAX_VALUE));
+        .hasValue(proof("secret", "alice", Role.CLIENT, Long.MAX_VALUE));
     Files.writeString(file, "alice client " + SECRET, StandardCharsets.UTF_16);
     assertThatThrownBy(() -> new TokenFile(file, Duration.ofNanos(10), clock::get))
         .hasMessageContaining(file + " is UTF-16");
@@ -112,7 +113,7 @@ final class TokensTest {
         token -> {
           asked.incrementAndGet();
           return token.startsWith("good")
-              ? Optional.of(proof("alice", Role.CLIENT, token.equals("good") ? 30 : 1_000))
+              ? Optional.of(proof(token, "alice", Role.CLIENT, token.equals("good") ? 30 : 1_000))
               : Optional.empty();
         };
     var tokens = new CachedTokens(List.of(source), Map::of, 2, Duration.ofMillis(100), clock::get);
@@ -136,7 +137,7 @@ final class TokensTest {
     assertThat(asked).as(token + " at " + at).hasValue(times);
   }
 
-  private static Proof proof(String name, Role role, long until) {
-    return new Proof(Sha256.of(name), new Caller(name, role), until);
+  private static Proof proof(String token, String name, Role role, long until) {
+    return new Proof(Sha256.of(token), new Caller(name, role), until);
   }
 }

@@ -32,7 +32,7 @@ public interface Temporaries {
   List<String> delete(List<String> names);
 
   /** Returns the feed of each of these queues and consumers. */
-  Map<String, Feed> feedsOf(List<String> names);
+  Map<String, QueueFeed> feedsOf(List<String> names);
 
   /** Returns the number of temporaries. */
   long count();

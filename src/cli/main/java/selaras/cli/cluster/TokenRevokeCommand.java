@@ -65,6 +65,10 @@ public final class TokenRevokeCommand implements Runnable {
   @Override
   public void run() {
     JsonObject outcome = cluster.change("POST", REVOCATIONS, leaked.body());
+    if (!outcome.get("enforced").getAsBoolean()) {
+      throw new CommandFailure(
+          "the revocation is stored, but has no effect while security.mode=open checks no tokens");
+    }
     awaitConfirmations(outcome);
     if (!outcome.getAsJsonArray(PENDING).isEmpty()) {
       throw new CommandFailure(

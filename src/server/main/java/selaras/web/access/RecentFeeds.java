@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import selaras.async.Throttle;
-import selaras.temporary.Feed;
+import selaras.temporary.QueueFeed;
 import selaras.temporary.Temporaries;
 
 /**
@@ -16,20 +16,20 @@ import selaras.temporary.Temporaries;
  * permissions seldom needs Redis. Thread-safe.
  */
 @Singleton
-class RecentFeeds implements Function<String, Feed> {
+class RecentFeeds implements Function<String, QueueFeed> {
   private static final int MAX_ENTRIES = 20_000;
 
   private final Throttle expiries = new Throttle(Duration.ofSeconds(5), System.nanoTime());
-  private final Map<String, Feed> feeds = new ConcurrentHashMap<>();
+  private final Map<String, QueueFeed> feeds = new ConcurrentHashMap<>();
 
   @Inject private Temporaries temporaries;
 
   @Override
-  public Feed apply(String queue) {
+  public QueueFeed apply(String queue) {
     if (feeds.size() >= MAX_ENTRIES || expiries.allows(System.nanoTime())) {
       feeds.clear();
     }
-    Feed feed = feeds.get(queue);
+    QueueFeed feed = feeds.get(queue);
     if (feed == null) {
       feed = temporaries.feedsOf(List.of(queue)).get(queue);
       feeds.put(queue, feed);

@@ -55,9 +55,6 @@ public class RevocationsResource {
   public JsonAnswer revoke(Body body) {
     if (Stream.of("token", "sha256", "principal").filter(body::has).count() != 1) {
       throw Problem.badMember("token", "give exactly one of token, sha256 and principal");
-    } else if (settings.isOpen()) {
-      throw Problem.badMember(
-          "token", "cannot be revoked, because security.mode=open checks no tokens");
     }
     Map<String, Long> expiries = expiriesOf(body);
     gate.require(UpgradeLevel.RELEASE_0_8, "revocations");
@@ -94,6 +91,7 @@ public class RevocationsResource {
   private JsonAnswer describe(Collection<String> ids) {
     return JsonAnswer.success()
         .with("revoked", ids.stream().sorted().toList())
+        .with("enforced", !settings.isOpen())
         .with("pending_nodes", settings.isOpen() ? List.of() : sync.pendingMembers());
   }
 }

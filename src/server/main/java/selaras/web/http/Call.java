@@ -16,7 +16,7 @@ import selaras.access.Owner;
 import selaras.access.Role;
 import selaras.access.rules.NameKind;
 import selaras.access.rules.Right;
-import selaras.temporary.Feed;
+import selaras.temporary.QueueFeed;
 import selaras.temporary.TemporaryName;
 import selaras.temporary.TemporaryRefusedException;
 
@@ -69,7 +69,7 @@ public final class Call {
   private Query parameters;
   private volatile Caller caller;
   private Attachments attachments;
-  private Function<String, Feed> feeds = queue -> Feed.NONE;
+  private Function<String, QueueFeed> feeds = queue -> QueueFeed.NONE;
 
   /** The names that the method has asked for, for a later check. */
   private final List<Need> needs = new ArrayList<>(0);
@@ -128,7 +128,7 @@ public final class Call {
   }
 
   /** Sets how the permission checks find out what feeds a temporary queue. */
-  public void findFeedsBy(Function<String, Feed> lookup) {
+  public void findFeedsBy(Function<String, QueueFeed> lookup) {
     feeds = lookup;
   }
 

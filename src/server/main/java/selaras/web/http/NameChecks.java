@@ -10,7 +10,7 @@ import selaras.access.Caller;
 import selaras.access.rules.NameKind;
 import selaras.access.rules.Right;
 import selaras.queue.HiddenQueue;
-import selaras.temporary.Feed;
+import selaras.temporary.QueueFeed;
 import selaras.temporary.TemporaryName;
 import selaras.topic.TopicStats;
 import selaras.topic.Topics;
@@ -26,13 +26,13 @@ import selaras.topic.Topics;
  *
  * @param feeds returns the feed of a temporary queue; may block
  */
-public record NameChecks(Caller caller, Function<String, Feed> feeds) {
+public record NameChecks(Caller caller, Function<String, QueueFeed> feeds) {
   private static final int MAX_SHOWN_CHARS = 256;
   private static final int LEAST_READ_AT_ONCE = 100;
 
   /** Creates checks that do not follow the feeds of temporary queues. */
   public NameChecks(Caller caller) {
-    this(caller, queue -> Feed.NONE);
+    this(caller, queue -> QueueFeed.NONE);
   }
 
   public boolean may(Right right, NameKind kind, String name) {
@@ -52,7 +52,7 @@ public record NameChecks(Caller caller, Function<String, Feed> feeds) {
         && (kind != NameKind.QUEUE || mayRead(feeds.apply(name)));
   }
 
-  public boolean mayRead(Feed feed) {
+  public boolean mayRead(QueueFeed feed) {
     return feed.topics().stream().allMatch(it -> may(Right.CONSUME, NameKind.TOPIC, it))
         && feed.subscription().stream()
             .allMatch(it -> may(Right.CONSUME, NameKind.QUEUE, it + ".*"));

@@ -17,7 +17,7 @@ import selaras.queue.redis.TopicQueues;
 import selaras.store.Polling;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
-import selaras.temporary.Feed;
+import selaras.temporary.QueueFeed;
 import selaras.temporary.Temporaries;
 import selaras.temporary.TemporaryName;
 import selaras.topic.redis.RedisTopics;
@@ -94,13 +94,13 @@ public final class RedisTemporaries implements Temporaries {
   }
 
   @Override
-  public Map<String, Feed> feedsOf(List<String> names) {
+  public Map<String, QueueFeed> feedsOf(List<String> names) {
     List<?> reply = (List<?>) catalog.run(TOPICS.call().data("names", names));
-    Map<String, Feed> feeds = new HashMap<>();
+    Map<String, QueueFeed> feeds = new HashMap<>();
     for (int i = 0; i < names.size(); i++) {
       List<String> words = texts(reply.get(i));
       Optional<String> subscription = Optional.of(words.getFirst()).filter(it -> !it.isEmpty());
-      feeds.put(names.get(i), new Feed(subscription, words.subList(1, words.size())));
+      feeds.put(names.get(i), new QueueFeed(subscription, words.subList(1, words.size())));
     }
     return feeds;
   }

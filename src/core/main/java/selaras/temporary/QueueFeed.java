@@ -8,6 +8,6 @@ import java.util.Optional;
  *
  * @param subscription the named subscription that it belongs to
  */
-public record Feed(Optional<String> subscription, List<String> topics) {
-  public static final Feed NONE = new Feed(Optional.empty(), List.of());
+public record QueueFeed(Optional<String> subscription, List<String> topics) {
+  public static final QueueFeed NONE = new QueueFeed(Optional.empty(), List.of());
 }
