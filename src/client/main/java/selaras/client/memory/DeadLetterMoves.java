@@ -23,7 +23,8 @@ final class DeadLetterMoves {
         source.states().in(State.DEAD).stream().limit(target.room()).toList();
     for (StoredMessage letter : letters) {
       source.states().remove(letter, EndCause.MOVED, now);
-      target.add(letter.content.revivedAwayFrom(name, letter.history(now)), now);
+      letter.successor =
+          Optional.of(target.add(letter.content.revivedAwayFrom(name, letter.history(now)), now));
     }
     return letters.size();
   }
@@ -49,7 +50,7 @@ final class DeadLetterMoves {
         InMemoryQueue origin = message.content.origin().flatMap(queues).orElse(null);
         if (origin != null && rooms.computeIfAbsent(origin, InMemoryQueue::room) > 0) {
           rooms.merge(origin, -1L, Long::sum);
-          origin.add(message.content.revivedAtOrigin(), now);
+          message.successor = Optional.of(origin.add(message.content.revivedAtOrigin(), now));
           source.acknowledge(message, JobArguments.Ack.MOVED, now);
           moved++;
         } else {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import selaras.client.memory.InMemoryParts.Part;
 import selaras.client.memory.JobRecord.Status;
-import selaras.client.memory.StoredMessage.State;
 
 /**
  * A join. The end of a part only counts; {@link #settle} then ends the join and stores its message,
@@ -66,7 +65,7 @@ final class InMemoryJoin {
 
   /** Returns whether its record has to stay, for the handler of its message. */
   boolean isNeeded() {
-    return sent.filter(it -> it.state != State.GONE && it.state != State.DEAD).isPresent();
+    return sent.filter(StoredMessage::mayStillRun).isPresent();
   }
 
   /** Returns whether a job is this join or its message, for which it would wait for ever. */

@@ -398,7 +398,8 @@ final class InMemoryQueue {
     List<StoredMessage> revived = new ArrayList<>();
     for (StoredMessage letter : states.in(State.DEAD).stream().filter(which).toList()) {
       states.remove(letter, EndCause.MOVED, now);
-      revived.add(add(letter.content.revived(), now));
+      letter.successor = Optional.of(add(letter.content.revived(), now));
+      revived.add(letter.successor.get());
     }
     return revived;
   }

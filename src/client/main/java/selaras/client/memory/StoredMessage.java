@@ -77,6 +77,9 @@ final class StoredMessage {
   /** The id of the prepared transaction that acknowledges it. */
   Optional<String> transaction = Optional.empty();
 
+  /** The message that a redrive or a move has made of it. */
+  Optional<StoredMessage> successor = Optional.empty();
+
   /** Why it is a dead letter; empty if it is none. */
   String reason = "";
 
@@ -102,6 +105,10 @@ final class StoredMessage {
 
   private static String randomDigits() {
     return UUID.randomUUID().toString().substring(24);
+  }
+
+  boolean mayStillRun() {
+    return state != State.GONE || successor.filter(StoredMessage::mayStillRun).isPresent();
   }
 
   boolean isOfGroup() {
