@@ -56,7 +56,11 @@ abstract class JobRightsCalls {
     ben.get(1, "/job/job-shared/all").problem(403);
     call(ben, "PUT", "/join/job-shared/all", "{}").problem(403);
     assertThat(ben.post(1, "/job/job-shared/a/cancel", "").ok().text()).doesNotContain("secret");
-    submit(ben, "job-shared", "a");
+    submit(ann, "job-shared", "a");
+    call(ben, "POST", "/queue/produce/job-shared", "{'message':1,'job_id':'a'}").problem(403);
+    String transacted = "{'messages':[{'queue':'job-shared','message':1,'job_id':'a'}]}";
+    call(ben, "POST", "/transactions/job-shared", transacted).problem(403);
+    call(ann, "POST", "/transactions/job-shared", transacted).ok();
     ben.get(1, "/job/job-shared/a").problem(403);
   }
 
