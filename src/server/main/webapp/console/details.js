@@ -8,6 +8,7 @@ const FACTS = [
   ['partitions', 'Partitions', number],
   ['ordering', 'Ordering', String],
   ['visibility_ms', 'Lease of a message', time],
+  ['time_limit_ms', 'Time limit of an attempt', time],
   ['max_deliveries', 'Deliveries at most', number],
   ['depth_max', 'Messages in a partition at most', number],
   ['in_flight_max', 'In flight at most', number],

@@ -9,6 +9,7 @@ import { count, duration, el, number, write } from './text.js';
 import { isRefusing, limitCells, updateLimitCells } from './limits.js';
 
 const LONG_MILLIS = 60_000;
+const SLOW_MILLIS = 10_000;
 const MANY = 100;
 
 /** Why messages stay in a queue, or nothing while they move on. The manual has a row for each of these. */
@@ -29,6 +30,13 @@ function trouble(queue) {
     return 'most messages wait for an earlier one of their key';
   }
   return queue.depth > MANY && queue.acknowledged_per_second < queue.produced_per_second ? 'more comes in than is done' : '';
+}
+
+function slowHandlers({ oldest_running_ms: oldest, ignored_cancellations: ignored }) {
+  return [
+    oldest > SLOW_MILLIS && `a message has been running for ${duration(oldest)}`,
+    ignored > 0 && `${count(ignored, 'cancelled job is', 'cancelled jobs are')} still running`,
+  ];
 }
 
 /** @param refresh called when an action has changed the queue */
@@ -54,7 +62,7 @@ export function createRow(queue, refresh) {
 /** The API may leave out the figures of a busy queue. */
 export function updateRow(tr, queue) {
   const put = (name, text) => write(tr.querySelector(`.${name}`), text);
-  put('why', [isRefusing(queue) && 'refuses messages', trouble(queue)].filter(Boolean).join(' · '));
+  put('why', [isRefusing(queue) && 'refuses messages', trouble(queue), ...slowHandlers(queue)].filter(Boolean).join(' · '));
   writeFigureLink(tr.querySelector('.depth a'), queue.depth, `ready in ${queue.queue}`);
   writeFigureLink(tr.querySelector('.flight a'), queue.in_flight, `in flight in ${queue.queue}`);
   put('back', number(queue.delayed + queue.waiting));

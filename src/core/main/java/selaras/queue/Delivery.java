@@ -1,6 +1,7 @@
 package selaras.queue;
 
 import java.util.List;
+import selaras.queue.policy.TimeLimit;
 import selaras.queue.property.MessageProperty;
 
 /**
@@ -14,15 +15,27 @@ import selaras.queue.property.MessageProperty;
  * @param firstMillis when it was delivered for the first time
  * @param isLast whether the queue is known to have had no other ready message then, for any
  *     consumer
+ * @param timeLimit how long its handler may run
  */
 public record Delivery(
-    Message message, Receipt receipt, long producedMillis, long firstMillis, boolean isLast) {
+    Message message,
+    Receipt receipt,
+    long producedMillis,
+    long firstMillis,
+    boolean isLast,
+    TimeLimit timeLimit) {
   public Delivery(Message message, Receipt receipt, long producedMillis, long firstMillis) {
-    this(message, receipt, producedMillis, firstMillis, false);
+    this(message, receipt, producedMillis, firstMillis, false, TimeLimit.NONE);
   }
 
   public Delivery asLast() {
-    return new Delivery(message, receipt, producedMillis, firstMillis, true);
+    return new Delivery(message, receipt, producedMillis, firstMillis, true, timeLimit);
+  }
+
+  public Delivery limitedBy(TimeLimit limit) {
+    return limit.isSet()
+        ? new Delivery(message, receipt, producedMillis, firstMillis, isLast, limit)
+        : this;
   }
 
   /** Returns how often the message has been delivered, including this delivery. */

@@ -45,10 +45,23 @@ public sealed interface LeaseCommand {
    * empty time means the visibility timeout of the queue.
    *
    * @param progress how far a job is, as JSON; empty to leave that as it is
+   * @param isUntried whether no handler has started yet, so that the time limit counts from now
    */
   record Extend(
-      String receipt, Optional<Duration> visibility, String progress, Optional<String> requestId)
+      String receipt,
+      Optional<Duration> visibility,
+      String progress,
+      boolean isUntried,
+      Optional<String> requestId)
       implements LeaseCommand {
+    public Extend(
+        String receipt,
+        Optional<Duration> visibility,
+        String progress,
+        Optional<String> requestId) {
+      this(receipt, visibility, progress, false, requestId);
+    }
+
     public Extend(String receipt, Optional<Duration> visibility, Optional<String> requestId) {
       this(receipt, visibility, "", requestId);
     }

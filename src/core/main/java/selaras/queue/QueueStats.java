@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param producedPerSecond messages produced per second; like the next two rates, zero until the
  *     totals have been sampled once
  * @param pacing what holds deliveries back
+ * @param running the signs of handlers that are stuck
  */
 public record QueueStats(
     long depth,
@@ -40,7 +41,7 @@ public record QueueStats(
     double deliveredPerSecond,
     double acknowledgedPerSecond,
     Pacing pacing,
-    History history) {
+    History history, Running running) {
   /**
    * The finished jobs that can still be read.
    *
@@ -58,6 +59,18 @@ public record QueueStats(
               .filter(it -> it.sinceMs > 0 && it.isTruncated == isCut)
               .mapToLong(History::sinceMs);
       return new History(jobs + other.jobs, (isCut ? times.max() : times.min()).orElse(0), isCut);
+}}
+
+  /**
+   * @param oldestMs the age of the oldest attempt, not counting those in prepared transactions
+   * @param ignoredCancellations the jobs that still run ten seconds after they were cancelled
+   */
+  public record Running(long oldestMs, long ignoredCancellations) {
+    public static final Running NONE = new Running(0, 0);
+
+    Running plus(Running other) {
+      return new Running(
+          Math.max(oldestMs, other.oldestMs), ignoredCancellations + other.ignoredCancellations);
     }
   }
 
@@ -81,7 +94,7 @@ public record QueueStats(
 
   /** The statistics of a queue that was never used. */
   public static final QueueStats NONE =
-      new QueueStats(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Pacing.NONE, History.NONE);
+      new QueueStats(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Pacing.NONE, History.NONE, Running.NONE);
 
   /**
    * Returns the sum of these statistics and those of another partition. The age is the greater one
@@ -104,6 +117,7 @@ public record QueueStats(
         deliveredPerSecond + other.deliveredPerSecond,
         acknowledgedPerSecond + other.acknowledgedPerSecond,
         pacing.plus(other.pacing),
-        history.plus(other.history));
+        history.plus(other.history),
+        running.plus(other.running));
   }
 }

@@ -34,6 +34,7 @@
 --   has_request_id  whether the client has sent the request id
 --   remembered_max  the remembered bytes (pages/memory) at which the calls are refused with 'too many ids'
 --   is_long_poll    whether the consumers wait, so that they get no empty answer from memory
+--   taken_before    the messages from other partitions, if all of a call share a lease (queue/time-limit)
 --   may_batch       whether the messages may be leased as a batch
 local integer = require 'store/integer'
 local recall = require 'queue/recall'
@@ -88,7 +89,7 @@ local is_plain = redis.call('EXISTS', p.LEASED, p.DELAYED, p.AGAIN, p.TAILS) == 
 local before = not is_plain and '(' .. p.now_text
 if before and redis.call('ZCOUNT', p.LEASED, '-inf', before) + redis.call('ZCOUNT', p.DELAYED, '-inf', before) > 0 then
   local at_most = math.max(DUE_AT_ONCE, #open * max)
-  require('queue/retry').release_due(p, at_most, args.max_on_return)
+  require('queue/retry').release_due(p, args, at_most, args.max_on_return)
   require('queue/expiry').remove_expired(p, at_most)
 end
 

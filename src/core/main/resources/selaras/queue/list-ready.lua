@@ -4,7 +4,7 @@
 local listing = require 'queue/listing'
 
 local p = require('queue/partition').open(args)
-require('queue/retry').release_due(p, args.due_max, args.max_deliveries)
+require('queue/retry').release_due(p, args, args.due_max, args.max_deliveries)
 
 local sorted = listing.ready_after(p, args.after, args.max + listing.TIES)
 local page, last_score = listing.page(p, sorted, args.max)

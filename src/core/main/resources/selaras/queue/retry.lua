@@ -27,15 +27,25 @@ function retry.end_lease(p, seq, max_deliveries, cause)
   release_or_bury(p, seq, max_deliveries, leases.meta(p, seq))
 end
 
+-- Ends a lease whose time is over. After the time limit its receipt is void, so an interrupted handler cannot succeed.
+function retry.expire_lease(p, args, seq, max_deliveries)
+  local meta = args.time_limit_ms and leases.meta(p, seq)
+  local timeout = require('queue/time-limit').error_of(p, args, seq, meta)
+  if timeout then
+    states.set_token(p, seq, meta, '')
+  end
+  retry.end_lease(p, seq, max_deliveries, timeout or retry.LEASE_EXPIRED)
+end
+
 -- Ends at most so many leases whose time is over, and as many delays. A lease lasts its full length, so it has ended
 -- only when the clock is past its end. Returns how many it has ended.
 -- counts  see states.split_ended_batches
-function retry.release_due(p, at_most, max_deliveries, counts)
+function retry.release_due(p, args, at_most, max_deliveries, counts)
   states.split_ended_batches(p, counts)
   local before = '(' .. p.now_text
   local leased = redis.call('ZRANGEBYSCORE', p.LEASED, '-inf', before, 'LIMIT', '0', at_most)
   for _, seq in ipairs(leased) do
-    retry.end_lease(p, seq, max_deliveries, retry.LEASE_EXPIRED)
+    retry.expire_lease(p, args, seq, max_deliveries)
   end
   local delayed = redis.call('ZRANGEBYSCORE', p.DELAYED, '-inf', before, 'LIMIT', '0', at_most)
   for _, seq in ipairs(delayed) do

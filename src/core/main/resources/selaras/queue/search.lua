@@ -24,7 +24,7 @@ local AT_ONCE = 1000
 local SORTED_MAX = 20000
 local EPOCH_MS = 600000 -- so that a message is found in the end even if Redis has lost its latest writes
 
-require('queue/retry').release_due(p, args.due_max, args.max_deliveries)
+require('queue/retry').release_due(p, args, args.due_max, args.max_deliveries)
 local last_text, has_lanes, is_paged = unpack(redis.call('HMGET', p.COUNTS, 'sequence', 'lanes', 'paged'))
 if has_lanes then
   require('pace/filing').catch_up(p)

@@ -1,6 +1,6 @@
 -- Acts on one delivered message of each call, given its receipt in seqs, deliveries and tokens. The action is one of:
 --   extend     sets the end of the lease to its leases_ms from now. The lease may also become shorter. It notes the
---              progresses of jobs, if there are any
+--              progresses of jobs, if there are any. With is_untried, the time limit starts again (queue/time-limit)
 --   end lease  ends it now. The receipt stays valid, as it does when the time of a lease is over
 --   hand back  puts a message that reached no consumer back in its place. The delivery does not count
 --   fail       returns the message, at once or after a delay; after max_deliveries it becomes a dead letter
@@ -15,15 +15,33 @@ local texts = require 'queue/texts'
 
 local p, out, keep_answer = require('queue/partition').open_with_answers(args)
 
+-- Returns the new end of a lease, or nil if the attempt has run out of time.
+local function end_within_limit(seq, meta, call)
+  if args.is_untried then
+    meta.last = p.now_text
+    states.set_token(p, seq, meta, meta.token)
+  end
+  local latest = require('queue/time-limit').latest_end(p, args, seq, meta)
+  if p.now <= latest then
+    return math.min(p.now + args.leases_ms[call], latest)
+  elseif redis.call('ZSCORE', p.LEASED, seq) then
+    retry.expire_lease(p, args, seq, args.max_deliveries)
+  end
+end
+
 local function extend(seq, meta, call)
-  local lease_end = p.now + args.leases_ms[call]
   p:note_if_both_lack('LANES', 'RUNNING')
   if p:has('LANES') and not redis.call('ZSCORE', p.LEASED, seq)
     and require('pace/lanes').free_at(p, meta.key) == math.huge then
     return 'not latest' -- another message of its key has taken the slot
   end
-  leases.notify_pusher(seq, meta.token, args.leases_ms[call])
+  local lease_end = end_within_limit(seq, meta, call)
+  if not lease_end then
+    return 'not latest'
+  end
+  leases.notify_pusher(seq, meta.token, lease_end - p.now)
   states.extend(p, seq, lease_end)
+  require('queue/oldest-attempt').note_extension(p, seq, meta)
   -- Consumers of SQS delay a retry in this way. Only an extension across the end of the first retention counts as a
   -- delay, since they also rely on the retention to remove a message that fails every time.
   local produced = args.retention_ms ~= '0' and require('queue/message').produced(texts.head(p, seq))
@@ -43,16 +61,25 @@ local function delay_after(failures, call)
   return delayed < 1 and 0 or math.floor(delay_ms * args.stretch_permille[call] / 1000)
 end
 
--- A handler that stops because its job is cancelled has not failed, and needs no error.
-local function error_of(seq, call)
-  local is_missing = args.errors[call] == '' and not require('job/running').get(p, seq)
-  return is_missing and 'the consumer gave no reason' or args.errors[call]
+-- The retry of a plain message without any error stores none, which keeps a rollback cheap.
+local function needs_error(seq)
+  p:note_if_both_lack('JOB_OF', 'ERRORS')
+  return p:has('JOB_OF') and redis.call('HEXISTS', p.JOB_OF, seq) == 1 or p:has('ERRORS') and texts.error(p, seq) ~= ''
+end
+
+-- A handler that stops because its job is cancelled has not failed, and needs no reason.
+local function record_error(seq, reported, is_retry)
+  if reported ~= '' then
+    texts.put_error(p, seq, reported)
+  elseif not is_retry or needs_error(seq) then
+    texts.put_error(p, seq, require('job/running').get(p, seq) and '' or 'the consumer gave no reason')
+  end
 end
 
 local function report_failure(seq, meta, call)
   states.set_token(p, seq, meta, '', args.action == 'excuse')
-  texts.put_error(p, seq, error_of(seq, call))
   local failures = args.action == 'fail' and retry.failures(p, seq, meta)
+  record_error(seq, args.errors[call], failures and failures < args.max_deliveries)
   local delay_ms = failures and delay_after(failures, call) or 0
   if args.action == 'reject' or failures and failures >= args.max_deliveries then
     states.bury(p, seq, meta, failures and 'max_deliveries' or 'rejected')

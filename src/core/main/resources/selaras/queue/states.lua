@@ -421,13 +421,13 @@ function states.take(p, seq, expires, leader)
 end
 
 -- taken -> leased
--- messages  tables with seq, delivery, token, first and key
+-- messages  tables with seq, delivery, token, first and key, and perhaps a lease_end of their own
 -- are_filed  whether the lanes know of these leases, since they have chosen the messages
 function states.lease(p, messages, lease_end, are_filed)
   local metas, ends, seqs = {}, {}, {}
   for i, it in ipairs(messages) do
     metas[2 * i - 1], metas[2 * i] = it.seq, leases.pack(it.delivery, it.token, it.first, p.now_text, it.key)
-    ends[2 * i - 1], ends[2 * i], seqs[i] = lease_end, it.seq, it.seq
+    ends[2 * i - 1], ends[2 * i], seqs[i] = it.lease_end or lease_end, it.seq, it.seq
   end
   call_with_all('HSET', p.META, metas)
   call_with_all('ZADD', p.LEASED, ends)

@@ -1,7 +1,7 @@
 -- Returns the statistics of a partition as JSON, with the members of QueueStats in Java. Due messages count as ready,
 -- even if no script has made them ready yet. The rates are those since a sample of queue/sweep.
 local p = require('queue/partition').open(args)
-local IGNORED_AFTER_MS = 10000
+local ignored_before = p.now - 10000 -- a handler has so long to react to a cancellation
 local in_flight, due = require('queue/leases').count(p)
 local delayed = redis.call('ZCOUNT', p.DELAYED, p.now_text, '+inf')
 due = due + redis.call('ZCARD', p.DELAYED) - delayed
@@ -24,7 +24,10 @@ return cjson.encode({
   delivered = total(delivered), deliveredPerSecond = (total(delivered) - b) / seconds,
   acknowledged = total(acknowledged), acknowledgedPerSecond = (total(acknowledged) - c) / seconds,
   expired = total(expired), dropped = total(dropped), history = require('archive/retention').reach(p),
-  running = {ignoredCancellations = require('job/running').count_cancelled_before(p, p.now - IGNORED_AFTER_MS)},
+  running = {
+    oldestMs = in_flight > 0 and require('queue/oldest-attempt').age(p) or 0,
+    ignoredCancellations = in_flight > 0 and require('job/running').count_cancelled_before(p, ignored_before) or 0
+  },
   pacing = {
     isPaused = is_paused, heldMs = is_paused and 0 or math.max(0, total(stopped) - p.now),
     throttledKeys = redis.call('ZCOUNT', p.WAKES, '(' .. p.now_text, '+inf'), cancelled = total(cancelled)

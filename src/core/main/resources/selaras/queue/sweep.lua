@@ -39,7 +39,7 @@ is_untidy = (is_sampled or is_untidy) and states.remove_leftovers(p)
 
 local work = is_untidy and 1 or 0
 if tonumber(counts[1] or 0) > 0 or redis.call('EXISTS', p.LEASED, p.DELAYED, p.EXPIRIES) > 0 then
-  work = work + require('queue/retry').release_due(p, args.max, args.max_deliveries, counts)
+  work = work + require('queue/retry').release_due(p, args, args.max, args.max_deliveries, counts)
     + expiry.remove_expired(p, args.max)
 end
 if (args.key_limits or has_lanes) and require('pace/filing').catch_up(p, args.key_limits or '') then

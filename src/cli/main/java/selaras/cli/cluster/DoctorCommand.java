@@ -46,6 +46,7 @@ public final class DoctorCommand implements Callable<Integer> {
     findings.addAll(findings.size() - 1, RedisSetupChecks.findings(statuses, readers));
     findings.addAll(findings.size() - 1, LimitReport.ask(readers).checks());
     findings.addAll(findings.size() - 1, JoinReport.checks(readers));
+    findings.addAll(findings.size() - 1, HandlerReport.checks(readers));
     findings.addAll(findings.size() - 1, new PageReport(statuses).checks());
     new TextTable(terminal)
         .column("RESULT", "result")

@@ -51,6 +51,12 @@ final class DefineCommand implements Runnable {
   Duration visibility;
 
   @Option(
+      names = "--time-limit",
+      paramLabel = "TIME",
+      description = "How long one attempt at a message may take; 0 is no limit.")
+  Duration timeLimit;
+
+  @Option(
       names = "--depth-max",
       paramLabel = "N",
       description = "The most messages in a partition.")
@@ -195,6 +201,8 @@ final class DefineCommand implements Runnable {
         maxDeliveries,
         "visibility_ms",
         visibility,
+        "time_limit_ms",
+        timeLimit,
         "depth_max",
         depthMax,
         "in_flight_max",

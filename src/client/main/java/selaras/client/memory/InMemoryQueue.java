@@ -65,7 +65,7 @@ final class InMemoryQueue {
     buriesOnConsume = isSet;
   }
 
-  private boolean isExhaustedOnReturn(StoredMessage message) {
+  boolean isExhaustedOnReturn(StoredMessage message) {
     return !buriesOnConsume && message.failures() >= terms.deliveries();
   }
 
@@ -237,8 +237,14 @@ final class InMemoryQueue {
   List<StoredMessage> consume(ConsumeRequest request, long now) {
     long mayLease = terms.limits().inFlight() - states.in(State.LEASED).size();
     long most = request.removesAtOnce() ? request.most() : Math.min(request.most(), mayLease);
-    return deliver(
-        request, most, pace, buriesOnConsume ? Exhausted.BURIED : Exhausted.KEPT_WAITING, now);
+    List<StoredMessage> taken =
+        deliver(
+            request, most, pace, buriesOnConsume ? Exhausted.BURIED : Exhausted.KEPT_WAITING, now);
+    // a consumer without a name may handle its messages one after another
+    long deadline =
+        terms.timeLimit().deadline(now, request.consumer().isPresent() ? 1 : taken.size());
+    taken.forEach(it -> it.due = Math.min(it.due, deadline));
+    return taken;
   }
 
   /** Leases messages for a command of an operator, which no limit of consumers holds back. */
@@ -326,9 +332,21 @@ final class InMemoryQueue {
     }
   }
 
-  /** Sets the end of a lease. Returns false if it was over, and its key has no free slot now. */
-  boolean extend(StoredMessage message, long leaseEnd, long now) {
+  /**
+   * Sets the end of a lease. Returns false after the time limit, or if the lease was over and its
+   * key has no free slot now.
+   */
+  boolean extend(StoredMessage message, long wantedEnd, boolean isUntried, long now) {
     if (message.state != State.LEASED && !pace.hasSlot(message, states.in(State.LEASED))) {
+      return false;
+    }
+    message.attemptStarted = isUntried ? now : message.attemptStarted;
+    boolean isLeased = message.state == State.LEASED;
+    long leaseEnd = Math.min(wantedEnd, Math.max(deadlineOf(message), isLeased ? message.due : 0));
+    if (leaseEnd < now) {
+      if (isLeased) {
+        expireLease(message, now);
+      }
       return false;
     }
     long keptUntil = message.sent + terms.retentionMillis();
@@ -385,6 +403,16 @@ final class InMemoryQueue {
     releaseOrBury(message, now);
   }
 
+  private void expireLease(StoredMessage message, long now) {
+    boolean hasTimedOut = message.due >= deadlineOf(message);
+    message.receipt = hasTimedOut ? "" : message.receipt;
+    endLease(message, hasTimedOut ? terms.timeLimit().error() : LEASE_EXPIRED, now);
+  }
+
+  private long deadlineOf(StoredMessage message) {
+    return terms.timeLimit().deadline(message.attemptStarted, 1);
+  }
+
   private void releaseOrBury(StoredMessage message, long now) {
     if (isExhaustedOnReturn(message)) {
       bury(message, EndCause.MAX_DELIVERIES, now);
@@ -430,7 +458,7 @@ final class InMemoryQueue {
               .sorted(StoredMessage.BY_DUE)
               .toList()) {
         if (state == State.LEASED) {
-          endLease(message, LEASE_EXPIRED, now);
+          expireLease(message, now);
         } else {
           message.heldUntil = now;
           releaseOrBury(message, now);

@@ -236,7 +236,8 @@ final class QueueCalls {
   private static Reply extend(InMemoryQueue queue, CallArguments call, long now) {
     String progress = JobArguments.progress(call);
     StoredMessage message = queue.requireReceipt(call.name("receipt"));
-    if (!queue.extend(message, now + ConsumeRequest.lease(call, queue.terms()), now)) {
+    if (!queue.extend(
+        message, now + ConsumeRequest.lease(call, queue.terms()), call.flag("untried"), now)) {
       throw Refusal.notLatest();
     }
     message.job.filter(any -> !progress.isEmpty()).ifPresent(it -> it.setProgress(progress));
@@ -257,7 +258,8 @@ final class QueueCalls {
             : queue.terms().retry().after(message.failures());
     if (!call.flag("untried")) {
       message.noteFailure(
-          call.members().has("error") ? call.members().get("error").getAsString() : "");
+          call.members().has("error") ? call.members().get("error").getAsString() : "",
+          !call.flag("dead") && !call.flag("excused") && !queue.isExhaustedOnReturn(message));
     }
     if (call.flag("untried")) {
       queue.handBack(message, now);

@@ -17,6 +17,7 @@ record QueueTerms(
     long messageBytes,
     long leaseMillis,
     long retentionMillis,
+    TimeLimit timeLimit,
     Limits limits,
     Optional<String> deadLetterQueue,
     RetryDelays retry,
@@ -35,6 +36,7 @@ record QueueTerms(
           MOST_BYTES,
           30_000,
           0,
+          new TimeLimit(0),
           new Limits(2_000_000, 100_000, Long.MAX_VALUE),
           Optional.empty(),
           RetryDelays.DEFAULTS,
@@ -47,6 +49,30 @@ record QueueTerms(
 
   /** How long a record outlasts its job, the largest result, and whether an id has a partition. */
   record Jobs(long retentionMillis, long resultBytes, boolean isPartitioned) {}
+
+  /** How long an attempt may take, or zero for no limit. */
+  record TimeLimit(long millis) {
+    private static final long MIN_MILLIS = 100;
+    private static final long GRACE_MILLIS = 500;
+
+    static TimeLimit of(CallArguments call) {
+      long millis = call.number("time_limit_ms", 0, 0, MessageContent.LONGEST_DELAY);
+      if (millis > 0 && millis < MIN_MILLIS) {
+        throw Refusal.badMember(
+            "time_limit_ms", "must be at least " + MIN_MILLIS + ", or 0 for no limit");
+      }
+      return new TimeLimit(millis);
+    }
+
+    /** Returns when so many attempts, one after another, must have ended. */
+    long deadline(long start, int attempts) {
+      return millis == 0 ? Long.MAX_VALUE : start + attempts * millis + GRACE_MILLIS;
+    }
+
+    String error() {
+      return "the time limit of " + millis + " ms was exceeded; the handler may still be running";
+    }
+  }
 
   static QueueTerms of(String queue, CallArguments call) {
     String ordering = call.optionalName("ordering").orElse("fifo");
@@ -69,6 +95,7 @@ record QueueTerms(
         call.number("message_max_bytes", MOST_BYTES, 1, LARGE_BYTES),
         call.number("visibility_ms", DEFAULTS.leaseMillis, 1, HALF_A_DAY),
         call.number("retention_ms", 0, 0, MessageContent.LONGEST_LIFE),
+        TimeLimit.of(call),
         new Limits(
             partitions * count(call, "depth_max", DEFAULTS.limits.depth),
             partitions * count(call, "in_flight_max", DEFAULTS.limits.inFlight),

@@ -59,6 +59,9 @@ final class StoredMessage {
   /** The time of the first delivery that it has had, even if that was handed back; or -1. */
   long firstDelivered = -1;
 
+  /** The time from which the time limit of its latest attempt counts. */
+  long attemptStarted;
+
   /** Its record, while it is an open job. */
   Optional<JobRecord> job = Optional.empty();
 
@@ -146,14 +149,19 @@ final class StoredMessage {
     return ((long) (MessageOptions.MAX_PRIORITY - priority) << PRIORITY_SHIFT) + place;
   }
 
-  /** A handler that stops because its job is cancelled needs no error. */
-  void noteFailure(String reported) {
-    boolean isMissing = reported.isEmpty() && job.flatMap(JobRecord::cancelMark).isEmpty();
-    error = isMissing ? "the consumer gave no reason" : reported;
+  /**
+   * A handler that stops because its job is cancelled needs no error, and neither does the retry of
+   * a plain message that has none.
+   */
+  void noteFailure(String reported, boolean isRetry) {
+    boolean needsError =
+        job.map(it -> it.cancelMark().isEmpty()).orElse(!isRetry || !error.isEmpty());
+    error = reported.isEmpty() && needsError ? "the consumer gave no reason" : reported;
   }
 
   void noteDelivery(ConsumeRequest request, long now) {
     firstDelivered = firstDelivered < 0 ? now : firstDelivered;
+    attemptStarted = now;
     poll = request.poll();
     holder = request.consumer();
     deliveries++;

@@ -44,6 +44,10 @@ final class WaitingConsumers {
       return false;
     }
     JsonObject body = delivered(got, request.most());
+    long timeLimit = waiter.queue().terms().timeLimit().millis();
+    if (timeLimit > 0 && !got.isEmpty()) {
+      body.addProperty("time_limit_ms", timeLimit);
+    }
     request
         .consumer()
         .ifPresent(any -> body.addProperty("heartbeat_ms", ActiveConsumer.HEARTBEAT_MILLIS));

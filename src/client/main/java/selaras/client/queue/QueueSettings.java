@@ -113,6 +113,14 @@ public record QueueSettings(Map<String, Object> members) {
     return with("depth_max_bytes", bytes);
   }
 
+  /**
+   * Sets how long one attempt at a message may take: at least 100 ms, or zero for no limit. After
+   * that, the handler is interrupted and the attempt fails.
+   */
+  public QueueSettings withTimeLimit(Duration limit) {
+    return with("time_limit_ms", limit.toMillis());
+  }
+
   /** Sets how long the record of a job lives after the job has ended; at least five seconds. */
   public QueueSettings withJobRetention(Duration retention) {
     return with("job_retention_ms", retention.toMillis());

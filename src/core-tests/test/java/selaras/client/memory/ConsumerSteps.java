@@ -86,10 +86,18 @@ final class ConsumerSteps {
         case REJECT -> new LeaseCommand.Reject(receipt, error, id);
         case EXTEND ->
             new LeaseCommand.Extend(
-                receipt, Optional.of(time.plusMillis(Trial.TICK)), report.progress(lease), id);
+                receipt,
+                Optional.of(time.plusMillis(Trial.TICK)),
+                report.progress(lease),
+                isUntried(),
+                id);
         case HAND_BACK -> new LeaseCommand.HandBack(receipt, id);
         case END_LEASE -> new LeaseCommand.EndLease(receipt, id);
       };
+    }
+
+    private boolean isUntried() {
+      return pick % 4 == 0;
     }
 
     private LeaseOutcome inModel(Trial trial, Lease lease) {
@@ -109,6 +117,8 @@ final class ConsumerSteps {
                 Trial.json(
                     "visibility_ms",
                     (ticks + 1) * Trial.TICK,
+                    "untried",
+                    isUntried(),
                     "progress",
                     JsonParser.parseString(report.progress(lease)));
             case HAND_BACK -> Trial.json("untried", true);

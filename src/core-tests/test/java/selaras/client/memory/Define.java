@@ -18,6 +18,7 @@ import selaras.queue.policy.PacePolicy;
 import selaras.queue.policy.QueuePolicy;
 import selaras.queue.policy.Rate;
 import selaras.queue.policy.RetryPolicy;
+import selaras.queue.policy.TimeLimit;
 
 /**
  * Defines a queue with all its partitions, or changes its definition.
@@ -55,6 +56,7 @@ record Define(
     KEY_RATE,
     KEY_TURNS,
     DEAD_ON_CONSUME,
+    TIME_LIMIT,
     /** The first two queues of the trial are the partitions of this one. */
     SPLIT
   }
@@ -91,7 +93,8 @@ record Define(
             rules.contains(Rule.SINGLE_CONSUMER),
             bytesMax(),
             pace,
-            new JobPolicy(TICK.multipliedBy(jobRetention), JobPolicy.DEFAULT.resultBytes()));
+            new JobPolicy(TICK.multipliedBy(jobRetention), JobPolicy.DEFAULT.resultBytes()),
+            new TimeLimit(timeLimit()));
     return new QueueDefinition(
         trial.partsOf(queue).size(),
         ordering,
@@ -146,6 +149,8 @@ record Define(
             bytesMax(),
             "key_in_flight_max",
             keySlots == 0 ? "" : keySlots,
+            "time_limit_ms",
+            timeLimit(),
             "job_retention_ms",
             jobRetention * Trial.TICK,
             "key_turns",
@@ -161,6 +166,10 @@ record Define(
       definition.addProperty(member + "_window_ms", rate.window().toMillis());
       definition.addProperty(member + "_burst", rate.burst());
     }
+  }
+
+  private long timeLimit() {
+    return rules.contains(Rule.TIME_LIMIT) ? Trial.TICK : 0;
   }
 
   private long bytesMax() {

@@ -142,6 +142,9 @@ final class RandomSteps {
     set.accept(Define.Rule.RATE, uses(Feature.RATES, 3) && !isSplit(queue));
     set.accept(Define.Rule.KEY_RATE, uses(Feature.RATES, 3));
     set.accept(Define.Rule.KEY_TURNS, has(Feature.KEY_TURNS) && !oneIn(4));
+    // it draws no number, so that the rare seeds keep their steps
+    set.accept(
+        Define.Rule.TIME_LIMIT, has(Feature.JOBS) && steps.size() % 2 == 0 && !isSplit(queue));
     return new Define(
         queue,
         orderings.get(queue),

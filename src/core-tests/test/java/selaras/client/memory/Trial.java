@@ -386,6 +386,14 @@ final class Trial {
     QueueStats it = node().admin.stats(partition(queue));
     JsonObject expected = model(queue).statistics(now());
     expected.remove("oldest_age_ms");
+    assertThat(it.running().oldestMs())
+        .as("the oldest attempt")
+        .isEqualTo(
+            model(queue).states().in(StoredMessage.State.LEASED).stream()
+                .filter(its -> its.transaction.isEmpty())
+                .mapToLong(its -> now() - its.attemptStarted)
+                .max()
+                .orElse(0));
     JsonObject shown =
         json(
             "depth",

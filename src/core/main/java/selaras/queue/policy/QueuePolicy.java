@@ -9,6 +9,7 @@ package selaras.queue.policy;
  * @param bytesMax the limit of each partition in bytes; 0 for its memory quota
  * @param pace the limits of its deliveries
  * @param jobs what it keeps of its jobs
+ * @param timeLimit how long an attempt may take
  */
 public record QueuePolicy(
     RetryPolicy retry,
@@ -16,7 +17,8 @@ public record QueuePolicy(
     boolean hasSingleConsumer,
     long bytesMax,
     PacePolicy pace,
-    JobPolicy jobs) {
+    JobPolicy jobs,
+    TimeLimit timeLimit) {
   /** The policy of a stored definition that names none. */
   public static final QueuePolicy PLAIN =
       new QueuePolicy(RetryPolicy.DEFAULT, false, false, 0, PacePolicy.FREE);
@@ -30,18 +32,22 @@ public record QueuePolicy(
       boolean hasSingleConsumer,
       long bytesMax,
       PacePolicy pace) {
-    this(retry, keepsGroups, hasSingleConsumer, bytesMax, pace, JobPolicy.DEFAULT);
+    this(retry, keepsGroups, hasSingleConsumer, bytesMax, pace, JobPolicy.DEFAULT, TimeLimit.NONE);
   }
 
   public QueuePolicy withJobs(JobPolicy other) {
-    return new QueuePolicy(retry, keepsGroups, hasSingleConsumer, bytesMax, pace, other);
+    return new QueuePolicy(retry, keepsGroups, hasSingleConsumer, bytesMax, pace, other, timeLimit);
   }
 
   public QueuePolicy withPace(PacePolicy other) {
-    return new QueuePolicy(retry, keepsGroups, hasSingleConsumer, bytesMax, other, jobs);
+    return new QueuePolicy(retry, keepsGroups, hasSingleConsumer, bytesMax, other, jobs, timeLimit);
   }
 
   public QueuePolicy withBytesMax(long bytes) {
-    return new QueuePolicy(retry, keepsGroups, hasSingleConsumer, bytes, pace, jobs);
+    return new QueuePolicy(retry, keepsGroups, hasSingleConsumer, bytes, pace, jobs, timeLimit);
+  }
+
+  public QueuePolicy withTimeLimit(TimeLimit other) {
+    return new QueuePolicy(retry, keepsGroups, hasSingleConsumer, bytesMax, pace, jobs, other);
   }
 }

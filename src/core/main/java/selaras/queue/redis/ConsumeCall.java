@@ -18,6 +18,7 @@ import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.paging.PageTexts;
 import selaras.queue.policy.StandbyException;
+import selaras.queue.policy.TimeLimit;
 import selaras.queue.search.Searches;
 import selaras.queue.search.Searches.Offer;
 import selaras.queue.search.Searches.Offered;
@@ -242,8 +243,7 @@ final class ConsumeCall {
     Allowances allowances = parts.memory.allowances();
     boolean isCrowded = allowances.isUnderPressure();
     var named =
-        QueueScripts.CONSUME
-            .call()
+        QueueScripts.timed(QueueScripts.CONSUME.call(), definition)
             .keepingBytes()
             .handlingTextsOf(definition.messageBytes())
             .with("lease_ms", command.autoAck() ? 0 : leaseTime().toMillis())
@@ -268,11 +268,30 @@ final class ConsumeCall {
         .forDelivery(named)
         .with("consumer", consumer())
         .with("turns", turns())
+        .withIf(sharesTimeLimit(), "taken_before", taken.size())
         .with("may_batch", mayBatch(max));
   }
 
   private Duration leaseTime() {
-    return command.visibility().orElse(definition.visibility());
+    Duration asked = command.visibility().orElse(definition.visibility());
+    return timeLimit().cap(asked, sharesTimeLimit() ? command.max() : 1);
+  }
+
+  /**
+   * The first lease of a stream is not shortened, since its messages may wait in the connection.
+   */
+  private TimeLimit timeLimit() {
+    return isOperator || !command.caller().watcher().isEmpty()
+        ? TimeLimit.NONE
+        : definition.policy().timeLimit();
+  }
+
+  /**
+   * Returns whether the consumer may work through its messages one by one, so that they need one
+   * time limit each. A named consumer, like those of the clients, returns what it cannot start.
+   */
+  private boolean sharesTimeLimit() {
+    return timeLimit().isSet() && command.max() > 1 && command.caller().consumer().isEmpty();
   }
 
   private boolean readsFirst() {
@@ -291,6 +310,7 @@ final class ConsumeCall {
    */
   private boolean mayBatch(int max) {
     return max > 0
+        && !sharesTimeLimit()
         && !command.autoAck()
         && command.selector().isEmpty()
         && command.caller().watcher().isEmpty()
@@ -400,7 +420,7 @@ final class ConsumeCall {
     return DeliveredTexts.of(partitions, partition, messages, held, leaseTime().dividedBy(2))
         .thenApply(
             read -> {
-              taken.addAll(read.deliveries());
+              read.deliveries().forEach(it -> taken.add(it.limitedBy(timeLimit())));
               if (outcome.equals("emptied") && read.isWhole() && definition.partitions() == 1) {
                 taken.add(taken.removeLast().asLast());
               }

@@ -122,7 +122,7 @@ public final class PartitionContext {
   /** Adds the settings that housekeeping enforces. */
   ScriptCall forSweep(ScriptCall call) {
     long retention = definition.retention().toMillis();
-    return forStoring(call)
+    return forStoring(QueueScripts.timed(call, definition))
         .with("max_deliveries", definition.maxDeliveriesOnReturn())
         .withIf(retention > 0, "retention_ms", retention)
         .with("key_limits", definition.policy().pace().keyLimitsText())

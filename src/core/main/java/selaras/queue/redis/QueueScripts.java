@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import selaras.queue.HiddenQueue;
 import selaras.queue.MessageId;
+import selaras.queue.QueueDefinition;
 import selaras.queue.Receipt;
 import selaras.queue.policy.ByteLimits;
 import selaras.queue.policy.ByteLimits.Share;
+import selaras.queue.policy.TimeLimit;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.ScriptCall;
 
@@ -99,5 +101,13 @@ final class QueueScripts {
         .call()
         .data("seqs", ids, MessageId::sequence)
         .data("randoms", ids, MessageId::random);
+  }
+
+  /** Adds the arguments of {@code time-limit.lua} to a script that may extend or end leases. */
+  static ScriptCall timed(ScriptCall call, QueueDefinition definition) {
+    TimeLimit limit = definition.policy().timeLimit();
+    return limit.isSet()
+        ? call.with("time_limit_ms", limit.millis()).with("grace_ms", TimeLimit.GRACE.toMillis())
+        : call;
   }
 }

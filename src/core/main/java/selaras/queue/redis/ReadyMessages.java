@@ -65,8 +65,7 @@ record ReadyMessages(PartitionScripts scripts, Partition partition, QueueDefinit
   }
 
   private ScriptCall call(LuaScript script, Optional<Round.PageRequest> page) {
-    return script
-        .call()
+    return QueueScripts.timed(script.call(), definition)
         .with("due_max", QueueScripts.DUE_AT_ONCE)
         .with("max_deliveries", definition.maxDeliveriesOnReturn())
         .with(

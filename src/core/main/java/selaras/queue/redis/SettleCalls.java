@@ -110,8 +110,7 @@ final class SettleCalls {
 
   private static ScriptCall action(LeaseCommand command, QueueDefinition definition) {
     ScriptCall call =
-        QueueScripts.SETTLE
-            .call()
+        QueueScripts.timed(QueueScripts.SETTLE.call(), definition)
             .handlingTextsOf(definition.messageBytes())
             .with("max_deliveries", definition.maxDeliveriesOnReturn());
     return switch (command) {
@@ -127,6 +126,7 @@ final class SettleCalls {
       case LeaseCommand.Extend it ->
           (it.progress().isEmpty() ? call : call.data("progresses", List.of(it.progress())))
               .with("action", "extend")
+              .with("is_untried", it.isUntried())
               .data(
                   "leases_ms", List.of(it.visibility().orElse(definition.visibility()).toMillis()))
               .with("retention_ms", definition.retention());

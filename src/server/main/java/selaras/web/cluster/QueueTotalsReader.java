@@ -28,6 +28,9 @@ class QueueTotalsReader {
   /** As in the alert {@code SelarasQueueNotConsumed}. */
   private static final long LONG_WAIT_MILLIS = 300_000;
 
+  /** As in the alert {@code SelarasHandlerStuck}. */
+  private static final long LONG_RUN_MILLIS = 3_600_000;
+
   @Inject private QueueCatalog catalog;
   @Inject private QueueAdmin admin;
   @Inject private StatusFeedLimits limits;
@@ -73,13 +76,16 @@ class QueueTotalsReader {
 
   private static List<JsonAnswer> troubled(Map<String, QueueStats> byName) {
     return byName.entrySet().stream()
-        .filter(it -> it.getValue().dead() > 0 || longWait(it.getValue()) > 0)
+        .filter(it -> isTroubled(it.getValue()))
         .map(
             it ->
                 new JsonAnswer()
                     .with("queue", it.getKey())
                     .with("dead", it.getValue().dead())
                     .withPositive("waited_ms", longWait(it.getValue()))
+                    .withPositive("running_ms", longRun(it.getValue()))
+                    .withPositive(
+                        "ignored_cancellations", it.getValue().running().ignoredCancellations())
                     .withFlag("paused", it.getValue().pacing().isPaused()))
         .toList();
   }
@@ -87,5 +93,16 @@ class QueueTotalsReader {
   /** Returns for how long the oldest message has waited, or 0 if that is not long. */
   private static long longWait(QueueStats stats) {
     return stats.oldestAgeMs() > LONG_WAIT_MILLIS ? stats.oldestAgeMs() : 0;
+  }
+
+  private static long longRun(QueueStats stats) {
+    return stats.running().oldestMs() > LONG_RUN_MILLIS ? stats.running().oldestMs() : 0;
+  }
+
+  private static boolean isTroubled(QueueStats stats) {
+    return stats.dead() > 0
+        || longWait(stats) > 0
+        || longRun(stats) > 0
+        || stats.running().ignoredCancellations() > 0;
   }
 }

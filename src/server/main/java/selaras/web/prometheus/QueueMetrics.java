@@ -71,6 +71,16 @@ class QueueMetrics {
         "Longest wait of a message that is ready for consumers, without its delay.",
         QUEUE,
         each(stats -> stats.oldestAgeMs() / 1e3));
+    each.gauge(
+        "oldest_running_seconds",
+        "Time for which the oldest running message has been with its consumer.",
+        QUEUE,
+        each(it -> it.running().oldestMs() / 1e3));
+    each.gauge(
+        "ignored_cancellations",
+        "Jobs that still run ten seconds after they were cancelled.",
+        QUEUE,
+        each(it -> it.running().ignoredCancellations()));
     each.counter("produced", "Messages produced.", QUEUE, each(QueueStats::produced));
     each.counter(
         "delivered",

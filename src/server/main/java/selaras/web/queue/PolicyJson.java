@@ -4,6 +4,7 @@ import java.time.Duration;
 import selaras.queue.QueueLimits;
 import selaras.queue.policy.QueuePolicy;
 import selaras.queue.policy.RetryPolicy;
+import selaras.queue.policy.TimeLimit;
 import selaras.web.http.Body;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
@@ -12,18 +13,28 @@ import selaras.web.http.Problem;
 final class PolicyJson {
   static final String MEMBERS =
       "retry_immediate retry_delay_ms retry_factor retry_delay_max_ms retry_jitter_percent"
-          + " group_order single_active_consumer depth_max_bytes "
+          + " group_order single_active_consumer depth_max_bytes time_limit_ms "
           + PaceJson.MEMBERS;
 
   private PolicyJson() {}
 
   static QueuePolicy read(Body body, QueueLimits limits) {
     return new QueuePolicy(
-        retry(body, limits.defaults().policy().retry(), limits.delayMax()),
-        body.has("group_order") ? body.flag("group_order") : !body.has("ordering"),
-        body.flag("single_active_consumer"),
-        body.optionalNumber("depth_max_bytes", 0, QueuePolicy.MAX_BYTES).orElse(0),
-        PaceJson.read(body));
+            retry(body, limits.defaults().policy().retry(), limits.delayMax()),
+            body.has("group_order") ? body.flag("group_order") : !body.has("ordering"),
+            body.flag("single_active_consumer"),
+            body.optionalNumber("depth_max_bytes", 0, QueuePolicy.MAX_BYTES).orElse(0),
+            PaceJson.read(body))
+        .withTimeLimit(timeLimit(body));
+  }
+
+  private static TimeLimit timeLimit(Body body) {
+    var limit = new TimeLimit(body.timeOrZero("time_limit_ms", TimeLimit.MAX).toMillis());
+    if (limit.isSet() && limit.millis() < TimeLimit.MIN.toMillis()) {
+      throw Problem.badMember(
+          "time_limit_ms", "must be at least " + TimeLimit.MIN.toMillis() + ", or 0 for no limit");
+    }
+    return limit;
   }
 
   private static RetryPolicy retry(Body body, RetryPolicy other, Duration max) {
@@ -57,7 +68,8 @@ final class PolicyJson {
         .with("retry_jitter_percent", retry.jitterPercent())
         .with("group_order", policy.keepsGroups())
         .with("single_active_consumer", policy.hasSingleConsumer())
-        .withPositive("depth_max_bytes", policy.bytesMax());
+        .withPositive("depth_max_bytes", policy.bytesMax())
+        .withPositive("time_limit_ms", policy.timeLimit().millis());
     return JobMembers.write(PaceJson.write(answer, policy.pace()), policy.jobs());
   }
 }

@@ -17,9 +17,10 @@ final class QueueAdminAnswers {
 
   /** Adds the statistics of a queue to a response. */
   static JsonAnswer stats(JsonAnswer answer, QueueStats stats) {
-    answer.withAll(stats).members().remove("pacing");
-    answer.members().remove("history");
+    answer.withAll(stats).members().keySet().removeAll(List.of("pacing", "history", "running"));
     return answer
+        .withPositive("oldest_running_ms", stats.running().oldestMs())
+        .withPositive("ignored_cancellations", stats.running().ignoredCancellations())
         .withFlag("paused", stats.pacing().isPaused())
         .withPositive("held_ms", stats.pacing().heldMs())
         .withPositive("throttled_keys", stats.pacing().throttledKeys())

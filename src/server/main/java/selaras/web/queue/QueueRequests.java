@@ -32,6 +32,8 @@ import selaras.queue.policy.QueuePolicy;
 import selaras.queue.property.MessageSize;
 import selaras.queue.transaction.Transactions;
 import selaras.selector.Selector;
+import selaras.store.UpgradeGate;
+import selaras.store.UpgradeLevel;
 import selaras.web.http.Attachments;
 import selaras.web.http.Body;
 import selaras.web.http.LargeMessages;
@@ -81,6 +83,7 @@ class QueueRequests {
   @Inject private LargeMessages largeMessages;
   @Inject private QueueControls controls;
   @Inject private JobMembers jobs;
+  @Inject private UpgradeGate gate;
 
   static Produce produce(List<NewMessage> messages, Body body) {
     return new Produce(messages, body.requestId(), body.fence(), body.call().owner());
@@ -315,7 +318,7 @@ class QueueRequests {
 
   LeaseCommand extend(Body body, String receipt, Optional<String> requestId) {
     return new LeaseCommand.Extend(
-        receipt, visibility(body), jobs.progress(body, receipt), requestId);
+        receipt, visibility(body), jobs.progress(body, receipt), body.flag("untried"), requestId);
   }
 
   QueueDefinition definition(String queue, Body body) {
@@ -349,6 +352,9 @@ class QueueRequests {
     QueuePolicy policy = PolicyJson.read(body, limits).withJobs(jobs.policy(body));
     if (policy.hasSingleConsumer() && partitions > 1) {
       throw Problem.badMember("single_active_consumer", "needs a queue with one partition");
+    }
+    if (policy.timeLimit().isSet()) {
+      gate.require(UpgradeLevel.RELEASE_0_8, "time limits");
     }
     check(policy.pace(), partitions);
     return policy;

@@ -129,7 +129,10 @@ public class QueueResource {
             all -> {
               boolean isActive =
                   command.caller().consumer().isPresent() && heartbeats.hasSingleConsumer(queue);
-              return delivered(call, queue, command, all).with("active", isActive ? true : null);
+              return delivered(call, queue, command, all)
+                  .with("active", isActive ? true : null)
+                  .withPositive(
+                      "time_limit_ms", all.isEmpty() ? 0 : all.getFirst().timeLimit().millis());
             })
         .exceptionallyCompose(
             failure ->
@@ -283,7 +286,7 @@ public class QueueResource {
   @Path("/extend/{queue}")
   @RequiresRole(Role.CLIENT)
   @RequiresRight(to = Right.CONSUME, on = NameKind.QUEUE)
-  @Reads(body = "receipt receipts visibility_ms progress request_id")
+  @Reads(body = "receipt receipts visibility_ms progress untried request_id")
   public CompletionStage<JsonAnswer> extend(Body body) {
     if (body.has("progress") && body.isList("receipts", "receipt")) {
       throw Problem.badMember("progress", "needs one receipt");

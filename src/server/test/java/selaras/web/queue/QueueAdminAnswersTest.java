@@ -27,7 +27,8 @@ class QueueAdminAnswersTest {
             0.16,
             10,
             QueueStats.Pacing.NONE,
-            QueueStats.History.NONE);
+            QueueStats.History.NONE,
+            QueueStats.Running.NONE);
     assertThat(QueueAdminAnswers.stats(new JsonAnswer(), stats).text())
         .isEqualTo(
             "{\"depth\":1,\"in_flight\":2,\"delayed\":3,\"waiting\":4,\"dead\":5,"

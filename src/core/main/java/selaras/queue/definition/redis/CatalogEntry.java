@@ -19,6 +19,7 @@ import selaras.queue.policy.PacePolicy;
 import selaras.queue.policy.QueuePolicy;
 import selaras.queue.policy.Rate;
 import selaras.queue.policy.RetryPolicy;
+import selaras.queue.policy.TimeLimit;
 
 /**
  * A queue definition as the catalog stores it: words separated by spaces, beginning with the
@@ -42,6 +43,7 @@ public record CatalogEntry(QueueDefinition definition, boolean deleting) {
   private static final String KEY_IN_FLIGHT = "key_in_flight=";
   private static final String TURNS = "turns=";
   private static final String JOBS = "jobs=";
+  private static final String TIME_LIMIT = "time_limit=";
   private static final String PROPERTY = ".";
 
   /** Marks a job retention that the user has set to the default value. 0.7 ignores it. */
@@ -89,6 +91,9 @@ public record CatalogEntry(QueueDefinition definition, boolean deleting) {
     if (policy.bytesMax() > 0) {
       words.add(BYTES + policy.bytesMax());
     }
+    if (policy.timeLimit().isSet()) {
+      words.add(TIME_LIMIT + policy.timeLimit().millis());
+    }
     if (!policy.jobs().equals(JobPolicy.DEFAULT)) {
       JobPolicy jobs = policy.jobs();
       boolean isImplied = jobs.equals(new JobPolicy(jobs.retention(), jobs.resultBytes()));
@@ -123,7 +128,8 @@ public record CatalogEntry(QueueDefinition definition, boolean deleting) {
             first(words, KEY_RATE).map(CatalogEntry::rate),
             first(words, KEY_IN_FLIGHT).map(Integer::parseInt).orElse(0),
             first(words, TURNS).isPresent()),
-        first(words, JOBS).map(CatalogEntry::jobs).orElse(JobPolicy.DEFAULT));
+        first(words, JOBS).map(CatalogEntry::jobs).orElse(JobPolicy.DEFAULT),
+        new TimeLimit(first(words, TIME_LIMIT).map(Long::parseLong).orElse(0L)));
   }
 
   private static JobPolicy jobs(String text) {
