@@ -24,6 +24,8 @@ tests:
       - {series: 'selaras_queue_dead{queue="orders"}', values: 0x60}
       - {series: 'selaras_queue_dropped_total{queue="orders"}', values: 7x60}
       - {series: 'selaras_queue_oldest_age_seconds{queue="orders"}', values: 4x60}
+      - {series: 'selaras_queue_oldest_running_seconds{queue="orders"}', values: 3500x60}
+      - {series: 'selaras_queue_ignored_cancellations{queue="orders"}', values: 0x60}
       - {series: 'selaras_topic_blocked_seconds{topic="events",queue="orders"}', values: 4x60}
       - {series: 'selaras_schedule_late_seconds{schedule="nightly"}', values: 4x60}
       - {series: 'selaras_joins_standstill_seconds{queue="reports"}', values: 1700x60}
@@ -80,6 +82,8 @@ tests:
       - {series: 'selaras_queue_dead{queue="orders"}', values: 2x60}
       - {series: 'selaras_queue_dropped_total{queue="orders"}', values: 0+1x60}
       - {series: 'selaras_queue_oldest_age_seconds{queue="orders"}', values: 400x60}
+      - {series: 'selaras_queue_oldest_running_seconds{queue="orders"}', values: 3700x60}
+      - {series: 'selaras_queue_ignored_cancellations{queue="orders"}', values: 1x60}
       - {series: 'selaras_topic_blocked_seconds{topic="events",queue="orders"}', values: 400x60}
       - {series: 'selaras_schedule_late_seconds{schedule="nightly"}', values: 400x60}
       - {series: 'selaras_joins_standstill_seconds{queue="reports"}', values: 1700+15x60}
@@ -114,6 +118,8 @@ tests:
           - {labels: '{alertname="SelarasSubscriptionBlocked"}', value: 1}
           - {labels: '{alertname="SelarasScheduleLate"}', value: 1}
           - {labels: '{alertname="SelarasJoinStandsStill"}', value: 1}
+          - {labels: '{alertname="SelarasHandlerStuck"}', value: 1}
+          - {labels: '{alertname="SelarasCancellationIgnored"}', value: 1}
           - {labels: '{alertname="SelarasQueueNotConsumed"}', value: 1}
           - {labels: '{alertname="SelarasTransactionInDoubt"}', value: 1}
           - {labels: '{alertname="SelarasCacheStale"}', value: 1}

@@ -216,6 +216,24 @@ groups:
           summary: "a message of {{ or $labels.queue `a queue not shown by itself` }} has waited for {{ $value | humanizeDuration }}"
           description: Is a consumer there? See docs/operating/troubleshooting.md#a-queue-grows.
 
+      - alert: SelarasHandlerStuck
+        expr: max by (job, cluster, namespace, env, queue) (selaras_queue_oldest_running_seconds) > 3600
+        for: 1m
+        keep_firing_for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "a message of {{ or $labels.queue `a queue not shown by itself` }} has been running for {{ $value | humanizeDuration }}"
+          description: Raise this threshold if your handlers normally take that long. See docs/operating/troubleshooting.md#a-handler-is-stuck.
+
+      - alert: SelarasCancellationIgnored
+        expr: sum by (job, cluster, namespace, env, queue) (selaras_queue_ignored_cancellations) > 0
+        for: 5m
+        keep_firing_for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} cancelled jobs of {{ or $labels.queue `a queue not shown by itself` }} are still running"
+          description: Restart the worker, or give the queue a time limit. See docs/operating/troubleshooting.md#a-handler-is-stuck.
+
       - alert: SelarasTransactionInDoubt
         expr: max by (job, cluster, namespace, env) (selaras_transactions_oldest_age_seconds) > 300
         for: 1m

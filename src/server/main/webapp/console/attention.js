@@ -134,10 +134,12 @@ export function stateOfServer({ role, vote }) {
   return vote && (role === 'master' || role === 'replica') ? 'ready' : 'not_ready';
 }
 
-function ofQueue({ queue, dead, waited_ms: age, paused }) {
+function ofQueue({ queue, dead, waited_ms: age, paused, running_ms: running, ignored_cancellations: ignored }) {
   return [
     dead > 0 && { text: `The queue ${queue} has ${count(dead, 'dead letter', 'dead letters')}.`, queue, state: 'dead' },
     age > 0 && { text: `A message of the ${paused ? 'paused ' : ''}queue ${queue} has waited for ${duration(age)}.`, queue, state: 'ready' },
+    running > 0 && { text: `A message in the queue ${queue} has been running for ${duration(running)}.`, queue, state: 'in_flight' },
+    ignored > 0 && { text: `The queue ${queue} has ${count(ignored, 'cancelled job', 'cancelled jobs')} still running.`, queue, state: 'in_flight' },
   ].filter(Boolean);
 }
 

@@ -44,9 +44,10 @@ final class JobCommandsIT {
 
   @Test
   void submit_withWait_writesOnlyTheResult() {
-    output("queue define $ --partitions 2 --result-max-bytes 1kb --job-retention 2h");
+    output(
+        "queue define $ --partitions 2 --result-max-bytes 1kb --job-retention 2h --time-limit 5m");
     assertThat(output("queue define $ --visibility 1m"))
-        .contains("job_retention 2h\n", "result_max_bytes 1024\n");
+        .contains("job_retention 2h\n", "result_max_bytes 1024\n", "time_limit 5m\n");
     CompletableFuture<String> result =
         CompletableFuture.supplyAsync(
             () -> output("job submit $ {\"month\":7} --key ann --wait"),

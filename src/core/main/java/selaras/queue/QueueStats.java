@@ -41,7 +41,8 @@ public record QueueStats(
     double deliveredPerSecond,
     double acknowledgedPerSecond,
     Pacing pacing,
-    History history, Running running) {
+    History history,
+    Running running) {
   /**
    * The finished jobs that can still be read.
    *
@@ -59,7 +60,8 @@ public record QueueStats(
               .filter(it -> it.sinceMs > 0 && it.isTruncated == isCut)
               .mapToLong(History::sinceMs);
       return new History(jobs + other.jobs, (isCut ? times.max() : times.min()).orElse(0), isCut);
-}}
+    }
+  }
 
   /**
    * @param oldestMs the age of the oldest attempt, not counting those in prepared transactions
@@ -94,7 +96,8 @@ public record QueueStats(
 
   /** The statistics of a queue that was never used. */
   public static final QueueStats NONE =
-      new QueueStats(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Pacing.NONE, History.NONE, Running.NONE);
+      new QueueStats(
+          0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Pacing.NONE, History.NONE, Running.NONE);
 
   /**
    * Returns the sum of these statistics and those of another partition. The age is the greater one

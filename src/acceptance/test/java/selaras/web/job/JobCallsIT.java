@@ -213,7 +213,7 @@ final class JobCallsIT {
 
   @Test
   void settingsOfJobs_outlastOtherChangesOfTheQueue_andAreInFilesOfDefinitions() {
-    String yaml = "queues: {$: {job_retention_ms: 2h, result_max_bytes: 1kb}}";
+    String yaml = "queues: {$: {job_retention_ms: 2h, result_max_bytes: 1kb, time_limit_ms: 5m}}";
     post("/definitions", "{'yaml':'" + yaml + "'}").ok();
     post("/queue/pace/$", "{'rate':5}").ok();
     String sqs =
@@ -225,7 +225,21 @@ final class JobCallsIT {
         .containsEntry("job_retention_ms", Json.createValue(7_200_000))
         .containsEntry("result_max_bytes", Json.createValue(1_024));
     assertThat(get(1, "/definitions").ok().text())
-        .contains("job_retention_ms: 7200000", "result_max_bytes: 1024");
+        .contains("job_retention_ms: 7200000", "result_max_bytes: 1024", "time_limit_ms: 300000");
+  }
+
+  @Test
+  void timeLimit_isAnnouncedToTheConsumer_andEndsItsAttempt() {
+    refused(put("/queue/$", "{'time_limit_ms':99}"), "time_limit_ms", "100");
+    put("/queue/$", "{'time_limit_ms':100,'max_deliveries':1,'visibility_ms':600000}").ok();
+    post(PRODUCE, "{'message':1,'job_id':'a'}").ok();
+
+    Answer delivery = get(2, "/queue/consume/$").ok();
+
+    assertThat(delivery.json().getInt("time_limit_ms")).isEqualTo(100);
+    assertThat(job("a?wait_ms=20000").string("error")).contains("time limit of 100 ms");
+    post("/queue/extend/$", "{'untried':true,'receipt':'" + delivery.string("receipt") + "'}")
+        .problem(409);
   }
 
   @Test
