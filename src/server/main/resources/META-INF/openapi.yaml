@@ -794,7 +794,7 @@ paths:
       tags: [queue]
       operationId: extend
       summary: Extend the lease of a message
-      description: For the role client. The response has cancel_requested if somebody has cancelled the job.
+      description: For the role client. The response has cancel_requested if somebody has cancelled the job. No lease is extended beyond the queue's time_limit_ms.
       requestBody:
         required: true
         content:
@@ -806,6 +806,7 @@ paths:
                 receipt: {$ref: "#/components/schemas/Name"}
                 receipts: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Name"}}
                 progress: {description: "with receipt: how far its job is. Any JSON of at most 1,024 bytes"}
+                untried: {type: boolean, default: false, description: "no handler has started yet, so the time limit counts from now"}
                 request_id: {$ref: "#/components/schemas/Name"}
                 visibility_ms: {type: integer, minimum: 1, maximum: 43200000, default: 30000, description: milliseconds from now}
             examples:
@@ -3687,9 +3688,9 @@ components:
         job_id: {type: string}
         state: {$ref: "#/components/schemas/JobState"}
         reason: {$ref: "#/components/schemas/JobReason"}
-        cancel_requested: {type: boolean, description: it was cancelled while it runs}
+        cancel_requested: {type: boolean, description: "it was cancelled while running, or is a cancelled join whose message waits for space"}
         result: {$ref: "#/components/schemas/Payload"}
-        error: {type: string, description: "the latest error that a consumer has sent with a nack, or why a join has failed"}
+        error: {type: string, description: "the cause of the latest failed attempt, or why a join has failed"}
         progress: {description: "that of the latest delivery. For a join, an object with the numbers parts, open, succeeded, failed, cancelled and expired"}
         message_id: {type: string, description: "for a join, that of the message which it has sent"}
         deliveries: {type: integer}
@@ -3733,8 +3734,8 @@ components:
     Traceparent:
       type: string
       pattern: "^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$"
-      description: "the W3C trace context that the message was produced with"
-    Tracestate: {type: string, maxLength: 512, description: "only with traceparent"}
+      description: "the W3C trace context that the message was produced with. A send drops an invalid one"
+    Tracestate: {type: string, maxLength: 512, description: "only with traceparent. A send drops the entries that are invalid or do not fit"}
     Produced:
       type: object
       required: [success, queue]
@@ -3900,6 +3901,7 @@ components:
         priority: {$ref: "#/components/schemas/Priority"}
         expires_at: {$ref: "#/components/schemas/ExpiresAt"}
         status: {type: string, enum: [empty]}
+        time_limit_ms: {type: integer, format: int64, description: "how long a handler may run; missing without a limit or without messages"}
         heartbeat_ms: {type: integer, description: "for a consumer with a name: the time between its heartbeats while it holds messages"}
         active: {type: boolean, enum: [true], description: it is the single active consumer}
         standby: {type: string, enum: [inactive, unconfirmed], description: "the call has not waited, and is to be repeated after a pause. inactive: another consumer is the active one; unconfirmed: the program that holds messages may be dead"}
@@ -3934,6 +3936,8 @@ components:
         cancelled: {type: integer, format: int64, description: "messages that were cancelled or replaced; missing for none"}
         paused: {type: boolean, description: missing unless the queue is paused}
         held_ms: {type: integer, format: int64, description: "for how long the queue is still held; missing if it is not"}
+        oldest_running_ms: {type: integer, format: int64, description: "the age of the oldest running attempt, except for those in prepared transactions; missing for none"}
+        ignored_cancellations: {type: integer, format: int64, description: "jobs that still run ten seconds after they were cancelled, up to 1,000 per partition; missing for none"}
         throttled_keys: {type: integer, format: int64, description: "keys whose messages wait for their rate or the end of a hold; missing for none"}
         produced_per_second: {type: number}
         delivered_per_second: {type: number}
@@ -4049,6 +4053,7 @@ components:
         depth_max_bytes: {type: integer, format: int64, minimum: 0, description: "about how many bytes the messages of a partition may have; by default its share of queue.memory.percent"}
         dead_letter_queue: {type: string, description: the queue that receives the dead letters}
         job_retention_ms: {type: integer, format: int64, minimum: 5000, maximum: 31622400000, default: 86400000, description: how long the record of a job stays after its end}
+        time_limit_ms: {type: integer, format: int64, minimum: 0, maximum: 31622400000, default: 0, description: "how long one attempt may take: at least 100, or 0 for no limit"}
         result_max_bytes: {type: integer, minimum: 1, default: 65536, description: the largest result of a job}
         rate: {$ref: "#/components/schemas/Rate"}
         rate_window_ms: {$ref: "#/components/schemas/RateWindowMs"}
@@ -4085,6 +4090,7 @@ components:
         limit_warning: {type: string, description: says that a limit of the definition is more than Redis or the disks can hold}
         dead_letter_queue: {type: string}
         job_retention_ms: {type: integer, format: int64, description: missing if it is the default}
+        time_limit_ms: {type: integer, format: int64, description: missing if there is no limit}
         result_max_bytes: {type: integer, description: missing if it is the default}
         rate: {$ref: "#/components/schemas/Rate"}
         rate_window_ms: {$ref: "#/components/schemas/RateWindowMs"}
@@ -4212,7 +4218,7 @@ components:
         holder: {type: string, description: "the name of the program that holds it, or else its address and protocol; missing if not known"}
         blocked_by: {type: string, enum: [pause, hold, key_hold, key_rate, key_in_flight_max], description: what keeps a ready message from the consumers}
         deliveries: {type: integer}
-        error: {type: string, description: the latest error that a consumer has sent with a nack}
+        error: {type: string, description: the cause of the latest failed attempt}
         age_ms: {type: integer, format: int64}
         last_delivery_ago_ms: {type: integer, format: int64}
         time_left_ms: {type: integer, format: int64, description: until its lease or delay ends}
@@ -4309,7 +4315,7 @@ components:
               message_id: {type: string}
               key: {type: string}
               reason: {type: string}
-              error: {type: string, description: the latest error that a consumer has sent with a nack}
+              error: {type: string, description: the cause of the latest failed attempt}
               deliveries: {type: integer}
               produced_at: {type: integer, format: int64, description: "when it was produced, in milliseconds since 1970 by the clock of Redis"}
               dead_for_ms: {type: integer, format: int64}
