@@ -95,7 +95,18 @@ final class ManualBrowserIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"dlq, Dead letters", "backoff, Retries", "idempotent, Idempotent handlers"})
+  @CsvSource({
+    "dlq, Dead letters",
+    "backoff, Retries",
+    "idempotent, Idempotent handlers",
+    "permissions, Permissions",
+    "payload, Payload size",
+    "quota, quota",
+    "failover, failover",
+    "near+cache, Near cache",
+    "JWT, JWT",
+    "timeout, Timeouts"
+  })
   void search_forAWordOfOtherProducts_beginsWithItsSection(String word, String section) {
     browser.open(origin + "/manual/?search=" + word);
     browser.await(".results li:first-child a", section);
