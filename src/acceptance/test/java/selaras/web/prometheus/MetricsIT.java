@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Eventually;
@@ -133,9 +134,23 @@ final class MetricsIT {
     Set<String> more = new TreeSet<>(Scrape.of(api, 1).series());
     more.removeAll(before);
     assertThat(more.toString()).doesNotContain(name);
-    assertThat(before.stream().filter(series -> series.startsWith("selaras_queue_depth")))
+    assertThat(
+            before.stream()
+                .filter(series -> series.startsWith("selaras_queue_depth{queue=\"" + name)))
         .as("one by one, and the rest as one")
-        .hasSize(SingleNode.QUEUES_SHOWN + 1);
+        .hasSizeLessThanOrEqualTo(SingleNode.QUEUES_SHOWN);
+  }
+
+  @Test
+  void metrics_nameEveryQueueThatNeedsAttention() {
+    List<String> queues =
+        IntStream.rangeClosed(0, SingleNode.QUEUES_SHOWN).mapToObj(i -> name + i).toList();
+    queues.forEach(it -> api.post(1, "/queue/pause/" + it, "{}").ok());
+
+    List<String> expected =
+        queues.stream().map(it -> "selaras_queue_paused{queue=\"" + it + "\"}").toList();
+    Eventually.holds("all are named", () -> Scrape.of(api, 1).series().containsAll(expected));
+    queues.forEach(it -> api.send("DELETE", 1, "/queue/" + it, "application/json", "").ok());
   }
 
   @Test

@@ -23,6 +23,9 @@ import selaras.store.StoreUnavailableException;
  */
 @ApplicationScoped
 class JoinMetrics {
+  /** A queue with a join that has not changed for this long always has a series. */
+  private static final Duration STUCK = Duration.ofMinutes(10);
+
   @Inject private Joins joins;
   @Inject private Housekeeper housekeeper;
   @Inject private QueueMetricsLimits limits;
@@ -71,8 +74,9 @@ class JoinMetrics {
   }
 
   /**
-   * Returns the figures of at most so many queues, and those of all others under the empty name.
-   * The queues with the longest standstills keep their names, so that an alert has them.
+   * Returns the figures of so many queues and of all stuck ones, and those of all others under the
+   * empty name. The queues with the longest standstills keep their names, so that an alert has
+   * them.
    */
   static Map<String, Figures> byQueue(List<OpenJoins> partitions, int max) {
     Map<String, Figures> all = new HashMap<>();
@@ -84,7 +88,13 @@ class JoinMetrics {
     all.entrySet().stream()
         .sorted((a, b) -> b.getValue().standstill.compareTo(a.getValue().standstill))
         .forEachOrdered(
-            it -> shown.merge(shown.size() < max ? it.getKey() : "", it.getValue(), Figures::plus));
+            it ->
+                shown.merge(
+                    shown.size() < max || it.getValue().standstill.compareTo(STUCK) > 0
+                        ? it.getKey()
+                        : "",
+                    it.getValue(),
+                    Figures::plus));
     return shown;
   }
 }

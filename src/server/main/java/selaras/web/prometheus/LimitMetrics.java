@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import selaras.queue.HiddenQueue;
@@ -29,9 +30,15 @@ import selaras.topic.Forwarders;
 class LimitMetrics {
   private static final String LIMIT = "limit";
 
+  /** These leave a margin before the thresholds of the alerts. */
+  private static final double FILLING_RATIO = 0.5;
+
+  private static final Duration FULL_SOON = Duration.ofHours(12);
+
   @Inject private Backlogs backlogs;
   @Inject private Housekeeper housekeeper;
   @Inject private Forwarders forwarders;
+  @Inject private QueueMetrics queues;
   @Inject private QueueMetricsLimits limits;
 
   private Survey survey;
@@ -72,8 +79,13 @@ class LimitMetrics {
   /** Returns the bytes by name. Those beyond the limit are summed up under the empty name. */
   private Map<String, Long> bytes(List<Backlog> all) {
     Map<String, Long> byName = new HashMap<>();
+    Set<String> named = queues.named();
     for (Backlog it : all) {
-      byName.merge(byName.size() < limits.queues() ? name(it) : "", it.bytes(), Long::sum);
+      boolean isNamed =
+          HiddenQueue.isOne(it.queue())
+              ? byName.size() < limits.queues()
+              : named.contains(it.queue());
+      byName.merge(isNamed ? name(it) : "", it.bytes(), Long::sum);
     }
     return byName;
   }
@@ -85,10 +97,13 @@ class LimitMetrics {
       Function<Fullness, Optional<Double>> figure) {
     return all -> {
       Map<List<String>, Double> series = new HashMap<>();
-      all.stream()
-          .filter(it -> !it.dropsOldest())
-          .sorted(Comparator.comparingDouble(it -> -it.own().ratio()))
-          .limit(Math.max(1, limits.queues()))
+      Set<String> named = queues.named();
+      Stream<Backlog> ranking =
+          all.stream()
+              .filter(it -> !it.dropsOldest())
+              .sorted(Comparator.comparingDouble(it -> -it.own().ratio()));
+      NamedSeries.topOrTroubled(
+              ranking, limits.queues(), it -> named.contains(it.queue()) || isFilling(it.own()))
           .forEach(
               it -> {
                 List<String> labels = List.of(name(it), it.own().limit().kind().word());
@@ -96,6 +111,11 @@ class LimitMetrics {
               });
       return series;
     };
+  }
+
+  private static boolean isFilling(Fullness it) {
+    return it.ratio() > FILLING_RATIO
+        || it.fullIn().filter(time -> time.compareTo(FULL_SOON) < 0).isPresent();
   }
 
   private static String name(Backlog backlog) {

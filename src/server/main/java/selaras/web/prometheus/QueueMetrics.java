@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -20,8 +21,8 @@ import selaras.store.StoreUnavailableException;
 
 /**
  * The metrics of the queue partitions that this node owns. The sum over all nodes is the value for
- * the whole queue. The first queues by name have metrics of their own, and the others are shown as
- * one.
+ * the whole queue. {@link NamedSeries} chooses the queues with metrics of their own, and the others
+ * are shown as one.
  *
  * <p>The statistics are read from the store at a scrape and then cached for a while, so that
  * frequent scrapes cause little load on the store. Statistics that cannot be read are left out.
@@ -41,6 +42,7 @@ class QueueMetrics {
 
   @Inject private QueueMetricsLimits limits;
 
+  private final NamedSeries names = new NamedSeries();
   private Map<String, QueueStats> stats = Map.of();
   private int unmeasured;
   private long readAtNanos;
@@ -53,7 +55,7 @@ class QueueMetrics {
         "partitions", "Partitions that this node owns.", its -> its.housekeeper.owned().size());
     all.gauge(
         "unmeasured",
-        "Queues owned here beyond metrics.queues.max, which are shown as one without a name.",
+        "Queues owned here that have no series of their own, and are shown as one without a name.",
         QueueMetrics::unmeasured);
 
     var each = metrics.of("queue_", this::stats);
@@ -137,6 +139,11 @@ class QueueMetrics {
                     Map.Entry::getKey, entry -> figure.applyAsDouble(entry.getValue())));
   }
 
+  /** Returns the queues that have series of their own. */
+  Set<String> named() {
+    return stats().keySet();
+  }
+
   private synchronized int unmeasured() {
     refresh();
     return unmeasured;
@@ -160,15 +167,16 @@ class QueueMetrics {
     SortedMap<String, List<Partition>> owned =
         housekeeper.owned().stream()
             .collect(Collectors.groupingBy(Partition::queue, TreeMap::new, Collectors.toList()));
-    unmeasured = Math.max(0, owned.size() - limits.queues());
     try {
-      Map<String, QueueStats> byName = new HashMap<>();
-      owned.forEach(
-          (queue, partitions) -> {
-            String name = byName.size() < limits.queues() ? queue : OTHERS;
-            sum(partitions).ifPresent(sum -> byName.merge(name, sum, QueueStats::plus));
-          });
-      stats = byName;
+      Map<String, QueueStats> all = new HashMap<>();
+      owned.forEach((queue, partitions) -> sum(partitions).ifPresent(it -> all.put(queue, it)));
+      Set<String> named = names.choose(owned.keySet(), all, limits.queues(), now);
+      unmeasured = owned.size() - named.size();
+      stats =
+          all.keySet().stream()
+              .collect(
+                  Collectors.toMap(
+                      it -> named.contains(it) ? it : OTHERS, all::get, QueueStats::plus));
     } catch (StoreUnavailableException e) {
       stats = Map.of();
     }

@@ -16,6 +16,9 @@ import selaras.store.StoreUnavailableException;
  */
 @ApplicationScoped
 class ScheduleMetrics {
+  /** A schedule that is this late always has a series. */
+  private static final Duration LATE = Duration.ofSeconds(30);
+
   @Inject private Schedules schedules;
   @Inject private Scheduler scheduler;
   @Inject private QueueMetricsLimits limits;
@@ -41,12 +44,14 @@ class ScheduleMetrics {
 
   /** Returns those schedules first that are late by most, so that an alert names them. */
   private Map<String, Double> latest(Map<String, Duration> all) {
-    return all.entrySet().stream()
-        .sorted(
-            Map.Entry.<String, Duration>comparingByValue()
-                .reversed()
-                .thenComparing(Map.Entry.comparingByKey()))
-        .limit(Math.max(1, limits.queues()))
+    var ranking =
+        all.entrySet().stream()
+            .sorted(
+                Map.Entry.<String, Duration>comparingByValue()
+                    .reversed()
+                    .thenComparing(Map.Entry.comparingByKey()));
+    return NamedSeries.topOrTroubled(
+            ranking, limits.queues(), it -> it.getValue().compareTo(LATE) > 0)
         .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().toMillis() / 1e3));
   }
 

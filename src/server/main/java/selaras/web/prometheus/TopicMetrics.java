@@ -83,17 +83,20 @@ class TopicMetrics {
 
   /** Returns those subscriptions first that are held up longest, so that an alert names them. */
   private Map<List<String>, Double> blocked(List<TopicStats> all) {
-    return all.stream()
-        .flatMap(
-            topic ->
-                Stream.concat(topic.subscriptions().stream(), topic.leaving().stream())
-                    .map(
-                        it ->
-                            Map.entry(
-                                List.of(topic.topic(), label(it.definition().queue())),
-                                it.state() == SubscriptionState.OK ? 0 : it.oldestAgeMs() / 1e3)))
-        .sorted(Map.Entry.<List<String>, Double>comparingByValue().reversed())
-        .limit(Math.max(1, limits.queues()))
+    var ranking =
+        all.stream()
+            .flatMap(
+                topic ->
+                    Stream.concat(topic.subscriptions().stream(), topic.leaving().stream())
+                        .map(
+                            it ->
+                                Map.entry(
+                                    List.of(topic.topic(), label(it.definition().queue())),
+                                    it.state() == SubscriptionState.OK
+                                        ? 0
+                                        : it.oldestAgeMs() / 1e3)))
+            .sorted(Map.Entry.<List<String>, Double>comparingByValue().reversed());
+    return NamedSeries.topOrTroubled(ranking, limits.queues(), it -> it.getValue() > 0)
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
   }
 

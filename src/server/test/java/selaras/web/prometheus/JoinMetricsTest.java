@@ -47,4 +47,12 @@ final class JoinMetricsTest {
                 "c", new Figures(4, Duration.ofMillis(30)),
                 "", new Figures(17, Duration.ofMillis(20))));
   }
+
+  @Test
+  void byQueue_namesStuckQueuesBeyondTheLimit() {
+    List<OpenJoins> all =
+        List.of(partition("a", 1, 3_600_000), partition("b", 1, 1_800_000), partition("c", 1, 5));
+
+    assertThat(JoinMetrics.byQueue(all, 1)).containsOnlyKeys("a", "b", "");
+  }
 }
