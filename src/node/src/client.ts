@@ -222,6 +222,11 @@ export class Selaras {
     await this.call("PUT", `/queue/${segment(queue)}`, apiNames(definition));
   }
 
+  /** Changes only the given settings, and creates the queue if necessary. Needs 0.8 nodes. */
+  async updateQueue(queue: string, changes: QueueDefinition): Promise<void> {
+    await this.call("PATCH", `/queue/${segment(queue)}`, apiNames(changes));
+  }
+
   /** Creates or replaces a schedule. The same definition again changes nothing. */
   async declareSchedule(schedule: string, definition: ScheduleDefinition): Promise<void> {
     const body = { ...apiNames(definition), properties: encodeProperties(definition.properties) };

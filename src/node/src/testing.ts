@@ -112,7 +112,7 @@ class RecordingNode implements Endpoint {
       const record = { queue: second, job_id: third, state: "waiting", deliveries: 0, created_at: 0 };
       return { ...record, part_of: [{ queue: second, job_id: "join" }] };
     }
-    if (method === "PUT" || path === "/unlock" || path === "/lock/renew") return {};
+    if (method === "PUT" || method === "PATCH" || path === "/unlock" || path === "/lock/renew") return {};
     throw new TypeError(`FakeSelaras does not know ${method} ${path}; use a real node`);
   }
 

@@ -233,6 +233,9 @@ class AsyncSelaras:
     async def declare_queue(self, queue: str, /, **definition: Unpack[QueueDefinition]) -> None:
         await self._make(lambda: self._client.declare_queue(queue, **definition))
 
+    async def update_queue(self, queue: str, /, **changes: Unpack[QueueDefinition]) -> None:
+        await self._make(lambda: self._client.update_queue(queue, **changes))
+
     async def declare_schedule(self, schedule: str, /, **definition: Unpack[ScheduleDefinition]) -> None:
         await self._make(lambda: self._client.declare_schedule(schedule, **definition))
 

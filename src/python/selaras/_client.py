@@ -177,6 +177,10 @@ class Selaras:
         """Creates the queue or replaces its whole definition."""
         self.call("PUT", f"/queue/{segment(queue)}", dict(definition))
 
+    def update_queue(self, queue: str, /, **changes: Unpack[QueueDefinition]) -> None:
+        """Changes only the given settings, and creates the queue if necessary. Needs 0.8 nodes."""
+        self.call("PATCH", f"/queue/{segment(queue)}", dict(changes))
+
     def declare_schedule(self, schedule: str, /, **definition: Unpack[ScheduleDefinition]) -> None:
         """Creates or replaces a schedule. The same definition again changes nothing."""
         properties = given(properties=encode_properties(definition.get("properties")))

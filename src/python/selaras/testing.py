@@ -177,7 +177,7 @@ class _RecordingNode(Node):
             case ["GET", "job", queue, job]:
                 record = {"queue": queue, "job_id": job, "state": "waiting", "deliveries": 0, "created_at": 0}
                 return record | {"part_of": [{"queue": queue, "job_id": "join"}]}
-            case ["PUT", *_] | ["POST", "unlock"] | ["POST", "lock", "renew"]:
+            case ["PUT" | "PATCH", *_] | ["POST", "unlock"] | ["POST", "lock", "renew"]:
                 return {}
         raise TypeError(f"FakeSelaras does not know {method} {path}; use a real node")
 

@@ -114,6 +114,7 @@ const commands = {
   compare_and_set: ({ key, value, version }) => client.cache.compareAndSet(key, value, version),
   delete: ({ key, fence }) => client.cache.delete(key, { fence }),
   declare_queue: ({ name, definition }) => client.declareQueue(name, camel(definition)),
+  update_queue: ({ name, definition }) => client.updateQueue(name, camel(definition)),
   declare_schedule: ({ name, definition }) => client.declareSchedule(name, camel(definition)),
   subscribe: ({ topic, queue }) => client.subscribe(topic, queue),
   worker,

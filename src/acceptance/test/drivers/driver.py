@@ -214,6 +214,7 @@ COMMANDS = {
     "compare_and_set": client.cache.compare_and_set,
     "delete": client.cache.delete,
     "declare_queue": lambda name, definition: client.declare_queue(name, **definition),
+    "update_queue": lambda name, definition: client.update_queue(name, **definition),
     "declare_schedule": lambda name, definition: client.declare_schedule(name, **definition),
     "subscribe": client.subscribe,
     "worker": worker,

@@ -1353,7 +1353,7 @@ paths:
       tags: [queue]
       operationId: defineQueue
       summary: Define a queue
-      description: For the role operator. Partitions and ordering cannot be changed later; the rest can.
+      description: For the role operator. Replaces all settings. Partitions and ordering cannot be changed later.
       requestBody:
         required: true
         content:
@@ -1361,6 +1361,32 @@ paths:
             schema: {$ref: "#/components/schemas/Definition"}
             examples:
               threeDeliveries: {value: {max_deliveries: 3, visibility_ms: 60000}}
+      responses:
+        "200": {$ref: "#/components/responses/Defined"}
+        "201":
+          description: Created
+          content: {application/json: {schema: {$ref: "#/components/schemas/Defined"}}}
+        "409":
+          description: "queue exists otherwise: it has other partitions or another ordering"
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+    patch:
+      tags: [queue]
+      operationId: updateQueue
+      summary: Change some settings of a queue
+      description: >-
+        For the role operator.
+        Omitted settings keep their values, and null restores a default. A missing queue is created.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/Definition"}
+            examples:
+              moreDeliveries: {value: {max_deliveries: 8}}
       responses:
         "200": {$ref: "#/components/responses/Defined"}
         "201":
@@ -1390,7 +1416,7 @@ paths:
       summary: Delete a queue with its messages
       description: >-
         For the role operator.
-        Takes a second. If a node is paused for longer while it stores a message, that message can remain.
+        A concurrent send is deleted with the queue, is refused, or creates a new queue.
       parameters: [{$ref: "#/components/parameters/request_id"}]
       responses:
         "200":
@@ -1780,7 +1806,12 @@ paths:
       summary: End a subscription
       description: >-
         For the role client.
-        The queue stays, and still gets the messages that were published before.
+        A limited principal must manage the queue or the topic. The queue stays.
+      parameters:
+        - name: backlog
+          in: query
+          description: Whether the queue still gets the messages that were published before. The role client may not discard them.
+          schema: {type: string, enum: [deliver, discard], default: deliver}
       responses:
         "200":
           description: The queue is not subscribed
@@ -1831,6 +1862,35 @@ paths:
                 depth_max_bytes: {type: integer, format: int64, minimum: 0, description: "about how many bytes these may have; by default queue.memory.percent of the memory of Redis"}
             examples:
               small: {value: {depth_max: 5000}}
+      responses:
+        "200":
+          description: Defined
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TopicChanged"}
+              example: {success: true, topic: orders, depth_max: 5000, created: true}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+    patch:
+      tags: [topic]
+      operationId: updateTopic
+      summary: Change some settings of a topic
+      description: >-
+        For the role operator.
+        Omitted settings keep their values, and null restores a default. A missing topic is created.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                depth_max: {type: integer, minimum: 1, description: "messages that may wait for a subscription; by default queue.depth.max"}
+                depth_max_bytes: {type: integer, format: int64, minimum: 0, description: "about how many bytes these may have; by default queue.memory.percent of the memory of Redis"}
+            examples:
+              deeper: {value: {depth_max: 5000}}
       responses:
         "200":
           description: Defined

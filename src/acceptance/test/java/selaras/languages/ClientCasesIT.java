@@ -316,7 +316,8 @@ final class ClientCasesIT extends ClientCases {
   void worker_handlerFails_followsTheRetryPolicyAndReportsTheError() throws Exception {
     each(
         driver -> {
-          driver.run("declare_queue", "name:'$',definition:{max_deliveries:2,retry_delay_ms:3000}");
+          driver.run("declare_queue", "name:'$',definition:{retry_delay_ms:3000}");
+          driver.run("update_queue", "name:'$',definition:{max_deliveries:2}");
           driver.run("worker", "queue:'$'");
           long sent = System.nanoTime();
           driver.run("send", "to:'$',message:{work:{fail:'no such customer'}}");

@@ -15,6 +15,7 @@ import selaras.client.exceptions.RefusedException;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.Target;
+import selaras.client.http.wire.Payload;
 import selaras.client.messaging.MessageBrowser;
 import selaras.client.messaging.ThreadHold;
 import selaras.client.queue.Cancellation;
@@ -41,7 +42,7 @@ public final class ManagedQueue {
   }
 
   /**
-   * Creates the queue with these settings, or changes those of an existing one.
+   * Creates the queue with these settings, or replaces all those of an existing one.
    *
    * @throws RefusedException if a setting is invalid, or the queue has other partitions or another
    *     order
@@ -50,6 +51,17 @@ public final class ManagedQueue {
     parts
         .calls()
         .call(ApiCall.put(Target.of("/queue/{}", queue), body(settings.members())).withRequestId());
+  }
+
+  /**
+   * Changes only the given settings, and so keeps what others change at the same time. The queue is
+   * created if it does not exist. Needs the role operator.
+   *
+   * @throws RefusedException as {@link #define} does, or if the node is older than 0.8
+   */
+  public void update(QueueSettings changes) {
+    Payload patch = Payload.of(body(changes.members()));
+    parts.calls().call(new ApiCall("PATCH", Target.of("/queue/{}", queue), patch).withRequestId());
   }
 
   /**

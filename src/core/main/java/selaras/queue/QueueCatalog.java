@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import selaras.access.Owner;
+import selaras.async.Futures;
 import selaras.store.Polling;
 
 /**
@@ -60,6 +61,11 @@ public interface QueueCatalog {
    * the queue does not exist.
    */
   Optional<QueueDefinition> definition(String queue);
+
+  /** Does the same as {@link #lookUp(String, Predicate)}, and blocks. */
+  default Optional<QueueDefinition> definition(String queue, Predicate<QueueDefinition> accepts) {
+    return Futures.await(lookUp(queue, accepts));
+  }
 
   /** Returns the definition like {@link #definition}, but as it is now. */
   Optional<QueueDefinition> latest(String queue);

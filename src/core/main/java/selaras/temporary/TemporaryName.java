@@ -16,6 +16,7 @@ public enum TemporaryName {
   CONSUMER;
 
   private static final int DRAWN_DIGITS = 32;
+  private static final Pattern ALIAS = Pattern.compile("temporary-alias-[0-9a-f]{16}");
   private static final Pattern ID = Pattern.compile("[0-9a-f]{32}(?:[0-9a-f]{24})?");
 
   private final String prefix = "temporary-" + name().toLowerCase(Locale.ROOT) + "-";
@@ -50,5 +51,16 @@ public enum TemporaryName {
   /** Returns whether the name of a temporary has the mark of this owner. */
   public static boolean isMarkedFor(String name, Owner owner) {
     return owner.owns(name.substring(name.lastIndexOf('-') + 1));
+  }
+
+  /**
+   * Returns a stand-in that identifies a temporary queue but, unlike its name, grants no access.
+   */
+  public static String aliasOf(String name) {
+    return "temporary-alias-" + Sha256.of(name).substring(0, 16);
+  }
+
+  public static boolean isAlias(String name) {
+    return ALIAS.matcher(name).matches();
   }
 }

@@ -1,7 +1,9 @@
 package selaras.topic;
 
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A topic at one moment.
@@ -18,16 +20,21 @@ public record TopicStats(
     long published,
     List<Subscribed> subscriptions,
     List<Subscribed> leaving) {
-  /** Returns these statistics with only the subscriptions of some queues. */
-  public TopicStats withQueues(Predicate<String> isShown) {
-    Predicate<Subscribed> isKept = it -> isShown.test(it.definition().queue());
+  /**
+   * Returns these statistics with only the subscriptions of some queues.
+   *
+   * @param shownAs returns the name under which a queue is shown, or empty to hide it
+   */
+  public TopicStats withQueues(Function<String, Optional<String>> shownAs) {
+    Function<Subscribed, Stream<Subscribed>> shown =
+        it -> shownAs.apply(it.definition().queue()).map(it::named).stream();
     return new TopicStats(
         topic,
         definition,
         depth,
         published,
-        subscriptions.stream().filter(isKept).toList(),
-        leaving.stream().filter(isKept).toList());
+        subscriptions.stream().flatMap(shown).toList(),
+        leaving.stream().flatMap(shown).toList());
   }
 
   /**
@@ -38,6 +45,14 @@ public record TopicStats(
    */
   public record Subscribed(
       SubscriptionDefinition definition, SubscriptionState state, long backlog, long oldestAgeMs) {
+    private Subscribed named(String queue) {
+      return new Subscribed(
+          new SubscriptionDefinition(queue, definition.filter(), definition.attributes()),
+          state,
+          backlog,
+          oldestAgeMs);
+    }
+
     /** Returns this subscription with the backlog of an earlier one of its queue. */
     public Subscribed behind(Subscribed earlier) {
       return new Subscribed(

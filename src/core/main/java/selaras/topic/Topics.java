@@ -62,6 +62,12 @@ public interface Topics {
   boolean unsubscribe(String topic, String queue);
 
   /**
+   * Ends a subscription and discards its backlog, even if it has ended before. Returns false if
+   * there was neither.
+   */
+  boolean evict(String topic, String queue);
+
+  /**
    * Waits until a subscribed queue has its copies of all that was published before this call.
    * Returns false if the time is over before that, or the queue does not take them.
    */

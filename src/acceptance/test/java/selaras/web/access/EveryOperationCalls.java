@@ -113,7 +113,7 @@ abstract class EveryOperationCalls {
   /** Makes sure that a thing exists, with a subscription if it is a queue or a topic. */
   private void create(String kind, String name) {
     switch (kind) {
-      case "queue" -> put("/topic/all-1/subscriptions/" + name, "{}");
+      case "queue" -> put("/topic/topic-consume-shared/subscriptions/" + name, "{}");
       case "topic" -> put("/topic/" + name + "/subscriptions/all-1", "{}");
       case "schedule" -> put("/schedule/" + name, SCHEDULE);
       case "lock" -> lock(operator, name);

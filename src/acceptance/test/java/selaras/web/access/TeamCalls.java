@@ -17,6 +17,7 @@ import org.openqa.selenium.Keys;
 import selaras.client.Options;
 import selaras.client.Selaras;
 import selaras.jms.SelarasConnectionFactory;
+import selaras.temporary.TemporaryName;
 import selaras.testing.Eventually;
 import selaras.testing.http.Answer;
 import selaras.testing.http.Api;
@@ -140,6 +141,47 @@ abstract class TeamCalls {
     assertThat(aws(wim, sns + "same-1").text()).contains("SubscriptionArn");
     assertThat(aws(wim, sns + "same-2").text()).contains("wim may not manage the queue same-2");
     assertThat(operator.get(1, "/topic/same").text()).contains("a = 1").doesNotContain("same-2");
+  }
+
+  @Test
+  void topicManager_seesAndEndsAStalledForeignSubscription() {
+    String subscription = "/topic/stall/subscriptions/foreign-stall";
+    put("/queue/foreign-stall", "{\"depth_max\":1}");
+    put(subscription, "{}");
+    Api owner = node.limit("otto", "manage and send topic stall");
+    Api reader = node.limit("rosa", "consume topic stall");
+    owner.post(1, "/topic/publish/stall", "{\"messages\":[{\"message\":1},{\"message\":2}]}").ok();
+
+    Eventually.holds(
+        "it is shown as full",
+        () -> owner.get(1, "/topic/stall").text().contains("\"state\":\"full\""));
+    Eventually.holds(
+        "it is in the metrics", () -> owner.get(1, "/metrics").text().contains("foreign-stall"));
+    assertThat(reader.get(1, "/topic/stall").ok().text()).doesNotContain("foreign-stall");
+    reader.send("DELETE", 1, subscription, "application/json", "").problem(403);
+
+    owner.send("DELETE", 1, subscription + "?backlog=discard", "application/json", "").ok();
+    assertThat(owner.get(1, "/topic/stall").text())
+        .contains("\"depth\":0")
+        .doesNotContain("foreign-stall");
+    assertThat(operator.get(1, "/queue/stats/foreign-stall").text()).contains("\"depth\":1,");
+  }
+
+  @Test
+  void topicManager_endsAForeignTemporarySubscription_withoutLearningItsName() {
+    String queue = operator.post(1, "/temporaries", "{}").ok().string("name");
+    put("/topic/veil/subscriptions/" + queue, "{}");
+    Api owner = node.limit("vito", "manage topic veil");
+    String alias = TemporaryName.aliasOf(queue);
+
+    assertThat(owner.get(1, "/topic/veil").text()).contains(alias).doesNotContain(queue);
+    assertThat(
+            owner
+                .send("DELETE", 1, "/topic/veil/subscriptions/" + alias, "application/json", "")
+                .ok()
+                .text())
+        .contains("\"removed\":true")
+        .doesNotContain(queue);
   }
 
   @Test

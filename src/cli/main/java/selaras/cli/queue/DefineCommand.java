@@ -1,5 +1,6 @@
 package selaras.cli.queue;
 
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -11,11 +12,13 @@ import selaras.cli.terminal.Amounts;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
 import selaras.cli.terminal.TextTable;
+import selaras.client.http.Answer;
+import selaras.client.http.ApiCall;
 import selaras.client.http.Target;
+import selaras.client.http.wire.Payload;
+import selaras.content.SettingsPatch;
 
-/**
- * Defines a queue. The API replaces a whole definition, so this command sends the rest as it is.
- */
+/** Defines a queue. It sends only the given settings, so that concurrent changes are kept. */
 @Command(
     description = "Creates a queue, or changes the given settings of one.",
     sortOptions = false)
@@ -166,17 +169,14 @@ final class DefineCommand implements Runnable {
 
   @Override
   public void run() {
-    Target path = QueueCommands.path("", queue);
-    JsonObject definition = cluster.find(path).orElseGet(JsonObject::new);
-    definition.remove("queue");
-    if (retryDelay != null) {
-      definition.remove("retry_immediate");
+    JsonObject patch = changes();
+    if (retryDelay != null && retryImmediate == null) {
+      patch.add("retry_immediate", JsonNull.INSTANCE);
     }
-    definition.asMap().putAll(changes().asMap());
-    pace.applyTo(definition);
     if ("".equals(deadLetterQueue)) {
-      definition.remove("dead_letter_queue");
+      patch.add("dead_letter_queue", JsonNull.INSTANCE);
     }
+    pace.addTo(patch);
     boolean lacksDeadLetterQueue =
         deadLetterQueue != null
             && !deadLetterQueue.isEmpty()
@@ -184,11 +184,28 @@ final class DefineCommand implements Runnable {
     if (retention != null) {
       RetentionWarnings.beforeChange(terminal, cluster, queue, retention.toMillis());
     }
-    TextTable.writeMembers(terminal, cluster.change("PUT", path, definition));
+    TextTable.writeMembers(terminal, send(patch));
     if (lacksDeadLetterQueue) {
       terminal.warning(
           "no queue " + deadLetterQueue + " is defined; the first dead letter will create it");
     }
+  }
+
+  private JsonObject send(JsonObject patch) {
+    Target path = QueueCommands.path("", queue);
+    Answer answer = cluster.attempt(new ApiCall("PATCH", path, Payload.of(patch))::withRequestId);
+    return answer.isProblem("method-not-allowed")
+        ? replace(path, patch)
+        : ClusterCalls.successful(answer);
+  }
+
+  /** A 0.7 node can only replace the whole definition. */
+  private JsonObject replace(Target path, JsonObject patch) {
+    JsonObject before = cluster.find(path).orElseGet(JsonObject::new);
+    before.remove("queue");
+    JsonObject after = new JsonObject();
+    SettingsPatch.apply(before.asMap(), patch.asMap(), JsonNull.INSTANCE).forEach(after::add);
+    return cluster.change("PUT", path, after);
   }
 
   private JsonObject changes() {

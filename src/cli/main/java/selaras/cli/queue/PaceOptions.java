@@ -1,7 +1,9 @@
 package selaras.cli.queue;
 
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 import selaras.cli.terminal.CommandFailure;
@@ -46,13 +48,10 @@ final class PaceOptions {
       description = "Whether the keys deliver one after the other.")
   Boolean keyTurns;
 
-  /**
-   * Changes a definition. The turns of the keys end with their last limit, unless they are given.
-   */
-  void applyTo(JsonObject definition) {
-    boolean hadKeyLimits = hasKeyLimits(definition);
-    replaceRate(definition, "rate", rate, QueuePace.unlimited()::withRate);
-    replaceRate(definition, "key_rate", keyRate, QueuePace.unlimited()::withKeyRate);
+  /** Adds the given options to a patch, in which null removes a limit. */
+  void addTo(JsonObject patch) {
+    replaceRate(patch, "rate", rate, QueuePace.unlimited()::withRate);
+    replaceRate(patch, "key_rate", keyRate, QueuePace.unlimited()::withKeyRate);
     JsonObject given =
         JsonFields.of(
             "rate_burst",
@@ -63,28 +62,21 @@ final class PaceOptions {
             keyInFlightMax,
             "key_turns",
             keyTurns);
-    definition.asMap().putAll(given.asMap());
-    if (JsonFields.number(definition, KEY_IN_FLIGHT_MAX) == 0) {
-      definition.remove(KEY_IN_FLIGHT_MAX);
+    patch.asMap().putAll(given.asMap());
+    if (Objects.equals(keyInFlightMax, 0)) {
+      patch.add(KEY_IN_FLIGHT_MAX, JsonNull.INSTANCE);
     }
-    if (keyTurns == null && hadKeyLimits && !hasKeyLimits(definition)) {
-      definition.remove("key_turns");
-    }
-  }
-
-  private static boolean hasKeyLimits(JsonObject definition) {
-    return definition.has("key_rate") || definition.has(KEY_IN_FLIGHT_MAX);
   }
 
   private static void replaceRate(
-      JsonObject definition, String member, String text, Function<String, QueuePace> parser) {
+      JsonObject patch, String member, String text, Function<String, QueuePace> parser) {
     if (text == null) {
       return;
     }
-    List.of(member, member + "_window_ms", member + "_burst").forEach(definition::remove);
+    List.of(member, member + "_window_ms").forEach(it -> patch.add(it, JsonNull.INSTANCE));
     try {
       QueuePace pace = text.equals("none") ? QueuePace.unlimited() : parser.apply(text);
-      pace.members().forEach((name, value) -> definition.addProperty(name, (Number) value));
+      pace.members().forEach((name, value) -> patch.addProperty(name, (Number) value));
     } catch (IllegalArgumentException e) {
       throw CommandFailure.usage("--" + member.replace('_', '-') + ": " + e.getMessage());
     }

@@ -91,8 +91,14 @@ public final class TopicCommands {
   @Command(description = "Ends a subscription. The queue keeps its messages.")
   void unsubscribe(
       @Parameters(index = "0", paramLabel = "TOPIC") String topic,
-      @Parameters(index = "1", paramLabel = "QUEUE") String queue) {
-    JsonObject answer = cluster.repeatable(ApiCall.delete(subscription(topic, queue)));
+      @Parameters(index = "1", paramLabel = "QUEUE") String queue,
+      @Option(
+              names = "--discard-backlog",
+              description = "Drops the messages that still wait in the topic for this queue.")
+          boolean discards) {
+    Target target = subscription(topic, queue);
+    JsonObject answer =
+        cluster.repeatable(ApiCall.delete(discards ? target.with("backlog", "discard") : target));
     boolean removed = answer.get("removed").getAsBoolean();
     terminal.result(
         answer,

@@ -140,7 +140,9 @@ interface QueueCases extends ContractCluster {
   default void queue_isDefinedWatchedAndRedriven() {
     ManagedQueue queue = one().queue(name("operated"));
     queue.define(QueueSettings.defaults().withMaxDeliveries(7));
-    queue.define(QueueSettings.defaults().withMaxDeliveries(1));
+    queue.define(QueueSettings.defaults().withMaxDeliveries(5));
+    queue.update(QueueSettings.defaults().withMaxDeliveries(1));
+    queue.update(QueueSettings.defaults().withMaxDepth(100));
     assertThatThrownBy(() -> queue.define(QueueSettings.defaults().withOrderByKey()))
         .isInstanceOf(RefusedException.class);
     String id = one().send(name("operated"), new Mail("ann", 1), PLAIN.withKey("a"));

@@ -33,12 +33,18 @@ final class ControlCalls {
       throw new Refusal(409, "not for temporaries", "a temporary queue has no pace");
     }
     switch (verb) {
-      case "pace" -> queue.pace().limit(DeliveryPace.Limits.of(call));
+      case "pace" -> setPace(queue, call);
       case "pause" -> queue.pace().pause();
       case "resume" -> queue.pace().resume(call.optionalName("key"));
       default -> hold(queue, call, now);
     }
     return Reply.success();
+  }
+
+  private static void setPace(InMemoryQueue queue, CallArguments call) {
+    queue.pace().limit(DeliveryPace.Limits.of(call));
+    queue.settings().keySet().removeIf(it -> it.startsWith("rate") || it.startsWith("key_"));
+    queue.settings().putAll(call.members().asMap());
   }
 
   private static void hold(InMemoryQueue queue, CallArguments call, long now) {

@@ -1,5 +1,6 @@
 package selaras.client.memory;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +29,7 @@ final class InMemoryQueue {
   private final ActiveConsumer active = new ActiveConsumer();
   private final Map<String, Twin> twins = new HashMap<>();
   private final JobBook jobs;
+  private final Map<String, JsonElement> settings = new HashMap<>();
   private QueueTerms terms;
   private boolean hasExpiries;
   private boolean buriesOnConsume;
@@ -50,6 +52,11 @@ final class InMemoryQueue {
   InMemoryQueue(QueueTerms terms, JobBook jobs) {
     this.jobs = jobs;
     this.terms = terms;
+  }
+
+  /** Returns the settings as they were given, for the caller to change. */
+  Map<String, JsonElement> settings() {
+    return settings;
   }
 
   /** Changes the definition, which must have the same order. */

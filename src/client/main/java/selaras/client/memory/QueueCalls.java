@@ -1,6 +1,8 @@
 package selaras.client.memory;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +17,7 @@ import selaras.client.memory.call.CallArguments;
 import selaras.client.memory.call.Refusal;
 import selaras.client.memory.call.Reply;
 import selaras.client.temporary.TemporaryKind;
+import selaras.content.SettingsPatch;
 import selaras.selector.Selector;
 
 /** The queue calls of the HTTP API. Not thread-safe. */
@@ -71,10 +74,8 @@ final class QueueCalls {
   /** Carries out a call. The response to a call that waits follows later. */
   void call(CallArguments call, CompletableFuture<Reply> answer, long now) {
     String name = call.lastSegment("queue");
-    if (call.method().equals("PUT")) {
-      DeliveryPace.Limits pace = DeliveryPace.Limits.of(call);
-      define(name, QueueTerms.of(name, call));
-      queues.get(name).pace().limit(pace);
+    if (call.isFor("PUT") || call.isFor("PATCH")) {
+      define(name, call.isFor("PUT") ? call : patched(name, call));
       answer.complete(Reply.success());
       return;
     }
@@ -182,6 +183,22 @@ final class QueueCalls {
       body.add("results", results);
     }
     return Reply.success(body);
+  }
+
+  private CallArguments patched(String name, CallArguments patch) {
+    JsonObject merged = new JsonObject();
+    Map<String, JsonElement> before = find(name).map(InMemoryQueue::settings).orElse(Map.of());
+    SettingsPatch.apply(before, patch.members().asMap(), JsonNull.INSTANCE).forEach(merged::add);
+    return patch.with(merged);
+  }
+
+  private void define(String name, CallArguments call) {
+    DeliveryPace.Limits pace = DeliveryPace.Limits.of(call);
+    define(name, QueueTerms.of(name, call));
+    InMemoryQueue queue = queues.get(name);
+    queue.pace().limit(pace);
+    queue.settings().clear();
+    queue.settings().putAll(call.members().asMap());
   }
 
   private void define(String name, QueueTerms terms) {

@@ -56,12 +56,15 @@ final class Paces {
     }
   }
 
-  /** Returns the names of the keys that the first partition has, without remembered answers. */
+  /**
+   * Returns the names of the keys that the first partition has, without remembered answers and its
+   * version.
+   */
   static List<String> storedKeys(RedisQueues node, String queue) {
     String prefix = PartitionKeys.part(new Partition(queue, 0), "");
     return node.store.call(redis -> redis.keys(prefix + "*")).stream()
         .map(key -> key.substring(prefix.length()))
-        .filter(key -> !key.startsWith("answer:"))
+        .filter(key -> !key.startsWith("answer:") && !key.equals("version"))
         .toList();
   }
 }

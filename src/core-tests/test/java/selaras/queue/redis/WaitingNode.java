@@ -86,7 +86,7 @@ final class WaitingNode implements AutoCloseable {
     return new Subscriber(
         longPolls,
         settlements,
-        new Subscriber.Options(queue, Owner.NOBODY, "", credit, () -> lease),
+        new Subscriber.Options(queue, Owner.NOBODY, "", credit, Optional.of(lease), () -> lease),
         RedisQueues.LIMITS.batchMax(),
         () -> true);
   }

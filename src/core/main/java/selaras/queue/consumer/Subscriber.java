@@ -27,10 +27,17 @@ public final class Subscriber implements AutoCloseable {
    * @param owner the owner of the receipts
    * @param callerMark see {@link Consume}
    * @param credit the maximum number of unacknowledged messages
-   * @param visibility supplies the visibility timeout; called again before each wait
+   * @param visibility the visibility timeout, if the client has chosen one
+   * @param queueVisibility supplies that of the queue; called after each delivery, since it may
+   *     change during the wait
    */
   public record Options(
-      String queue, Owner owner, String callerMark, int credit, Supplier<Duration> visibility) {}
+      String queue,
+      Owner owner,
+      String callerMark,
+      int credit,
+      Optional<Duration> visibility,
+      Supplier<Duration> queueVisibility) {}
 
   private final LongPolls longPolls;
   private final String watcher;
@@ -67,20 +74,19 @@ public final class Subscriber implements AutoCloseable {
     if (credit.isIgnored()) {
       return new ConsumeOutcome.NodeStops();
     }
-    Duration lease = options.visibility().get();
-    ConsumeOutcome outcome = take(Math.min(credit.free(), batchMax), lease, atMost);
+    ConsumeOutcome outcome = take(Math.min(credit.free(), batchMax), atMost);
     if (outcome instanceof ConsumeOutcome.Delivered delivered) {
+      Duration lease = options.visibility().orElseGet(options.queueVisibility());
       credit.use(delivered.deliveries(), lease.toNanos());
     }
     return outcome;
   }
 
-  private ConsumeOutcome take(int max, Duration lease, Duration atMost)
-      throws InterruptedException {
+  private ConsumeOutcome take(int max, Duration atMost) throws InterruptedException {
     var caller =
         new Consume.Caller(
             options.owner(), watcher, Optional.empty(), Optional.empty(), options.callerMark());
-    Consume command = new Consume(max, Optional.of(lease), false, Optional.empty()).by(caller);
+    Consume command = new Consume(max, options.visibility(), false, Optional.empty()).by(caller);
     CompletableFuture<ConsumeOutcome> answer =
         longPolls.consume(options.queue(), command, atMost, isConnected);
     try {

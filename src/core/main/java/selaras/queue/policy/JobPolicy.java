@@ -1,6 +1,7 @@
 package selaras.queue.policy;
 
 import java.time.Duration;
+import selaras.content.Content;
 
 /**
  * What a queue keeps of its jobs.
@@ -23,5 +24,10 @@ public record JobPolicy(Duration retention, int resultBytes, boolean isPromised)
   /** Creates a policy whose retention is promised if it differs from the default. */
   public JobPolicy(Duration retention, int resultBytes) {
     this(retention, resultBytes, !retention.equals(DEFAULT.retention));
+  }
+
+  /** Returns whether a result, given as JSON, is within the size limit. */
+  public boolean accepts(String result) {
+    return Content.ofJson(result).size() <= resultBytes;
   }
 }

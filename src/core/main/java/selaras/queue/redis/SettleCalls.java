@@ -9,13 +9,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import selaras.queue.LeaseCommand;
 import selaras.queue.LeaseOutcome;
 import selaras.queue.Partition;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.Receipt;
+import selaras.queue.WorkQueue;
 import selaras.queue.paging.ResultBackpressure;
+import selaras.queue.policy.ResultLimitLoweredException;
 import selaras.queue.policy.RetryPolicy;
 import selaras.store.redis.RememberedAnswers;
 import selaras.store.redis.ScriptCall;
@@ -169,6 +172,32 @@ final class SettleCalls {
       Map<String, String> results,
       Optional<String> requestId) {
     RequestId request = RequestId.of(requestId, limits);
+    if (results.values().stream().allMatch(SettleCalls::isNoValue)) {
+      return acks(partitions, queue, receipts, results, request);
+    }
+    Predicate<QueueDefinition> accepts =
+        it ->
+            results.values().stream()
+                .allMatch(result -> isNoValue(result) || it.policy().jobs().accepts(result));
+    return catalog.withQueue(
+        queue,
+        accepts,
+        it ->
+            !it.exists() || accepts.test(it.definition())
+                ? acks(it.scripts(), queue, receipts, results, request)
+                : CompletableFuture.failedFuture(new ResultLimitLoweredException()));
+  }
+
+  private static boolean isNoValue(String result) {
+    return result.isEmpty() || result.equals(WorkQueue.MOVED);
+  }
+
+  private CompletableFuture<List<LeaseOutcome>> acks(
+      PartitionScripts partitions,
+      String queue,
+      List<String> receipts,
+      Map<String, String> results,
+      RequestId request) {
     LeaseOutcome[] outcomes = new LeaseOutcome[receipts.size()];
     Map<Partition, Map<Integer, Receipt>> parts = new LinkedHashMap<>();
     for (int i = 0; i < outcomes.length; i++) {

@@ -245,6 +245,13 @@ public final class RedisTopics implements Topics {
   }
 
   @Override
+  public boolean evict(String topic, String queue) {
+    return queues
+        .run(topic, UNSUBSCRIBE.call().data("queue", queue).with("discards", true))
+        .equals(1L);
+  }
+
+  @Override
   public boolean awaitCopies(String topic, String queue, Duration atMost) {
     long end = System.nanoTime() + atMost.toNanos();
     var call = TopicDefinitions.DESCRIBE.call().with("queue", queue);

@@ -18,6 +18,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import selaras.content.Content;
+import selaras.content.SettingsPatch;
 
 /** The JSON object in the body of a request, or an object within it. */
 public final class Body extends Members {
@@ -209,6 +210,14 @@ public final class Body extends Members {
       return new Body(object, contents, hasEscapes, isPlainAndShort, prefix + member + ".", call);
     }
     throw invalid(member, "must be a JSON object");
+  }
+
+  /** Returns the settings that result from applying this body to others as a merge patch. */
+  public Body patching(JsonAnswer settings) {
+    var merged = Json.createObjectBuilder();
+    SettingsPatch.apply(parseAll(settings.text()).asJsonObject(), json, JsonValue.NULL)
+        .forEach(merged::add);
+    return new Body(merged.build(), contents, true, false, prefix, call);
   }
 
   /** Returns a flag that is false by default. */

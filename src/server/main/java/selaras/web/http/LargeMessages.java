@@ -19,10 +19,14 @@ public class LargeMessages {
   @Inject private QueueCatalog catalog;
   @Inject private RequestLimits limits;
 
-  /** Returns the maximum size of a message for a queue, if it is over the usual limit; else 0. */
-  public int limitOf(String queue) {
+  /**
+   * Returns the maximum size of a message for a queue, if it is over the usual limit; else 0.
+   *
+   * @param needed a cached limit below this size is reread, since it may have been raised
+   */
+  public int limitOf(String queue, long needed) {
     return catalog
-        .definition(queue)
+        .definition(queue, it -> it.messageBytes() >= needed)
         .map(QueueDefinition::messageBytes)
         .filter(bytes -> bytes > limits.valueBytes())
         .orElse(0);
@@ -34,12 +38,20 @@ public class LargeMessages {
       try {
         String queue = PercentEncoding.decode("queue", call.path().substring(PRODUCE.length()));
         if (call.rights().may(Right.SEND, NameKind.QUEUE, queue)) {
-          call.extraBodyBytes = inBase64(Math.min(limitOf(queue), MAX_BYTES));
+          call.extraBodyBytes = inBase64(Math.min(limitOf(queue, neededFor(call)), MAX_BYTES));
         }
       } catch (StoreUnavailableException e) {
         throw ProblemMapper.problem(e);
       }
     }
+  }
+
+  /** Returns the limit of a queue that admits this body. That of a chunked body is unknown. */
+  private long neededFor(Call call) {
+    long length = call.request().getContentLengthLong();
+    return length < 0
+        ? 0
+        : Math.max(limits.valueBytes() + 1L, Math.ceilDiv(length - limits.bodyBytes(), 4) * 3);
   }
 
   static int inBase64(int bytes) {

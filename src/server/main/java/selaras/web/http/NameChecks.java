@@ -2,11 +2,13 @@ package selaras.web.http;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import selaras.access.Caller;
+import selaras.access.Role;
 import selaras.access.rules.NameKind;
 import selaras.access.rules.Right;
 import selaras.queue.HiddenQueue;
@@ -147,11 +149,35 @@ public record NameChecks(Caller caller, Function<String, QueueFeed> feeds) {
         .orElseGet(() -> sees(NameKind.QUEUE, queue));
   }
 
+  /**
+   * Returns a topic with the subscriptions that the caller sees. Any of them can stall the topic,
+   * so its manager sees them all.
+   */
+  public TopicStats visiblePartOf(TopicStats topic) {
+    boolean manages = may(Right.MANAGE, NameKind.TOPIC, topic.topic());
+    return topic.withQueues(
+        queue ->
+            seesQueue(queue)
+                ? Optional.of(queue)
+                : Optional.of(queue).filter(any -> manages).map(NameChecks::withoutSecret));
+  }
+
+  private static String withoutSecret(String queue) {
+    return TemporaryName.QUEUE.matches(queue) ? TemporaryName.aliasOf(queue) : queue;
+  }
+
+  /** Returns whether the caller manages a topic, by a permission or as an operator. */
+  public boolean managesTopic(String topic) {
+    return caller.isLimited()
+        ? may(Right.MANAGE, NameKind.TOPIC, topic)
+        : caller.role().includes(Role.OPERATOR);
+  }
+
   /** Returns a page of the topics that the caller sees, with the subscriptions that it sees. */
   public List<TopicStats> topics(Topics all, String after, int max) {
     return page(all::list, it -> sees(NameKind.TOPIC, it.topic()), TopicStats::topic, after, max)
         .stream()
-        .map(it -> it.withQueues(this::seesQueue))
+        .map(this::visiblePartOf)
         .toList();
   }
 

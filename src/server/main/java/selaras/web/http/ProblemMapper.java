@@ -11,6 +11,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import selaras.consensus.ConsensusException;
 import selaras.queue.QueueBusyException;
+import selaras.queue.policy.ResultLimitLoweredException;
 import selaras.store.RequestSupersededException;
 import selaras.store.StoreUnavailableException;
 import selaras.store.UpgradePendingException;
@@ -41,6 +42,7 @@ public final class ProblemMapper implements ExceptionMapper<Throwable> {
       case UpgradePendingException e ->
           Problem.unavailable("upgrade pending", e.getMessage(), false);
       case RequestSupersededException e -> Problem.superseded();
+      case ResultLimitLoweredException e -> problem(new QueueBusyException(e.getMessage()));
       case QueueBusyException e -> Problem.of(429, "queue busy", e.getMessage()).retryAfter(1);
       case ConsensusException.Overloaded e -> Problem.tooMany("commands", e.getMessage());
       case ConsensusException.NodeStops e ->

@@ -94,6 +94,9 @@ public class MetricRegistry {
   }
 
   private static boolean isSeen(Labels labels, NameChecks rights) {
+    if (labels.contains("topic") && rights.managesTopic(labels.get("topic"))) {
+      return true; // including the subscriptions of queues that it does not see
+    }
     List<NameKind> kinds =
         Stream.of(NameKind.QUEUE, NameKind.TOPIC, NameKind.SCHEDULE)
             .filter(kind -> labels.contains(kind.word()))

@@ -68,7 +68,7 @@ public class JobMembers {
     }
     return json.isEmpty()
         ? json
-        : checked(body.pathOf(member), json, receipt, policyOf(queue).resultBytes());
+        : checked(body.pathOf(member), json, receipt, policyOf(queue, json).resultBytes());
   }
 
   /** Returns the progress as JSON, or an empty text. */
@@ -92,9 +92,9 @@ public class JobMembers {
     return Receipt.parse(receipt).filter(it -> JobIds.isJob(it.messageId())).isPresent();
   }
 
-  private JobPolicy policyOf(String queue) {
+  private JobPolicy policyOf(String queue, String result) {
     return catalog
-        .definition(queue)
+        .definition(queue, it -> it.policy().jobs().accepts(result))
         .map(QueueDefinition::policy)
         .map(it -> it.jobs())
         .orElse(JobPolicy.DEFAULT);

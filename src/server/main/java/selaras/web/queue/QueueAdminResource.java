@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
@@ -71,6 +72,28 @@ public class QueueAdminResource {
   public Response define(Body body) {
     QueueDefinition wanted = requests.definition(body.call().name(), body);
     return store(body, before -> wanted);
+  }
+
+  /** Changes only the settings in the request. A missing queue is created. */
+  @PATCH
+  @Path("/{queue}")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RequiresRole(Role.OPERATOR)
+  @RequiresRight(to = Right.MANAGE, on = NameKind.QUEUE)
+  @Reads(body = QueueRequests.DEFINITION + " request_id")
+  public Response update(Body body) {
+    String queue = body.call().name();
+    return store(
+        body,
+        before ->
+            requests.definition(
+                queue, before.map(it -> body.patching(settingsOf(queue, it))).orElse(body)));
+  }
+
+  private JsonAnswer settingsOf(String queue, QueueDefinition definition) {
+    JsonAnswer settings = describe(queue, definition);
+    settings.members().remove("ordering", "fifo"); // naming it changes the default of group_order
+    return settings;
   }
 
   /** Keeps the attributes of SQS, which this API cannot set. */

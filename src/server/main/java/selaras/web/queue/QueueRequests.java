@@ -118,7 +118,8 @@ class QueueRequests {
     if (MessageSize.fits(content, Map.of(), api.valueBytes())) {
       return true;
     }
-    int limit = queue.map(largeMessages::limitOf).orElse(0);
+    int limit =
+        queue.map(it -> largeMessages.limitOf(it, MessageSize.bytes(content, Map.of()))).orElse(0);
     if (limit > 0 && !MessageSize.fits(content, Map.of(), limit)) {
       throw Problem.tooLarge("message", MessageSize.bytes(content, Map.of()), limit);
     }
@@ -235,13 +236,13 @@ class QueueRequests {
   Subscriber.Options options(
       String queue, Query query, String callerMark, Supplier<Duration> byDefault) {
     int credit = Math.min(DEFAULT_CREDIT, consumers.creditMax());
-    Optional<Duration> visibility = visibility(query);
     return new Subscriber.Options(
         queue,
         query.call().owner(),
         callerMark,
         query.count("credit", credit, consumers.creditMax()),
-        () -> visibility.orElseGet(byDefault));
+        visibility(query),
+        byDefault);
   }
 
   /** Returns the receipt, which must belong to the caller. */

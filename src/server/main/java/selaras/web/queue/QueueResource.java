@@ -36,6 +36,7 @@ import selaras.queue.WorkQueue;
 import selaras.queue.consumer.LongPolls;
 import selaras.queue.policy.ConsumerHeartbeats;
 import selaras.queue.policy.ConsumerName;
+import selaras.queue.policy.ResultLimitLoweredException;
 import selaras.queue.policy.StandbyException;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
@@ -191,6 +192,16 @@ public class QueueResource {
   @RequiresRight(to = Right.CONSUME, on = NameKind.QUEUE)
   @Reads(body = "receipt result receipts results moved brief request_id")
   public CompletionStage<JsonAnswer> ack(Body body) {
+    // the second attempt knows the new limit, and refuses each result that exceeds it
+    return checkAndAck(body)
+        .exceptionallyCompose(
+            failure ->
+                Futures.causeOf(failure) instanceof ResultLimitLoweredException
+                    ? checkAndAck(body)
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  private CompletionStage<JsonAnswer> checkAndAck(Body body) {
     String queue = body.call().name();
     if (!body.isList("receipts", "receipt")) {
       return ackOne(queue, body);

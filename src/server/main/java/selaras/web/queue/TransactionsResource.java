@@ -128,7 +128,11 @@ public class TransactionsResource {
     for (Body entry : body.objects(MESSAGES, Transactions.ENTRIES_MAX)) {
       String queue = destination(entry, messages.size());
       NewMessage message = requests.message(entry, entry.optionalName("queue"));
-      int limit = sizes.computeIfAbsent(queue, this::messageBytes);
+      int limit =
+          sizes.compute(
+              queue,
+              (any, known) ->
+                  known != null && message.fits(known) ? known : messageBytes(queue, message));
       if (!message.fits(limit)) {
         throw Problem.tooLarge("messages[" + messages.size() + "].message", message.bytes(), limit);
       }
@@ -138,8 +142,11 @@ public class TransactionsResource {
     return messages;
   }
 
-  private int messageBytes(String queue) {
-    return catalog.definition(queue).orElse(limits.defaults()).messageBytes();
+  private int messageBytes(String queue, NewMessage message) {
+    return catalog
+        .definition(queue, it -> message.fits(it.messageBytes()))
+        .orElse(limits.defaults())
+        .messageBytes();
   }
 
   /** Returns the queue of a message, or the hidden queue of its topic. */

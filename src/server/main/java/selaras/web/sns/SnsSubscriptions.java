@@ -82,8 +82,10 @@ public class SnsSubscriptions {
   void unsubscribe(SnsCall call) {
     Optional<SubscriptionAttributes> found = find(call);
     if (found.isPresent()) {
-      call.rights().requireSubscriptionsOf(found.get().queue());
-      topics.unsubscribe(found.get().topic().name(), found.get().queue());
+      String topic = found.get().topic().name();
+      topics.unsubscribe(
+          topic,
+          new Subscribing(topics, call.rights()).queueToUnsubscribe(topic, found.get().queue()));
     }
   }
 
@@ -159,10 +161,10 @@ public class SnsSubscriptions {
         .findFirst();
   }
 
-  /** Returns the subscriptions whose queues the caller sees. To it, the others do not exist. */
+  /** Returns the subscriptions that the caller sees. To it, the others do not exist. */
   private static Stream<SubscriptionAttributes> subscriptionsOf(
       SnsCall call, TopicArn topic, TopicStats stats) {
-    return stats.withQueues(call.rights()::seesQueue).subscriptions().stream()
+    return call.rights().visiblePartOf(stats).subscriptions().stream()
         .map(it -> attributesOf(topic, it.definition()));
   }
 

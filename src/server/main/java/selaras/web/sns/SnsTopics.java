@@ -87,8 +87,8 @@ public class SnsTopics {
     TopicStats stats =
         topics
             .stats(arn.name())
-            .orElseThrow(SnsException::noSuchTopic)
-            .withQueues(call.rights()::seesQueue);
+            .map(call.rights()::visiblePartOf)
+            .orElseThrow(SnsException::noSuchTopic);
     TopicAttributes attributes = new TopicAttributes(arn, stats.definition().attributes());
     return new JsonAnswer().with("Attributes", attributes.all(stats.subscriptions().size()));
   }

@@ -2,8 +2,10 @@ package selaras.web.topic;
 
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import selaras.access.rules.NameKind;
 import selaras.access.rules.Right;
+import selaras.temporary.TemporaryName;
 import selaras.topic.SubscriptionDefinition;
 import selaras.topic.TopicChange;
 import selaras.topic.Topics;
@@ -30,5 +32,27 @@ public record Subscribing(Topics topics, NameChecks rights) {
     }
     rights.requireSubscriptionsOf(queue);
     return topics.subscribe(rights.caller().owner(), topic, queue, createsQueue, change);
+  }
+
+  /**
+   * Returns the queue whose subscription the caller wants to end, or throws a 403.
+   *
+   * @param shown its name, or the alias that a manager of the topic sees
+   */
+  public String queueToUnsubscribe(String topic, String shown) {
+    if (!rights.managesTopic(topic)) {
+      rights.requireSubscriptionsOf(shown);
+      return shown;
+    }
+    return TemporaryName.isAlias(shown) ? behindAlias(topic, shown) : shown;
+  }
+
+  private String behindAlias(String topic, String alias) {
+    return topics.stats(topic).stream()
+        .flatMap(it -> Stream.concat(it.subscriptions().stream(), it.leaving().stream()))
+        .map(it -> it.definition().queue())
+        .filter(queue -> TemporaryName.aliasOf(queue).equals(alias))
+        .findFirst()
+        .orElse(alias);
   }
 }

@@ -6,6 +6,7 @@ import selaras.queue.QueueCatalog;
 import selaras.queue.QueueLimits;
 import selaras.queue.limit.Backlogs;
 import selaras.store.Polling;
+import selaras.temporary.TemporaryName;
 import selaras.topic.SubscriptionDefinition;
 import selaras.topic.TopicChange;
 import selaras.topic.TopicDefinition;
@@ -62,7 +63,8 @@ class TopicAnswers {
   }
 
   private JsonAnswer subscribed(TopicStats.Subscribed it) {
-    boolean hasQueue = queues.definition(it.definition().queue()).isPresent();
+    String queue = it.definition().queue();
+    boolean hasQueue = TemporaryName.isAlias(queue) || queues.definition(queue).isPresent();
     return subscription(new JsonAnswer(), it.definition())
         .with("state", hasQueue ? it.state().word() : "no queue")
         .with("backlog", it.backlog())

@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import selaras.access.Role;
 import selaras.access.rules.NameKind;
 import selaras.access.rules.Right;
@@ -72,14 +74,39 @@ public class TopicResource {
   @RequiresRight(to = Right.MANAGE, on = NameKind.TOPIC)
   @Reads(body = "depth_max depth_max_bytes")
   public JsonAnswer define(Body body) {
-    String topic = body.call().name();
     TopicDefinition wanted = definition(body);
+    return store(body, before -> wanted);
+  }
+
+  /** Changes only the settings in the request. A missing topic is created. */
+  @PATCH
+  @Path("/{topic}")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RequiresRole(Role.OPERATOR)
+  @RequiresRight(to = Right.MANAGE, on = NameKind.TOPIC)
+  @Reads(body = "depth_max depth_max_bytes")
+  public JsonAnswer update(Body body) {
+    return store(
+        body,
+        before ->
+            definition(
+                body.patching(
+                    new JsonAnswer()
+                        .withPositive("depth_max", before.depthMax())
+                        .withPositive("depth_max_bytes", before.bytesMax()))));
+  }
+
+  private JsonAnswer store(Body body, UnaryOperator<TopicDefinition> change) {
+    String topic = body.call().name();
     var done =
         TopicAnswers.done(
             topics.define(
                 body.call().owner(),
                 topic,
-                known -> wanted.withAttributes(known.orElse(wanted).attributes())));
+                known -> {
+                  TopicDefinition before = known.orElse(TopicDefinition.DEFAULT);
+                  return change.apply(before).withAttributes(before.attributes());
+                }));
     JsonAnswer answer = describe(topic, done.definition()).with("created", done.isNew());
     return answers.withWarning(answer, topic);
   }
@@ -112,7 +139,7 @@ public class TopicResource {
   public JsonAnswer get(@Context Call call) {
     var stats = topics.stats(call.name()).orElseThrow(TopicResource::noTopic);
     answers.refreshQueues();
-    return answers.stats(JsonAnswer.success(), stats.withQueues(call.rights()::seesQueue));
+    return answers.stats(JsonAnswer.success(), call.rights().visiblePartOf(stats));
   }
 
   /** Deletes a topic. Its queues stay, and still get the messages that were published before. */
@@ -202,13 +229,19 @@ public class TopicResource {
   @Path(SUBSCRIPTION)
   @RequiresRole(Role.CLIENT)
   @ChecksRights
+  @Reads(query = "backlog")
   public JsonAnswer unsubscribe(@Context Call call) {
     String topic = call.segment("topic");
-    String queue = call.segment("queue");
-    call.rights().requireSubscriptionsOf(queue);
+    String shown = call.segment("queue");
+    String queue = new Subscribing(topics, call.rights()).queueToUnsubscribe(topic, shown);
+    call.unlessForeign(shown);
+    boolean discards = call.query().choice("backlog", "deliver", "discard").equals("discard");
+    if (discards && !call.caller().isLimited() && !call.rights().managesTopic(topic)) {
+      throw Problem.forbidden("discarding a backlog needs the role operator");
+    }
     return TopicAnswers.success(topic)
-        .with("queue", queue)
-        .with("removed", topics.unsubscribe(topic, call.unlessForeign(queue)));
+        .with("queue", shown)
+        .with("removed", discards ? topics.evict(topic, queue) : topics.unsubscribe(topic, queue));
   }
 
   /** Waits briefly until a subscribed queue has its copies of all that was published before. */
