@@ -13,7 +13,7 @@ const KINDS = {
   memory: (limit) => `the ${size(limit)} that sends may fill in Redis`,
   disk: (limit) => `the ${size(limit)} that the disks have room for`,
   all_messages: (limit) => `${messages(limit)} in all queues`,
-  principal_messages: (limit) => `${messages(limit)} in the queues of its creator`,
+  principal_messages: (limit) => `${messages(limit)} for its main sender`,
 };
 
 /** What the queue holds, and what ends that. */

@@ -102,7 +102,10 @@ final class FullQueuesIT {
 
         assertThat(api.post(1, "/queue/produce/" + name, MESSAGE).problem(503).string("detail"))
             .contains("raise maxmemory");
-        assertThat(cli.run("status").out()).contains("ready, but all queues refuse", finding);
+        assertThat(cli.run("status").out())
+            .contains("ready, but all queues refuse", finding)
+            .contains("REDIS MEMORY", "Redis overhead");
+        assertThat(cli.run("doctor").out()).contains("quotas have shrunk. The largest part");
         await("/events?kind=cluster", finding);
       } finally {
         operator.configSet("maxmemory", before);

@@ -5,78 +5,68 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import selaras.access.Capacity;
-import selaras.access.LimitReached;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
+import selaras.memory.Holdings;
+import selaras.queue.policy.Charges;
 
 final class MessageCountLimitTest {
-  private static final List<String> PRINCIPALS = List.of("alice", "bob", "carol");
-  private static final int MAX = 100;
+  private static final Owner ALICE = new Owner("alice");
+  private static final Owner BOB = new Owner("bob");
   private static final Capacity MESSAGES =
-      new Capacity("messages", "in all queues (queue.messages.max)", MAX, new PrincipalShare(40));
+      new Capacity("messages", "in all queues (queue.messages.max)", 100, new PrincipalShare(40));
 
-  private final long seed = Long.getLong("seed", System.nanoTime());
-  private final Random random = new Random(seed);
-  private final MessageCountLimit room = new MessageCountLimit(MAX, new PrincipalShare(40));
+  private final MessageCountLimit limit = new MessageCountLimit(100, MESSAGES.share());
+
+  /** Charges the messages to Alice, as the creator of their queues. */
+  private void charge(Map<String, Integer> depths) {
+    Map<String, Map<String, Holdings>> held = new HashMap<>();
+    Map<String, String> creators = new HashMap<>();
+    depths.forEach((queue, depth) -> held.put(queue, Map.of("", new Holdings(depth, 0, 0))));
+    depths.keySet().forEach(queue -> creators.put(queue, "alice"));
+    limit.charged(new Charges(held, creators));
+  }
 
   @Test
-  void refusal_randomCounts_isWhatARecountSays() {
-    int refused = 0;
-    for (int round = 0; round < 2_000; round++) {
-      Map<String, Long> messages = new HashMap<>();
-      Map<String, String> creators = new HashMap<>();
-      for (int i = 0; i < 8; i++) {
-        messages.put("q" + i, (long) random.nextInt(30));
-        if (random.nextInt(4) > 0) {
-          creators.put("q" + i, PRINCIPALS.get(random.nextInt(3)));
-        }
-      }
-      room.counted(messages, creators);
-      long all = messages.values().stream().mapToLong(Long::longValue).sum();
-      for (String queue : messages.keySet()) {
-        Optional<ProduceOutcome> refusal = room.refusal(queue, new Owner("bob"));
-        String creator = creators.get(queue);
-        LimitReached expected =
-            all >= MAX
-                ? MESSAGES.full()
-                : creator != null && of(creator, messages, creators) >= 40
-                    ? MESSAGES.overShare(new Owner(creator))
-                    : null;
-        assertThat(refusal)
-            .as("%s of %s, %s, seed %d", queue, creators, messages, seed)
-            .isEqualTo(Optional.ofNullable(expected).map(ProduceOutcome.OverLimit::new));
-        refused += expected != null && expected.principal().isPresent() ? 1 : 0;
-      }
+  void senderAtItsShare_isRefusedEverywhere_andOthersNowhere() {
+    charge(Map.of("orders", 39));
+    assertThat(limit.refusal("orders", ALICE)).isEmpty();
+
+    charge(Map.of("orders", 39, "mails", 1));
+    for (String queue : List.of("orders", "mails", "new")) {
+      assertThat(limit.refusal(queue, ALICE))
+          .contains(new ProduceOutcome.OverLimit(MESSAGES.overShare(ALICE)));
+      assertThat(limit.refusal(queue, BOB)).isEmpty();
     }
-    assertThat(refused).isPositive();
-  }
-
-  private static long of(String creator, Map<String, Long> messages, Map<String, String> creators) {
-    long sum = 0;
-    for (Map.Entry<String, Long> entry : messages.entrySet()) {
-      sum += creator.equals(creators.get(entry.getKey())) ? entry.getValue() : 0;
-    }
-    return sum;
   }
 
   @Test
-  void refusal_newQueue_isThatOfItsProducer() {
-    room.counted(Map.of("orders", 40L), Map.of("orders", "alice"));
-    assertThat(room.refusal("new", new Owner("alice"))).isPresent();
-    assertThat(room.refusal("new", new Owner("bob"))).isEmpty();
-    assertThat(room.refusal("new", Owner.NOBODY)).isEmpty();
+  void copies_stopOnlyWhereTheCreatorHasItsBacklog() {
+    charge(Map.of("orders", 39, "mails", 1));
+
+    assertThat(limit.refusal("orders", Owner.NOBODY)).isPresent();
+    assertThat(limit.refusal("mails", Owner.NOBODY)).isEmpty();
+    assertThat(limit.refusal("new", Owner.NOBODY)).isEmpty();
   }
 
   @Test
-  void refusal_anonymousCallers_mayUseTheWholeLimit() {
-    room.counted(Map.of("orders", 99L), Map.of());
-    assertThat(room.refusal("orders", Owner.NOBODY)).isEmpty();
-    room.counted(Map.of("orders", 100L), Map.of());
-    assertThat(room.refusal("orders", Owner.NOBODY))
+  void copies_stopEvenIfTheBacklogIsSpreadThin() {
+    charge(IntStream.range(0, 40).boxed().collect(Collectors.toMap(i -> "q" + i, i -> 1)));
+
+    assertThat(limit.refusal("q7", Owner.NOBODY)).isPresent();
+  }
+
+  @Test
+  void anonymousCallers_mayUseTheWholeLimit() {
+    limit.charged(new Charges(Map.of("orders", Map.of("", new Holdings(99, 0, 0))), Map.of()));
+    limit.counted(99);
+    assertThat(limit.refusal("orders", Owner.NOBODY)).isEmpty();
+    limit.counted(100);
+    assertThat(limit.refusal("orders", Owner.NOBODY))
         .contains(new ProduceOutcome.OverLimit(MESSAGES.full()));
   }
 }

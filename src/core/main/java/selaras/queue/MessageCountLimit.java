@@ -1,119 +1,94 @@
 package selaras.queue;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import selaras.access.Capacity;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
+import selaras.memory.Account;
+import selaras.memory.MemoryPolicy;
+import selaras.queue.policy.Charges;
 import selaras.queue.policy.Fullness;
 import selaras.queue.policy.Limit;
 
 /**
- * The limits on the number of messages in all queues together, and in the queues of one principal.
- * A message counts for the principal that created its queue, whoever produced the message.
+ * The limit on the number of messages in all queues together, and the shares of the principals that
+ * are {@linkplain Charges charged} for them.
  *
  * <p>The limits apply to the latest count, so messages that are produced between two counts may
  * exceed them. Thread-safe.
  */
 public final class MessageCountLimit {
-  private static final Count NONE = new Count(Map.of(), Map.of(), Map.of(), 0, Set.of());
-
   private final Capacity capacity;
-  private volatile Count last = NONE;
+  private final MemoryPolicy memory;
+  private volatile long all;
+  private volatile Charges charges = Charges.NONE;
 
   /**
    * @param max the maximum number of messages in all queues; 0 for no limit
    */
-  public MessageCountLimit(int max, PrincipalShare share) {
+  public MessageCountLimit(int max, PrincipalShare share, MemoryPolicy memory) {
     this.capacity = new Capacity("messages", "in all queues (queue.messages.max)", max, share);
+    this.memory = memory;
   }
 
-  /**
-   * The result of a count.
-   *
-   * @param messages the number of messages, by the name of the queue
-   * @param creators the principals that created the queues, by the name of the queue; queues
-   *     without a creator are missing
-   * @param byPrincipal the number of messages of each principal that has a share
-   * @param all the number of messages in all queues
-   * @param full the principals whose queues refuse messages
-   */
-  private record Count(
-      Map<String, Long> messages,
-      Map<String, String> creators,
-      Map<String, Long> byPrincipal,
-      long all,
-      Set<String> full) {}
+  public MessageCountLimit(int max, PrincipalShare share) {
+    this(max, share, MemoryPolicy.unlimited());
+  }
 
   /** Returns whether there is a limit, so that messages have to be counted. */
   public boolean isLimited() {
     return capacity.max() > 0;
   }
 
-  /**
-   * Sets the latest count.
-   *
-   * @param messages the number of messages, including dead letters, by the name of the queue
-   * @param creators the principals that created the queues, by the name of the queue; the messages
-   *     of a queue without a creator count for no principal
-   */
-  public void counted(Map<String, Long> messages, Map<String, String> creators) {
-    Map<String, Long> byPrincipal = new HashMap<>();
-    messages.forEach(
-        (queue, count) -> {
-          String creator = creators.get(queue);
-          if (creator != null && capacity.share().limits(new Owner(creator))) {
-            byPrincipal.merge(creator, count, Long::sum);
-          }
-        });
-    Set<String> full =
-        byPrincipal.entrySet().stream()
-            .filter(entry -> entry.getValue() >= capacity.of(new Owner(entry.getKey())))
-            .map(Map.Entry::getKey)
-            .collect(Collectors.toUnmodifiableSet());
-    long all = messages.values().stream().mapToLong(Long::longValue).sum();
-    last = new Count(Map.copyOf(messages), Map.copyOf(creators), byPrincipal, all, full);
+  /** Sets the latest number of messages in all queues, including dead letters. */
+  public void counted(long messages) {
+    all = messages;
+  }
+
+  public void charged(Charges latest) {
+    charges = latest;
+    memory.counted(latest.byPrincipal());
   }
 
   /** Returns how much of the limit for all queues is used, or empty if there is none. */
   public Optional<Fullness> fullness() {
     return isLimited()
-        ? Optional.of(new Fullness(new Limit(Limit.Kind.ALL_MESSAGES, capacity.max()), last.all))
+        ? Optional.of(new Fullness(new Limit(Limit.Kind.ALL_MESSAGES, capacity.max()), all))
         : Optional.empty();
   }
 
-  /** Returns how much of its share the creator of a queue uses, or empty if it has none. */
-  public Optional<Fullness> fullnessOfCreator(String queue) {
-    Count count = last;
-    return Optional.ofNullable(count.creators.get(queue))
-        .filter(count.byPrincipal::containsKey)
-        .map(
-            creator ->
-                new Fullness(
-                    new Limit(Limit.Kind.PRINCIPAL_MESSAGES, capacity.of(new Owner(creator))),
-                    count.byPrincipal.get(creator)));
+  /** Returns how much of its share the main sender of a queue uses, or empty if it has none. */
+  public Optional<Fullness> fullnessOfSender(String queue) {
+    return charges.mainSenderOf(queue).flatMap(this::fullnessOf);
+  }
+
+  private Optional<Fullness> fullnessOf(Owner principal) {
+    return isLimited() && capacity.share().limits(principal)
+        ? Optional.of(
+            new Fullness(
+                new Limit(Limit.Kind.PRINCIPAL_MESSAGES, capacity.of(principal)),
+                charges.of(principal).messages()))
+        : Optional.empty();
   }
 
   /**
    * Returns why a queue refuses messages now, or empty if it accepts them.
    *
-   * @param producer the owner of the queue if the queue is new
+   * @param sender {@link Owner#NOBODY} if the creator of the queue pays. Its shares of the memory
+   *     and the pages are then checked too, as a sender's are when its call is admitted
    */
-  public Optional<ProduceOutcome> refusal(String queue, Owner producer) {
-    Count count = last;
-    if (isLimited() && count.all >= capacity.max()) {
+  public Optional<ProduceOutcome> refusal(String queue, Owner sender) {
+    if (isLimited() && all >= capacity.max()) {
       return Optional.of(new ProduceOutcome.OverLimit(capacity.full()));
     }
-    if (count.full.isEmpty()) {
-      return Optional.empty();
+    Owner payer = sender.equals(Owner.NOBODY) ? charges.payerOf(queue) : sender;
+    if (fullnessOf(payer).filter(Fullness::isFull).isPresent()) {
+      return Optional.of(new ProduceOutcome.OverLimit(capacity.overShare(payer)));
     }
-    String byDefault = count.messages.containsKey(queue) ? "" : producer.principal();
-    String principal = count.creators.getOrDefault(queue, byDefault);
-    return count.full.contains(principal)
-        ? Optional.of(new ProduceOutcome.OverLimit(capacity.overShare(new Owner(principal))))
-        : Optional.empty();
+    return payer.equals(sender)
+        ? Optional.empty()
+        : memory
+            .overShare(Account.queue(queue), payer)
+            .map(it -> new ProduceOutcome.OverLimit(it.reachedBy(payer)));
   }
 }

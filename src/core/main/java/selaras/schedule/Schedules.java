@@ -9,6 +9,9 @@ import java.util.UUID;
 import java.util.function.Function;
 import selaras.access.LimitReached;
 import selaras.access.Owner;
+import selaras.memory.Account;
+import selaras.memory.MemoryPolicy;
+import selaras.memory.MemoryRefusal;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueBusyException;
 import selaras.store.StoreUnavailableException;
@@ -28,9 +31,12 @@ public final class Schedules {
   /** A schedule that begins anew waits for a clock that has gone back by at most this much. */
   private static final Duration MAX_CLOCK_STEP = Duration.ofMinutes(1);
 
+  private static final long BYTES_BESIDE_MESSAGE = 1_000;
+
   private final ScheduleStore store;
   private final ScheduleOutlet outlet;
   private final Timetables timetables;
+  private final MemoryPolicy memory;
 
   /** The result of a declaration. */
   public sealed interface Declaration {
@@ -39,10 +45,12 @@ public final class Schedules {
     record OverLimit(LimitReached limit) implements Declaration {}
   }
 
-  public Schedules(ScheduleStore store, ScheduleOutlet outlet, Timetables timetables) {
+  public Schedules(
+      ScheduleStore store, ScheduleOutlet outlet, Timetables timetables, MemoryPolicy memory) {
     this.store = store;
     this.outlet = outlet;
     this.timetables = timetables;
+    this.memory = memory;
   }
 
   /**
@@ -63,7 +71,7 @@ public final class Schedules {
       if (before.equals(Optional.of(after))) {
         return new Declaration.Declared(after, false);
       }
-      ScheduleStore.Written written = store.write(owner, before.map(Schedule::state), after);
+      ScheduleStore.Written written = write(owner, before, after);
       if (written instanceof ScheduleStore.Written.OverLimit over) {
         return new Declaration.OverLimit(over.limit());
       }
@@ -75,6 +83,24 @@ public final class Schedules {
       }
     }
     throw contended();
+  }
+
+  /** Only growth needs memory, so a schedule can always be retimed or shortened. */
+  private ScheduleStore.Written write(Owner owner, Optional<Schedule> before, Schedule after) {
+    long growth = bytesOf(after) - before.map(Schedules::bytesOf).orElse(0L);
+    Optional<MemoryRefusal> refusal =
+        growth > 0 ? memory.admit(Account.SCHEDULES, owner, growth) : Optional.empty();
+    if (refusal.isEmpty()) {
+      return store.write(owner, before.map(Schedule::state), after);
+    }
+    if (refusal.get().cause() == MemoryRefusal.Cause.RESERVE) {
+      throw refusal.get().unavailable();
+    }
+    return new ScheduleStore.Written.OverLimit(refusal.get().reachedBy(owner));
+  }
+
+  private static long bytesOf(Schedule schedule) {
+    return BYTES_BESIDE_MESSAGE + schedule.definition().message().bytes();
   }
 
   private ScheduleState declaredState(

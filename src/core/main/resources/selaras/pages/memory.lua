@@ -7,6 +7,7 @@
 -- These fields of COUNTS belong here:
 --   share       the bytes that each kind of growth may take which no send causes: deliveries, errors, lanes and chains
 --   remembered  about the size of the remembered answers and deduplication ids (store/answers), at faded_at
+--   remembered_long  the same for deduplication ids with a longer window, which is remembered_ms
 local integer = require 'store/integer'
 
 local memory = {}
@@ -75,20 +76,27 @@ function memory.lasting(p, usage, limits)
   return order + deliveries - in_both + memory.of_jobs(p, usage, limits), order, deliveries
 end
 
--- The remembered bytes fade as their keys do, most of which last for five minutes.
+-- The remembered bytes fade as their keys expire. Returns them, the long-lived part, and whether any are stored.
 function memory.remembered(p)
-  local KEPT_MS = 300000
-  local bytes, faded_at = unpack(redis.call('HMGET', p.COUNTS, 'remembered', 'faded_at'))
-  return bytes and math.floor(bytes * math.exp(math.min(0, (faded_at or p.now) - p.now) / KEPT_MS)) or 0, bytes
+  local usual, long, long_ms, faded_at =
+    unpack(redis.call('HMGET', p.COUNTS, 'remembered', 'remembered_long', 'remembered_ms', 'faded_at'))
+  local function faded(bytes, kept_ms)
+    return bytes and math.floor(bytes * math.exp(math.min(0, (faded_at or p.now) - p.now) / kept_ms)) or 0
+  end
+  local long_bytes = faded(long, long_ms)
+  return faded(usual, require('store/answers').USUAL_MS) + long_bytes, long and long_bytes, usual or long
 end
 
 -- Stores how far they have faded, so that newer bytes begin from there. Returns them.
 function memory.fade_remembered(p)
-  local bytes, is_stored = memory.remembered(p)
+  local bytes, long, is_stored = memory.remembered(p)
   if bytes > 0 then
-    redis.call('HSET', p.COUNTS, 'remembered', integer(bytes), 'faded_at', p.now_text)
+    redis.call('HSET', p.COUNTS, 'remembered', integer(bytes - (long or 0)), 'faded_at', p.now_text)
+    if long then
+      redis.call('HSET', p.COUNTS, 'remembered_long', integer(long))
+    end
   elseif is_stored then
-    redis.call('HDEL', p.COUNTS, 'remembered', 'faded_at')
+    redis.call('HDEL', p.COUNTS, 'remembered', 'remembered_long', 'remembered_ms', 'faded_at')
   end
   return bytes
 end

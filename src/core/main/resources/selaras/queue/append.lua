@@ -9,7 +9,7 @@ local states = require 'queue/states'
 -- of these messages at once. A third value says for how many the partition has room, which dead letters take too.
 -- limits  depth_max: the maximum number of messages; bytes_max: the limit in bytes, or 0; by_key: whether the queue is
 --         ordered by key; only_if_used: whether a partition that is new or was removed counts as full; has_room:
---         whether the caller has made room; and those of pages/memory, if the partition has a share of the memory
+--         whether the caller has made room; sender: see queue/charges; and those of pages/memory, if it has a quota
 return function(p, limits)
   local usage = bytes.recount_if_full(p, limits)
   local room = limits.only_if_used and not usage.size and 0 or limits.has_room and math.huge
@@ -17,7 +17,7 @@ return function(p, limits)
   if room <= 0 then
     require('topic/dropping').note_refusal(p)
   end
-  usage.share = limits.share
+  usage.share, usage.sender = limits.share, limits.sender
   local messages, last, latest_id = {}, nil, nil
 
   local function append(random, extras, content, due)

@@ -73,8 +73,11 @@ local function add_to_sums(p, whose, size, count)
 end
 
 -- Counts new messages, and records the sequence of the last one.
--- usage  with the field share, if the partition has a share of the memory
+-- usage  with the field share, if the partition has a share of the memory, and sender, if that has one
 function bytes.add(p, usage, count, size, last)
+  if usage.sender then
+    require('queue/charges').add(p, usage.sender, usage.count, usage.bytes, count, size)
+  end
   local mean_size = mean(usage.bytes + size, usage.count + count)
   local step = math.min(GROWTH_STEP, (usage.share or math.huge) / GROWTH_STEPS_PER_SHARE)
   if usage.resident_bytes % step + size >= step then -- the pager would look too late for a fast sender

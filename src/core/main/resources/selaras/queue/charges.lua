@@ -45,16 +45,29 @@ function charges.add(p, sender, count, size, new_count, new_size)
   redis.call('HSET', p.COUNTS, 'charges', cjson.encode(all))
 end
 
+-- Returns the memory that the messages take, and that of the rest, such as joins and finished jobs.
+local function memory_of(p, held)
+  local OPEN_JOB_BYTES = 300
+  local all = held.inMemory - (held.history or 0)
+  local rest = held.bytes == 0 and all or (held.jobs or 0) - redis.call('HLEN', p.JOB_OF) * OPEN_JOB_BYTES
+  return all - math.max(0, rest), math.max(0, rest)
+end
+
 -- Returns a table from each principal to the fields of Holdings in Java.
--- in_memory, in_pages  are divided in proportion to the bytes
-function charges.split(p, count, size, in_memory, in_pages)
-  local all, is_outdated = read(p, count, size)
+-- held  see queue/usage
+function charges.split(p, held, is_topic)
+  local all, is_outdated = read(p, is_topic and 0 or held.messages, held.bytes)
   if is_outdated then
     redis.call('HSET', p.COUNTS, 'charges', cjson.encode(all))
   end
-  local out = {}
+  local paged, paged_dead = unpack(redis.call('HMGET', p.COUNTS, 'paged_bytes', 'paged_dead_bytes'))
+  local in_memory, rest = memory_of(p, held)
+  local out = {[''] = rest > 0 and {memoryBytes = rest} or nil}
   for name, bytes in pairs(all.bytes) do
-    out[name] = {memoryBytes = math.floor(in_memory * bytes / size), pagedBytes = math.floor(in_pages * bytes / size)}
+    out[name] = {
+      memoryBytes = math.floor(in_memory * bytes / held.bytes) + (name == '' and rest or 0),
+      pagedBytes = math.floor(((paged or 0) + (paged_dead or 0)) * bytes / held.bytes)
+    }
   end
   for name, messages in pairs(all.messages) do
     out[name] = out[name] or {}

@@ -51,7 +51,7 @@ local function store(i)
   local id = append(args.randoms[i], args.extras[i], args.contents[i], args.delays and p.now + args.delays[i] or p.now)
   if id and dedup then
     redis.call('SET', dedup, id, 'PX', args.dedup_ms)
-    require('store/answers').count(args, dedup, id)
+    require('store/answers').count(args, dedup, id, args.is_upgraded and args.dedup_ms)
   elseif id and add_job then
     add_job(i, id)
   end

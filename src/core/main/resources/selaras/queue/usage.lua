@@ -1,5 +1,5 @@
 -- Reads what a partition or a topic holds, given the limits of pages/memory.
--- Returns JSON with the members of RedisUsages.Reading in Java
+-- Returns JSON with the members of RedisUsages.Reading in Java; or, if by_sender, that of charges.split
 local memory = require 'pages/memory'
 
 local p = require('queue/partition').open(args)
@@ -20,6 +20,10 @@ else
   out.history = args.counts_texts and out.history or 0
   out.remembered = args.is_crowded and memory.remembered(p) or 0
   out.dropsOldest = require('topic/dropping').is_making_room(p)
+end
+
+if args.by_sender then
+  return cjson.encode(require('queue/charges').split(p, out, args.is_topic))
 end
 
 -- The answer about an unchanged partition has no time in it, so that polling it causes no write (Polling in Java).

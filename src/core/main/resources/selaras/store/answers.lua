@@ -12,7 +12,7 @@
 --   own key  the key that the id would have if it were plain; left out if that is <stem><number>. It is only read,
 --            since a node of release 0.5 stores the answer there until its first heartbeat
 -- The value of a series is <number><own key>\30<answer>. No two calls in one script are of the same series (RoundTrip).
-local answers = {}
+local answers = {USUAL_MS = 300000}
 
 -- Returns the own key of a request, if it has one. For a numbered id, also returns the key of its series, and the
 -- beginning of the value there.
@@ -34,10 +34,16 @@ local function answer_in_series(latest, head)
 end
 
 -- Adds to the bytes that a partition has lately asked Redis to remember in keys of their own (pages/memory).
-function answers.count(args, key, value)
+-- kept_ms  the life of the key, if that may be longer than usual
+function answers.count(args, key, value, kept_ms)
   local KEY_OVERHEAD = 120
   if args.COUNTS and redis.call('HEXISTS', args.COUNTS, 'sequence') == 1 then
-    redis.call('HINCRBY', args.COUNTS, 'remembered', KEY_OVERHEAD + #key + #tostring(value))
+    local is_long = kept_ms and tonumber(kept_ms) > answers.USUAL_MS
+    local field = is_long and 'remembered_long' or 'remembered'
+    redis.call('HINCRBY', args.COUNTS, field, KEY_OVERHEAD + #key + #tostring(value))
+    if is_long then
+      redis.call('HSET', args.COUNTS, 'remembered_ms', kept_ms)
+    end
   end
 end
 

@@ -48,6 +48,9 @@ return function(p, limits)
       redis.call('HSET', p.COUNTS, 'sequence', seq, 'published', number, 'largest', largest, 'awake', '1',
         'size', log.mean_size(count, size, appended, bytes))
       sample_if_due(p, sample, count, size)
+      if limits.sender then -- the messages of topics count towards no limit of the cluster
+        require('queue/charges').add(p, limits.sender, 0, count * (size or 0), 0, bytes)
+      end
       if not is_awake then
         log.wake_forwarder(p)
       end

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import selaras.access.PrincipalShare;
 import selaras.access.jwt.JwtTokens;
 import selaras.async.RepeatedTask;
 import selaras.consensus.ratis.Rehearsal;
@@ -20,6 +21,7 @@ import selaras.lock.table.LockCommand;
 import selaras.memory.CensusTask;
 import selaras.memory.redis.RedisCensus;
 import selaras.queue.Partition;
+import selaras.queue.limit.ChargeCounter;
 import selaras.store.redis.disk.OwnDiskWatch;
 import selaras.web.cluster.Version;
 import selaras.web.definitions.DefinitionsApplier;
@@ -152,7 +154,7 @@ public class Node implements ServletContextListener {
     parts.housekeeper.start(parts.settings.sweepInterval);
     parts.pages.start(parts.settings.sweepInterval);
     parts.store.includeWarnings(parts.pagingHealth::warnings);
-    startCensus();
+    startAccounting();
     parts.transactionKeeper.start(parts.queueTimer);
     parts.messageCounter.start(parts.settings.sweepInterval, parts.queueTimer);
     parts.messageMoves.start(
@@ -175,7 +177,7 @@ public class Node implements ServletContextListener {
     parts.webhookDispatcher.start(parts.settings.sweepInterval);
   }
 
-  private void startCensus() {
+  private void startAccounting() {
     var census = new RedisCensus(parts.store, parts.settings.mirrorKey, parts.share);
     var task = new CensusTask(parts.memory, census::take, System::nanoTime);
     RepeatedTask.every(
@@ -184,6 +186,16 @@ public class Node implements ServletContextListener {
         "measuring the memory accounts",
         task,
         parts.queueTimer);
+    if (!parts.share.equals(PrincipalShare.WHOLE)) {
+      var charges =
+          new ChargeCounter(
+              parts.queueCatalog.usages(), parts.topics::names, parts.messageCountLimit);
+      RepeatedTask.every(
+          parts.settings.sweepInterval,
+          "counting the shares of principals",
+          charges,
+          parts.queueTimer);
+    }
   }
 
   private void serve() {

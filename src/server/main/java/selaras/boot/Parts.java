@@ -283,8 +283,8 @@ final class Parts {
   final ResponseBacklog backlog =
       new ResponseBacklog(Runtime.getRuntime().maxMemory() / SHARE_OF_BACKLOG);
 
-  private final MessageCountLimit messageCountLimit =
-      new MessageCountLimit(settings.storedMessagesMax, share);
+  final MessageCountLimit messageCountLimit =
+      new MessageCountLimit(settings.storedMessagesMax, share, memory);
 
   @Produces @Singleton
   final RedisWorkQueue workQueue =
@@ -368,7 +368,7 @@ final class Parts {
       new RedisScheduleOutlet(workQueue, partitionCalls, queueControls);
 
   @Produces @Singleton
-  final Schedules schedules = new Schedules(scheduleStore, scheduleOutlet, timetables);
+  final Schedules schedules = new Schedules(scheduleStore, scheduleOutlet, timetables, memory);
 
   @Produces @Singleton
   final Scheduler scheduler = new Scheduler(scheduleStore, scheduleOutlet, timetables, schedules);

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -63,6 +64,7 @@ final class InnocentQueueIT {
   private final int port = Ports.free(2);
   private final Api api = new Api(port, Duration.ofMinutes(1));
   private final List<String> names = new ArrayList<>();
+  private final Hoarder hoarder = new Hoarder(api, REDIS_BYTES);
   private NodeProcess node;
   private int innocentJobs;
 
@@ -84,6 +86,7 @@ final class InnocentQueueIT {
     names.forEach(it -> api.post(1, "/queue/purge/" + it, "{\"what\":\"all\"}").ok());
     try (Jedis client = new Jedis(redis.uri())) {
       names.forEach(it -> client.keys("selaras:q:{" + it + "/*").forEach(client::del));
+      hoarder.release(client);
     }
     names.clear();
   }
@@ -235,6 +238,44 @@ final class InnocentQueueIT {
   }
 
   @Test
+  void otherAccounts_stopAtTheirQuotas_andOperatorsSeeThem() {
+    bad("stalled", "{\"depth_max\":1}");
+    BadQueue deep = bad("deep", "{}");
+
+    endure(
+        List.of(
+            () -> {
+              hoarder.leaveFences(100);
+              assertThat(hoarder.fillCache().text()).contains("quota for the cache");
+              assertThat(hoarder.fillSchedules().problem(429).text())
+                  .contains("quota for schedules");
+              assertThat(hoarder.fillTopic("stalled").problem(429).text()).contains("memory_share");
+              assertThat(deep.send(2_000, 1_000, any -> "")).isEqualTo(2_000);
+            }));
+
+    Eventually.holds(
+        () -> "nine tenths are explained: " + api.get(1, "/status/memory").text(),
+        Duration.ofSeconds(60),
+        this::areAccountsShown);
+    assertThat(api.get(1, "/status/memory").ok().string("advice")).contains("Delete cached values");
+    assertThat(api.get(1, "/topic/hoard").ok().number("memory_bytes")).isGreaterThan(1 << 20);
+  }
+
+  private boolean areAccountsShown() {
+    Scrape metrics = Scrape.of(api, 1);
+    List<Double> sizes =
+        Stream.of("cache", "schedules", "topic", "queue", "fences", "overhead")
+            .map(it -> metrics.value("selaras_memory_account_bytes{account=\"" + it + "\"}"))
+            .toList();
+    double sum = sizes.stream().mapToDouble(Double::doubleValue).sum();
+    try (Jedis client = new Jedis(redis.uri())) {
+      long used =
+          Long.parseLong(client.info("memory").replaceAll("(?s).*used_memory:(\\d+).*", "$1"));
+      return !sizes.contains(0.0) && sizes.get(2) > 1 << 20 && Math.abs(sum - used) < used / 10.0;
+    }
+  }
+
+  @Test
   void randomDeeds_ofSeveralQueues_leaveTheInnocentOneServed() {
     System.out.println("The seed is " + SEED + ", and the log is in " + home);
     var random = new Random(SEED);
@@ -251,6 +292,8 @@ final class InnocentQueueIT {
               () -> jobs.doAnything(REDIS_BYTES / 3, 6_000));
       deeds.add(() -> IntStream.range(0, DEEDS).forEach(any -> queue.any(kinds).run()));
     }
+
+    deeds.add(random.nextBoolean() ? hoarder::fillCache : hoarder::fillSchedules);
 
     endure(deeds);
   }

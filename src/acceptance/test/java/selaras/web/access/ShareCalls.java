@@ -71,8 +71,8 @@ abstract class ShareCalls extends GuardedCalls {
   }
 
   /**
-   * Checks that messages count for the creator of their queue, and that a repeated request still
-   * returns its earlier outcome.
+   * Checks that messages count for their sender, and that a repeated request still returns its
+   * earlier outcome.
    */
   @Test
   void produce_principalOverItsShareOfMessages_isRefusedWhileOthersAreNot() {
@@ -90,7 +90,8 @@ abstract class ShareCalls extends GuardedCalls {
           Pause.millis(250); // each attempt may store a message
           return mona.post(1, produce, "{\"message\":1}").status() == 429;
         });
-    Answer refused = isOver("mona", 200, bob.post(1, produce, "{\"message\":1}"));
+    Answer refused = isOver("mona", 200, mona.post(1, produce, "{\"message\":1}"));
+    bob.post(1, produce, "{\"message\":1}").ok();
     assertThat(refused.string("title")).isEqualTo("too many messages");
     isOver("mona", 200, mona.post(1, produce + "-new", "{\"message\":1}"));
     bob.post(1, produce + "-of-bob", "{\"message\":1}").ok();

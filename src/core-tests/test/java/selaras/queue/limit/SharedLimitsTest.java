@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import selaras.access.PrincipalShare;
+import selaras.memory.Holdings;
 import selaras.memory.MemoryPolicy;
 import selaras.queue.MessageCountLimit;
+import selaras.queue.policy.Charges;
 import selaras.queue.policy.Fullness;
 import selaras.queue.policy.Limit;
 import selaras.store.MasterUsage;
@@ -37,15 +39,25 @@ final class SharedLimitsTest {
   }
 
   @Test
-  void messages_countForAllQueues_andForTheirCreator() {
+  void messages_countForAllQueues_andForTheirSender() {
     var limit = new MessageCountLimit(100, new PrincipalShare(40));
-    limit.counted(Map.of("a", 30L, "b", 10L, "c", 5L), Map.of("a", "olga", "b", "olga"));
+    limit.counted(45);
+    limit.charged(
+        new Charges(
+            Map.of(
+                "a",
+                Map.of("olga", new Holdings(25, 0, 0)),
+                "b",
+                Map.of("", new Holdings(15, 0, 0)),
+                "c",
+                Map.of("", new Holdings(5, 0, 0))),
+            Map.of("b", "olga")));
 
     assertThat(limit.fullness())
         .contains(new Fullness(new Limit(Limit.Kind.ALL_MESSAGES, 100), 45));
-    assertThat(limit.fullnessOfCreator("b"))
+    assertThat(limit.fullnessOfSender("b"))
         .contains(new Fullness(new Limit(Limit.Kind.PRINCIPAL_MESSAGES, 40), 40));
-    assertThat(limit.fullnessOfCreator("c")).isEmpty();
+    assertThat(limit.fullnessOfSender("c")).isEmpty();
     assertThat(new MessageCountLimit(0, PrincipalShare.WHOLE).fullness()).isEmpty();
   }
 

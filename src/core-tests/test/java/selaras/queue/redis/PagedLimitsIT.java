@@ -136,6 +136,26 @@ final class PagedLimitsIT extends PagedQueueFixture {
     assertThat(sendWithId(-1)).isNotInstanceOf(QueueFull.class);
   }
 
+  @Test
+  void deduplicationIds_count_forAsLongAsTheirWindow() {
+    diskRoom.set(Long.MAX_VALUE);
+    queues.produce(ORDERS, "1");
+    sendAndPage(
+        400, i -> new NewMessage("1", Optional.empty(), Duration.ZERO, Optional.of("id-" + i)));
+    drain();
+    used.set(280_000);
+
+    rememberedSince(Duration.ofMinutes(30));
+    assertThat(queues.produce(ORDERS, "1")).isInstanceOf(QueueFull.class);
+    rememberedSince(Duration.ofHours(3));
+    assertThat(queues.produce(ORDERS, "1")).isInstanceOf(ProduceOutcome.Produced.class);
+  }
+
+  private void rememberedSince(Duration age) {
+    long then = System.currentTimeMillis() - age.toMillis();
+    queues.store.call(it -> it.hset(key("counts"), "faded_at", "" + then));
+  }
+
   private ProduceOutcome sendWithId(int id) {
     drain();
     return queues.produce(

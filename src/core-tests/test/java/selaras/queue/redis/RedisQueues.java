@@ -79,11 +79,15 @@ final class RedisQueues implements AutoCloseable {
   }
 
   RedisQueues(RedisSettings settings, QueueLimits limits, MemoryPolicy memory) {
+    this(settings, limits, memory, PrincipalShare.WHOLE);
+  }
+
+  RedisQueues(
+      RedisSettings settings, QueueLimits limits, MemoryPolicy memory, PrincipalShare share) {
     store = new RedisStore(settings, answers);
     pages = new TestPages(store);
     scripts = new PartitionScripts(store.scripts(), 108, pages.reader);
-    catalog =
-        new RedisQueueCatalog(store, scripts, limits, PrincipalShare.WHOLE, memory, level -> true);
+    catalog = new RedisQueueCatalog(store, scripts, limits, share, memory, level -> true);
     work =
         new RedisWorkQueue(
             catalog,

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import selaras.access.Capacity;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.Delivery;
 import selaras.queue.Message;
 import selaras.queue.Ordering;
@@ -57,7 +58,7 @@ class SchedulesIT extends QueueOnOneNode {
         new RedisScheduleStore(
             queues.store, Capacity.ofCluster("schedules", 4, new PrincipalShare(50)));
     outlet = new RedisScheduleOutlet(queues.work, queues.calls, queues.controls);
-    schedules = new Schedules(store, outlet, new CronTimetables());
+    schedules = new Schedules(store, outlet, new CronTimetables(), MemoryPolicy.unlimited());
     schedules.list("", 10).forEach(it -> schedules.delete(it.name()));
   }
 

@@ -116,7 +116,7 @@ final class RedisBackedNode implements AutoCloseable {
     var declared =
         new RedisScheduleStore(store, Capacity.ofCluster("schedules", 10, PrincipalShare.WHOLE));
     var outlet = new RedisScheduleOutlet(work, calls, controls);
-    schedules = new Schedules(declared, outlet, new CronTimetables());
+    schedules = new Schedules(declared, outlet, new CronTimetables(), MemoryPolicy.unlimited());
     scheduler = new Scheduler(declared, outlet, new CronTimetables(), schedules);
     mirror = new RedisMirror(self, store, "selaras:locks");
     ChannelSettings channels = channels();

@@ -123,11 +123,11 @@ public final class Backlogs {
     ExpectedSize size = ExpectedSize.in(parts, ExpectedSize.USUAL_BYTES);
 
     Comparator<Fullness> nearness = byNearness(size, limits.partitions());
-    List<Fullness> ofCreator = messageCount.fullnessOfCreator(queue).stream().toList();
+    List<Fullness> ofSender = messageCount.fullnessOfSender(queue).stream().toList();
     Fullness own =
         Stream.concat(
                 parts.stream().flatMap(it -> it.fullness().stream()),
-                growing(ofCreator, parts).stream())
+                growing(ofSender, parts).stream())
             .min(nearness)
             .orElseThrow();
     Fullness first =

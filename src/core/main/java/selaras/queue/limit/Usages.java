@@ -3,6 +3,7 @@ package selaras.queue.limit;
 import java.util.List;
 import selaras.queue.Partition;
 import selaras.queue.QueueDefinition;
+import selaras.queue.policy.Charges;
 
 /** Reads what partitions hold, also those of busy queues. Thread-safe; a read blocks. */
 public interface Usages {
@@ -13,6 +14,9 @@ public interface Usages {
   List<Partition> partitionsOf(String queue);
 
   List<PartitionUsage> read(List<Partition> partitions);
+
+  /** Reads who is charged for what, in all queues and in these topics. */
+  Charges charges(List<String> topics);
 
   /** Returns a partition of an empty queue with this definition. Does not block. */
   PartitionUsage ofEmpty(QueueDefinition definition);

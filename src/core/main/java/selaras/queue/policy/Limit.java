@@ -26,8 +26,7 @@ public record Limit(
     DISK("the %s that the disks have room for", "pages.disk.reserve.mb"),
     ALL_MESSAGES("the limit of %s in all queues", "queue.messages.max"),
     PRINCIPAL_MESSAGES(
-        "the limit of %s in the queues of its creator",
-        "security.share.percent", " or queue.messages.max");
+        "the limit of %s for its main sender", "security.share.percent", " or queue.messages.max");
 
     private final String phrase;
     private final String setting;

@@ -65,19 +65,16 @@ public final class MessageCounter {
       store.call(redis -> redis.hset(DEPTHS, mine));
       depths.putAll(mine);
     }
-    Map<String, String> creators = new HashMap<>(temporary);
-    creators.putAll(store.call(redis -> redis.hgetAll(RedisQueueCatalog.CREATORS)));
+
     Set<String> queues = new HashSet<>(temporary.keySet());
     queues.addAll(store.call(redis -> redis.hkeys(RedisQueueCatalog.DEFINITIONS)));
-    creators.values().removeIf(String::isEmpty);
     Map<String, Long> messages = new HashMap<>();
     queues.forEach(queue -> messages.put(queue, 0L));
     depths.forEach(
         (partition, depth) ->
             messages.computeIfPresent(
                 queueOf(partition), (queue, sum) -> sum + Long.parseLong(depth)));
-    creators.keySet().retainAll(queues);
-    messageLimit.counted(messages, creators);
+    messageLimit.counted(messages.values().stream().mapToLong(Long::longValue).sum());
     forgetDeleted(depths, messages);
   }
 

@@ -310,6 +310,7 @@ final class ProduceCall {
         limited(QueueScripts.PRODUCE, limits)
             .with("each", indexes.size())
             .with("span", span)
+            .with("sender", usages.chargedSender(queue, command.owner()))
             .data("randoms", indexes, i -> PackedMessage.random(message(i)))
             .data("extras", indexes, i -> PackedMessage.extras(message(i)))
             .data("contents", indexes, i -> PackedMessage.content(message(i)))

@@ -3,6 +3,7 @@ package selaras.queue.redis;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -205,6 +206,18 @@ public final class RedisQueueCatalog implements QueueCatalog {
   public long shareOf(Partition partition) {
     QueueDefinition definition = lastKnown(partition.queue()).orElse(limits.defaults());
     return ByteLimits.Share.of(memory.allowances(), definition.partitions(), true).bytes();
+  }
+
+  /** Returns the creator of each queue that has one. Blocks. */
+  Map<String, String> creators() {
+    return store.call(redis -> redis.hgetAll(CREATORS));
+  }
+
+  /** Returns whom a message is charged to, or nobody if the creator of the queue pays. */
+  Owner chargedSender(String queue, Owner sender) {
+    return capacity.share().limits(sender) && !TemporaryName.QUEUE.matches(queue)
+        ? sender
+        : Owner.NOBODY;
   }
 
   MemoryPolicy memory() {

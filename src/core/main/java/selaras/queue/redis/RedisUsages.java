@@ -3,12 +3,18 @@ package selaras.queue.redis;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.gson.Gson;
+import com.google.gson.reflect.TypeToken;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import selaras.access.Owner;
 import selaras.async.Futures;
+import selaras.memory.Holdings;
 import selaras.queue.HiddenQueue;
 import selaras.queue.Partition;
 import selaras.queue.ProduceOutcome;
@@ -22,6 +28,7 @@ import selaras.queue.limit.PartitionUsage.Memory;
 import selaras.queue.limit.Usages;
 import selaras.queue.policy.ByteLimits;
 import selaras.queue.policy.ByteLimits.Share;
+import selaras.queue.policy.Charges;
 import selaras.queue.policy.Fullness;
 import selaras.queue.policy.Limit;
 import selaras.store.Polling;
@@ -37,6 +44,7 @@ public final class RedisUsages implements Usages {
   private static final LuaScript USAGE = LuaScript.load("queue/usage").alsoWhenFull().expendable();
 
   private static final Gson GSON = new Gson();
+  private static final TypeToken<Map<String, Holdings>> BY_SENDER = new TypeToken<>() {};
 
   /**
    * What {@code usage.lua} returns. {@code pages/memory.lua} explains the parts of the memory.
@@ -124,6 +132,35 @@ public final class RedisUsages implements Usages {
     return PartitionKeys.add(partition, QueueScripts.limited(call, partition.queue(), bytes));
   }
 
+  /** Returns the argument {@code sender} of {@code queue/append.lua}, which may be empty. */
+  String chargedSender(String queue, Owner sender) {
+    return catalog.isUpgraded() ? catalog.chargedSender(queue, sender).principal() : "";
+  }
+
+  @Override
+  public Charges charges(List<String> topics) {
+    Map<String, String> creators = new HashMap<>(catalog.temporaries().creatorsOfQueues());
+    List<Partition> all = new ArrayList<>(partitions());
+    creators.keySet().forEach(temporary -> all.add(new Partition(temporary, 0)));
+    topics.forEach(topic -> all.add(HiddenQueue.partitionOf(topic)));
+    creators.putAll(catalog.creators());
+    Map<String, Map<String, Holdings>> byQueue = new HashMap<>();
+    var readings = Futures.inGroups(all, this::bySender).toList().iterator();
+    for (Partition partition : all) {
+      Map<String, Holdings> sums =
+          byQueue.computeIfAbsent(partition.queue(), any -> new HashMap<>());
+      readings.next().forEach((sender, held) -> sums.merge(sender, held, Holdings::plus));
+    }
+    return new Charges(byQueue, creators);
+  }
+
+  private CompletableFuture<Map<String, Holdings>> bySender(Partition partition) {
+    ByteLimits bytes = catalog.byteLimits(partition.queue(), catalog.defaults());
+    return scripts
+        .runWithRetries(call(partition, bytes).with("by_sender", true))
+        .thenApply(reply -> GSON.fromJson((String) reply, BY_SENDER));
+  }
+
   private static Reading reading(Object reply) {
     return GSON.fromJson((String) reply, Reading.class);
   }
@@ -191,7 +228,9 @@ public final class RedisUsages implements Usages {
             .filter(limit -> limit.value() > 0)
             .map(
                 limit ->
-                    bytes.share().hasPages() || it.largestUse() == Limit.Use.JOBS
+                    bytes.share().hasPages()
+                            || it.largestUse() == Limit.Use.JOBS
+                            || it.largestUse() == Limit.Use.ANSWERS
                         ? limit.filledBy(it.largestUse())
                         : limit);
     return new Limits(

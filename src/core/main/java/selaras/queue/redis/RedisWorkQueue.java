@@ -147,7 +147,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
     if (command.messages().stream().allMatch(NewMessage.REFUSED::equals)) {
       return completedFuture(all(command, new AlreadyRefused()));
     }
-    Optional<ProduceOutcome> refusal = messageLimit.refusal(queue, command.owner());
+    Optional<ProduceOutcome> refusal = overMessageLimit(queue, command.owner());
     if (refusal.isPresent()) {
       return refuseNew(queue, command, request, refusal.get());
     }
@@ -209,7 +209,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
    */
   CompletableFuture<Optional<ProduceOutcome>> refusal(
       String queue, Produce command, RequestId request) {
-    Optional<ProduceOutcome> refusal = messageLimit.refusal(queue, command.owner());
+    Optional<ProduceOutcome> refusal = overMessageLimit(queue, command.owner());
     return refusal.isPresent()
         ? completedFuture(refusal)
         : withQueue(
@@ -239,7 +239,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
 
   /** Returns why all queues, or all of a principal, refuse messages now. */
   Optional<ProduceOutcome> overMessageLimit(String queue, Owner producer) {
-    return messageLimit.refusal(queue, producer);
+    return messageLimit.refusal(queue, catalog.chargedSender(queue, producer));
   }
 
   /**

@@ -6,10 +6,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import selaras.access.Capacity;
+import selaras.access.Places;
+import selaras.access.PrincipalShare;
 import selaras.async.Futures;
 import selaras.queue.NewMessage;
 import selaras.queue.Produce;
@@ -41,9 +43,16 @@ public class Sending {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
   /** Limits the requests that wait for room, since each keeps its messages in memory. */
-  private final Semaphore waits = new Semaphore(64);
+  private static final int MAX_WAITING = 64;
 
-  @Inject private QueueRequests requests;
+  private final Places waits;
+  private final QueueRequests requests;
+
+  @Inject
+  Sending(QueueRequests requests, PrincipalShare share) {
+    this.requests = requests;
+    this.waits = new Places(Capacity.ofNode("waiting sends", MAX_WAITING, share));
+  }
 
   /**
    * Reads the messages, has them stored, and returns the response.
@@ -83,8 +92,9 @@ public class Sending {
         ? first
         : first.thenCompose(
             outcomes ->
-                isFull(outcomes) && waits.tryAcquire()
+                isFull(outcomes) && waits.take(command.owner()).isEmpty()
                     ? awaitRoom(body.call(), () -> store.apply(command), outcomes, end)
+                        .whenComplete((any, failure) -> waits.giveBack(command.owner()))
                     : first);
   }
 
@@ -117,11 +127,7 @@ public class Sending {
           return outcomes;
         };
     return CompletableFuture.supplyAsync(repetitions, Thread::startVirtualThread)
-        .whenComplete(
-            (outcomes, failure) -> {
-              waits.release();
-              over.complete(null);
-            })
+        .whenComplete((outcomes, failure) -> over.complete(null))
         .thenCompose(
             outcomes ->
                 isFull(outcomes)
