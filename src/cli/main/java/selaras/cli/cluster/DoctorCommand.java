@@ -45,6 +45,7 @@ public final class DoctorCommand implements Callable<Integer> {
     List<RedisSetupChecks.Reader> readers = survey.readersOfRedis();
     findings.addAll(findings.size() - 1, RedisSetupChecks.findings(statuses, readers));
     findings.addAll(findings.size() - 1, LimitReport.ask(readers).checks());
+    MemoryReport.ask(readers).ifPresent(it -> findings.add(findings.size() - 1, it.check()));
     findings.addAll(findings.size() - 1, JoinReport.checks(readers));
     findings.addAll(findings.size() - 1, HandlerReport.checks(readers));
     findings.addAll(findings.size() - 1, new PageReport(statuses).checks());
