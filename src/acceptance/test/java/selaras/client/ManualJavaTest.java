@@ -77,7 +77,7 @@ final class ManualJavaTest {
   /** The adapter, which the pages of Jakarta EE use, needs a newer Java than the client. */
   @ParameterizedTest
   @CsvSource({
-    "README.md, 17",
+    "README.md, 21",
     "docs/programming/java.md, 17",
     "docs/programming/jobs.md, 17",
     "docs/programming/joins.md, 17",
