@@ -66,8 +66,8 @@ return function(p, args, plan)
       end
     end
     messages.bytes = bytes
-    for i = 1, args.taken_before and #messages or 0 do
-      messages[i].lease_end = require('queue/time-limit').shared_lease_end(p, args, #messages)
+    if args.taken_before then
+      require('queue/time-limit').share(p, args, messages)
     end
     return allowed < 1 and 'done' or note_outcome(messages), ready.passed, messages
   end

@@ -18,8 +18,7 @@ local p, out, keep_answer = require('queue/partition').open_with_answers(args)
 -- Returns the new end of a lease, or nil if the attempt has run out of time.
 local function end_within_limit(seq, meta, call)
   if args.is_untried then
-    meta.last = p.now_text
-    states.set_token(p, seq, meta, meta.token)
+    states.restart_attempt(p, seq, meta)
   end
   local latest = require('queue/time-limit').latest_end(p, args, seq, meta)
   if p.now <= latest then

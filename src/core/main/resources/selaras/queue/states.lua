@@ -109,7 +109,7 @@ end
 -- Removes what is stored about messages that are in no state any more, and in no chain.
 -- cause, acks  see job/outcomes
 local function forget(p, seqs, cause, acks)
-  local is_plain = redis.call('EXISTS', p.DUE, p.ERRORS, p.NAMED, p.LANES, p.JOB_OF) == 0
+  local is_plain = redis.call('EXISTS', p.DUE, p.ERRORS, p.NAMED, p.LANES, p.JOB_OF, leases.together(p)) == 0
   if not is_plain and p:has('JOB_OF') then
     require('job/outcomes').end_messages(p, seqs, cause, acks)
   end
@@ -119,6 +119,7 @@ local function forget(p, seqs, cause, acks)
     return
   end
   call_with_all('HDEL', p.DUE, seqs)
+  call_with_all('HDEL', leases.together(p), seqs)
   if texts.drop_errors(p, seqs) then
     call_with_all('HDEL', p.EXCUSED, seqs)
   end
@@ -421,13 +422,16 @@ function states.take(p, seq, expires, leader)
 end
 
 -- taken -> leased
--- messages  tables with seq, delivery, token, first and key, and perhaps a lease_end of their own
+-- messages  tables with seq, delivery, token, first and key, and perhaps lease_end and together (queue/time-limit)
 -- are_filed  whether the lanes know of these leases, since they have chosen the messages
 function states.lease(p, messages, lease_end, are_filed)
   local metas, ends, seqs = {}, {}, {}
   for i, it in ipairs(messages) do
     metas[2 * i - 1], metas[2 * i] = it.seq, leases.pack(it.delivery, it.token, it.first, p.now_text, it.key)
     ends[2 * i - 1], ends[2 * i], seqs[i] = it.lease_end or lease_end, it.seq, it.seq
+    if it.together then
+      redis.call('HSET', leases.together(p), it.seq, it.token .. ':' .. it.together)
+    end
   end
   call_with_all('HSET', p.META, metas)
   call_with_all('ZADD', p.LEASED, ends)
@@ -548,6 +552,13 @@ function states.extend(p, seq, lease_end)
     redis.call('ZREM', p.EXPIRIES, seq)
     update_lanes(p, {seq})
   end
+end
+
+-- Lets the attempt at a message count from now, with a time limit of its own.
+function states.restart_attempt(p, seq, meta)
+  meta.last = p.now_text
+  states.set_token(p, seq, meta, meta.token)
+  redis.call('HDEL', leases.together(p), seq)
 end
 
 -- Lets the retention of a message count from a later time.
@@ -783,6 +794,7 @@ function states.bury(p, seq, meta, reason)
   end
   states.release_next(p, seq, meta.key)
   redis.call('HDEL', p.META, seq)
+  redis.call('HDEL', leases.together(p), seq)
   redis.call('HDEL', p.DUE, seq)
   redis.call('HDEL', p.EXCUSED, seq)
   redis.call('ZREM', p.EXPIRIES, seq)
@@ -823,7 +835,7 @@ local function unlink_all(p, of_messages, of_letters, cause)
   end
   if of_messages then
     redis.call('UNLINK', p.FRESH, p.AGAIN, p.DELAYED, p.LEASED, p.META, p.BATCHES, p.TAILS, p.NEXT, p.FOLLOWS, p.DUE,
-      p.EXCUSED, p.HAS_OPTIONS, p.EXPIRIES, p.NAMED)
+      p.EXCUSED, p.HAS_OPTIONS, p.EXPIRIES, p.NAMED, leases.together(p))
     for _, part in ipairs(redis.call('ZRANGE', p.PARTS, '0', '-1')) do
       redis.call('UNLINK', fresh.list(p, part))
     end

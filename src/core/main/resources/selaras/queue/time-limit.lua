@@ -5,27 +5,31 @@ local integer = require 'store/integer'
 
 local time_limit = {}
 
-local function deadline(args, meta)
-  return meta.last + args.time_limit_ms + args.grace_ms
+local function deadline(p, args, seq, meta)
+  return meta.last + require('queue/leases').count_together(p, seq, meta) * args.time_limit_ms + args.grace_ms
 end
 
 local function lease_end(p, seq)
   return tonumber(redis.call('ZSCORE', p.LEASED, seq) or 0)
 end
 
--- Returns the end of the first lease of messages that a consumer may handle one after another.
-function time_limit.shared_lease_end(p, args, count)
-  return integer(p.now + math.min(args.lease_ms, (args.taken_before + count) * args.time_limit_ms + args.grace_ms))
+-- Allows one limit per message to those that a consumer may handle one after another. They are about to be leased.
+function time_limit.share(p, args, messages)
+  local count = args.taken_before + #messages
+  local ends = integer(p.now + math.min(args.lease_ms, count * args.time_limit_ms + args.grace_ms))
+  for _, it in ipairs(messages) do
+    it.lease_end, it.together = ends, count > 1 and count
+  end
 end
 
 -- Returns how far a lease can be extended. Time that was already granted is not taken back.
 function time_limit.latest_end(p, args, seq, meta)
-  return args.time_limit_ms and math.max(deadline(args, meta), lease_end(p, seq)) or math.huge
+  return args.time_limit_ms and math.max(deadline(p, args, seq, meta), lease_end(p, seq)) or math.huge
 end
 
 -- Returns the error of an attempt whose expired lease has reached the deadline, or else nil or false.
 function time_limit.error_of(p, args, seq, meta)
-  return args.time_limit_ms and meta and lease_end(p, seq) >= deadline(args, meta)
+  return args.time_limit_ms and meta and lease_end(p, seq) >= deadline(p, args, seq, meta)
     and 'the time limit of ' .. integer(args.time_limit_ms) .. ' ms was exceeded; the handler may still be running'
 end
 

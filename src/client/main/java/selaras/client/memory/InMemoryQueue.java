@@ -248,9 +248,11 @@ final class InMemoryQueue {
         deliver(
             request, most, pace, buriesOnConsume ? Exhausted.BURIED : Exhausted.KEPT_WAITING, now);
     // a consumer without a name may handle its messages one after another
-    long deadline =
-        terms.timeLimit().deadline(now, request.consumer().isPresent() ? 1 : taken.size());
-    taken.forEach(it -> it.due = Math.min(it.due, deadline));
+    boolean isShared = terms.timeLimit().millis() > 0 && request.consumer().isEmpty();
+    for (StoredMessage it : taken) {
+      it.startAttempt(now, isShared ? taken.size() : 1);
+      it.due = Math.min(it.due, deadlineOf(it));
+    }
     return taken;
   }
 
@@ -347,7 +349,9 @@ final class InMemoryQueue {
     if (message.state != State.LEASED && !pace.hasSlot(message, states.in(State.LEASED))) {
       return false;
     }
-    message.attemptStarted = isUntried ? now : message.attemptStarted;
+    if (isUntried) {
+      message.startAttempt(now, 1);
+    }
     boolean isLeased = message.state == State.LEASED;
     long leaseEnd = Math.min(wantedEnd, Math.max(deadlineOf(message), isLeased ? message.due : 0));
     if (leaseEnd < now) {
@@ -417,7 +421,7 @@ final class InMemoryQueue {
   }
 
   private long deadlineOf(StoredMessage message) {
-    return terms.timeLimit().deadline(message.attemptStarted, 1);
+    return terms.timeLimit().deadline(message.attemptStarted, message.together);
   }
 
   private void releaseOrBury(StoredMessage message, long now) {

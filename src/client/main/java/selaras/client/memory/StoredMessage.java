@@ -62,6 +62,9 @@ final class StoredMessage {
   /** The time from which the time limit of its latest attempt counts. */
   long attemptStarted;
 
+  /** How many messages share that time, each with one limit. */
+  int together;
+
   /** Its record, while it is an open job. */
   Optional<JobRecord> job = Optional.empty();
 
@@ -159,9 +162,14 @@ final class StoredMessage {
     error = reported.isEmpty() && needsError ? "the consumer gave no reason" : reported;
   }
 
+  void startAttempt(long now, int messages) {
+    attemptStarted = now;
+    together = messages;
+  }
+
   void noteDelivery(ConsumeRequest request, long now) {
     firstDelivered = firstDelivered < 0 ? now : firstDelivered;
-    attemptStarted = now;
+    startAttempt(now, 1);
     poll = request.poll();
     holder = request.consumer();
     deliveries++;

@@ -210,7 +210,8 @@ final class StoredPartition {
     checkLanes();
     checkBytes();
     jobs.checkInvariants();
-    for (String name : List.of("meta", "due", "excused", "expiries", "follows", "lanes:places")) {
+    for (String name :
+        List.of("meta", "meta:together", "due", "excused", "expiries", "follows", "lanes:places")) {
       require(key("body").keySet().containsAll(key(name).keySet()), name + " has no leftovers");
     }
     for (String name : List.of("traces", "errors")) {

@@ -102,8 +102,12 @@ class TimeLimitIT extends JobFixture {
     limitTo(MINUTE);
     node.send(pages, List.of(job("a"), job("b"), job("c")));
     List<Delivery> batch = node.take(pages, 10);
-    age(2 * MINUTE);
-    assertThat(extend(batch.getLast(), HOUR, false)).isEqualTo(LeaseOutcome.DONE);
+    for (int step = 0; step < 3; step++) {
+      assertThat(extend(batch.getLast(), Duration.ofMinutes(1), false))
+          .isEqualTo(LeaseOutcome.DONE);
+      age(40_000);
+    }
+    extend(batch.getLast(), HOUR, false);
     tend();
     assertThat(stateOf(pages, "c")).isEqualTo("running");
 
