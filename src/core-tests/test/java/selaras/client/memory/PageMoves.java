@@ -1,15 +1,19 @@
 package selaras.client.memory;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import selaras.client.memory.StoredMessage.State;
+import selaras.job.JobName;
 import selaras.queue.Partition;
 import selaras.queue.redis.TestPages;
 
 /**
- * Moves the texts of all queues into pages of a few messages. The model knows nothing of pages.
+ * Moves the bodies and finished jobs of all queues into pages of a few messages. The model knows
+ * nothing of pages.
  *
  * @param budgetBytes that of a pager; 0 to move out all that may leave
  * @param hasOldIndexes whether some pages have the index that release 0.6 wrote
@@ -61,6 +65,19 @@ record PageMoves(int budgetBytes, int pageMessages, boolean hasOldIndexes) imple
     if (hasOldIndexes && pageMessages % 3 == 0) {
       Stream.of(all).forEach(pages::cutIndexesAsOfLastRelease);
     }
+    if (pageMessages == 1) {
+      trial.existing().forEach(queue -> compareFinishedJobs(trial, queue));
+    }
     trial.putOffChecks();
+  }
+
+  /** The trial reads an outcome only once, which is before it has moved. */
+  private static void compareFinishedJobs(Trial trial, int queue) {
+    for (JobFacts it : JobFacts.allOf(trial.model(queue)).values()) {
+      if (it.ended() > 0) {
+        var name = new JobName(trial.partition(queue).queue(), it.id());
+        assertThat(trial.node().jobs.read(name, false).join().map(JobFacts::of)).contains(it);
+      }
+    }
   }
 }

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.resps.Tuple;
 import selaras.page.PageName;
 import selaras.page.PagedText;
+import selaras.queue.paging.ArchivedJob;
 import selaras.queue.redis.TestPages;
 
 /**
@@ -49,6 +51,7 @@ final class PagedView extends Jedis {
     }
     keys.remove("");
     addPagedTexts(params[0], Integer.parseInt(params[1]), keys);
+    addArchivedIds(params[0], keys);
     return keys.entrySet().stream()
         .map(it -> it.getKey() + "\2" + String.join("\2", it.getValue()))
         .collect(Collectors.joining("\3"));
@@ -86,6 +89,23 @@ final class PagedView extends Jedis {
             bytes.getOrDefault(MESSAGE, 0L),
             counts.getOrDefault(LETTER, 0L),
             bytes.getOrDefault(LETTER, 0L));
+  }
+
+  /** Adds the key {@code archived}, with the ids in pages of history that have not expired. */
+  private void addArchivedIds(String prefix, Map<String, List<String>> keys) {
+    List<String> pages = zrange(prefix + "archive:pages", 0, -1);
+    if (pages.isEmpty()) {
+      return;
+    }
+    String script = "return cmsgpack.unpack(redis.call('GET', KEYS[1])).expired_to";
+    long expiredTo = (Long) super.eval(script, 1, prefix + "archive");
+    keys.put(
+        "archived",
+        pages.stream()
+            .flatMap(page -> textsOf(page).stream())
+            .filter(it -> ArchivedJob.Head.of(it.packed()).ended() > expiredTo)
+            .flatMap(it -> Stream.of(new String(it.extras(), UTF_8).split(":", 2)[1], "1"))
+            .toList());
   }
 
   private static List<PagedText> textsOf(String page) {

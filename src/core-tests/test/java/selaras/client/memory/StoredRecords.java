@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import selaras.queue.JobIds;
 import selaras.queue.redis.PartitionCalls;
 
@@ -43,7 +44,9 @@ final class StoredRecords {
   }
 
   Set<String> ids() {
-    return records.keySet().stream().map(PartitionCalls::nameOf).collect(Collectors.toSet());
+    return Stream.concat(records.keySet().stream(), partition.key("archived").keySet().stream())
+        .map(PartitionCalls::nameOf)
+        .collect(Collectors.toSet());
   }
 
   /** Returns whether a purge has left records open. */

@@ -34,12 +34,12 @@ class JobHistoryIT extends HistoryFixture {
 
   @Test
   void archivedJob_readsAsBefore_andIsStillADuplicate() {
-    List<String> ids = List.of("a:1;ü", "large", "failed", "cancelled");
+    List<String> ids = List.of("a:1;ü", "larger", "failed", "cancelled");
     ids.forEach(it -> paged.send(pages, job(it)));
     Delivery first = paged.take(pages);
     paged.report(pages, first, "{\"done\":1}");
     paged.ack(pages, first, "7");
-    finishSome(1, 70_000);
+    finishSome(1, 65_536 - "\"larger\"".length());
     paged.reject(pages, paged.take(pages), "no: " + "e".repeat(300));
     paged.jobs.cancel(new JobName(pages, "cancelled"));
     List<Job> before = ids.stream().map(it -> paged.read(pages, it)).toList();
