@@ -3998,6 +3998,9 @@ components:
         held_ms: {type: integer, format: int64, description: "for how long the queue is still held; missing if it is not"}
         oldest_running_ms: {type: integer, format: int64, description: "the age of the oldest running attempt, except for those in prepared transactions; missing for none"}
         ignored_cancellations: {type: integer, format: int64, description: "jobs that still run ten seconds after they were cancelled, up to 1,000 per partition; missing for none"}
+        finished_jobs: {type: integer, format: int64, description: "about how many finished jobs can still be read; missing for none"}
+        job_history_since: {type: integer, format: int64, description: "how far back they reach, in ms since 1970"}
+        job_history_truncated: {type: boolean, description: missing unless older ones were dropped to free space}
         throttled_keys: {type: integer, format: int64, description: "keys whose messages wait for their rate or the end of a hold; missing for none"}
         produced_per_second: {type: number}
         delivered_per_second: {type: number}
@@ -4112,7 +4115,7 @@ components:
         single_active_consumer: {type: boolean, description: whether all consumers but one stand by}
         depth_max_bytes: {type: integer, format: int64, minimum: 0, description: "about how many bytes the messages of a partition may have; by default its share of queue.memory.percent"}
         dead_letter_queue: {type: string, description: the queue that receives the dead letters}
-        job_retention_ms: {type: integer, format: int64, minimum: 5000, maximum: 31622400000, default: 86400000, description: how long the record of a job stays after its end}
+        job_retention_ms: {type: integer, format: int64, minimum: 5000, maximum: 31622400000, default: 86400000, description: "how long a finished job is kept. Unless it is set, the oldest paged jobs are dropped when space runs out"}
         time_limit_ms: {type: integer, format: int64, minimum: 0, maximum: 31622400000, default: 0, description: "how long one attempt may take: at least 100, or 0 for no limit"}
         result_max_bytes: {type: integer, minimum: 1, default: 65536, description: the largest result of a job}
         rate: {$ref: "#/components/schemas/Rate"}
@@ -4149,7 +4152,7 @@ components:
         depth_max_bytes: {type: integer, format: int64}
         limit_warning: {type: string, description: says that a limit of the definition is more than Redis or the disks can hold}
         dead_letter_queue: {type: string}
-        job_retention_ms: {type: integer, format: int64, description: missing if it is the default}
+        job_retention_ms: {type: integer, format: int64, description: missing unless it was set}
         time_limit_ms: {type: integer, format: int64, description: missing if there is no limit}
         result_max_bytes: {type: integer, description: missing if it is the default}
         rate: {$ref: "#/components/schemas/Rate"}

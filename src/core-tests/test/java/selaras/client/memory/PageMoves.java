@@ -30,7 +30,7 @@ record PageMoves(int budgetBytes, int pageMessages, boolean hasOldIndexes) imple
 
   /** Returns whether a call stops at a paged message, until its node has prepared the page. */
   static boolean stopsAtPages(Trial trial, boolean removesAtOnce) {
-    return trial.hasPages() && removesAtOnce;
+    return trial.hasPages() && (removesAtOnce || trial.node().pages.hasOldIndexes);
   }
 
   /**
@@ -56,6 +56,7 @@ record PageMoves(int budgetBytes, int pageMessages, boolean hasOldIndexes) imple
 
   @Override
   public void run(Trial trial) {
+    trial.nodes().forEach(it -> it.pages.hasOldIndexes = hasOldIndexes);
     TestPages pages = trial.node().pages;
     Partition[] all = trial.existing().mapToObj(trial::partition).toArray(Partition[]::new);
     if (!hasOldIndexes && pageMessages % 3 == 0) {

@@ -41,6 +41,9 @@ public final class TestPages implements PageStore {
   /** False while a 0.7 node may run. */
   public boolean pagesHistory = true;
 
+  /** Whether pages may have an index of 0.6, at which a batch of deliveries ends. */
+  public boolean hasOldIndexes;
+
   final PageCatalog catalog;
   final PageReader reader;
   private final RedisStore store;
