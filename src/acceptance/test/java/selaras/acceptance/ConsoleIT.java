@@ -25,6 +25,23 @@ final class ConsoleIT extends OnConsole {
   }
 
   @Test
+  void cacheKeys_areListedAndDeletedByPrefix() {
+    String prefix = fresh("<b>price");
+    api.post(here, "/cache", "{\"key\":\"" + prefix + ":1\",\"value\":1}").ok();
+    turnTo("Cache");
+    browser.one("#cache-prefix").sendKeys(prefix);
+    browser.one("#cache-list").click();
+    browser.await("#cache-keys tbody th", prefix + ":1");
+    browser.picture("cache-keys");
+
+    browser.one("#cache-delete").click();
+    browser.one("#confirm-yes").click();
+
+    browser.await("#cache-keys [role=status]", "Deleted 1 key.");
+    api.get(here, "/cache/" + encoded(prefix + ":1")).problem(404);
+  }
+
+  @Test
   void fullQueue_isToldAtTheTopOfEveryPage_untilItHasRoom() {
     String queue = fresh("0-<b>full");
     String path = encoded(queue);

@@ -226,6 +226,19 @@ final class CommandsIT {
   }
 
   @Test
+  void cache_listsAndPurgesByPrefix() {
+    run("cache", "put", name + ":a*1", "1", "--ttl", "1h", "--recomputable").ok();
+    run("cache", "put", name + ":ab", "2").ok();
+    assertThat(run("cache", "list", name).ok())
+        .containsPattern(":a\\*1 .* true")
+        .containsPattern(":ab .* false");
+
+    assertThat(run("cache", "purge", name + ":a*", "--yes").ok()).isEqualTo("deleted 1 key\n");
+
+    assertThat(run("cache", "list", name).ok()).contains(":ab").doesNotContain(":a*1");
+  }
+
+  @Test
   void cache_storesItsInput_andEscapesItOnTheWayOut() {
     pipe("a\033[2J\nb\n", "cache", "put", name, "--ttl", "1m").ok();
     assertThat(run("cache", "get", name).ok()).isEqualTo("a\\u001b[2J\\nb\n");

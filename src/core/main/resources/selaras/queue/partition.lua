@@ -55,8 +55,8 @@ local ENDINGS = {
   JOIN_VISITS = 'joins:visits', JOINS_HELD = 'joins:held', JOINS_COPIES = 'joins:copies',
   -- archive/catalog and archive/index
   ARCHIVE = 'archive', ARCHIVE_PAGES = 'archive:pages', ARCHIVE_INFO = 'archive:info', ARCHIVE_INDEX = 'archive:index',
-  -- topic/log
-  LOG = 'body', SUBSCRIPTIONS = 'meta', CURRENT = 'tails', POSITIONS = 'next'
+  -- topic/log and topic/sources
+  LOG = 'body', SUBSCRIPTIONS = 'meta', CURRENT = 'tails', POSITIONS = 'next', SOURCES = 'sources'
 }
 
 -- A key gets its name when it is first needed. The functions of this module are also methods of a partition.

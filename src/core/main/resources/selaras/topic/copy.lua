@@ -41,6 +41,9 @@ for i = got + 1, #args.seqs do
 end
 finish()
 if got > 0 then
+  if last == '0' then
+    require('topic/sources').add(p, args.LAST_COPY, KEPT_MS)
+  end
   last = tonumber(args.seqs[got]) > tonumber(last) and args.seqs[got] or last
   redis.call('SET', args.LAST_COPY, last, 'PX', KEPT_MS)
 end

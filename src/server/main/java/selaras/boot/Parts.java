@@ -349,7 +349,7 @@ final class Parts {
 
   // history
 
-  private final HistoryStore historyStore = new RedisHistoryStore(store);
+  private final HistoryStore historyStore = new RedisHistoryStore(store, memory);
 
   @Produces @Singleton
   final QueueHistory queueHistory = new QueueHistory(historyStore, settings.historyInterval);

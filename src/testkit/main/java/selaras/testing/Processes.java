@@ -75,10 +75,23 @@ public final class Processes {
    * Returns the thread dump of a JVM: its process id, its local time, and the stack of each thread.
    */
   public static List<String> threads(long pid) {
+    return jcmd(pid, "Thread.print");
+  }
+
+  /** Returns the bytes of the objects that survive a full garbage collection of a JVM. */
+  public static long liveHeapBytes(long pid) {
+    String total =
+        jcmd(pid, "GC.class_histogram").stream()
+            .filter(it -> it.startsWith("Total"))
+            .findFirst()
+            .orElseThrow();
+    return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
+  }
+
+  private static List<String> jcmd(long pid, String command) {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     try {
-      Process dump =
-          new ProcessBuilder(jcmd, "" + pid, "Thread.print").redirectErrorStream(true).start();
+      Process dump = new ProcessBuilder(jcmd, "" + pid, command).redirectErrorStream(true).start();
       try (var lines = dump.inputReader()) {
         return lines.lines().toList();
       } finally {

@@ -271,6 +271,18 @@ class CacheResourceIT {
   }
 
   @Test
+  void keys_withABadCursorOrWithoutAPrefixToDelete_areRefused() {
+    put("1", "").ok();
+
+    api.get(1, "/cache-keys?after=x").problem(400);
+    api.send("DELETE", 1, "/cache-keys", "application/json", "").problem(400);
+    api.send("DELETE", 1, "/cache-keys?prefix=", "application/json", "").problem(400);
+    put("2", ",\"recomputable\":\"perhaps\"").problem(400);
+
+    assertThat(read().ok().number("value")).isEqualTo(1);
+  }
+
+  @Test
   void entries_afterPut_showStateAndVersion() {
     put("1", "").ok();
     String before = key.substring(0, key.length() - 1);

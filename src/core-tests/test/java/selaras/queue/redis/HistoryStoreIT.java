@@ -3,6 +3,9 @@ package selaras.queue.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import selaras.history.ClusterEvent;
@@ -10,12 +13,16 @@ import selaras.history.ClusterEvent.Kind;
 import selaras.history.HistoryStore;
 import selaras.history.QueueSample;
 import selaras.history.redis.RedisHistoryStore;
+import selaras.memory.Account;
+import selaras.memory.MemoryCensus;
+import selaras.memory.MemoryPolicy;
+import selaras.store.MasterUsage;
 
 /** The history in Redis stays within its limits. */
 class HistoryStoreIT extends QueueOnOneNode {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  private final HistoryStore store = new RedisHistoryStore(queues.store);
+  private final HistoryStore store = new RedisHistoryStore(queues.store, MemoryPolicy.unlimited());
 
   private String key() {
     return "selaras:history:queue:" + orders;
@@ -39,6 +46,22 @@ class HistoryStoreIT extends QueueOnOneNode {
     assertThat(all.getLast())
         .isEqualTo(new QueueSample(all.getLast().atMillis(), 7, 6, 5, 4, 3, 2, 1));
     assertThat(queues.store.<Long>call(client -> client.ttl(key()))).isBetween(80_000L, 86_400L);
+  }
+
+  @Test
+  void samples_stopGrowingWhenMetadataTakesTooMuchMemory() {
+    var usage =
+        List.of(
+            new MasterUsage(
+                "redis", OptionalLong.of(100), OptionalLong.of(1000), OptionalLong.empty()));
+    var memory = new MemoryPolicy(() -> usage, 25, 10);
+    memory.measured(new MemoryCensus(100, Map.of(Account.METADATA, 100L), Map.of()));
+    storeOldSamples(100, "1 0 0 0 0 1 0");
+
+    new RedisHistoryStore(queues.store, memory)
+        .add(orders, new QueueSample(0, 7, 6, 5, 4, 3, 2, 1), MINUTE);
+
+    assertThat(store.samples(orders).all()).hasSize(100).last().matches(it -> it.depth() == 7);
   }
 
   @Test

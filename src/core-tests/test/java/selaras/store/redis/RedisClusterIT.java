@@ -23,6 +23,7 @@ import selaras.access.Owner;
 import selaras.cache.ReadOutcome;
 import selaras.cache.WriteOutcome;
 import selaras.cache.WriteOutcome.Written;
+import selaras.cache.redis.RedisCacheKeys;
 import selaras.lock.MirrorStore;
 import selaras.queue.LeaseCommand;
 import selaras.queue.NewMessage;
@@ -38,8 +39,11 @@ import selaras.queue.transaction.TransactionOutcome;
 import selaras.schedule.ScheduleDefinition;
 import selaras.schedule.Timing;
 import selaras.store.Fence;
+import selaras.store.ScanCursor;
 import selaras.store.Store;
 import selaras.store.StoreUnavailableException;
+import selaras.store.redis.keys.FenceKeeper;
+import selaras.store.redis.keys.KeyScan;
 import selaras.testing.Eventually;
 import selaras.testing.neighbour.RedisCluster;
 
@@ -233,6 +237,31 @@ class RedisClusterIT {
     one.store.call(redis -> redis.del("selaras:fence:file2"));
     assertThat(two.put("read", "2", Optional.of(old)))
         .isEqualTo(new WriteOutcome.StaleFence(old, 18));
+  }
+
+  @Test
+  void fences_areMergedOnAllMasters_andStillRefuseOlderTokens() {
+    List<Fence> all =
+        IntStream.range(0, 300).mapToObj(i -> new Fence("-".repeat(200) + i, 2)).toList();
+    all.forEach(it -> one.put("merged:" + all.indexOf(it), "1", Optional.of(it)));
+
+    new FenceKeeper(one.store, new Fences(Duration.ofHours(1), one.store), level -> true)
+        .keepWithin(0, Long.MAX_VALUE);
+
+    assertThat(keysLike("selaras:fence:-*")).hasSizeLessThan(150);
+    assertThat(keysLike("*:entry:merged:*")).hasSize(300);
+    assertThat(new RedisCacheKeys(one.store).list("merged:", ScanCursor.START).items())
+        .isNotEmpty();
+    for (Fence fence : all.subList(0, 20)) {
+      assertThat(two.put("merged:0", "0", Optional.of(new Fence(fence.resource(), 1))))
+          .isInstanceOf(WriteOutcome.StaleFence.class);
+    }
+    // other tests have tokens of their own, which must not be below a floor
+    keysLike("selaras:seen:floor*").forEach(key -> one.store.call(redis -> redis.del(key)));
+  }
+
+  private static List<String> keysLike(String pattern) {
+    return new KeyScan(one.store, pattern).batches().flatMap(List::stream).distinct().toList();
   }
 
   @Test

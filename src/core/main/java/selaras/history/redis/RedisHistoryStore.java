@@ -10,6 +10,8 @@ import redis.clients.jedis.params.ZRangeParams;
 import selaras.history.ClusterEvent;
 import selaras.history.HistoryStore;
 import selaras.history.QueueSample;
+import selaras.memory.Account;
+import selaras.memory.MemoryPolicy;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ScriptCall;
@@ -23,9 +25,13 @@ public final class RedisHistoryStore implements HistoryStore {
   private static final String PREFIX = "selaras:history:";
   private static final long EVENT_MILLIS = Duration.ofDays(7).toMillis();
 
-  private final RedisStore store;
+  private static final int MEMORY_PER_METADATA = 16;
 
-  public RedisHistoryStore(RedisStore store) {
+  private final RedisStore store;
+  private final MemoryPolicy memory;
+
+  public RedisHistoryStore(RedisStore store, MemoryPolicy memory) {
+    this.memory = memory;
     this.store = store;
   }
 
@@ -48,8 +54,15 @@ public final class RedisHistoryStore implements HistoryStore {
             sampleCall(queue)
                 .data("numbers", numbers)
                 .with("is_empty", it.isEmpty())
+                .with("is_full", isFull())
                 .with("interval_ms", interval.toMillis())
                 .with("max", MAX_SAMPLES));
+  }
+
+  /** A day of samples takes about 60 KB for each queue, which adds up in a small Redis. */
+  private boolean isFull() {
+    long capacity = memory.allowances().capacity().orElse(Long.MAX_VALUE);
+    return memory.bytesOf(Account.METADATA) > capacity / MEMORY_PER_METADATA;
   }
 
   @Override

@@ -175,6 +175,10 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /** Kills the process (SIGKILL) and waits until it has ended. */
+  public long liveHeapBytes() {
+    return Processes.liveHeapBytes(process.pid());
+  }
+
   @Override
   public void close() {
     process.destroyForcibly();

@@ -117,6 +117,19 @@ final class RedisTemporariesIT {
   }
 
   @Test
+  void subscriberThatHasReceivedCopies_leavesNothing() {
+    String queue = create(TemporaryName.QUEUE, LONG);
+    subscribe(TOPIC, queue);
+    node.publish(message("published"));
+    node.forward();
+    assertThat(lastingKeys()).anyMatch(key -> key.contains(":answer:copy:"));
+
+    temporaries.delete(List.of(queue));
+
+    assertThat(lastingKeys()).noneMatch(key -> key.contains(queue));
+  }
+
+  @Test
   void manyComeAndGo_andLeaveNothing() {
     List<String> deleted = new ArrayList<>();
     for (int i = 0; i < 250; i++) {
