@@ -28,13 +28,9 @@ function leases.meta(p, seq)
   return {deliveries = tonumber(deliveries), token = token, first = first, last = last, key = key}
 end
 
--- Returns the key of a hash: sequence -> <token>:<number of messages> of a delivery that shares a time limit.
-function leases.together(p)
-  return p.prefix .. 'meta:together'
-end
-
+-- Returns how many messages share the time limit of the latest delivery of this one.
 function leases.count_together(p, seq, meta)
-  local token, count = string.match(redis.call('HGET', leases.together(p), seq) or '', '^(%w+):(%d+)$')
+  local token, count = string.match(redis.call('HGET', p.TOGETHER, seq) or '', '^(%w+):(%d+)$')
   return token == meta.token and tonumber(count) or 1
 end
 

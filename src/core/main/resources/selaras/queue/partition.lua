@@ -34,7 +34,7 @@ local ENDINGS = {
   -- queue/states
   FRESH = 'fresh', PARTS = 'parts', AGAIN = 'again', DELAYED = 'delayed', LEASED = 'leased', META = 'meta',
   BATCHES = 'batches', TAILS = 'tails', NEXT = 'next', FOLLOWS = 'follows', DEAD = 'dead', DUE = 'due',
-  EXCUSED = 'excused', HAS_OPTIONS = 'terms', EXPIRIES = 'expiries', GONE = 'gone',
+  EXCUSED = 'excused', HAS_OPTIONS = 'terms', EXPIRIES = 'expiries', GONE = 'gone', TOGETHER = 'meta:together',
   -- queue/raise-version
   VERSION = 'version',
   -- queue/texts

@@ -22,6 +22,7 @@
 -- These keys say more about a message:
 --   META         hash: its deliveries and its receipt (queue/leases), which stays valid after the lease has ended
 --   EXCUSED      hash: how many of its deliveries do not count. Such a message has an error too (queue/texts)
+--   TOGETHER     hash: <token>:<number of messages> of a delivery that shares a time limit (queue/time-limit)
 --   DUE          hash: the ms when the latest delay ended that held it back. Its retention counts from then
 --   EXPIRIES     sorted set, scored by the ms when it expires, of those with a time to live that are not leased
 --   HAS_OPTIONS  exists while a message may have options
@@ -109,7 +110,7 @@ end
 -- Removes what is stored about messages that are in no state any more, and in no chain.
 -- cause, acks  see job/outcomes
 local function forget(p, seqs, cause, acks)
-  local is_plain = redis.call('EXISTS', p.DUE, p.ERRORS, p.NAMED, p.LANES, p.JOB_OF, leases.together(p)) == 0
+  local is_plain = redis.call('EXISTS', p.DUE, p.ERRORS, p.NAMED, p.LANES, p.JOB_OF, p.TOGETHER) == 0
   if not is_plain and p:has('JOB_OF') then
     require('job/outcomes').end_messages(p, seqs, cause, acks)
   end
@@ -119,7 +120,7 @@ local function forget(p, seqs, cause, acks)
     return
   end
   call_with_all('HDEL', p.DUE, seqs)
-  call_with_all('HDEL', leases.together(p), seqs)
+  call_with_all('HDEL', p.TOGETHER, seqs)
   if texts.drop_errors(p, seqs) then
     call_with_all('HDEL', p.EXCUSED, seqs)
   end
@@ -430,7 +431,7 @@ function states.lease(p, messages, lease_end, are_filed)
     metas[2 * i - 1], metas[2 * i] = it.seq, leases.pack(it.delivery, it.token, it.first, p.now_text, it.key)
     ends[2 * i - 1], ends[2 * i], seqs[i] = it.lease_end or lease_end, it.seq, it.seq
     if it.together then
-      redis.call('HSET', leases.together(p), it.seq, it.token .. ':' .. it.together)
+      redis.call('HSET', p.TOGETHER, it.seq, it.token .. ':' .. it.together)
     end
   end
   call_with_all('HSET', p.META, metas)
@@ -558,7 +559,7 @@ end
 function states.restart_attempt(p, seq, meta)
   meta.last = p.now_text
   states.set_token(p, seq, meta, meta.token)
-  redis.call('HDEL', leases.together(p), seq)
+  redis.call('HDEL', p.TOGETHER, seq)
 end
 
 -- Lets the retention of a message count from a later time.
@@ -794,7 +795,7 @@ function states.bury(p, seq, meta, reason)
   end
   states.release_next(p, seq, meta.key)
   redis.call('HDEL', p.META, seq)
-  redis.call('HDEL', leases.together(p), seq)
+  redis.call('HDEL', p.TOGETHER, seq)
   redis.call('HDEL', p.DUE, seq)
   redis.call('HDEL', p.EXCUSED, seq)
   redis.call('ZREM', p.EXPIRIES, seq)
@@ -835,7 +836,7 @@ local function unlink_all(p, of_messages, of_letters, cause)
   end
   if of_messages then
     redis.call('UNLINK', p.FRESH, p.AGAIN, p.DELAYED, p.LEASED, p.META, p.BATCHES, p.TAILS, p.NEXT, p.FOLLOWS, p.DUE,
-      p.EXCUSED, p.HAS_OPTIONS, p.EXPIRIES, p.NAMED, leases.together(p))
+      p.EXCUSED, p.HAS_OPTIONS, p.EXPIRIES, p.NAMED, p.TOGETHER)
     for _, part in ipairs(redis.call('ZRANGE', p.PARTS, '0', '-1')) do
       redis.call('UNLINK', fresh.list(p, part))
     end
