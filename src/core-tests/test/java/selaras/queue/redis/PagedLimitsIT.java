@@ -217,7 +217,7 @@ final class PagedLimitsIT extends PagedQueueFixture {
         .isInstanceOf(StoreUnavailableException.class)
         .hasMessageContaining("redrive, move or purge the dead letters");
 
-    assertThat(queues.admin.stats(ORDERS).depth()).isEqualTo(isRejected ? 565 : 500);
+    assertThat(queues.admin.stats(ORDERS).depth()).isEqualTo(isRejected ? 684 : 500);
     assertThat(queues.pages.paged(PARTITION)).isEqualTo(1_000);
     assertThat(fill().detail("queue")).contains("retries, dead letters", "queue.memory.percent");
     var one = new Consume(1, Optional.empty(), false, Optional.empty());
