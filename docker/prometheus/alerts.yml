@@ -159,7 +159,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the cluster has used {{ $value | humanizePercentage }} of its limit ({{ $labels.limit }})"
-          description: At 100% all queues refuse messages. Consume some, or raise the setting that selaras status names. See docs/reference/limits.md#when-a-queue-is-full.
+          description: At 100% all queues refuse messages. Run selaras doctor for the cause. See docs/reference/limits.md#when-a-queue-is-full.
 
       - alert: SelarasClusterFull
         expr: max by (job, cluster, namespace, env, limit) (selaras_cluster_full_ratio) >= 1
@@ -168,7 +168,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "all queues refuse messages at the limit of the cluster ({{ $labels.limit }})"
-          description: Consume messages, or raise the setting that selaras status names. See docs/reference/limits.md#when-a-queue-is-full.
+          description: Run selaras doctor for the cause. See docs/reference/limits.md#when-a-queue-is-full.
 
       - alert: SelarasMessagesDropped
         # The total moves between nodes with its queue, so increase() of each series would count it anew.
