@@ -55,8 +55,8 @@ final class MemoryPolicyTest {
   void quota_shrinksWithTheSquareOfTheFreeMemory_butNeverToNothing() {
     assertThat(quotaAt(23 * MB)).isEqualTo(10 * MB);
     assertThat(quotaAt(24 * MB)).isEqualTo(5 * MB);
-    assertThat(quotaAt(29_500_000)).isEqualTo(10 * MB / 4);
-    assertThat(quotaAt(32_750_000)).isEqualTo(10 * MB / 16);
+    assertThat(quotaAt(28_400_000)).isEqualTo(10 * MB / 4);
+    assertThat(quotaAt(31_100_000)).isEqualTo(10 * MB / 16);
     assertThat(quotaAt(41 * MB)).isEqualTo(20_000);
   }
 
@@ -69,7 +69,7 @@ final class MemoryPolicyTest {
       }
     }
 
-    assertThat(used).isLessThan(35_500_000);
+    assertThat(used).isLessThan(33_500_000);
     assertThat(refusal(ORDERS, Owner.NOBODY, 16_000)).isEmpty();
     assertThat(refusal(ORDERS, Owner.NOBODY, 100_000)).contains(Cause.CALL);
   }

@@ -11,6 +11,9 @@ import selaras.memory.MemoryPolicy;
 /** The memory accounts. Every node reports those of the whole cluster. Thread-safe. */
 @ApplicationScoped
 class MemoryMetrics {
+  /** Small accounts change rank all the time, which would create ever new series. */
+  private static final int SMALLEST_NAMED = 1 << 20;
+
   @Inject private MemoryPolicy memory;
   @Inject private QueueMetricsLimits limits;
 
@@ -25,12 +28,12 @@ class MemoryMetrics {
                 .collect(Collectors.toMap(total -> total.getKey().word(), Map.Entry::getValue)));
     set.gauge(
         "queue_bytes",
-        "Redis memory of the largest queues, including jobs and remembered ids.",
+        "Redis memory of the largest queues from 1 MB, including jobs and remembered ids.",
         "queue",
         it -> largest(it.census(), Account.Kind.QUEUE));
     set.gauge(
         "topic_bytes",
-        "Redis memory of the largest topics.",
+        "Redis memory of the largest topics from 1 MB.",
         "topic",
         it -> largest(it.census(), Account.Kind.TOPIC));
     set.gauge(
@@ -42,7 +45,7 @@ class MemoryMetrics {
   private Map<String, Long> largest(MemoryCensus census, Account.Kind kind) {
     return census
         .named()
-        .filter(it -> it.kind() == kind)
+        .filter(it -> it.kind() == kind && census.bytesOf(it) >= SMALLEST_NAMED)
         .limit(limits.queues())
         .collect(Collectors.toMap(Account::name, census::bytesOf));
   }
