@@ -26,7 +26,7 @@ const QUIET_STANDBY_MS = 2000;
 const STANDBY_REASONS: Record<string, string> = {
   inactive: "another one is the single active consumer, or still holds messages",
   unconfirmed:
-    "a program that seems to have died holds earlier messages. These come first, when their leases end. " +
+    "a client that seems to have died holds earlier messages. These come first, when their leases end. " +
     "A worker with a concurrency above 1 keeps no order, and would not wait",
 };
 

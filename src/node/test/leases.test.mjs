@@ -192,7 +192,7 @@ test("only a worker with one handler stands by, and says why", async (t) => {
   const answer = () => (bodies(HEARTBEAT).length ? DELIVERY : { ...EMPTY, standby: "unconfirmed" });
   const { client, bodies, warnings } = await standIn(t, { [CONSUME]: [answer] });
   client.worker("q", String);
-  await eventually(() => /stands by: a program that seems to have died/.test(warnings));
+  await eventually(() => /stands by: a client that seems to have died/.test(warnings));
   assert.deepEqual(bodies(HEARTBEAT), []);
   client.worker("q", String, { concurrency: 2 });
   await eventually(() => bodies(ACK).length);

@@ -35,7 +35,7 @@ _QUIET_STANDBY_SECONDS = 2
 
 _STANDBY_REASONS = {
     "inactive": "another one is the single active consumer, or still holds messages",
-    "unconfirmed": "a program that seems to have died holds earlier messages. These come first, when their leases end. "
+    "unconfirmed": "a client that seems to have died holds earlier messages. These come first, when their leases end. "
     "A worker with a concurrency above 1 keeps no order, and would not wait",
 }
 

@@ -272,7 +272,7 @@ def test_only_a_worker_with_one_handler_stands_by_and_says_why(node, client, cap
     monkeypatch.setattr("selaras._worker._QUIET_STANDBY_SECONDS", 0.2)
     node.on(CONSUME, lambda: DELIVERY if node.bodies(HEARTBEAT) else {**EMPTY, "standby": "unconfirmed"})
     client.worker("q", id)
-    eventually(lambda: "stands by: a program that seems to have died" in caplog.text)
+    eventually(lambda: "stands by: a client that seems to have died" in caplog.text)
     assert not node.bodies(HEARTBEAT)
     client.worker("q", id, concurrency=2)
     eventually(lambda: node.bodies(ACK))

@@ -16,7 +16,7 @@ export class Refusal extends Error {
   static messageOf(status, problem) {
     const reason = problem.detail ?? problem.title ?? `status ${status}`;
     switch (status) {
-      case 401: return 'this node wants a token';
+      case 401: return 'this node requires a token';
       case 403: return `not allowed: ${problem.role ? `the role ${problem.role} is missing` : reason}`;
       default: return problem.title && problem.title !== reason ? `${problem.title}: ${reason}` : reason;
     }
@@ -36,7 +36,7 @@ export async function call(method, path, body) {
     if (method === 'GET' || failure instanceof Refusal) {
       throw failure;
     }
-    throw new Error('no answer; it may have been done all the same, so check first', { cause: failure });
+    throw new Error('no response; the action may have taken effect, so check before retrying', { cause: failure });
   }
 }
 

@@ -66,7 +66,7 @@ function ofRedisOutage({ failover, reachable }) {
 
 function ofLimits(limits) {
   if (!limits) {
-    return [{ text: 'This node has not told whether queues are full.' }];
+    return [{ text: 'This node has not reported whether queues are full.' }];
   }
   const full = limits.findings.filter(({ state }) => state === 'full');
   const headline = refusing(full, limits.omitted > 0 && full.length === limits.findings.length);
@@ -145,7 +145,7 @@ function ofQueue({ queue, dead, waited_ms: age, paused, running_ms: running, ign
 
 function ofJoins(joins) {
   if (!joins) {
-    return [{ text: 'This node has not told whether joins stand still.', page: 'jobs' }];
+    return [{ text: 'This node has not reported whether joins are stuck.', page: 'jobs' }];
   }
   return joins.filter((join) => obstacleOf(join, join.still_ms)).map((join) =>
     ({ text: `The join ${join.job_id} of ${join.queue} ${obstacleOf(join, join.still_ms)}.`, queue: join.queue, join: join.job_id }));

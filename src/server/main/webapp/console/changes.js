@@ -19,7 +19,7 @@ export function announceChanges(snapshot) {
 
 function leaders(old, now) {
   if (now !== old) {
-    announce(now ? `${now} leads` : `${old} leads no longer`, now ? 'plain' : 'bad');
+    announce(now ? `${now} leads` : `${old} is no longer the leader`, now ? 'plain' : 'bad');
   }
 }
 
@@ -44,7 +44,7 @@ function redis(old, now) {
 
 function master(old, now) {
   if (now.state === 'serving' && (old.state !== 'serving' || old.epoch !== now.epoch)) {
-    announce(`${now.master} is the master of Redis`, old.state === 'waiting' ? 'good' : 'plain');
+    announce(`${now.master} is the Redis master`, old.state === 'waiting' ? 'good' : 'plain');
   } else if (now.state === 'waiting' && old.state !== 'waiting') {
     announce('Queues and the cache wait for Redis', 'bad');
   }

@@ -29,7 +29,7 @@ export async function cancelJob(job) {
   const kind = job.join ? 'join' : 'job';
   const text = job.join
     ? 'Its open parts are cancelled too. Its message is sent with this outcome, unless it is only for a success.'
-    : 'A job that waits ends at once. One that runs is asked to stop, and is not tried again.';
+    : 'A waiting job is cancelled immediately. A running job is asked to stop, and is not retried.';
   if (await confirm({ title: `Cancel the ${kind} ${job.job_id}?`, text, verb: `Cancel the ${kind}`, refusal: 'Keep it' })) {
     await attempt('Cancelling', async () => `The ${kind} ${job.job_id} ${outcomeOf(await call('POST', `${pathOfJob(job)}/cancel`))}`);
   }

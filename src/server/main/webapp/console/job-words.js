@@ -47,5 +47,5 @@ export function obstacleOf({ reason, join }, stillMillis) {
   if (reason === 'target_full') {
     return 'waits for room in its full queue';
   }
-  return stillMillis >= STANDSTILL_MILLIS ? `has stood still for ${duration(stillMillis)}${join.sealed ? '' : ', and is not sealed'}` : '';
+  return stillMillis >= STANDSTILL_MILLIS ? `has been stuck for ${duration(stillMillis)}${join.sealed ? '' : ', and is not sealed'}` : '';
 }

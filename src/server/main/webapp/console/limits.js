@@ -9,7 +9,7 @@ const messages = (amount) => count(amount, 'message', 'messages');
 const KINDS = {
   messages,
   bytes: size,
-  memory_share: (limit) => `${size(limit)}, its share of Redis`,
+  memory_share: (limit) => `${size(limit)}, its Redis memory quota`,
   memory: (limit) => `the ${size(limit)} that sends may fill in Redis`,
   disk: (limit) => `the ${size(limit)} that the disks have room for`,
   all_messages: (limit) => `${messages(limit)} in all queues`,

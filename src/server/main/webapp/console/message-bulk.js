@@ -119,7 +119,7 @@ async function deleteAll(queue) {
 }
 
 async function redriveToOrigin(queue) {
-  const text = `Each dead letter that has moved here goes back to the queue in which it has failed, also one that the list does not show. ${JOBS_STAY_FAILED}`;
+  const text = `Each dead letter that has moved here goes back to the queue in which it failed, even if it is not listed here. ${JOBS_STAY_FAILED}`;
   if (await confirm({ title: `Redrive all of ${queue} to their origin?`, text, verb: 'Redrive all', harmless: true })) {
     await attempt('Redrive', async () => {
       const { redriven, left } = await call('POST', `/queue/redrive/${segment(queue)}`, { to: 'origin' });

@@ -10,8 +10,8 @@ const OBSTACLES = {
   pause: 'the queue is paused',
   hold: 'the queue is held',
   key_hold: 'its key is held',
-  key_rate: 'waits for the rate of its key',
-  key_in_flight_max: 'its key has the most in flight',
+  key_rate: 'its key is rate limited',
+  key_in_flight_max: 'its key is at its in-flight limit',
 };
 const DEATHS = { rejected: 'rejected by a consumer', max_deliveries: 'delivered too often' };
 const ACTIONS = [REDRIVE, GIVE_BACK, DELETE];

@@ -129,7 +129,7 @@ export class MessageSearch {
     const hits = found.size + gone;
     const result = cursor === '' && searched === 0 && hits === 0 ? '' : `Found ${hits === 0 ? 'none' : number(hits)} in ${among}.`;
     const since = gone > 0 && `${count(gone, 'has', 'have')} left this list since.`;
-    const doubt = unreadable > 0 && `The text may be hidden in ${count(unreadable, 'other message', 'other messages')} with bytes that are no UTF-8.`;
+    const doubt = unreadable > 0 && `The text may be hidden in ${count(unreadable, 'other message', 'other messages')} with bytes that are not UTF-8.`;
     const parts = [this.#running && 'Searching…', result, since, doubt, trouble && `The search has stopped: ${trouble}.`];
     write(this.#line.querySelector('span'), parts.filter(Boolean).join(' '));
     const button = this.#line.querySelector('button');

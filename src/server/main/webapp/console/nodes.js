@@ -58,7 +58,7 @@ function summarizeRedis({ failover, reachable, form }) {
 
 function updateMaster(item, master) {
   const limit = master.max_bytes === undefined ? ', without a known limit' : ` of ${megabytes(master.max_bytes)}`;
-  const memory = master.used_bytes === undefined ? 'does not tell its memory' : `uses ${megabytes(master.used_bytes)}${limit}`;
+  const memory = master.used_bytes === undefined ? 'does not report its memory' : `uses ${megabytes(master.used_bytes)}${limit}`;
   const replicas = master.replicas === undefined ? '' : ` It has ${count(master.replicas, 'working replica', 'working replicas')}.`;
   write(item, `Redis at ${master.server} ${memory}.${replicas}`);
 }

@@ -47,7 +47,7 @@ function showPresent(queue, section, messages) {
     }
     document.getElementById('queue-closed').hidden = may('look') || !may('know');
     if (!may('know')) {
-      showAbsence('Your token has no right for this queue.');
+      showAbsence('Your token has no permission for this queue.');
       return;
     }
     const stats = await call('GET', `/queue/stats/${segment(queue)}`);

@@ -29,7 +29,7 @@ function trouble(queue) {
   if (queue.waiting > queue.depth && queue.waiting > MANY) {
     return 'most messages wait for an earlier one of their key';
   }
-  return queue.depth > MANY && queue.acknowledged_per_second < queue.produced_per_second ? 'more comes in than is done' : '';
+  return queue.depth > MANY && queue.acknowledged_per_second < queue.produced_per_second ? 'consumers are falling behind' : '';
 }
 
 function slowHandlers({ oldest_running_ms: oldest, ignored_cancellations: ignored }) {
@@ -80,7 +80,7 @@ export function updateRow(tr, queue) {
 }
 
 async function stopOrResume(queue, verb) {
-  const text = 'No consumer gets a message until the queue is resumed. Producers go on.';
+  const text = 'No consumer gets a message until the queue is resumed. Producers can still send.';
   if (verb === 'Resume' || await confirm({ title: `Pause ${queue}?`, text, verb })) {
     await attempt(`${verb} of ${queue}`, async () => {
       await call('POST', `/queue/${verb.toLowerCase()}/${segment(queue)}`, {});

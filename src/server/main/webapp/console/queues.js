@@ -45,6 +45,6 @@ async function load() {
     updateChildren(body, queues, (queue) => queue.queue, ({ queue }) => createRow(queue, refresh), updateRow);
     pager.show(queues.length < PAGE_SIZE ? null : queues.at(-1).queue);
     empty.hidden = queues.length > 0;
-    write(empty, contains === '' ? 'There is no queue yet.' : 'No queue has this text in its name.');
+    write(empty, contains === '' ? 'No queues yet.' : 'No queue has this text in its name.');
   }
 }

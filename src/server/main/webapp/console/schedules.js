@@ -87,7 +87,7 @@ async function run(schedule) {
 }
 
 async function remove(schedule) {
-  const text = 'Its messages stay. A program that declares it at its start creates it again.';
+  const text = 'Its messages stay. An application that declares it at startup will recreate it.';
   if (await confirm({ title: `Delete ${schedule}?`, text, verb: 'Delete' })) {
     await attempt(`Deletion of ${schedule}`, async () => {
       await call('DELETE', `/schedule/${segment(schedule)}`);

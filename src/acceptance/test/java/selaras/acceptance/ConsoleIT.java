@@ -288,7 +288,8 @@ final class ConsoleIT extends OnConsole {
     String definition = "{\"cron\":\"0 15 10 ? * 6L\",\"queue\":\"" + name + "\",\"message\":1}";
     api.send("PUT", here, "/schedule/" + name, "application/json", definition).ok();
 
-    browser.await("#schedules [data-key='" + name + "'] .why", "Quartz, where 6L is FRIL");
+    browser.await(
+        "#schedules [data-key='" + name + "'] .why", "Quartz expression, where 6L is FRIL");
 
     api.send("DELETE", here, "/schedule/" + name, "application/json", "").ok();
   }

@@ -100,7 +100,7 @@ final class CommandsIT {
     assertThat(got.get("priority").getAsInt()).isEqualTo(1);
     assertThat(got.keySet()).contains("expires_at");
     assertThat(run("queue", "receive", name, "--selector", "amount >").failure(2))
-        .contains("no valid selector");
+        .contains("not a valid selector");
   }
 
   @Test

@@ -159,7 +159,7 @@ final class DefinitionsIT {
         "<> 'ID'|<>|line 19: subscription of billing to orders: filter:",
         "`\"no\": {}`|typo: {}|line 21: subscription of typo to orders: there is no queue typo",
         "30 2 29|30 25 29|line 24: schedule nightly: cron:",
-        "`\"30 2 29 2 *\"`|*/5 * * * *|line 24: if */5 * * * * is a text, put it in quotes",
+        "`\"30 2 29 2 *\"`|*/5 * * * *|line 24: if */5 * * * * is a string, put it in quotes",
         "missed: skip|key: 17|line 32: schedule nightly: key: must be a string; put it in quotes",
         "max_deliveries: 3|rate: 5/999d|line 11: queue no: rate_window_ms: must be between",
         "topics:|topic:|line 14: topic is unknown"
@@ -212,7 +212,7 @@ final class DefinitionsIT {
   @Test
   void cronOfQuartz_isStoredWithAWarning() throws IOException {
     String cron = "0 15 10 ? * 6L";
-    String warning = "schedule nightly: cron: looks like an expression of Quartz, where 6L is FRIL";
+    String warning = "schedule nightly: cron: looks like a Quartz expression, where 6L is FRIL";
     String text = FILE.replace("30 2 29 2 *", cron);
 
     assertThat(apply(text).err()).contains("line 24: " + warning);

@@ -134,7 +134,7 @@ final class JobCommandsIT {
     assertThat(output("join parts $ all --count 1")).endsWith("RESULT\n$ good succeeded - 42\n");
     assertThat(run("join parts $ all --state open --json").json()).hasSize(2);
     assertThat(output("job show $ slow")).contains("part_of all of $\n");
-    assertThat(run("join show $ slow").failure(3)).contains("no join");
+    assertThat(run("join show $ slow").failure(3)).contains("not a join");
     output("job cancel $ all");
     run("job wait $ next").failure(5);
   }

@@ -169,7 +169,7 @@ final class MovingIT {
 
     assertThat(cli.run("queue", "define", from, "--retention", "1h").err())
         .doesNotContain("warning");
-    assertThat(cli.run("queue", "pause", from).err()).contains("the retention goes on");
+    assertThat(cli.run("queue", "pause", from).err()).contains("the retention still applies");
     assertThat(cli.run("apply", file(), "--dry-run").err()).contains("removes messages of " + from);
     assertThat(cli.run("queue", "define", from, "--retention", "1ms").err()).contains("it has 2");
   }

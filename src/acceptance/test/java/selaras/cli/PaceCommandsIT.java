@@ -73,7 +73,7 @@ final class PaceCommandsIT {
   @Test
   void schedule_isDeclaredShownRunAndDeleted() {
     String declare = "schedule declare NAME hello --queue NAME --cron @yearly --zone ";
-    assertThat(run(declare + "Europe/Bern").failure(1)).contains("Europe/Bern is no time zone");
+    assertThat(run(declare + "Europe/Bern").failure(1)).contains("Europe/Bern is not a time zone");
     run("schedule declare NAME --queue NAME").failure(2);
     assertThat(output(declare + "Asia/Jakarta --property a:long=1"))
         .contains("-01-01T00:00:00+07:00");

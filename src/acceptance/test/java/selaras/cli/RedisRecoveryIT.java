@@ -27,7 +27,7 @@ import selaras.testing.http.Api;
 import selaras.testing.http.Browser;
 
 /**
- * Tests what an operator sees and does when the nodes choose the master of Redis: with the command
+ * Tests what an operator sees and does when the nodes choose the Redis master: with the command
  * line, the metrics and the console of three real nodes.
  */
 @Tag("release")
@@ -148,7 +148,7 @@ final class RedisRecoveryIT {
       cluster.startRedis();
 
       browser.awaitNo("#servers .state", "awaited");
-      browser.await("#journal", "is the master of Redis");
+      browser.await("#journal", "is the Redis master");
     }
   }
 }

@@ -48,7 +48,7 @@ final class SuccessorIT {
   void oneHandler_standsByAndSaysWhy() {
     client.listen(queue, 1, String.class, handled::add);
 
-    String expected = queue + ": stands by: a program that seems to have died";
+    String expected = queue + ": stands by: a client that seems to have died";
     Eventually.holds("the line", BOUND, () -> lines.toString().contains(expected));
     assertThat(handled).isEmpty();
   }

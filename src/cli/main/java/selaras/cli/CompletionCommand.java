@@ -8,7 +8,8 @@ import picocli.CommandLine.Spec;
 import selaras.cli.terminal.Terminal;
 
 /** Writes the script with which a shell completes commands and options. */
-@Command(description = "Writes the completion for bash and zsh: source <(selaras completion)")
+@Command(
+    description = "Prints the completion script for bash and zsh: source <(selaras completion)")
 final class CompletionCommand implements Runnable {
   private final Terminal terminal;
 

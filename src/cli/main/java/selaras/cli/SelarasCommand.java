@@ -84,7 +84,7 @@ public final class SelarasCommand {
   @Option(
       names = "--json",
       scope = ScopeType.INHERIT,
-      description = "Writes JSON, with one line for each entry of a list.")
+      description = "Prints JSON, one line per list entry.")
   void setJson(boolean json) {
     terminal.setJson(json);
   }

@@ -84,7 +84,7 @@ record BeanDeclarations(
     try {
       return ZoneId.of(Property.text("scheduleZone", bean.getScheduleZone()));
     } catch (DateTimeException e) {
-      throw Property.invalid("scheduleZone", "is no time zone: " + bean.getScheduleZone());
+      throw Property.invalid("scheduleZone", "is not a time zone: " + bean.getScheduleZone());
     }
   }
 
@@ -99,7 +99,8 @@ record BeanDeclarations(
       schedule.ifPresent(
           it -> client.get().schedules().declare(scheduleName.orElse(queue), it.toQueue(queue)));
     } catch (SelarasException | IllegalArgumentException e) {
-      String text = "the pace or the schedule of " + queue + " is not declared: " + e.getMessage();
+      String text =
+          "the rate limits or the schedule of " + queue + " is not declared: " + e.getMessage();
       throw e instanceof UnavailableException
           ? new RetryableUnavailableException(text, e)
           : new ResourceException(text, e);

@@ -185,7 +185,7 @@ public abstract class ManagedFactory
     if (resourceAdapter instanceof QueueResourceAdapter adapter) {
       return adapter.running();
     }
-    throw new ResourceException("the pool does not belong to the adapter of Selaras");
+    throw new ResourceException("the pool does not belong to the Selaras adapter");
   }
 
   /** Returns the transaction of the calling thread. */
@@ -266,7 +266,7 @@ public abstract class ManagedFactory
    * Sets the PEM file with the certificate authority of the nodes. The default is the value of the
    * adapter.
    */
-  @ConfigProperty(description = "PEM file with the certificate authority of the nodes")
+  @ConfigProperty(description = "PEM file with the CA certificate for the nodes")
   public void setAuthority(String value) {
     authority = value;
   }

@@ -52,7 +52,7 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
   @ConfigProperty(description = "Bearer token for nodes that require one", confidential = true)
   private String token;
 
-  @ConfigProperty(description = "PEM file with the certificate authority of the nodes")
+  @ConfigProperty(description = "PEM file with the CA certificate for the nodes")
   private String authority;
 
   @ConfigProperty(

@@ -49,7 +49,7 @@ class BeanDeclarationsTest {
     "100/s, UTC, property pace must be like",
     "speed=1, UTC, speed: is unknown",
     "burst=many, UTC, burst: must be an integer",
-    "rate=1/s, Europe/Bonn, property scheduleZone is no time zone"
+    "rate=1/s, Europe/Bonn, property scheduleZone is not a time zone"
   })
   void wrongValue_isRefusedByName(String pace, String zone, String cause) {
     bean.setPace(pace);

@@ -68,7 +68,7 @@ class ManagedQueueConnectionFactoryTest {
       assertThatThrownBy(() -> connection.send("orders", "{")).hasMessageContaining("not JSON");
     }
     assertThatThrownBy(new ManagedQueueConnectionFactory()::createConnectionFactory)
-        .hasMessageContaining("does not belong to the adapter");
+        .hasMessageContaining("does not belong to the Selaras adapter");
   }
 
   @Test

@@ -72,9 +72,9 @@ final class RightsTest {
       delimiter = '|',
       textBlock =
           """
-          billing may                                  | a right must be
-          billing may know queue a                     | a right must be
-          billing may not send to queue a              | a right must be
+          billing may                                  | a permission must be
+          billing may know queue a                     | a permission must be
+          billing may not send to queue a              | a permission must be
           billing may send to mails                    | must be followed by queues
           billing may send manage queue a              | must be followed by queues
           billing may send to queues                   | a name is missing
@@ -86,10 +86,10 @@ final class RightsTest {
           billing may send to queues *-in              | only at the end
           billing may send to queue "a                 | quotes must
           billing may send to queue "a"*               | quotes must
-          billing may use queues *                     | rights for queues are
-          billing may send to queues and locks a       | rights for locks are
+          billing may use queues *                     | permissions for queues are
+          billing may send to queues and locks a       | permissions for locks are
           * may send to queues a                       | one principal or group
-          billing can send to queue a                  | or rights, such as
+          billing can send to queue a                  | or permissions, such as
           """)
   void mistake_isNamedWithItsLine(String line, String reason) {
     assertThatThrownBy(() -> caller(line))
@@ -110,7 +110,8 @@ final class RightsTest {
     String client = "billing client " + Sha256.of("other");
     String rule = "billing may send to queue mails";
     assertThatThrownBy(() -> caller(rule, client))
-        .hasMessageStartingWith("here, line 2: billing has rights, so each of its tokens must");
+        .hasMessageStartingWith(
+            "here, line 2: billing has permissions, so each of its tokens must");
     CachedTokens apart = tokens(List.of(List.of(rule), List.of(client)));
     assertThat(apart.find("other").orElseThrow().caller().role()).isEqualTo(Role.NONE);
     assertThat(apart.callerOf("billing", Set.of()).hasRoleAndRules()).isTrue();

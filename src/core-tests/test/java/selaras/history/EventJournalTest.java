@@ -61,7 +61,7 @@ class EventJournalTest {
         .containsExactly(
             "node-1 leads in term 2",
             "node-1 does not reach Redis",
-            "node-1 has the master of Redis in epoch 2, because it was tried",
+            "node-1 has the Redis master in epoch 2, because it was tried",
             "node-1 reaches Redis again");
   }
 

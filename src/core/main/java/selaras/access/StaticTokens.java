@@ -73,10 +73,11 @@ public final class StaticTokens implements Tokens {
   private void checkPrincipal(Rule rule) {
     Role role = roles.get(rule.subject());
     if (role == null) {
-      LOG.log(Level.WARNING, "{0}: the principal of these rights has no token here", rule.place());
+      LOG.log(
+          Level.WARNING, "{0}: the principal of these permissions has no token here", rule.place());
     } else if (role != Role.LIMITED) {
       throw new IllegalArgumentException(
-          "%s: %s has rights, so each of its tokens must have the role limited, and not %s"
+          "%s: %s has permissions, so each of its tokens must have the role limited, and not %s"
               .formatted(rule.place(), rule.subject(), role.word()));
     }
   }
@@ -93,8 +94,8 @@ public final class StaticTokens implements Tokens {
   private static IllegalArgumentException neither(String where) {
     return new IllegalArgumentException(
         where
-            + ": must be a name, limited, reader, client or operator, and 64 hexadecimal digits;"
-            + " or rights, such as: billing may send to queue mails");
+            + ": must be a name, limited, reader, client or operator, and 64 hexadecimal"
+            + " digits; or permissions, such as: billing may send to queue mails");
   }
 
   private void addToken(String where, Matcher parts) {

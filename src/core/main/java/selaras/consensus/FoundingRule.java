@@ -94,8 +94,8 @@ public final class FoundingRule {
     if (!mine.founders().equals(disks)) {
       return mayHaveBegun(mine.founders(), disks)
           ? new Step.Wait(
-              "a majority of the disks was replaced while the cluster was founded; to start anew,"
-                  + " empty raft.dir on all nodes")
+              "a majority of the disks was replaced while the cluster was founded; to start"
+                  + " over, empty raft.dir on all nodes")
           : new Step.Agree(disks);
     }
     List<NodeId> undecided =

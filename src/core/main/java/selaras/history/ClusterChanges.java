@@ -65,7 +65,7 @@ public final class ClusterChanges {
   private void newMaster(FailoverStatus status) {
     servedEpoch = status.epoch();
     events.accept(
-        "%s has the master of Redis in epoch %d, because %s"
+        "%s has the Redis master in epoch %d, because %s"
             .formatted(self, servedEpoch, status.reason()));
   }
 }

@@ -56,7 +56,7 @@ public record MemoryRefusal(Cause cause, long limit, String detail) {
     return new MemoryRefusal(
         cause,
         limit,
-        "%s has used up its share of %s, %s (%s)."
+        "%s has used up its quota of %s, %s (%s)."
             .formatted(owner.principal(), resource, ByteText.of(limit), PrincipalShare.KEY));
   }
 

@@ -190,7 +190,8 @@ public final class MajorityPages implements PageStore {
   public long roomForTexts() throws IOException {
     Map<NodeId, PageStore> disks = members.get();
     List<Long> rooms = new ArrayList<>();
-    IOException silence = new IOException("no majority of the nodes tells its room for pages");
+    IOException silence =
+        new IOException("no majority of the nodes reports its free space for pages");
     for (PageStore disk : disks.values()) {
       try {
         rooms.add(disk.roomForTexts());

@@ -129,7 +129,7 @@ public final class PageFile {
       }
       return texts;
     } catch (BufferUnderflowException e) {
-      throw new DamagedPageException(name, "its last text is incomplete");
+      throw new DamagedPageException(name, "its last message body is incomplete");
     }
   }
 

@@ -20,7 +20,7 @@ public final class Launcher {
       TrustStore.install();
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       // the server has not set up the log yet
-      System.err.println("error: the trusted authorities cannot be loaded: " + e.getMessage());
+      System.err.println("error: the trusted CA certificates cannot be loaded: " + e.getMessage());
       System.exit(1);
     }
     // returns when the applications are deployed, or have failed

@@ -88,7 +88,7 @@ final class SelectorTokens {
 
   static void require(boolean holds, String otherwise) {
     if (!holds) {
-      throw new IllegalArgumentException("is no valid selector: " + otherwise);
+      throw new IllegalArgumentException("is not a valid selector: " + otherwise);
     }
   }
 
@@ -142,7 +142,7 @@ final class SelectorTokens {
       return isWhole ? whole(digits, isNegative) : approximate((isNegative ? "-" : "") + digits);
     } catch (NumberFormatException | ArithmeticException e) {
       throw new IllegalArgumentException(
-          "is no valid selector: " + token + " is no number in the range of its type", e);
+          "is not a valid selector: " + token + " is no number in the range of its type", e);
     }
   }
 

@@ -73,9 +73,9 @@ final class WorkerMethod {
   void requireAgreementWith(WorkerMethod other) {
     require(
         !declarations.contradicts(other.declarations),
-        "would overwrite the pace or the schedule of "
+        "would overwrite the rate limits or the schedule of "
             + other.method
-            + "; a queue has one pace, and each schedule needs its own name");
+            + "; a queue has one set of rate limits, and each schedule needs its own name");
   }
 
   private void require(boolean holds, String rule) {

@@ -63,7 +63,8 @@ final class WorkerMethods
   private static QueueWorker annotationOf(Method method) {
     QueueWorker worker = AnnotatedElementUtils.findMergedAnnotation(method, QueueWorker.class);
     if (worker == null && WorkerDeclarations.areOn(method)) {
-      throw new IllegalStateException(method + " needs @QueueWorker for its pace or its schedule");
+      throw new IllegalStateException(
+          method + " needs @QueueWorker for its rate limits or its schedule");
     }
     return worker;
   }

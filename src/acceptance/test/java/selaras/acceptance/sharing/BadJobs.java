@@ -135,7 +135,7 @@ final class BadJobs {
 
   private static boolean isTaken(Answer answer) {
     if (answer.status() == 429) {
-      assertThat(answer.string("detail")).contains("its share of the memory of Redis");
+      assertThat(answer.string("detail")).contains("its Redis memory quota");
     }
     return answer.status() == 200;
   }

@@ -276,6 +276,7 @@ abstract class ChangingRightsCalls {
 
     node.replace("mia", List.of(token, "mai may send to queue typo-1"));
     mia.post(1, "/queue/produce/typo-1", "{\"message\":1}").problem(403);
-    assertThat(node.log()).containsPattern("line \\d+: the principal of these rights has no token");
+    assertThat(node.log())
+        .containsPattern("line \\d+: the principal of these permissions has no token");
   }
 }

@@ -91,9 +91,9 @@ abstract class RoleCalls extends GuardedCalls {
     String page = "http://127.0.0.1:" + node.httpPort() + "/console/?page=locks";
     try (Browser browser = new Browser()) {
       browser.open(page);
-      browser.await("#token-title", "asks for a token");
+      browser.await("#token-title", "requires a token");
       browser.focused().sendKeys(GuardedNode.SECRET + "wrong", Keys.ENTER);
-      browser.await("#token-refused", "is not good");
+      browser.await("#token-refused", "is not valid");
       browser.focused().sendKeys(GuardedNode.SECRET + "ann", Keys.ENTER);
       browser.awaitNo("#token-title", "token");
       browser.await("#feed", "live");

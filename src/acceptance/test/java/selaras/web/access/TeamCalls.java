@@ -295,7 +295,7 @@ abstract class TeamCalls {
     node.limit("cora", "look at queues shown-*");
     try (Browser browser = new Browser()) {
       browser.open(node.address() + "/console/");
-      browser.await("#token-title", "asks for a token");
+      browser.await("#token-title", "requires a token");
       browser.focused().sendKeys(SharedNode.secret("cora"), Keys.ENTER);
       browser.await("#principal", "Signed in as cora (limited)");
       browser.await("#feed", "live");
@@ -304,7 +304,7 @@ abstract class TeamCalls {
       browser.picture("limited");
 
       browser.one("#sign-out").click();
-      browser.await("#token-title", "asks for a token");
+      browser.await("#token-title", "requires a token");
       assertThat(browser.value("sessionStorage.getItem('selaras.token')")).isNull();
       assertThat(browser.one("body").getText()).doesNotContain("shown-1", "cora");
     }
@@ -325,7 +325,7 @@ abstract class TeamCalls {
     String console = node.address() + "/console/";
     try (Browser browser = new Browser()) {
       browser.open(console + "?queue=looked-at");
-      browser.await("#token-title", "asks for a token");
+      browser.await("#token-title", "requires a token");
       browser.focused().sendKeys(SharedNode.secret("dina"), Keys.ENTER);
       browser.await("#queue-messages .content", "secret");
       assertThat(browser.one("body").getText()).doesNotContain("Delete…", "Purge…");
@@ -341,7 +341,7 @@ abstract class TeamCalls {
       browser.await("#queue-now .depth", "1");
       assertThat(browser.one("body").getText()).doesNotContain("secret", "not allowed");
       browser.open(console + "?queue=kept-from");
-      browser.await("#queue-now .empty", "no right for this queue");
+      browser.await("#queue-now .empty", "no permission for this queue");
       browser.open(console + "?queue=kept-from&job=one");
       browser.await("#job .empty", "may not read this job");
       assertThat(browser.complaints("403")).isEmpty();

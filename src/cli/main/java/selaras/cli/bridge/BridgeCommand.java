@@ -37,7 +37,7 @@ public final class BridgeCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "QUEUE[=TARGET]",
-      description = "A queue of the provider, and its name in Selaras if that is another.")
+      description = "A source queue, and its name in Selaras if different.")
   List<String> queues;
 
   @Option(
@@ -69,14 +69,15 @@ public final class BridgeCommand implements Callable<Integer> {
 
   @Option(
       names = "--follow",
-      description = "Keeps running, also through outages, until a signal ends it.")
+      description = "Keeps running, even through outages, until stopped by a signal.")
   boolean follows;
 
   @Option(
       names = "--idle",
       paramLabel = "TIME",
       description =
-          "Without --follow: the silence after which the broker is asked whether a queue is empty (3s).")
+          "Without --follow: how long a queue must be idle before the broker is asked"
+              + " whether it is empty (3s).")
   Duration idle = Duration.ofSeconds(3);
 
   public BridgeCommand(Terminal terminal, ClusterCalls cluster) {

@@ -38,7 +38,7 @@ final class ForeignProvider {
     try {
       settings.load(new StringReader(TextFiles.read(jndiFile, MAX_SETTINGS_BYTES)));
     } catch (IOException | IllegalArgumentException e) {
-      throw new CommandFailure(jndiFile + " is no file of properties: " + e.getMessage());
+      throw new CommandFailure(jndiFile + " is not a properties file: " + e.getMessage());
     }
     settings.replaceAll(
         (key, value) ->
@@ -93,7 +93,7 @@ final class ForeignProvider {
     }
     if (!(found instanceof ConnectionFactory factory)) {
       throw new CommandFailure(
-          factoryName + " is no connection factory of JMS; name one with --factory");
+          factoryName + " is not a JMS connection factory; name one with --factory");
     }
     String user = settings.getProperty(Context.SECURITY_PRINCIPAL);
     return user == null
@@ -107,7 +107,7 @@ final class ForeignProvider {
       if (lookUp(name) instanceof Queue queue) {
         return queue;
       }
-      throw new CommandFailure("JNDI has something else than a queue under the name " + name);
+      throw new CommandFailure("JNDI has something other than a queue under the name " + name);
     } catch (NamingException e) {
       return session.createQueue(name);
     }
@@ -119,7 +119,7 @@ final class ForeignProvider {
     try {
       return JavaxAdapter.adapt(context.lookup(name));
     } catch (ClassNotFoundException e) {
-      throw new CommandFailure("the provider has an unknown interface of JMS: " + e.getMessage());
+      throw new CommandFailure("the provider has an unknown JMS interface: " + e.getMessage());
     } finally {
       context.close();
     }

@@ -132,7 +132,8 @@ final class ForeignQueue implements AutoCloseable {
     if (message.getJMSMessageID() == null
         && BODIES.stream().noneMatch(type -> type.isInstance(message))) {
       throw new CommandFailure(
-          "a message has neither an id nor a type of JMS, so its body would be lost. See docs/reference/moving.md#a-message-that-cannot-move");
+          "a message has neither an id nor a JMS type, so its body would be lost. See"
+              + " docs/reference/moving.md#a-message-that-cannot-move");
     }
     EncodedMessage encoded;
     try {

@@ -145,7 +145,7 @@ final class QueueBridge {
           .note(
               "warning: "
                   + source
-                  + " has messages without a JMSMessageID, which a failure can double");
+                  + " has messages without a JMSMessageID, which a failure can duplicate");
     }
     List<JsonObject> sent = new ArrayList<>();
     do {

@@ -39,7 +39,7 @@ public final class CacheCommands {
     this.cluster = cluster;
   }
 
-  @Command(description = "Writes the value of a key. The exit status is 3 if there is none.")
+  @Command(description = "Prints the value of a key. The exit status is 3 if there is none.")
   void get(@Parameters(paramLabel = "KEY") String key) {
     JsonObject entry =
         cluster
@@ -63,7 +63,7 @@ public final class CacheCommands {
       @Option(
               names = "--if-version",
               paramLabel = "N",
-              description = "Stores it only over this version; 0 is a missing key.")
+              description = "Stores only if the key has this version; 0 means it must not exist.")
           Long version,
       @Option(
               names = "--recomputable",

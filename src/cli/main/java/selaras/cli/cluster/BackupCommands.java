@@ -98,8 +98,7 @@ public final class BackupCommands {
     }
   }
 
-  @Command(
-      description = "Makes the file from which stopped nodes begin a new cluster with a backup.")
+  @Command(description = "Creates the restore file that starts a new cluster from a backup.")
   void restore(
       @Parameters(paramLabel = "FILE", description = "The backup.") Path file,
       @Option(

@@ -8,7 +8,7 @@ import selaras.cli.connection.LocalSettings;
 import selaras.cli.terminal.CommandFailure;
 
 /** The command that checks settings. The node's own classes do that, so it has no rules. */
-@Command(description = "Checks the settings of a node.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Validates a node's settings.", synopsisSubcommandLabel = "COMMAND")
 public final class ConfigCommands {
   private final LocalSettings local;
 
@@ -16,7 +16,8 @@ public final class ConfigCommands {
     this.local = local;
   }
 
-  @Command(description = "Checks the settings and the files that they name, and starts nothing.")
+  @Command(
+      description = "Validates the settings and the files they refer to, without starting a node.")
   int check(
       @Parameters(
               arity = "0..1",

@@ -12,15 +12,23 @@ import selaras.client.http.Target;
 
 /** The command that lists the events of the cluster. */
 @Command(
-    description = "Lists the starts, leaders, masters and changes by operators of the last week.")
+    description =
+        "Lists the last week's node starts, leader changes, Redis failovers and"
+            + " operator actions.")
 public final class EventsCommand implements Runnable {
   private final Terminal terminal;
   private final ClusterCalls cluster;
 
-  @Option(names = "--kind", paramLabel = "KIND", description = "Only those of cluster or operator.")
+  @Option(
+      names = "--kind",
+      paramLabel = "KIND",
+      description = "The kind of event: cluster or operator.")
   private String kind;
 
-  @Option(names = "--count", paramLabel = "N", description = "How many, the latest first (100).")
+  @Option(
+      names = "--count",
+      paramLabel = "N",
+      description = "How many to list, newest first (100).")
   private Integer count;
 
   public EventsCommand(Terminal terminal, ClusterCalls cluster) {

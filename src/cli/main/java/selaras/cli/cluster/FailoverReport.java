@@ -108,7 +108,7 @@ record FailoverReport(JsonObject json) {
     List<String> awaited = servers().stream().filter(Server::isAwaited).map(Server::node).toList();
     return Optional.of(
         awaited.isEmpty()
-            ? "waits for a master of Redis"
+            ? "waits for a Redis master"
             : "waits for the Redis of " + String.join(", ", awaited));
   }
 
@@ -136,10 +136,10 @@ record FailoverReport(JsonObject json) {
       return "Queues and the cache wait. " + JsonFields.text(json, "detail");
     }
     if (isServing()) {
-      return "The master of Redis is " + master() + ", in epoch " + epoch() + ".";
+      return "The Redis master is " + master() + ", in epoch " + epoch() + ".";
     }
     String reason = JsonFields.text(json, "reason");
-    return "The nodes are choosing a master of Redis"
+    return "The nodes are choosing a Redis master"
         + (reason.isEmpty() ? "." : " (" + reason + ").");
   }
 

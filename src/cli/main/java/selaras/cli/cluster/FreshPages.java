@@ -43,7 +43,7 @@ final class FreshPages {
         default -> Optional.of(response.asFailure().getMessage());
       };
     } catch (IOException e) {
-      return Optional.of("has not told of its pages: " + e.getMessage());
+      return Optional.of("has not reported its pages: " + e.getMessage());
     }
   }
 

@@ -53,7 +53,7 @@ final class JoinReport {
     List<JsonObject> rows = new ArrayList<>();
     for (JsonObject join : stuck.subList(0, Math.min(stuck.size(), MAX_JOINS))) {
       String finding =
-          "The join %s has stood still for %s. %s"
+          "The join %s has been stuck for %s. %s"
               .formatted(
                   name(join),
                   Durations.text(JsonFields.number(join, "still_ms")),
@@ -63,7 +63,7 @@ final class JoinReport {
     if (stuck.size() > MAX_JOINS) {
       rows.add(check("note", "There are more; see: selaras join list"));
     } else if (stuck.isEmpty() && !open.isEmpty()) {
-      rows.add(check("ok", "No open join stands still."));
+      rows.add(check("ok", "No open join is stuck."));
     }
     return rows;
   }

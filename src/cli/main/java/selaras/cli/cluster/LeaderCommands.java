@@ -29,12 +29,12 @@ public final class LeaderCommands {
     this.connection = connection;
   }
 
-  @Command(description = "Asks the leader to hand over, and waits until another node leads.")
+  @Command(description = "Transfers leadership, and waits until another node is the leader.")
   void transfer(
       @Parameters(
               arity = "0..1",
               paramLabel = "NODE",
-              description = "The new leader; by default, the follower with most of the log.")
+              description = "The new leader; by default, the most up-to-date follower.")
           String successor) {
     Duration timeout = connection.timeoutOr(TIMEOUT);
     Duration round = Collections.min(List.of(ClusterSurvey.TIMEOUT, timeout));

@@ -60,7 +60,7 @@ public final class MemberCommands {
     write(cluster.repeatable(ApiCall.put(path(parts.group(1)), body)));
   }
 
-  @Command(description = "Removes a node, whether it runs or not. Stop it for good afterwards.")
+  @Command(description = "Removes a node, running or not. Shut it down permanently afterwards.")
   void remove(
       @Parameters(paramLabel = "NODE") String id,
       @Option(

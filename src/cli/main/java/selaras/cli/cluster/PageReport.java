@@ -45,7 +45,7 @@ final class PageReport {
           stores.entrySet().stream()
               .map(it -> it.getKey() + " at " + it.getValue())
               .collect(Collectors.joining("; "));
-      changes.add("The stores of pages differ (" + each + "). Give all nodes the same" + HELP);
+      changes.add("The page stores differ (" + each + "). Give all nodes the same" + HELP);
     }
     nodesBy(status -> Stream.of(pagesText(status, "file_system")))
         .forEach(

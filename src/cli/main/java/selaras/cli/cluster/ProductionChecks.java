@@ -35,9 +35,10 @@ final class ProductionChecks {
           "standalone",
           "Redis has one address. Unless it fails over by itself, queues stop with its machine",
           "sentinel",
-          "A fail-over by sentinels can lose acknowledged messages. Let the nodes choose the master",
+          "A failover by sentinels can lose acknowledged messages. Let the nodes choose"
+              + " the master",
           "cluster",
-          "A fail-over of Redis Cluster can lose acknowledged messages");
+          "A failover of Redis Cluster can lose acknowledged messages");
 
   private final int members;
   private final Map<String, String> problems;
@@ -62,7 +63,8 @@ final class ProductionChecks {
       add(
           NOTE,
           "settings",
-          "Only %d of %d nodes told their settings. Upgrade the others, or name them in --nodes."
+          ("Only %d of %d nodes reported their settings. Upgrade the others, or name"
+                  + " them in --nodes.")
               .formatted(told, members));
     }
     if (told > 0) {
@@ -152,7 +154,7 @@ final class ProductionChecks {
     if (warnings.isEmpty()
         && views.stream()
             .anyMatch(redis -> redis.has("warnings") && redis.get("reachable").getAsBoolean())) {
-      add(OK, "redis", "The nodes have found no setting of Redis that loses data.");
+      add(OK, "redis", "No Redis setting that risks data loss was found.");
     }
     views.stream()
         .map(redis -> RISKS_OF_FORMS.get(JsonFields.text(redis, "form")))
@@ -187,7 +189,8 @@ final class ProductionChecks {
       add(
           OK,
           "fail-over",
-          "The nodes choose the master of Redis. A change counts when %d of %d servers have it on disk."
+          ("The nodes choose the Redis master. A change is acknowledged when %d of %d"
+                  + " servers have it on disk.")
               .formatted(servers / 2 + 1, servers));
     } else if (failover.isServing()) {
       add(
@@ -241,7 +244,8 @@ final class ProductionChecks {
     check(
         "tokens",
         "Callers need a token.",
-        "callers without a token have all rights. Set security.mode=token: docs/operating/security.md#tokens",
+        "callers without a token have all permissions. Set security.mode=token:"
+            + " docs/operating/security.md#tokens",
         setup -> !Set.of("token", "jwt").contains(JsonFields.text(setup, "security_mode")));
   }
 
@@ -262,13 +266,14 @@ final class ProductionChecks {
     check(
         "raft-tls",
         "The nodes accept each other only with TLS.",
-        "whoever reaches the port of Raft can change the locks. Set the files of raft.tls, and no raft.tls.mode: docs/operating/security.md#tls",
+        "anyone who can reach the Raft port can change the locks. Configure the"
+            + " raft.tls files, and unset raft.tls.mode: docs/operating/security.md#tls",
         setup -> !JsonFields.text(setup, "raft_tls").equals("require"));
     if (!nodesWhere(setup -> setup.has("certificates_end_in_ms")).isEmpty()) {
       check(
           "certificates",
-          "No certificate ends within 30 days.",
-          "a certificate ends within 30 days. Renew it.",
+          "No certificate expires within 30 days.",
+          "a certificate expires within 30 days. Renew it.",
           setup ->
               setup.has("certificates_end_in_ms")
                   && JsonFields.number(setup, "certificates_end_in_ms") < RENEW_BEFORE.toMillis());
@@ -282,7 +287,8 @@ final class ProductionChecks {
       add(
           NOTE,
           "share",
-          "One caller can use up the limits of all. If teams share the cluster, set security.share.percent.");
+          "One caller can use up everyone's capacity. If teams share the cluster, set"
+              + " security.share.percent.");
     }
   }
 

@@ -35,8 +35,8 @@ public final class RedisCommands {
 
   @Command(
       description =
-          "Says what may be lost, and then goes on with the Redis servers that are left. Use it"
-              + " only if the awaited servers will not return with their data.",
+          "Shows what may be lost, then continues with the remaining Redis servers. Use"
+              + " it only if the missing servers will not return with their data.",
       footer = "%nIt then waits until queues work: for a minute at most, or for --timeout.")
   void recover(@Mixin Confirmation confirmation) {
     FailoverReport seen = witness(survey()).failover().orElseThrow();
@@ -47,14 +47,15 @@ public final class RedisCommands {
       seen.writeServers(terminal);
       terminal.line(loss);
     }
-    confirmation.require(terminal, "go on with the Redis servers that are left, at that price");
+    confirmation.require(
+        terminal, "accept this loss and continue with the remaining Redis servers");
     NodeReport witness = witness(survey());
     requireSameServers(seen, witness.failover().orElseThrow());
     decide(witness, seen.epoch());
     FailoverReport now = awaitQueues();
     terminal.result(
         JsonFields.of("epoch", now.epoch(), "master", now.master(), "possible_loss", loss),
-        "queues work again; the master of Redis is " + now.master());
+        "queues work again; the Redis master is " + now.master());
   }
 
   private ClusterSurvey survey() {
@@ -64,7 +65,7 @@ public final class RedisCommands {
 
   private NodeReport witness(ClusterSurvey survey) {
     if (!survey.requireAnswer().knowsMembers()) {
-      throw Remedies.unavailable("none has told its status", false);
+      throw Remedies.unavailable("none has reported its status", false);
     }
     return survey
         .failoverWitness()
@@ -125,7 +126,7 @@ public final class RedisCommands {
             "the recovery was accepted, but queues do not work after %s. %s"
                 .formatted(Durations.text(timeout.toMillis()), state));
       }
-      terminal.progress("waiting for a master of Redis...");
+      terminal.progress("waiting for a Redis master...");
       ClusterCalls.pause(PAUSE);
     }
   }

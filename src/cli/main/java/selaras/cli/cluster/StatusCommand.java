@@ -88,7 +88,7 @@ public final class StatusCommand implements Callable<Integer> {
             .or(
                 () ->
                     isLate
-                        ? Optional.of("serves locks, but has not told its status")
+                        ? Optional.of("serves locks, but has not reported its status")
                         : Optional.empty());
     JsonObject node =
         JsonFields.of(

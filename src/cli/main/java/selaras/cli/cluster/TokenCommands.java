@@ -42,9 +42,11 @@ public final class TokenCommands {
     this.local = local;
   }
 
-  @Command(description = "Writes a new token, and adds its digest to the file of tokens.")
+  @Command(description = "Prints a new token, and adds its digest to the token file.")
   void create(
-      @Parameters(paramLabel = "NAME", description = "The program or person that gets the token.")
+      @Parameters(
+              paramLabel = "NAME",
+              description = "The application or person that the token is for.")
           String name,
       @Option(
               names = "--role",
@@ -54,12 +56,12 @@ public final class TokenCommands {
       @Option(
               names = "--may",
               paramLabel = "RIGHTS",
-              description = "A line of rights, such as 'send to queue mails'. Can be repeated.")
+              description = "A permission rule, such as 'send to queue mails'. Can be repeated.")
           List<String> rights,
       @Option(
               names = "--file",
               paramLabel = "FILE",
-              description = "The file of tokens; by default, that of the node on this machine.")
+              description = "The token file; by default, that of the node on this machine.")
           Path given) {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}")) {
       throw CommandFailure.usage("a name has up to 64 letters, digits, dots, dashes, _ and @");
@@ -92,7 +94,7 @@ public final class TokenCommands {
             + file
             + ". Every node needs this file. The token is not shown again.");
     if (word.equals(LIMITED)) {
-      terminal.note("All tokens of " + name + " share its rights. Its lines are now:");
+      terminal.note("All tokens of " + name + " share its permissions. Its lines are now:");
       Stream.concat(present.stream(), added.stream())
           .filter(it -> isLineOf(name, "limited|may", it))
           .forEach(it -> terminal.note("  " + it));
@@ -114,9 +116,11 @@ public final class TokenCommands {
 
   private static String roleOf(TokenRole role, List<String> rules) {
     if (role == null && rules.isEmpty()) {
-      throw CommandFailure.usage("give a role for all names with --role, or rights with --may");
+      throw CommandFailure.usage(
+          "give a role for all names with --role, or permissions with --may");
     } else if (role != null && role != TokenRole.LIMITED && !rules.isEmpty()) {
-      throw CommandFailure.usage("a token has a --role for all names or rights by --may, not both");
+      throw CommandFailure.usage(
+          "a token has a --role for all names or permissions by --may, not both");
     }
     return role == null ? LIMITED : role.name().toLowerCase(Locale.ROOT);
   }

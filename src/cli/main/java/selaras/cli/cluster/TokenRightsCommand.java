@@ -19,7 +19,7 @@ import selaras.cli.terminal.TextTable;
 import selaras.client.http.Target;
 
 /** The command that asks a node what a principal may do. */
-@Command(description = "Shows what a principal may do, and which lines say so.")
+@Command(description = "Shows a principal's permissions and the rules that grant them.")
 public final class TokenRightsCommand implements Runnable {
   private static final Map<String, String> ROLES =
       Map.of(
@@ -35,29 +35,41 @@ public final class TokenRightsCommand implements Runnable {
   @Parameters(
       arity = "0..1",
       paramLabel = "PRINCIPAL",
-      description = "By default, that of your token. Only an operator may name one.")
+      description = "Defaults to your own principal. Only operators may specify one.")
   private String principal;
 
-  @Option(names = "--group", paramLabel = "GROUP", description = "A group of its signed token.")
+  @Option(names = "--group", paramLabel = "GROUP", description = "A group in its JWT.")
   private List<String> groups = List.of();
 
   @ArgGroup private AskedName asked;
 
   /** The one name about which the command asks. */
   static final class AskedName {
-    @Option(names = "--queue", paramLabel = "NAME", description = "Its rights for this queue.")
+    @Option(
+        names = "--queue",
+        paramLabel = "NAME",
+        description = "Shows permissions for this queue.")
     String queue;
 
-    @Option(names = "--topic", paramLabel = "NAME", description = "Its rights for this topic.")
+    @Option(
+        names = "--topic",
+        paramLabel = "NAME",
+        description = "Shows permissions for this topic.")
     String topic;
 
-    @Option(names = "--schedule", paramLabel = "NAME", description = "Those for this schedule.")
+    @Option(
+        names = "--schedule",
+        paramLabel = "NAME",
+        description = "Shows permissions for this schedule.")
     String schedule;
 
-    @Option(names = "--lock", paramLabel = "NAME", description = "Those for this lock.")
+    @Option(names = "--lock", paramLabel = "NAME", description = "Shows permissions for this lock.")
     String lock;
 
-    @Option(names = "--key", paramLabel = "NAME", description = "Those for this cache key.")
+    @Option(
+        names = "--key",
+        paramLabel = "NAME",
+        description = "Shows permissions for this cache key.")
     String key;
 
     Target addTo(Target path) {
@@ -95,10 +107,11 @@ public final class TokenRightsCommand implements Runnable {
         cluster
             .find(asked == null ? path : asked.addTo(path))
             .orElseThrow(
-                () -> new CommandFailure("this node is older than 0.7, and has no rights"));
+                () ->
+                    new CommandFailure(
+                        "this node is older than 0.7, and does not support permissions"));
     if (answer.has("outdated")) {
-      terminal.warning(
-          "the node cannot read its file of tokens, and uses an earlier one; see its log");
+      terminal.warning("the node cannot read its token file, and uses an earlier one; see its log");
     }
     if (terminal.isJson()) {
       terminal.line(answer.toString());
@@ -116,9 +129,9 @@ public final class TokenRightsCommand implements Runnable {
     String role = JsonFields.text(answer, "role");
     List<JsonObject> rules = JsonFields.objects(answer, "rules");
     if (rules.isEmpty() && role.equals("limited")) {
-      terminal.line(name + " is limited, and no line gives it a right");
+      terminal.line(name + " is limited, and no line gives it a permission");
     } else if (role.equals("none") && !groups.isEmpty()) {
-      terminal.line(name + " gets neither a role nor rights from these groups");
+      terminal.line(name + " gets neither a role nor permissions from these groups");
     } else {
       terminal.line(name + " " + ROLES.getOrDefault(role, "has the role " + role));
     }

@@ -36,8 +36,7 @@ public final class ConnectionOptions {
       names = "--nodes",
       scope = ScopeType.INHERIT,
       paramLabel = "ADDRESSES",
-      description =
-          "The nodes, as host, host:port or URL, with commas between them (SELARAS_NODES).")
+      description = "Comma-separated nodes, as host, host:port or URL (SELARAS_NODES).")
   String nodes;
 
   @Option(
@@ -51,14 +50,14 @@ public final class ConnectionOptions {
       names = "--authority",
       scope = ScopeType.INHERIT,
       paramLabel = "FILE",
-      description = "The certificate authority of the nodes, in PEM (SELARAS_AUTHORITY).")
+      description = "The CA certificate for the nodes, in PEM format (SELARAS_AUTHORITY).")
   Path authorityFile;
 
   @Option(
       names = "--timeout",
       scope = ScopeType.INHERIT,
       paramLabel = "TIME",
-      description = "How long to try until the cluster answers, such as 30s.")
+      description = "How long to keep trying to reach the cluster, such as 30s.")
   Duration timeout;
 
   public ConnectionOptions(Map<String, String> environment, LocalSettings local) {

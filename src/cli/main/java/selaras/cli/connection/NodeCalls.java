@@ -103,7 +103,7 @@ public final class NodeCalls {
       String text = in == null ? "" : new String(in.readNBytes(MAX_JSON_BYTES), UTF_8);
       return new NodeResponse(status, JsonParser.parseString(text).getAsJsonObject());
     } catch (JsonParseException | IllegalStateException e) {
-      throw new IOException("the status " + status + " came without a response of Selaras", e);
+      throw new IOException("the status " + status + " came without a Selaras response", e);
     }
   }
 }

@@ -47,7 +47,9 @@ public final class Remedies {
   public static CommandFailure unavailable(String cause, boolean perhapsDone) {
     String remedy = "Check --nodes or SELARAS_NODES, and see whether the nodes run.";
     if (cause.contains("PKIX") || cause.contains("subject alternative")) {
-      remedy = "Name the nodes as their certificates do, and their authority with --authority.";
+      remedy =
+          "Use the host names in the nodes' certificates, and pass the CA certificate"
+              + " with --authority.";
     } else if (cause.contains("503 ")) {
       remedy = "See what the cluster lacks with: selaras status";
     }

@@ -21,9 +21,7 @@ import selaras.cli.terminal.TextFiles;
 import selaras.client.http.Target;
 
 /** Shows what a file of definitions would change, and then changes it. */
-@Command(
-    description =
-        "Creates and changes what a file of YAML defines. See docs/operating/definitions.md.")
+@Command(description = "Applies the definitions in a YAML file. See docs/operating/definitions.md.")
 public final class ApplyCommand implements Runnable {
   private static final int MAX_BYTES = 3 << 20;
 
@@ -39,7 +37,7 @@ public final class ApplyCommand implements Runnable {
 
   @Option(
       names = "--delete",
-      description = "Also deletes what the file does not have, with its messages.")
+      description = "Also deletes anything that is not in the file, including its messages.")
   boolean deletes;
 
   @Mixin Confirmation confirmation;

@@ -144,7 +144,7 @@ public final class InitCommand implements Runnable {
 
   private void reportNextSteps(List<Machine> machines) {
     if (ports.sentinel != null) {
-      terminal.note("--sentinel-port has no effect: the nodes choose the master of Redis.");
+      terminal.note("--sentinel-port has no effect: the nodes choose the Redis master.");
     }
     if (Machine.areOne(machines)) {
       Trial.steps(out, machines).forEach(terminal::note);
@@ -154,7 +154,7 @@ public final class InitCommand implements Runnable {
               .formatted(redis == null ? " and Redis or Valkey" : ""));
     }
     terminal.note(
-        "Programs need app.token and ca.crt from %s, and the nodes %s."
+        "Applications need app.token and ca.crt from %s, and the nodes %s."
             .formatted(out, Machine.list(machines, it -> "https://" + it.at(ports.https))));
     terminal.note("Keep ca.key and operator.token secret.");
     if (redis != null) {

@@ -45,7 +45,7 @@ public final class JobCommands {
     @Option(
         names = "--at-most",
         paramLabel = "TIME",
-        description = "Waits no longer than this (forever). The job goes on.")
+        description = "The maximum time to wait (forever). The job keeps running.")
     Duration atMost;
   }
 
@@ -57,16 +57,15 @@ public final class JobCommands {
         description = "Its id; a random one by default. A second job with this id is not stored.")
     String id;
 
-    @Option(names = "--wait", description = "Waits for its end, and writes its result instead.")
+    @Option(
+        names = "--wait",
+        description = "Waits for the job to finish, and prints its result instead.")
     boolean waits;
 
     @Mixin final Patience patience = new Patience();
     @Mixin final ContentOptions content = new ContentOptions();
 
-    @Option(
-        names = "--delay",
-        paramLabel = "TIME",
-        description = "It does not run before this time.")
+    @Option(names = "--delay", paramLabel = "TIME", description = "Delays the job by this long.")
     Duration delay;
 
     /** Returns the job as the API takes it. An id has to choose the partition of the key. */
@@ -81,7 +80,10 @@ public final class JobCommands {
     }
   }
 
-  @Command(description = "Sends a job, and writes its id.", footer = STATUSES, sortOptions = false)
+  @Command(
+      description = "Submits a job, and prints its id.",
+      footer = STATUSES,
+      sortOptions = false)
   void submit(
       @Parameters(index = "0", paramLabel = QUEUE) String queue,
       @Parameters(
@@ -117,7 +119,7 @@ public final class JobCommands {
 
   @Command(
       name = "wait",
-      description = "Waits for the end of a job or a join, and writes its result.",
+      description = "Waits for a job or join to finish, and prints its result.",
       footer = STATUSES)
   void await(
       @Parameters(index = "0", paramLabel = QUEUE) String queue,
@@ -135,7 +137,7 @@ public final class JobCommands {
 
   @Command(
       description = "Cancels a job, or a join with its open parts.",
-      footer = "%nThe exit status is 1 if the job had another outcome before.")
+      footer = "%nThe exit status is 1 if the job had already finished with another outcome.")
   void cancel(
       @Parameters(index = "0", paramLabel = QUEUE) String queue,
       @Parameters(index = "1", paramLabel = ID) String id) {

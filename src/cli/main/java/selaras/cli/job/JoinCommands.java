@@ -19,7 +19,7 @@ import selaras.client.http.Target;
 
 /** The commands that show joins and their parts. */
 @Command(
-    description = "Shows how far joins are, and which parts hold them up.",
+    description = "Shows the progress of joins and the parts they are waiting for.",
     synopsisSubcommandLabel = "COMMAND",
     footer = "%nA join is a job, so selaras job waits for it and cancels it.")
 public final class JoinCommands {
@@ -37,7 +37,7 @@ public final class JoinCommands {
     this.calls = new JobEndpoint(cluster);
   }
 
-  @Command(description = "Lists the open joins, first those that have stood still for longest.")
+  @Command(description = "Lists open joins, longest idle first.")
   void list(@Parameters(arity = "0..1", paramLabel = QUEUE) String queue) {
     JsonObject answer = calls.get(Target.of("/joins").with("queue", queue));
     List<JsonObject> joins = JsonFields.objects(answer, "joins");
@@ -79,7 +79,7 @@ public final class JoinCommands {
       @Parameters(index = "1", paramLabel = "ID") String id) {
     JsonObject join = calls.read(queue, id);
     if (!join.has("join")) {
-      throw new CommandFailure(ExitStatus.NOT_FOUND, JobText.name(join) + " is a job, and no join");
+      throw new CommandFailure(ExitStatus.NOT_FOUND, JobText.name(join) + " is a job, not a join");
     }
     List<JsonObject> parts = new ArrayList<>();
     read(queue, id, "open", SHOWN_PARTS, page -> page.forEach(it -> parts.add(withItsJob(it))));

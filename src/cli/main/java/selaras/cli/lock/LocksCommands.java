@@ -36,7 +36,7 @@ public final class LocksCommands {
 
   @Command(description = "Lists the locks that are in use.")
   void list(
-      @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "The start of their names.")
+      @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "A lock name prefix.")
           String prefix) {
     TextTable table =
         new TextTable(terminal)
@@ -85,7 +85,7 @@ public final class LocksCommands {
         .write(callers);
   }
 
-  @Command(description = "Takes a lock away from all its holders, who may still be at work.")
+  @Command(description = "Revokes a lock from all its holders, which may still be running.")
   void revoke(@Parameters(paramLabel = "NAME") String name, @Mixin Confirmation confirmation) {
     confirmation.require(terminal, "take the lock " + name + " away from its holders");
     JsonObject answer = cluster.delete(path(name));
@@ -99,9 +99,9 @@ public final class LocksCommands {
     return ClusterCalls.target("/lock/{}", name);
   }
 
-  @Command(description = "Writes a line for each change of a lock, until it is stopped.")
+  @Command(description = "Prints a line for each lock event, until stopped.")
   void watch(
-      @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "The start of their names.")
+      @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "A lock name prefix.")
           String prefix) {
     cluster.get(ApiCall.HEALTH.target()); // a stream would retry a wrong address or token for ever
     CompletableFuture<Void> end = new CompletableFuture<>();

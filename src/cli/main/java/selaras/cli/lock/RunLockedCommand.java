@@ -32,10 +32,10 @@ import selaras.client.exceptions.CallInterruptedException;
  * longer than the watchdog needs to end the program, so the next holder never meets it.
  */
 @Command(
-    description = "Runs a command while it holds a lock, and ends with the command's exit status.",
+    description = "Runs a command while holding a lock, and exits with the command's exit status.",
     showEndOfOptionsDelimiterInUsageHelp = true,
     footer = {
-      "%nThe command gets the token of the lock in SELARAS_FENCING_TOKEN.",
+      "%nThe command gets the fencing token in SELARAS_FENCING_TOKEN.",
       "The exit status is 75 if somebody else holds the lock, and 76 if the lock was lost."
     })
 public final class RunLockedCommand implements Callable<Integer> {
@@ -64,7 +64,7 @@ public final class RunLockedCommand implements Callable<Integer> {
       description = "How long to wait for the lock, or forever (0).")
   Duration wait = Duration.ZERO;
 
-  @Option(names = "--shared", description = "Lets others hold the lock too, if they also share it.")
+  @Option(names = "--shared", description = "Acquires the lock in shared mode.")
   boolean shared;
 
   @Option(
@@ -85,7 +85,7 @@ public final class RunLockedCommand implements Callable<Integer> {
     options.requireSeparator(command);
     if (!atLeast.isZero() && (shared || !wait.isZero())) {
       throw CommandFailure.usage(
-          "--at-least goes with neither --wait nor --shared, which would run the job twice");
+          "--at-least cannot be combined with --wait or --shared, which would run the job twice");
     }
     Signals.onEnding(this::onEndingSignal);
     Signals.on("USR1", this::passOn);

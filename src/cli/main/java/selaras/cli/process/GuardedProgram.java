@@ -76,7 +76,7 @@ public final class GuardedProgram {
     return reason.matches("(?s).*error[=:] ?2\\b.*")
         ? new CommandFailure(
             ExitStatus.NO_SUCH_PROGRAM,
-            "there is no program " + name + "; for a line of the shell, write: -- sh -c 'LINE'")
+            "there is no program " + name + "; for a shell command, write: -- sh -c 'LINE'")
         : new CommandFailure(ExitStatus.CANNOT_RUN, reason);
   }
 

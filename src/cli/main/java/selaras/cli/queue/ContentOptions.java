@@ -27,7 +27,7 @@ public final class ContentOptions {
   @Option(
       names = "--ttl",
       paramLabel = "TIME",
-      description = "Nobody gets the message after this time.")
+      description = "The message expires after this time.")
   Duration timeToLive;
 
   @Option(names = "--format", paramLabel = "FORMAT", description = ValueFormat.HELP)

@@ -33,7 +33,7 @@ final class ControlCommands {
         .addSubcommand("cancel", new Cancel());
   }
 
-  @Command(description = "Stops the deliveries of a queue. Producers go on.")
+  @Command(description = "Pauses deliveries from a queue. Producers can still send.")
   final class Pause implements Runnable {
     @Parameters(paramLabel = "QUEUE")
     String queue;
@@ -47,12 +47,15 @@ final class ControlCommands {
     }
   }
 
-  @Command(description = "Ends the pause and the hold of a queue.")
+  @Command(description = "Resumes a paused or held queue.")
   final class Resume implements Runnable {
     @Parameters(paramLabel = "QUEUE")
     String queue;
 
-    @Option(names = "--key", paramLabel = "KEY", description = "Ends the hold of this key instead.")
+    @Option(
+        names = "--key",
+        paramLabel = "KEY",
+        description = "Releases the hold on this key instead.")
     String key;
 
     @Override
@@ -66,7 +69,7 @@ final class ControlCommands {
     }
   }
 
-  @Command(description = "Stops the deliveries of a queue for a time.")
+  @Command(description = "Suspends deliveries from a queue for a given time.")
   final class Hold implements Runnable {
     @Parameters(index = "0", paramLabel = "QUEUE")
     String queue;

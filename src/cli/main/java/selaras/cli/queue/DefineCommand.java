@@ -32,25 +32,25 @@ final class DefineCommand implements Runnable {
   @Option(
       names = "--partitions",
       paramLabel = "N",
-      description = "The number of its parts; for a new queue.")
+      description = "The number of partitions; new queues only.")
   Integer partitions;
 
   @Option(
       names = "--ordering",
       paramLabel = "fifo|key",
-      description = "The order of delivery; for a new queue.")
+      description = "The delivery order; new queues only.")
   String ordering;
 
   @Option(
       names = "--max-deliveries",
       paramLabel = "N",
-      description = "When a message becomes a dead letter.")
+      description = "Deliveries before a message is dead-lettered.")
   Integer maxDeliveries;
 
   @Option(
       names = "--visibility",
       paramLabel = "TIME",
-      description = "The usual lease of a message.")
+      description = "The default lease (visibility timeout).")
   Duration visibility;
 
   @Option(
@@ -62,20 +62,20 @@ final class DefineCommand implements Runnable {
   @Option(
       names = "--depth-max",
       paramLabel = "N",
-      description = "The most messages in a partition.")
+      description = "The maximum number of messages per partition.")
   Integer depthMax;
 
   @Option(
       names = "--in-flight-max",
       paramLabel = "N",
-      description = "The most leased messages in a partition.")
+      description = "The maximum number of in-flight messages per partition.")
   Integer inFlightMax;
 
   @Option(
       names = "--message-max-bytes",
       paramLabel = "SIZE",
       converter = Amounts.Size.class,
-      description = "The largest size of a message, such as 256kb.")
+      description = "The maximum message size, such as 256kb.")
   Long messageMaxBytes;
 
   @Option(
@@ -87,7 +87,7 @@ final class DefineCommand implements Runnable {
   @Option(
       names = "--retention",
       paramLabel = "TIME",
-      description = "How long a message may wait; 0 is for ever.")
+      description = "How long a message may wait; 0 is forever.")
   Duration retention;
 
   @Option(
@@ -99,45 +99,42 @@ final class DefineCommand implements Runnable {
   @Option(
       names = "--retry-immediate",
       paramLabel = "N",
-      description = "How many retries come at once; with --retry-delay, 0 by default.")
+      description = "The number of immediate retries; with --retry-delay, 0 by default.")
   Integer retryImmediate;
 
   @Option(
       names = "--retry-delay",
       paramLabel = "TIME",
-      description = "The delay of the next retry.")
+      description = "The delay before the first delayed retry.")
   Duration retryDelay;
 
-  @Option(
-      names = "--retry-factor",
-      paramLabel = "N",
-      description = "By how much each further delay grows.")
+  @Option(names = "--retry-factor", paramLabel = "N", description = "The backoff multiplier.")
   Integer retryFactor;
 
   @Option(
       names = "--retry-delay-max",
       paramLabel = "TIME",
-      description = "The longest delay of a retry.")
+      description = "The maximum retry delay.")
   Duration retryDelayMax;
 
   @Option(
       names = "--retry-jitter",
       paramLabel = "PERCENT",
-      description = "The most that is added to a delay at random.")
+      description = "The maximum random jitter added to a delay.")
   Integer retryJitter;
 
   @Option(
       names = "--depth-max-bytes",
       paramLabel = "SIZE",
       converter = Amounts.Size.class,
-      description = "The most bytes in a partition, such as 2gb; 0 is the default.")
+      description = "The maximum size of a partition, such as 2gb; 0 is the default.")
   Long depthMaxBytes;
 
   @Option(
       names = "--group-order",
       arity = "1",
       paramLabel = "true|false",
-      description = "Whether groups of JMS stay in order.")
+      description = "Whether JMS message groups stay in order.")
   Boolean groupOrder;
 
   @Option(
@@ -150,14 +147,14 @@ final class DefineCommand implements Runnable {
   @Option(
       names = "--job-retention",
       paramLabel = "TIME",
-      description = "How long a job and its result are kept after its end.")
+      description = "How long a job and its result are kept after it finishes.")
   Duration jobRetention;
 
   @Option(
       names = "--result-max-bytes",
       paramLabel = "SIZE",
       converter = Amounts.Size.class,
-      description = "The largest result of a job, such as 64kb.")
+      description = "The maximum size of a job result, such as 64kb.")
   Long resultMaxBytes;
 
   @Mixin final PaceOptions pace = new PaceOptions();

@@ -22,7 +22,7 @@ import selaras.client.http.Target;
 
 /** Searches a queue step by step, and writes the messages as they are found. */
 @Command(
-    description = "Finds messages in any state by a text in them, or by key, name or property.",
+    description = "Finds messages in any state by content, key, name or property.",
     sortOptions = false)
 final class FindCommand implements Runnable {
   private static final int MAX_PAGE = 100;
@@ -45,7 +45,7 @@ final class FindCommand implements Runnable {
       arity = "0..1",
       paramLabel = "TEXT",
       description =
-          "A part of the body, key, name, job id, error or a property, in any case; or an id.")
+          "A part of the body, key, name, job id, error or a property, ignoring case; or an id.")
   String text;
 
   @Option(names = "--key", paramLabel = "KEY", description = "Only messages with this key.")
@@ -70,7 +70,7 @@ final class FindCommand implements Runnable {
       names = "--count",
       defaultValue = "100",
       paramLabel = "N",
-      description = "After how many the search ends (100).")
+      description = "Stops after this many matches (100).")
   int count;
 
   FindCommand(Terminal terminal, ClusterCalls cluster) {
@@ -97,7 +97,7 @@ final class FindCommand implements Runnable {
     if (found.isEmpty()) {
       throw new CommandFailure(ExitStatus.NOT_FOUND, result());
     }
-    terminal.note(result() + (cursor.isEmpty() ? "" : "; a higher --count searches on"));
+    terminal.note(result() + (cursor.isEmpty() ? "" : "; a higher --count searches further"));
   }
 
   private void checkArguments() {
@@ -144,7 +144,7 @@ final class FindCommand implements Runnable {
   private String result() {
     return unreadable == 0
         ? progress()
-        : "%s; the text may be hidden in %s with bytes that are no UTF-8"
+        : "%s; the text may be hidden in %s with bytes that are not UTF-8"
             .formatted(progress(), Counts.of(unreadable, "other message"));
   }
 

@@ -56,14 +56,14 @@ final class MessageCommands {
     @Option(
         names = "--id",
         paramLabel = "ID",
-        description = "Shows this message, in any state. Also takes an id of JMS or SQS.")
+        description = "Shows this message, in any state. Also takes a JMS or SQS message id.")
     String id;
 
     @Option(
         names = "--count",
         defaultValue = "100",
         paramLabel = "N",
-        description = "How many, the oldest first (100).")
+        description = "How many to list, oldest first (100).")
     int count;
 
     @Override

@@ -17,13 +17,13 @@ final class PaceOptions {
   @Option(
       names = "--rate",
       paramLabel = "RATE",
-      description = "The most deliveries, such as 100/s or 30/10m; none is no limit.")
+      description = "The delivery rate limit, such as 100/s or 30/10m; none is no limit.")
   String rate;
 
   @Option(
       names = "--rate-burst",
       paramLabel = "N",
-      description = "How many of them may come at once; --rate resets it.")
+      description = "The burst size; --rate resets it.")
   Integer burst;
 
   @Option(names = "--key-rate", paramLabel = "RATE", description = "Like --rate, for each key.")
@@ -38,14 +38,14 @@ final class PaceOptions {
   @Option(
       names = "--key-in-flight-max",
       paramLabel = "N",
-      description = "The most leased messages with one key; 0 is no limit.")
+      description = "The maximum number of in-flight messages per key; 0 is no limit.")
   Integer keyInFlightMax;
 
   @Option(
       names = "--key-turns",
       arity = "1",
       paramLabel = "true|false",
-      description = "Whether the keys deliver one after the other.")
+      description = "Whether to schedule deliveries fairly across keys.")
   Boolean keyTurns;
 
   /** Adds the given options to a patch, in which null removes a limit. */

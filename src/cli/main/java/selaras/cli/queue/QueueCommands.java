@@ -77,9 +77,12 @@ public final class QueueCommands {
                     "there is no queue " + queue + "; see: selaras queue list"));
   }
 
-  @Command(description = "Lists the queues, with the numbers of their messages.")
+  @Command(description = "Lists queues with their message counts.")
   void list(
-      @Parameters(arity = "0..1", paramLabel = "TEXT", description = "A part of their names.")
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "TEXT",
+              description = "A substring of the queue name.")
           String text) {
     TextTable table =
         new TextTable(terminal)
@@ -114,14 +117,14 @@ public final class QueueCommands {
     TextTable.writeMembers(terminal, shown);
   }
 
-  @Command(description = "Shows the numbers and rates of a queue's messages.")
+  @Command(description = "Shows a queue's message counts and rates.")
   void stats(@Parameters(paramLabel = QUEUE) String queue) {
     existing(cluster, queue);
     TextTable.writeMembers(terminal, cluster.get(path("stats", queue)));
   }
 
   @Command(
-      description = "Lists who holds messages, or has asked for some in the last five minutes.")
+      description = "Lists consumers that hold messages or have polled in the last five minutes.")
   void consumers(@Parameters(paramLabel = QUEUE) String queue) {
     new TextTable(terminal)
         .column("NAME", "name")
@@ -219,7 +222,7 @@ public final class QueueCommands {
           String id,
       @Option(
               names = "--to-origin",
-              description = "Moves the dead letters of other queues from here back to those.")
+              description = "Returns dead letters in this queue to their source queues.")
           boolean toOrigin) {
     String deadLetterQueue = JsonFields.text(existing(cluster, queue), "dead_letter_queue");
     JsonObject stats = cluster.get(path("stats", queue));
@@ -289,9 +292,9 @@ public final class QueueCommands {
       @Mixin PurgeChoice choice,
       @Mixin Confirmation confirmation) {
     if (choice.all && (choice.dead || choice.id != null)) {
-      throw CommandFailure.usage("--all goes with neither --dead nor --id");
+      throw CommandFailure.usage("--all cannot be combined with --dead or --id");
     } else if (choice.lost && (choice.all || choice.dead || choice.id != null)) {
-      throw CommandFailure.usage("--lost goes with none of --all, --dead and --id");
+      throw CommandFailure.usage("--lost cannot be combined with --all, --dead or --id");
     }
     existing(cluster, queue);
     if (choice.lost) {

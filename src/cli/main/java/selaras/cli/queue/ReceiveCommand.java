@@ -41,7 +41,7 @@ import selaras.units.Units;
 
 /** Takes messages from a queue, and writes each or runs a program for it. */
 @Command(
-    description = "Takes messages and writes each as a line, or runs a command for each.",
+    description = "Receives messages and prints each as a line, or runs a command for each.",
     showEndOfOptionsDelimiterInUsageHelp = true,
     footer = {
       "%nThe command gets the message as its standard input. Its exit status 0 acknowledges the",
@@ -75,13 +75,13 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
   @Parameters(index = "1..*", paramLabel = "COMMAND", description = "A program and its arguments.")
   List<String> command = List.of();
 
-  @Option(names = "--count", paramLabel = "N", description = "Ends after N messages.")
+  @Option(names = "--count", paramLabel = "N", description = "Exits after N messages.")
   Long count;
 
   @Option(
       names = "--wait",
       paramLabel = "TIME",
-      description = "Ends when no message has come for this time (forever).")
+      description = "Exits after this long without a message (forever).")
   Duration wait = Units.FOREVER;
 
   @Option(

@@ -28,7 +28,7 @@ public final class RetentionWarnings {
     long retention = JsonFields.number(definition, "retention_ms");
     if (retention > 0) {
       terminal.warning(
-          "the retention goes on, and removes each message that has waited for %d ms"
+          "the retention still applies, and removes each message that has waited for %d ms"
               .formatted(retention));
     }
   }

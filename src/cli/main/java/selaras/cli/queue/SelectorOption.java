@@ -9,7 +9,7 @@ public final class SelectorOption {
   @Option(
       names = "--selector",
       paramLabel = "CONDITION",
-      description = "Only the messages with such properties, as in \"country = 'ID'\".")
+      description = "Only messages whose properties match, as in \"country = 'ID'\".")
   String text = "";
 
   /** Returns the selector, which is empty for all messages. */

@@ -10,10 +10,7 @@ import selaras.cli.terminal.JsonFields;
 final class SendingOptions {
   @Mixin final ContentOptions content = new ContentOptions();
 
-  @Option(
-      names = "--delay",
-      paramLabel = "TIME",
-      description = "Nobody gets the message before this time.")
+  @Option(names = "--delay", paramLabel = "TIME", description = "Delays delivery by this long.")
   Duration delay;
 
   @Option(

@@ -20,7 +20,7 @@ import selaras.client.http.ApiCall;
 import selaras.client.http.Target;
 
 /** The commands that declare, show and steer schedules. */
-@Command(description = "Sends messages at certain times.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Sends messages on a schedule.", synopsisSubcommandLabel = "COMMAND")
 public final class ScheduleCommands {
   private static final String SCHEDULE = "SCHEDULE";
 
@@ -46,7 +46,7 @@ public final class ScheduleCommands {
     writeNextTime(cluster.repeatable(ApiCall.put(path("", name), options.definition(message))));
   }
 
-  @Command(description = "Lists the schedules, with their next and last times.")
+  @Command(description = "Lists the schedules, with their next and last runs.")
   void list() {
     TextTable table =
         new TextTable(terminal)
@@ -82,12 +82,12 @@ public final class ScheduleCommands {
     TextTable.writeMembers(terminal, schedule);
   }
 
-  @Command(description = "Stops a schedule. The times of the pause give no messages.")
+  @Command(description = "Pauses a schedule. Runs that fall due while it is paused are skipped.")
   void pause(@Parameters(paramLabel = SCHEDULE) String name) {
     writeNextTime(cluster.repeatable(ApiCall.post(path("pause/", name), new JsonObject())));
   }
 
-  @Command(description = "Lets a schedule go on with its next time.")
+  @Command(description = "Resumes a schedule from its next run.")
   void resume(@Parameters(paramLabel = SCHEDULE) String name) {
     writeNextTime(cluster.repeatable(ApiCall.post(path("resume/", name), new JsonObject())));
   }

@@ -13,7 +13,7 @@ final class ScheduleOptions {
   @Option(
       names = "--cron",
       paramLabel = "EXPRESSION",
-      description = "The times, in five fields, or six with the seconds first.")
+      description = "A cron expression with five fields, or six with the seconds first.")
   String cron;
 
   @Option(
@@ -34,18 +34,18 @@ final class ScheduleOptions {
   @Option(
       names = "--missed",
       paramLabel = "once|all|skip",
-      description = "Whether missed times give one message, one each, or none (once).")
+      description = "Whether missed runs send one message, one each, or none (once).")
   String missed;
 
   @Option(
       names = "--missed-after",
       paramLabel = "TIME",
-      description = "How late a time must be to count as missed (1m).")
+      description = "How late a run must be to count as missed (1m).")
   Duration missedAfter;
 
   @Option(
       names = "--skip-while-open",
-      description = "Skips a time while the latest message is still in the queue.")
+      description = "Skips a run while the previous message is still in the queue.")
   boolean skipsWhileOpen;
 
   @Mixin final ContentOptions content = new ContentOptions();

@@ -32,8 +32,7 @@ import selaras.cli.transfer.ProgressQueue.Step;
  * continued.
  */
 @Command(
-    description =
-        "Sends the messages of a file that queue save has written. Run it again to continue.")
+    description = "Sends the messages in a file written by queue save. Run it again to continue.")
 public final class LoadCommand implements Callable<Integer> {
   private static final Pattern REFUSED_ENTRY = Pattern.compile("messages\\[(\\d+)]\\.");
 

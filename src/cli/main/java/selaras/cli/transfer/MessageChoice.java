@@ -21,7 +21,7 @@ final class MessageChoice {
   @Option(names = "--dead", description = "Takes the dead letters instead.")
   boolean dead;
 
-  @Option(names = "--count", paramLabel = "N", description = "Ends after N messages.")
+  @Option(names = "--count", paramLabel = "N", description = "Exits after N messages.")
   long count = Long.MAX_VALUE;
 
   @Mixin SelectorOption selector;

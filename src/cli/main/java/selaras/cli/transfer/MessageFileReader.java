@@ -53,11 +53,11 @@ final class MessageFileReader {
     if (!(parse(text) instanceof JsonObject message) || !message.has("message")) {
       throw new CommandFailure(
           place()
-              + " is no object with the member \"message\"; for plain lines, use: selaras queue send");
+              + " is not an object with the field \"message\"; for plain lines, use: selaras queue send");
     }
     for (String member : message.keySet()) {
       if (!PortableMessage.isMember(member)) {
-        throw new CommandFailure(place() + " has the unknown member \"" + member + "\"");
+        throw new CommandFailure(place() + " has the unknown field \"" + member + "\"");
       }
     }
     for (String time : PortableMessage.TIMES) {

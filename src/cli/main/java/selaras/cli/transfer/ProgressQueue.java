@@ -91,7 +91,7 @@ public final class ProgressQueue {
         throw new CommandFailure(
             "the queue "
                 + name
-                + " has lost the progress of this command. To begin anew, delete that queue.");
+                + " has lost the progress of this command. To start over, delete that queue.");
       }
       ClusterCalls.pause(PAUSE);
     }

@@ -47,15 +47,15 @@ final class JoinReportTest {
 
     assertThat(checks(node(503), node))
         .containsExactly(
-            "change The join held/up of r has stood still for 1h30m. It waits for 7 parts, such as a of pages, b of pages.",
-            "change The join left of r has stood still for 31m. It is not sealed, so its creator may have died.",
-            "change The join done of r has stood still for 1m. Its queue has no room for its message. Consume some, or raise the limit.");
+            "change The join held/up of r has been stuck for 1h30m. It waits for 7 parts, such as a of pages, b of pages.",
+            "change The join left of r has been stuck for 31m. It is not sealed, so its creator may have died.",
+            "change The join done of r has been stuck for 1m. Its queue has no room for its message. Consume some, or raise the limit.");
   }
 
   @Test
   void noStandstill_isToldOnlyIfANodeHasLooked() {
     assertThat(checks(node(200, join("busy", 1, true, 1, ""))))
-        .containsExactly("ok No open join stands still.");
+        .containsExactly("ok No open join is stuck.");
     assertThat(checks(node(200))).isEmpty();
     assertThat(checks(node(404))).isEmpty();
     assertThat(checks(node(503)))

@@ -59,7 +59,7 @@ final class ProductionChecksTest {
   @Test
   void sentinels_getANoteOnTheirLoss() {
     assertThat(findings(FIT))
-        .anyMatch(it -> it.startsWith("note A fail-over by sentinels can lose acknowledged"));
+        .anyMatch(it -> it.startsWith("note A failover by sentinels can lose acknowledged"));
   }
 
   @Test

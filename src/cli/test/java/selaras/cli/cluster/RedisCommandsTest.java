@@ -106,7 +106,7 @@ final class RedisCommandsTest {
   @Test
   void nothingToRecover_isRefusedWithTheReason() {
     nodeTells(SERVING, WAITING.replace("possible_loss", "other"), "null");
-    assertThat(failure("--yes")).hasMessageStartingWith("nothing to recover. The master of Redis");
+    assertThat(failure("--yes")).hasMessageStartingWith("nothing to recover. The Redis master");
     assertThat(failure("--yes")).hasMessageContainingAll("cannot help", "must return");
     assertThat(failure("--yes")).hasMessageContaining("do not choose the master");
   }

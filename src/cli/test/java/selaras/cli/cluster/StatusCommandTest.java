@@ -99,7 +99,7 @@ final class StatusCommandTest {
   void nodeWhoseStatusFails_isNotReady() {
     node.on("/status", call -> answer(call, 500, "{}"));
     assertThat(status()).isOne();
-    assertThat(text()).contains("has not told its status");
+    assertThat(text()).contains("has not reported its status");
   }
 
   @Test
@@ -108,7 +108,7 @@ final class StatusCommandTest {
     assertThat(status()).isZero();
     assertThat(text())
         .contains("node-1 a:1 replica 7.40 yes ready", "node-2 b:1 master 7.42 yes ready")
-        .endsWith("The master of Redis is b:1, in epoch 7.\n");
+        .endsWith("The Redis master is b:1, in epoch 7.\n");
   }
 
   @Test

@@ -70,7 +70,7 @@ final class TokenCommandsTest {
     assertThatThrownBy(() -> create("shop", TokenRole.CLIENT))
         .hasMessageContaining("line 2: shop is limited");
     assertThatThrownBy(() -> create("other", null, "send to mails"))
-        .hasMessageContaining("--may send to mails: the rights must be followed by queues");
+        .hasMessageContaining("--may send to mails: the permissions must be followed by queues");
     assertThatThrownBy(() -> create("other", null, "send to queue a\nother may manage queues *"))
         .hasMessageContaining("control characters");
     assertThatThrownBy(() -> create("other", TokenRole.CLIENT, "send to queue mails"))

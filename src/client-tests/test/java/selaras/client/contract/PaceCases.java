@@ -158,7 +158,7 @@ interface PaceCases extends ContractCluster {
     assertThat(queue.cancelNamed("reminder")).isEqualTo(Cancellation.CANCELLED);
     assertThat(queue.statistics().cancelled()).isEqualTo(3);
     assertThatThrownBy(() -> one().send(name, "both", reminder.withDedupId("d")))
-        .hasMessageContaining("name: does not go with dedup_id");
+        .hasMessageContaining("name: cannot be combined with dedup_id");
   }
 
   @Test

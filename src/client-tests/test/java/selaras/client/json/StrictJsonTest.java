@@ -139,7 +139,7 @@ final class StrictJsonTest {
         Arguments.of(new ThreadLocal<>(), "java.lang.ThreadLocal"),
         Arguments.of(String.class, "java.lang.Class"),
         Arguments.of(Double.NaN, "has to be finite"),
-        Arguments.of("🍵".substring(1), "half of a character"),
+        Arguments.of("🍵".substring(1), "an unpaired surrogate"),
         Arguments.of(Collections.singletonMap(null, 1), "null as a key"),
         Arguments.of(itself, "refers to itself"),
         Arguments.of(cycle, "contains itself"));

@@ -123,7 +123,10 @@ public final class HandlerThreads {
     try {
       handler.run();
     } catch (Throwable e) {
-      LOG.log(Level.ERROR, "a message could not be handled, and comes again after its lease", e);
+      LOG.log(
+          Level.ERROR,
+          "a message could not be handled, and will be redelivered when its lease expires",
+          e);
     }
   }
 

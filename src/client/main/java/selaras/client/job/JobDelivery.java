@@ -89,7 +89,7 @@ public final class JobDelivery implements RunningJob {
       JsonArray all =
           id().map(id -> calls.job(message.queue(), id, () -> false).read())
               .map(job -> job.getAsJsonArray("part_of"))
-              .orElseThrow(() -> new IllegalStateException(message + " is a part of no join"));
+              .orElseThrow(() -> new IllegalStateException(message + " is not part of a join"));
       if (all.size() > 1) {
         throw new IllegalStateException(message + " is a part of several joins; name one: " + all);
       }

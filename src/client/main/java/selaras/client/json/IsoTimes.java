@@ -142,7 +142,7 @@ final class IsoTimes implements TypeAdapterFactory {
       try {
         return earlier.fromJsonTree(new JsonPrimitive(its));
       } catch (RuntimeException e) {
-        throw new JsonSyntaxException(member + " is no date or time: " + its, notIso);
+        throw new JsonSyntaxException(member + " is not a date or time: " + its, notIso);
       }
     }
   }

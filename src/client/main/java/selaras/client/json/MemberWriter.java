@@ -54,7 +54,7 @@ final class MemberWriter extends JsonWriter {
     for (int i = 0; i < text.length(); i++) {
       if (Character.isSurrogate(text.charAt(i))) {
         if (!Character.isSupplementaryCodePoint(text.codePointAt(i))) {
-          throw new IllegalArgumentException("half of a character at position " + i);
+          throw new IllegalArgumentException("an unpaired surrogate at position " + i);
         }
         i++;
       }

@@ -27,7 +27,7 @@ final class StrictTypes implements TypeAdapterFactory {
       return new CheckedAdapter<>(gson.getDelegateAdapter(this, type), "", constant -> false);
     }
     if (raw.isHidden() || raw.isSynthetic()) {
-      return new RefusingAdapter<>("a lambda has no members", null);
+      return new RefusingAdapter<>("a lambda has no fields", null);
     }
     if (raw.isAnonymousClass()) {
       return anonymous(gson, raw);

@@ -30,7 +30,7 @@ final class ControlCalls {
       return heartbeat(queue.activeConsumer(), call, now);
     }
     if (TemporaryKind.QUEUE.names(call.lastSegment("queue"))) {
-      throw new Refusal(409, "not for temporaries", "a temporary queue has no pace");
+      throw new Refusal(409, "not for temporaries", "a temporary queue cannot have rate limits");
     }
     switch (verb) {
       case "pace" -> setPace(queue, call);

@@ -36,7 +36,7 @@ final class JobArguments {
   /** Reads the members {@code receipt}, {@code result} and {@code moved}. */
   static Ack ack(CallArguments call, QueueTerms terms) {
     if (call.flag("moved") && json(call, "result").isPresent()) {
-      throw Refusal.badMember("moved", "does not go with a result");
+      throw Refusal.badMember("moved", "cannot be combined with a result");
     }
     return new Ack(checked(call, "result", terms.jobs().resultBytes()), call.flag("moved"));
   }

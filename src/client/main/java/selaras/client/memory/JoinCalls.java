@@ -95,7 +95,7 @@ final class JoinCalls {
     if (twin.flatMap(JobRecord::join).isPresent()) {
       body.addProperty("duplicate", true);
     } else if (twin.isPresent()) {
-      throw new Refusal(409, "job exists", "join_id: belongs to a job that is no join");
+      throw new Refusal(409, "job exists", "join_id: belongs to a job that is not a join");
     } else if (ofMessage
         .filter(it -> it.equals(name.id()) || queue.jobs().twin(it).isPresent())
         .isPresent()) {
@@ -121,7 +121,7 @@ final class JoinCalls {
     int most = MessageContent.MOST_PROPERTIES - InMemoryJoin.OUTCOME_PROPERTIES;
     if (message.properties().size() > most) {
       throw Refusal.badMember(
-          "properties", "must have at most " + most + " members, since the join adds its outcome");
+          "properties", "must have at most " + most + " fields, since the join adds its outcome");
     }
     JobArguments.requirePlacedWith(message, name.id(), terms);
     return Optional.of(message);
@@ -169,7 +169,7 @@ final class JoinCalls {
     }
     if (join.isItself(name)) {
       throw Refusal.badMember(
-          "parts", "has the join itself or its message, for which it would wait for ever");
+          "parts", "has the join itself or its message, for which it would wait forever");
     } else if (join.isDecided() && join.parts.find(name).map(Part::isOpen).orElse(true)) {
       throw new Refusal(
           409, "join ended", "the outcome of the join is decided, so it takes no more parts");

@@ -75,11 +75,12 @@ final class MessageContent {
         new MessageContent(call, life == 0 ? Long.MAX_VALUE : now + life, Optional.empty());
     var unused = content.key();
     if (content.dedupId().isPresent() && content.name().isPresent()) {
-      throw Refusal.badMember("name", "does not go with dedup_id, which keeps the earlier message");
+      throw Refusal.badMember(
+          "name", "cannot be combined with dedup_id, which keeps the earlier message");
     }
     if (content.jobId().isPresent() && content.dedupId().isPresent()) {
       throw Refusal.badMember(
-          "job_id", "does not go with dedup_id, since it keeps duplicates out itself");
+          "job_id", "cannot be combined with dedup_id, since it keeps duplicates out itself");
     }
     return content;
   }

@@ -54,7 +54,7 @@ final class TransactionCalls {
     } else if (call.path().size() == 2) {
       commitAtOnce(call, body, now);
     } else if (!call.path().get(2).equals("commit") || !prepared.containsKey(id)) {
-      throw Refusal.notFound("no transaction of this id is prepared");
+      throw Refusal.notFound("no transaction with this id is prepared");
     } else if (!call.optionalName("visible").orElse("").equals("later")) {
       commit(prepared.remove(id), body, now);
     }

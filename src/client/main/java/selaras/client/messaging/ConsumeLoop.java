@@ -223,7 +223,7 @@ public final class ConsumeLoop {
       log(
           isUnconfirmed ? Level.WARNING : Level.INFO,
           isUnconfirmed
-              ? "stands by: a program that seems to have died holds earlier messages, which come first"
+              ? "stands by: a client that seems to have died holds earlier messages, which come first"
               : "stands by: another one is the single active consumer, or still holds messages");
     }
     return pause;

@@ -86,12 +86,12 @@ public final class LocalCacheMetrics implements MeterBinder {
     protected void bindImplementationSpecificMetrics(MeterRegistry registry) {
       FunctionCounter.builder(PREFIX + "invalidations", getCache(), its -> of(its).invalidations())
           .tags(getTagsWithCacheName())
-          .description("The copies that were dropped since their values had or might have changed")
+          .description("Near cache entries dropped because their values had or might have changed")
           .register(registry);
       Gauge.builder(PREFIX + "age", getCache(), Meters::ageSeconds)
           .tags(getTagsWithCacheName())
           .baseUnit("seconds")
-          .description("By how much a hit can be older than Redis; NaN while there are no hits")
+          .description("The maximum staleness of a hit; NaN while there are no hits")
           .register(registry);
     }
 

@@ -49,7 +49,8 @@ final class Lookups {
     } catch (NamingException e) {
       throw notBound(property, name, e);
     }
-    throw Property.invalid(property, "names " + name + ", which is no JMS factory of this adapter");
+    throw Property.invalid(
+        property, "names " + name + ", which is not a JMS factory of this adapter");
   }
 
   /**

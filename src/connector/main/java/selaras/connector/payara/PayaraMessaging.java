@@ -67,7 +67,7 @@ public final class PayaraMessaging implements AutoCloseable {
         return active.call("getModuleName").text();
       }
     }
-    throw new IllegalStateException("the resource adapter of Selaras does not run");
+    throw new IllegalStateException("the Selaras resource adapter is not running");
   }
 
   @Override

@@ -209,7 +209,7 @@ final class BucketPagesTest extends PageFolderContract implements NeededPages {
     assertReadable(page);
 
     divert("GET", exchange -> cutOff(exchange, page));
-    assertUnsure(pages, page, "gives no whole answer");
+    assertUnsure(pages, page, "sent an incomplete response");
   }
 
   @Test
@@ -225,7 +225,7 @@ final class BucketPagesTest extends PageFolderContract implements NeededPages {
     divert("GET", exchange -> answer(exchange, 404, HTML));
     assertUnsure(pages, page, "404");
     handler = exchange -> answer(exchange, 200, HTML);
-    assertUnsure(pages, page, "no list of objects");
+    assertUnsure(pages, page, "not a list of objects");
   }
 
   @Test

@@ -152,7 +152,7 @@ final class SelectorTest {
   void of_noSelector_isRefused(String text) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Selector.of(text))
-        .withMessageStartingWith("is no valid selector: ");
+        .withMessageStartingWith("is not a valid selector: ");
   }
 
   @Test

@@ -105,7 +105,7 @@ final class BacklogsIT {
             "The queue is full: it has reached its limit of 50 messages."
                 + " Consume messages, or raise depth_max.");
     assertThat(fill("large", KILOBYTE).detail("queue"))
-        .contains("share of the memory of Redis, 10,000 bytes", "queue.memory.percent");
+        .contains("Redis memory quota, 10,000 bytes", "queue.memory.percent");
     assertThat(fill("own", KILOBYTE).limit()).isEqualTo(new Limit(Kind.BYTES, 3_000));
 
     assertThat(backlogs.survey().backlogs())

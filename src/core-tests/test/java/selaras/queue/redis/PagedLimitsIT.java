@@ -123,7 +123,7 @@ final class PagedLimitsIT extends PagedQueueFixture {
     diskRoom.set(Long.MAX_VALUE);
     used.set(280_000);
 
-    assertThat(fill().detail("queue")).contains("25,000 bytes", "have not gone into pages yet");
+    assertThat(fill().detail("queue")).contains("25,000 bytes", "have not been paged out yet");
 
     assertThat(
             IntStream.range(0, 1_000)
@@ -188,7 +188,7 @@ final class PagedLimitsIT extends PagedQueueFixture {
   @Test
   void limitBeyondTheMemory_getsAWarning_onlyIfPagesCannotHonourIt() {
     assertThat(warningAbout(20_000, 0)).isEmpty();
-    assertThat(warningAbout(30_000, 0).orElseThrow()).contains("at most 25,000 messages", "share");
+    assertThat(warningAbout(30_000, 0).orElseThrow()).contains("at most 25,000 messages", "quota");
     assertThat(warningAbout(30_000, 5_000_000)).isEmpty();
     assertThat(warningAbout(30_000, 50_000_000).orElseThrow()).contains("Free space on the disks");
   }
@@ -308,7 +308,7 @@ final class PagedLimitsIT extends PagedQueueFixture {
     queues.moves.continueTasks(any -> true);
     assertThat(queues.admin.stats("target").depth()).isZero();
     assertThatThrownBy(() -> queues.admin.redrive(ORDERS, Optional.empty(), Optional.empty()))
-        .hasMessageContaining("too crowded");
+        .hasMessageContaining("too short of memory");
 
     used.set(0);
     queues.moves.continueTasks(any -> true);

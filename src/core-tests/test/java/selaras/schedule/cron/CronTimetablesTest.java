@@ -162,18 +162,18 @@ class CronTimetablesTest {
           @reboot           | must have 5 fields
           60 * * * *        | 60
           0 24 * * *        | 24
-          */0 * * * *       | no valid cron expression
-          0 22-2 * * *      | no valid cron expression
-          0 0 * * FUNDAY    | no valid cron expression
-          0 0 * * 8         | no valid cron expression
-          0 0 * * 5-2       | no valid cron expression
-          0 0 1,L * *       | is no list
-          0 0 * * L         | is no list
+          */0 * * * *       | not a valid cron expression
+          0 22-2 * * *      | not a valid cron expression
+          0 0 * * FUNDAY    | not a valid cron expression
+          0 0 * * 8         | not a valid cron expression
+          0 0 * * 5-2       | not a valid cron expression
+          0 0 1,L * *       | is not a list
+          0 0 * * L         | is not a list
           0 1,9-3/2 * * *   | runs backwards
           0 0 * * 7/2       | write Sunday as 0
-          0 0 5L * *        | no valid cron expression
-          L * * * *         | no valid cron expression
-          0 0 15W * *       | no valid cron expression
+          0 0 5L * *        | not a valid cron expression
+          L * * * *         | not a valid cron expression
+          0 0 15W * *       | not a valid cron expression
           0 0 30 2 *        | never comes
           0 0 1 * MON       | both a day of the month and a day of the week
           """)

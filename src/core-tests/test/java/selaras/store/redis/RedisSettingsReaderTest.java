@@ -110,7 +110,7 @@ class RedisSettingsReaderTest {
   void read_storeThatCannotBeOpened_refusedByName(@TempDir Path directory) throws IOException {
     Path pem = Files.writeString(directory.resolve("ca.crt"), "-----BEGIN CERTIFICATE-----");
     refused(
-        "redis.tls.truststore is no Java key store",
+        "redis.tls.truststore is not a Java key store",
         "redis.uri",
         "rediss://h",
         "redis.tls.truststore",

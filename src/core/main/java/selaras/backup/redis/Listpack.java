@@ -97,6 +97,6 @@ final class Listpack {
   }
 
   private static IOException damaged() {
-    return new IOException("the snapshot of Redis has a damaged list");
+    return new IOException("the Redis snapshot has a damaged list");
   }
 }

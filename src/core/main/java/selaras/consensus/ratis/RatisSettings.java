@@ -53,8 +53,8 @@ public record RatisSettings(
     }
     if (join && restoreFile.isPresent()) {
       throw new IllegalArgumentException(
-          "cluster.join=true and raft.restore.file exclude each other: a node that joins gets all"
-              + " from the members");
+          "cluster.join=true and raft.restore.file are mutually exclusive: a node that"
+              + " joins gets its state from the members");
     }
   }
 

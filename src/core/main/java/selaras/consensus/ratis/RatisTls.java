@@ -44,7 +44,7 @@ public record RatisTls(Identity identity, GrpcTlsConfig config, Mode mode) {
     }
     if (key.isEmpty() || certificate.isEmpty() || authority.isEmpty()) {
       throw new IllegalArgumentException(
-          "raft.tls.key, raft.tls.certificate and raft.tls.authority belong together");
+          "raft.tls.key, raft.tls.certificate and raft.tls.authority must be set together");
     }
     Identity identity =
         Identity.of(

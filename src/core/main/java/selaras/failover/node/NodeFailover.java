@@ -143,7 +143,7 @@ public final class NodeFailover implements Failover, ElectedMaster<MasterRecord>
     } catch (ConsensusException e) {
       LOG.log(Level.DEBUG, "the log has not taken a decision about Redis", e);
     } catch (RuntimeException | Error e) {
-      LOG.log(Level.WARNING, "a step in the choice of the master of Redis failed", e);
+      LOG.log(Level.WARNING, "a step in the choice of the Redis master failed", e);
     }
     return false;
   }

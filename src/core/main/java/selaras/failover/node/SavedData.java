@@ -66,8 +66,8 @@ final class SavedData implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       LOG.log(
           Level.WARNING,
-          "Redis at {0} is not filled, since its data could not be saved in {1}: {2}. Mend that, or"
-              + " stop this server, move its directory away and start it again.",
+          "Redis at {0} is not filled, since its data could not be saved in {1}: {2}."
+              + " Fix that, or stop this server, move its directory away and start it again.",
           step.server(),
           file,
           e);

@@ -15,7 +15,8 @@ import selaras.failover.Position;
 
 /** Says in words what state the servers are in, and what queues wait for. */
 public final class Diagnosis {
-  private static final String RECOVER = " To go on with what is left, run: selaras redis recover";
+  private static final String RECOVER =
+      " To continue with what is left, run: selaras redis recover";
 
   private static final String AFTERWARDS =
       "Until the other servers are filled, changes are on fewer disks. Before the data of a server"
@@ -89,7 +90,7 @@ public final class Diagnosis {
       return lackingReplicas();
     }
     if (!hasLeader) {
-      String detail = "A master of Redis can be chosen only when a majority of the nodes runs.";
+      String detail = "A Redis master can be chosen only when a majority of the nodes runs.";
       return Optional.of(new Waiting(detail, List.of(), false));
     }
     if (hasMaster
@@ -139,8 +140,8 @@ public final class Diagnosis {
     List<NodeId> nodes = now.membersWithoutServer();
     if (!nodes.isEmpty()) {
       String detail =
-          "The first master of Redis is chosen when each member has"
-              + " its own redis.own.address. It waits for %s.";
+          "The first Redis master is chosen when each member has its own"
+              + " redis.own.address. It waits for %s.";
       String names = nodes.stream().map(NodeId::value).collect(joining(" and "));
       return new Waiting(detail.formatted(names), List.of(), false);
     }
@@ -154,9 +155,9 @@ public final class Diagnosis {
             .toList();
     String detail =
         awaited.isEmpty()
-            ? "Several servers of Redis have data, but none has a position, so it is unknown"
+            ? "Several Redis servers have data, but none has a position, so it is unknown"
                 + " which data are the newest."
-            : "The first master of Redis is chosen when all servers work. It waits for %s."
+            : "The first Redis master is chosen when all servers work. It waits for %s."
                 .formatted(described(awaited, " and "));
     return new Waiting(detail, awaited, true);
   }
@@ -169,7 +170,7 @@ public final class Diagnosis {
             .filter(it -> states.containsKey(it) && problem(it).isPresent())
             .toList();
     String detail =
-        "A new master of Redis needs %d servers that have kept their data."
+        "A new Redis master needs %d servers that have kept their data."
                 .formatted(record.majority())
             + (unfit.isEmpty() ? "" : " It cannot count on %s.".formatted(described(unfit, " or ")))
             + (down.isEmpty() ? "" : " It waits for %s.".formatted(described(down, " or ")));
@@ -188,7 +189,7 @@ public final class Diagnosis {
         .filter(any -> states.values().stream().allMatch(it -> it.wrongSetting().isEmpty()))
         .map(
             best ->
-                "The cluster would go on with the data of %s, at the position %s. %s %s"
+                "The cluster would continue with the data of %s, at the position %s. %s %s"
                     .formatted(
                         record.nameOf(best),
                         states.get(best).position(),
@@ -203,8 +204,8 @@ public final class Diagnosis {
     Position kept = states.get(best).position();
     Position known = record.voters().values().stream().max(Position::compareTo).orElse(kept);
     String effects =
-        "Lost messages are never delivered, acknowledged ones can come again, and fences and cached"
-            + " values go back.";
+        "Lost messages are never delivered, acknowledged ones can be redelivered, and"
+            + " fences and cached values revert to older values.";
     if (!kept.isBefore(known)) {
       return "Later changes that only the other servers have would be lost. " + effects;
     }
@@ -260,7 +261,7 @@ public final class Diagnosis {
               .formatted(state.version(), states.get(record.master()).version()));
     }
     if (state.disk().hasFailedRewrite() && !now.isWorkingReplica(server)) {
-      return Optional.of("it cannot write a copy of its data; its disk may lack the room");
+      return Optional.of("it cannot write a copy of its data; its disk may be full");
     }
     return state.isSealed() && now.isFromBeforeRecovery(state) && !state.isForeignTo(record.reign())
         ? Optional.of("the leader first saves its data from before the recovery; see its log")

@@ -122,7 +122,7 @@ final class Election {
   /** Returns why the position of a server must not count, as a phrase, or empty if it counts. */
   static Optional<String> whyNoVote(MasterRecord record, Position floor, ServerState state) {
     if (state.isForeignTo(record.reign())) {
-      return Optional.of("its data are of another cluster");
+      return Optional.of("its data belongs to another cluster");
     }
     if (state.hasUnloadedDisk()) {
       return Optional.of("a copy has failed, and it must restart to load the data on its disk");

@@ -159,7 +159,7 @@ public final class MasterRegister implements Replicated {
     try {
       return read(new DataInputStream(bytes));
     } catch (IOException e) {
-      throw new IllegalArgumentException("the record of the master of Redis is cut short", e);
+      throw new IllegalArgumentException("the record of the Redis master is cut short", e);
     }
   }
 

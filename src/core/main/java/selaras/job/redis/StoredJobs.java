@@ -79,7 +79,8 @@ public final class StoredJobs {
       case "deadline" -> "the part " + nameIn(culprit) + " was still open at the deadline";
       case "never_sealed" -> "the join was not sealed before its deadline";
       case "results_dropped" ->
-          "all %d parts succeeded, but the share of the queue in the memory of Redis had no room for some of their results"
+          ("all %d parts succeeded, but the queue's Redis memory quota had no room for"
+                  + " some of their results")
               .formatted(join.counts().parts());
       default -> "";
     };

@@ -55,7 +55,7 @@ public final class RedisMirror implements MirrorStore {
     this.self = self.value();
     this.store = store;
     if (!key.matches("[^{}]+")) {
-      throw new IllegalArgumentException("lock.mirror.key must be a text without braces: " + key);
+      throw new IllegalArgumentException("lock.mirror.key must be a string without braces: " + key);
     }
     this.locks = key;
     this.state = "{" + key + "}:state";

@@ -130,7 +130,8 @@ final class BoundedHttp {
     String reason = AwsReply.quoted(causes.getLast().toString());
     if (causes.stream().anyMatch(CertificateException.class::isInstance)) {
       return new UntrustedServerException(
-          "%s has a certificate that this node does not accept (%s); security.authorities.file adds an authority"
+          ("%s has a certificate that this node does not accept (%s);"
+                  + " security.authorities.file adds a CA certificate")
               .formatted(peer, reason),
           failure);
     } else if (causes.getLast() instanceof UnresolvedAddressException) {
@@ -141,7 +142,7 @@ final class BoundedHttp {
       return new IOException(peer + " refuses the connection, or has no route", failure);
     }
     return new IOException(
-        peer + " gives no whole answer: " + AwsReply.quoted(failure.toString()), failure);
+        peer + " sent an incomplete response: " + AwsReply.quoted(failure.toString()), failure);
   }
 
   /** Collects a body up to its limit, and notes until when the next part has to come. */

@@ -140,8 +140,8 @@ final class Bucket {
         part = list("", Map.of("start-after", part.lastKey.get()));
       } else {
         throw new IOException(
-            "the bucket does not go on with a listing; its server must support ListObjectsV2"
-                + " with continuation-token or start-after");
+            "the bucket does not continue a listing; its server must support"
+                + " ListObjectsV2 with continuation-token or start-after");
       }
       names.addAll(part.sizes.keySet());
     }
@@ -172,7 +172,7 @@ final class Bucket {
       return listingIn(XmlElement.parse(reply.text()));
     } catch (RuntimeException e) {
       throw new IOException(
-          "the answer of the bucket is no list of objects; check pages.s3.url", e);
+          "the bucket's response is not a list of objects; check pages.s3.url", e);
     }
   }
 

@@ -30,7 +30,7 @@ public record BucketSettings(String url, String prefix, String region, KeySource
               + prefix);
     }
     if (!region.matches("[\\w.-]+")) {
-      throw new IllegalArgumentException("pages.s3.region is no name of a region: " + region);
+      throw new IllegalArgumentException("pages.s3.region is not a region name: " + region);
     }
     // the usual port would be signed, but is not sent
     String usualPort = url.startsWith("https:") ? "443" : "80";

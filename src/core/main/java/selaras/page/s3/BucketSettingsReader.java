@@ -60,7 +60,7 @@ public final class BucketSettingsReader extends ConfigReader {
 
   private static IllegalArgumentException withoutKey() {
     return new IllegalArgumentException(
-        "%s is not set, and no variable of AWS names a role; on EC2, set %s=instance"
+        "%s is not set, and no AWS environment variable names a role; on EC2, set %s=instance"
             .formatted(ID, ROLE));
   }
 

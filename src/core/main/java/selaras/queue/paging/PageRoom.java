@@ -29,7 +29,7 @@ public final class PageRoom implements Supplier<OptionalLong> {
       latest =
           mayPageOut.getAsBoolean() ? OptionalLong.of(store.roomForTexts()) : OptionalLong.empty();
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "the room for pages is not known", e);
+      LOG.log(Level.DEBUG, "the free space for pages is not known", e);
     }
   }
 

@@ -78,15 +78,15 @@ public final class PagingHealth {
             warning(
                 reader.recentFailure().isPresent() || trouble.contains(Trouble.READING),
                 Setting.UNREADABLE_PAGES,
-                "A page cannot be read, and its messages may have to wait. Start the nodes that are"
-                    + " down, or repair the store of pages. If the page is lost for good, run selaras"
-                    + " queue purge --lost. The log names the page."),
+                "A page cannot be read, and its messages may have to wait. Start the nodes"
+                    + " that are down, or repair the page store. If the page is lost for good, run"
+                    + " selaras queue purge --lost. The log names the page."),
             warning(
                 writer.recentFailure().isPresent() || !Set.of(Trouble.READING).containsAll(trouble),
                 Setting.UNWRITABLE_PAGES,
-                "Pages cannot be written or deleted. Unless a majority of the nodes takes them, deep queues soon"
-                    + " refuse messages. Make room on the disks, or consume messages. The log has"
-                    + " the cause."),
+                "Pages cannot be written or deleted. Unless a majority of the nodes takes"
+                    + " them, deep queues soon refuse messages. Free up space on the disks, or"
+                    + " consume messages. The log has the cause."),
             warning(
                 status.filter(it -> it.foreign() > 0).isPresent(),
                 Setting.FOREIGN_PAGES,

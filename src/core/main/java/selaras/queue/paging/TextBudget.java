@@ -187,7 +187,11 @@ public final class TextBudget {
     } catch (StoreUnavailableException | UncheckedIOException e) {
       throw e;
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, "the texts of {0} cannot be paged: {1}", partition, e.getMessage());
+      LOG.log(
+          Level.WARNING,
+          "the message bodies of {0} cannot be paged: {1}",
+          partition,
+          e.getMessage());
       return 0;
     }
   }

@@ -20,8 +20,7 @@ public record Limit(
     MESSAGES("its limit of %s", "depth_max"),
     BYTES("its limit of %s", "depth_max_bytes"),
     MEMORY_SHARE(
-        "its share of the memory of Redis, %s",
-        "depth_max_bytes", ", queue.memory.percent or maxmemory"),
+        "its Redis memory quota, %s", "depth_max_bytes", ", queue.memory.percent or maxmemory"),
     MEMORY("the %s that sends may fill in Redis", "maxmemory"),
     DISK("the %s that the disks have room for", "pages.disk.reserve.mb"),
     ALL_MESSAGES("the limit of %s in all queues", "queue.messages.max"),
@@ -74,7 +73,7 @@ public record Limit(
         " with the records and results of its jobs and joins",
         "Consume jobs, lower job_retention_ms"),
     TRANSACTIONS(" with transactions that are prepared and have not ended", "End them"),
-    TEXTS(" with texts that have not gone into pages yet", "Wait for the disks"),
+    TEXTS(" with message bodies that have not been paged out yet", "Wait for the disks"),
     CALL(" with this call alone, since Redis is short of memory", "Wait, send less in one call"),
     ANSWERS(
         " with the request ids and deduplication ids that it remembers",

@@ -48,17 +48,20 @@ final class ConsumeCall {
   private static final int BEFORE_MESSAGES = 3;
 
   private static final String SHARE_IS_FILLED =
-      "the retries, dead letters and unacknowledged messages of this queue fill its share of the"
-          + " memory of Redis, so no new messages come from its pages. Acknowledge messages; redrive,"
-          + " move or purge the dead letters; or raise queue.memory.percent or maxmemory";
+      "the retries, dead letters and unacknowledged messages of this queue fill its"
+          + " Redis memory quota, so no new messages come from its pages. Acknowledge"
+          + " messages; redrive, move or purge the dead letters; or raise"
+          + " queue.memory.percent or maxmemory";
 
   private static final String TOO_MANY_IDS =
-      "the responses that Redis remembers for the request ids of this queue fill its share of the"
-          + " memory. Number the request ids, leave them out, or wait up to five minutes";
+      "the responses that Redis remembers for the request ids of this queue fill"
+          + " its memory quota. Number the request ids, leave them out, or wait up to"
+          + " five minutes";
 
   private static final String TOO_MANY_RESULTS =
-      "the share of this queue in the memory of Redis has no room for the results of more jobs."
-          + " Lower job_retention_ms or result_max_bytes, or raise queue.memory.percent or maxmemory";
+      "this queue's Redis memory quota has no room for the results of more jobs."
+          + " Lower job_retention_ms or result_max_bytes, or raise queue.memory.percent"
+          + " or maxmemory";
 
   /** A call waits for a page for half of its lease, which must be time to ask a second disk. */
   private static final Duration MIN_LEASE_BEFORE_READING = Duration.ofSeconds(10);

@@ -162,7 +162,7 @@ final class QueueDeletions {
       Thread.sleep(time);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new QueueBusyException("the node stops; delete the queue again");
+      throw new QueueBusyException("the node is stopping; delete the queue again");
     }
   }
 }

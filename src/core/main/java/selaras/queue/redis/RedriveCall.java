@@ -72,8 +72,9 @@ final class RedriveCall {
   private List<String> result() {
     if (sent.isEmpty() && waitLeft.isNegative()) {
       throw new QueueBusyException(
-          "the texts of this queue fill its share of the memory of Redis, and have not gone into"
-              + " pages yet; or Redis is too crowded for a dead letter of this size");
+          "this queue's Redis memory quota is filled by message bodies that have not"
+              + " been paged out yet, or Redis is too short of memory for a dead letter of"
+              + " this size");
     }
     return sent;
   }

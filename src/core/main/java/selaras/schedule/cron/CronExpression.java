@@ -141,7 +141,8 @@ final class CronExpression {
       return Optional.empty();
     }
     return Optional.of(
-        "looks like an expression of Quartz, where %s is %s, but here it is %s; write the names of the days that you mean"
+        ("looks like a Quartz expression, where %s is %s, but here it is %s; write the"
+                + " names of the days that you mean")
             .formatted(
                 field,
                 QuartzWeekdays.named(QuartzWeekdays.renumbered(field)),
@@ -163,7 +164,7 @@ final class CronExpression {
     for (String item : field.split(",", -1)) {
       Matcher parts = ITEM.matcher(item);
       if (!parts.matches()) {
-        throw invalid(field + " is no list of values, ranges and steps");
+        throw invalid(field + " is not a list of values, ranges and steps");
       }
       if (place == DAY_OF_WEEK && item.startsWith("7/")) {
         throw invalid(item + " begins at the end of the week; write Sunday as 0");
@@ -184,7 +185,7 @@ final class CronExpression {
   }
 
   private static IllegalArgumentException invalid(String why) {
-    return new IllegalArgumentException("is no valid cron expression: " + why);
+    return new IllegalArgumentException("is not a valid cron expression: " + why);
   }
 
   private static ExecutionTime parse(String sixFields) {

@@ -97,7 +97,7 @@ final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
     if (!(replies.get(0) instanceof Long counter
         && replies.get(1) instanceof Long confirmed
         && replies.get(2) instanceof byte[] stats)) {
-      return Optional.of("the master of Redis has changed during the call");
+      return Optional.of("the Redis master has changed during the call");
     }
     boolean isCounted =
         trustedLinks.isPresent()

@@ -177,7 +177,7 @@ public final class RedisSettingsReader extends ConfigReader {
   private void trust(Path authority, SslOptions.Builder options) {
     if (optional("redis.tls.truststore").isPresent()) {
       throw new IllegalArgumentException(
-          AUTHORITY + " and redis.tls.truststore exclude each other");
+          AUTHORITY + " and redis.tls.truststore are mutually exclusive");
     }
     byte[] store = PemFile.read(AUTHORITY, authority).trustStore();
     options.trustStoreType("JKS").truststore(() -> new ByteArrayInputStream(store), new char[0]);
@@ -194,7 +194,7 @@ public final class RedisSettingsReader extends ConfigReader {
               .filter(key -> optional(key).isPresent())
               .collect(Collectors.joining(" or "));
       throw new IllegalArgumentException(
-          stores + " is no Java key store, or has another password: " + e.getMessage());
+          stores + " is not a Java key store, or has another password: " + e.getMessage());
     }
   }
 

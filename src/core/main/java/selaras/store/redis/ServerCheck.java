@@ -153,7 +153,7 @@ final class ServerCheck {
           info.equals(ServerInfo.REFUSED) ? "Redis refuses INFO" : "INFO leaves out some settings",
           String.join(" and ", unknown),
           info.equals(ServerInfo.REFUSED)
-              ? "Give its user the right +info, or check this yourself."
+              ? "Give its user the permission +info, or check this yourself."
               : "Check this yourself.");
     }
   }

@@ -142,7 +142,7 @@ final class ContextProducer implements JMSProducer {
   @Override
   public JMSProducer setDeliveryMode(int deliveryMode) {
     if (deliveryMode != DeliveryMode.PERSISTENT && deliveryMode != DeliveryMode.NON_PERSISTENT) {
-      throw new JMSRuntimeException(deliveryMode + " is none of the modes of DeliveryMode");
+      throw new JMSRuntimeException(deliveryMode + " is not a valid DeliveryMode");
     }
     this.deliveryMode = deliveryMode;
     return this;

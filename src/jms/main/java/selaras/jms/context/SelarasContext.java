@@ -77,7 +77,7 @@ public class SelarasContext implements JMSContext {
 
   private static void checkMode(int sessionMode) {
     if (sessionMode < SESSION_TRANSACTED || sessionMode > DUPS_OK_ACKNOWLEDGE) {
-      throw new JMSRuntimeException(sessionMode + " is none of the session modes of JMSContext");
+      throw new JMSRuntimeException(sessionMode + " is not a valid JMSContext session mode");
     }
   }
 

@@ -64,7 +64,7 @@ public final class Destinations {
     if (destination instanceof Topic topic && isName(topic.getTopicName())) {
       return new SelarasTopic(topic.getTopicName());
     }
-    throw new InvalidDestinationException(destination + " is no queue or topic with a name");
+    throw new InvalidDestinationException(destination + " is not a queue or topic with a name");
   }
 
   private static boolean isName(String name) {

@@ -150,7 +150,7 @@ public final class SelarasBytesMessage extends SelarasMessage implements BytesMe
       buffer.position(start + length);
       return text;
     } catch (IOException e) {
-      throw FormatErrors.of("the bytes are no text in modified UTF-8", e);
+      throw FormatErrors.of("the bytes are not valid modified UTF-8", e);
     }
   }
 

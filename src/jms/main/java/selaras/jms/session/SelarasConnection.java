@@ -128,7 +128,7 @@ public class SelarasConnection implements QueueConnection, TopicConnection {
 
   private static int mode(boolean transacted, int acknowledgeMode) throws JMSException {
     if (!transacted && acknowledgeMode == Session.SESSION_TRANSACTED) {
-      throw new JMSException("a session that is not transacted needs a mode of acknowledgement");
+      throw new JMSException("a session that is not transacted needs an acknowledgement mode");
     }
     return transacted ? Session.SESSION_TRANSACTED : acknowledgeMode;
   }
@@ -146,7 +146,7 @@ public class SelarasConnection implements QueueConnection, TopicConnection {
       throws JMSException {
     use();
     if (mode < Session.SESSION_TRANSACTED || mode > Session.DUPS_OK_ACKNOWLEDGE) {
-      throw new JMSException(mode + " is none of the modes of Session");
+      throw new JMSException(mode + " is not a valid session mode");
     }
     SessionParts session = new SessionParts(parts, mode, transactions);
     lock.lock();

@@ -243,7 +243,7 @@ final class SelarasProducer implements QueueSender, TopicPublisher {
 
   private static int checkedMode(int mode) throws JMSException {
     if (mode != DeliveryMode.PERSISTENT && mode != DeliveryMode.NON_PERSISTENT) {
-      throw new JMSException(mode + " is none of the modes of DeliveryMode");
+      throw new JMSException(mode + " is not a valid DeliveryMode");
     }
     return mode;
   }

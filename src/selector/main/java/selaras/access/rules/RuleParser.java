@@ -109,7 +109,7 @@ public final class RuleParser {
         return right;
       }
     }
-    throw mistake("a right must be look, send, consume, use or manage");
+    throw mistake("a permission must be look, send, consume, use or manage");
   }
 
   private NameKind kind() {
@@ -119,7 +119,8 @@ public final class RuleParser {
         return kind;
       }
     }
-    throw mistake("the rights must be followed by queues, topics, schedules, locks or cache keys");
+    throw mistake(
+        "the permissions must be followed by queues, topics, schedules, locks or cache keys");
   }
 
   private String pattern() {
@@ -137,7 +138,7 @@ public final class RuleParser {
   private void check(NameKind kind, List<Right> rights) {
     if (!kind.rights().containsAll(rights)) {
       String possible = kind.rights().stream().map(Right::word).collect(joining(", "));
-      throw mistake("the rights for " + kind.word() + "s are " + possible);
+      throw mistake("the permissions for " + kind.word() + "s are " + possible);
     }
   }
 

@@ -60,7 +60,7 @@ public class AccessChecks {
       System.getLogger(AccessChecks.class.getName())
           .log(
               System.Logger.Level.WARNING,
-              "security.mode={0}: every caller without a token from {1} has all rights",
+              "security.mode={0}: every caller without a token from {1} has all permissions",
               settings.mode().toString().toLowerCase(Locale.ROOT),
               settings.openToOthers() ? "anywhere" : "this machine");
     }

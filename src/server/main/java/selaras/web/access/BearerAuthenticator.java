@@ -37,10 +37,12 @@ record BearerAuthenticator(Tokens tokens) implements Authenticator {
 
   static String conflictOf(Caller caller) {
     if (caller.isNamesake()) {
-      return "the signed token of %s has the name of a listed token, and one of them is limited; they must have different names"
+      return ("the JWT of %s has the name of a listed token, and one of them is limited;"
+              + " they must have different names")
           .formatted(caller.owner().principal());
     }
-    return "the token of %s has a role for all names, and also rights for single ones (%s); it must have only one of these"
+    return ("the token of %s has a role for all names, and also permissions for single"
+            + " ones (%s); it must have only one of these")
         .formatted(caller.owner().principal(), caller.rights().rules().getFirst().place());
   }
 

@@ -63,7 +63,7 @@ public class WatchResource {
               .with(ID, id)
               .with("silence_ms", cache.watches().maxSilence().toMillis());
       case TOO_MANY ->
-          throw Problem.tooMany("watches", "cache.watches.max, or this principal's share of it");
+          throw Problem.tooMany("watches", "cache.watches.max, or this principal's quota of it");
       case UNAVAILABLE -> throw noProof();
     };
   }
@@ -124,7 +124,7 @@ public class WatchResource {
   /** It sends the program to another node. */
   private static Problem noProof() {
     return Problem.unavailable(
-        "no proof", "this node stops, or cannot prove that copies are fresh", false);
+        "no proof", "this node is stopping, or cannot prove that copies are fresh", false);
   }
 
   private static Problem noSuchWatch() {

@@ -71,7 +71,8 @@ public final class DefinitionsReader {
 
   private void readDefinition(DefinitionName name, Member whole) {
     if (name.names().stream().anyMatch(TemporaryName::isAny)) {
-      throw YamlValues.mistake(whole.line(), name + ": a temporary cannot be defined");
+      throw YamlValues.mistake(
+          whole.line(), name + ": a temporary queue or topic cannot be defined");
     } else if (!name.names().stream().allMatch(UTF_8.newEncoder()::canEncode)) {
       throw YamlValues.mistake(whole.line(), "a name has half of a surrogate pair");
     }

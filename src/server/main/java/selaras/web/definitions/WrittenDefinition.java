@@ -77,7 +77,7 @@ record WrittenDefinition(
       return "; put it in quotes";
     }
     return value != null && value.isJsonNull() && refusal.getMessage().contains(": is unknown")
-        ? "; if it belongs to a text with a comma before it, put that in quotes"
+        ? "; if it belongs to a string with a comma before it, put that in quotes"
         : "";
   }
 }

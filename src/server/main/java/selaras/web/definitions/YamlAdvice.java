@@ -56,13 +56,13 @@ final class YamlAdvice {
         return Optional.of("a backslash in double quotes begins an escape; use single quotes");
       } else if (mayBeText(value)) {
         return Optional.of(
-            "if %s is a text, put it in quotes: %s: %s"
+            "if %s is a string, put it in quotes: %s: %s"
                 .formatted(value, member.group(1), new JsonPrimitive(value)));
       }
     }
     Matcher sign = SIGN.matcher(line);
     return sign.find() && !line.contains("<<")
-        ? Optional.of("if a text begins with " + sign.group(1) + ", put it in quotes")
+        ? Optional.of("if a string begins with " + sign.group(1) + ", put it in quotes")
         : Optional.empty();
   }
 

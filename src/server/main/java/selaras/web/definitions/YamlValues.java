@@ -130,7 +130,7 @@ final class YamlValues {
     for (NodeTuple pair : mapping.getValue()) {
       int line = lineOf(pair.getKeyNode().getStartMark());
       if (!(pair.getKeyNode() instanceof ScalarNode key)) {
-        throw mistake(line, "a name must be a text; put it in quotes");
+        throw mistake(line, "a name must be a string; put it in quotes");
       }
       count(key);
       Member earlier =
@@ -185,7 +185,7 @@ final class YamlValues {
         lineOf(node.getStartMark()),
         "the tag "
             + tag.getValue()
-            + " is not supported; if a text begins with !, put it in quotes");
+            + " is not supported; if a string begins with !, put it in quotes");
   }
 
   /** A zero in front is refused, since it makes an octal number in YAML 1.1 and in many tools. */
@@ -202,6 +202,7 @@ final class YamlValues {
       // refused below
     }
     throw mistake(
-        lineOf(node.getStartMark()), text + " is no plain decimal number; put a text in quotes");
+        lineOf(node.getStartMark()),
+        text + " is not a plain decimal number; put a string in quotes");
   }
 }

@@ -92,7 +92,7 @@ public final class ProblemMapper implements ExceptionMapper<Throwable> {
     String incident = UUID.randomUUID().toString();
     LOG.log(Level.ERROR, "incident " + incident, failure);
     return Problem.of(
-            500, "internal error", "the log of the node has the cause under this incident")
+            500, "internal error", "the cause is in the node's log, under this incident id")
         .with("incident", incident);
   }
 }

@@ -85,7 +85,7 @@ public class JoinResource {
     } else if (message.filter(it -> it.properties().size() > maxProperties).isPresent()) {
       throw Problem.badMember(
           "properties",
-          "must have at most " + maxProperties + " members, since the join adds its outcome");
+          "must have at most " + maxProperties + " fields, since the join adds its outcome");
     }
     return message;
   }
@@ -171,8 +171,8 @@ public class JoinResource {
               409, "join ended", "the outcome of the join is decided, so it takes no more parts");
       case WAITS_FOR_ITSELF ->
           Problem.badMember(
-              "parts", "has the join itself or its message, for which it would wait for ever");
-      case ID_IS_TAKEN -> taken(ID, "belongs to a job that is no join");
+              "parts", "has the join itself or its message, for which it would wait forever");
+      case ID_IS_TAKEN -> taken(ID, "belongs to a job that is not a join");
       case ID_OF_MESSAGE_IS_TAKEN -> taken("job_id", "belongs to another job");
     };
   }

@@ -27,7 +27,7 @@ class FailoverMetrics {
     var status = metrics.of("redis_failover_", () -> failover.status());
     status.gauge(
         "epoch",
-        "Rises with each choice of a master of Redis.",
+        "Increases each time a Redis master is chosen.",
         List.of(),
         its -> its.map(FailoverMetrics::epoch).orElse(Map.of()));
     status.gauge(

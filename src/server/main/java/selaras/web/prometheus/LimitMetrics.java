@@ -51,14 +51,14 @@ class LimitMetrics {
         .of("queue_", () -> owned(false))
         .gauge(
             "full_in_seconds",
-            "Time until the nearest limit is reached at the present rate; missing if never.",
+            "Time until the nearest limit is reached at the current rate; missing if never.",
             List.of("queue", LIMIT),
             fullest(it -> it.fullIn().map(Duration::toSeconds).map(Long::doubleValue)));
     metrics
         .of("cluster_", () -> backlogs.ofCluster())
         .gauge(
             "full_ratio",
-            "Used part of a limit that all queues share. At 1 they all refuse messages.",
+            "Fraction used of a limit that all queues share. At 1 they all refuse messages.",
             LIMIT,
             all -> {
               Map<String, Double> byKind = new HashMap<>();
@@ -71,7 +71,8 @@ class LimitMetrics {
     each.gauge("bytes", "Bytes of the stored messages and dead letters.", label, this::bytes);
     each.gauge(
         "full_ratio",
-        "Used part of the nearest limit, apart from those of the cluster. At 1 messages are refused.",
+        "Fraction used of the nearest limit, excluding cluster-wide limits. At 1"
+            + " messages are refused.",
         List.of(label, LIMIT),
         fullest(it -> Optional.of(it.ratio())));
   }

@@ -64,7 +64,7 @@ class NodeMetrics {
         .of("webhook_", () -> webhooks.counts())
         .counter(
             "calls",
-            "Calls of webhooks by this node: accepted with 2xx, or failed.",
+            "Webhook calls made by this node: accepted with 2xx, or failed.",
             "result",
             its -> its);
   }
@@ -99,7 +99,7 @@ class NodeMetrics {
         .of("certificate_", () -> files.certificates())
         .gauge(
             "remaining_seconds",
-            "Time until a certificate in use ends, by its configuration key.",
+            "Time until a certificate in use expires, by its configuration key.",
             "key",
             its -> {
               Map<String, Long> remaining = new TreeMap<>();
@@ -134,11 +134,12 @@ class NodeMetrics {
   }
 
   private void describeCache(MetricSet<CacheStats> copies) {
-    copies.gauge("capacity", "Maximum number of copies.", CacheStats::capacity);
+    copies.gauge(
+        "capacity", "Maximum number of entries in this node's cache.", CacheStats::capacity);
     copies.gauge("entries", "Keys by the state of their copy.", "state", CacheStats::states);
     copies.counter(
         "reads",
-        "Reads, by whether a copy answered them.",
+        "Cache reads, by hit or miss.",
         "result",
         its -> Map.of("hit", its.hits(), "miss", its.misses()));
     copies.counter("evictions", "Evicted copies.", CacheStats::evictions);
@@ -183,10 +184,12 @@ class NodeMetrics {
         "Time since the last proof that no message is missing; no copy is staler. -1: no proof.",
         its -> its.connected() ? its.proofAgeMs() / MILLIS : -1);
     copies.gauge(
-        "watches", "Programs that keep copies through this node.", its -> cache.watches().count());
+        "watches",
+        "Clients that keep a near cache through this node.",
+        its -> cache.watches().count());
     copies.gauge(
         "watched_keys",
-        "Keys that these programs may hold, in all watches together.",
+        "Keys that near caches may hold, across all watches.",
         its -> cache.watches().keyCount());
   }
 
@@ -198,7 +201,7 @@ class NodeMetrics {
         its -> its.isReachable() ? 1 : 0);
     redis.gauge(
         "warnings",
-        "Masters of Redis at which this setting breaks a promise; /status has the details.",
+        "Redis masters on which this setting breaks a guarantee; /status has the details.",
         "setting",
         NodeMetrics::warningsBySetting);
     redis.gauge(

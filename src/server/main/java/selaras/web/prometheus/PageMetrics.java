@@ -15,9 +15,9 @@ class PageMetrics {
   void describe(MetricSet<?> metrics) {
     var own = metrics.of("pages", () -> health);
     own.gauge("", "Pages that the queues of the cluster need.", PagingHealth::pages);
-    own.gauge("_lacking", "Those of which this node has no sound copy.", PagingHealth::lacking);
+    own.gauge("_lacking", "Pages of which this node has no intact copy.", PagingHealth::lacking);
     own.counter("_written", "Pages that this node has made.", PagingHealth::written);
-    own.counter("_read", "Pages whose texts this node has read.", PagingHealth::read);
+    own.counter("_read", "Pages whose message bodies this node has read.", PagingHealth::read);
     metrics
         .of("pages_", () -> setup.room())
         .gauge(

@@ -110,7 +110,7 @@ class QueueMetrics {
         each(it -> it.pacing().isPaused() ? 1 : 0));
     each.gauge(
         "throttled_keys",
-        "Keys whose messages wait for their rate or the end of a hold.",
+        "Keys whose messages are held back by a rate limit or a hold.",
         QUEUE,
         each(it -> it.pacing().throttledKeys()));
     // These cannot be computed from the totals: when a partition moves to another node, its totals

@@ -28,16 +28,16 @@ class ScheduleMetrics {
 
   void describe(MetricSet<?> metrics) {
     var own = metrics.of("schedule_", () -> scheduler);
-    own.counter("sent", "Times of schedules whose messages this node has sent.", Scheduler::sent);
+    own.counter("sent", "Scheduled runs whose messages this node has sent.", Scheduler::sent);
     own.counter(
         "skipped",
-        "Times, or rows of missed times, that this node has skipped.",
+        "Scheduled runs, or series of missed runs, that this node has skipped.",
         Scheduler::skipped);
     var all = metrics.of("", this::lateness);
     all.gauge("schedules", "Schedules in the cluster, on the node in charge of them.", Map::size);
     all.gauge(
         "schedule_late_seconds",
-        "For how long the next time of a schedule has been due; else 0.",
+        "How long a schedule's next run has been overdue; otherwise 0.",
         "schedule",
         this::latest);
   }

@@ -38,7 +38,7 @@ class TopicMetrics {
     var each = metrics.of("topic_", this::stats);
     each.gauge(
         "depth",
-        "Messages that some subscription has not got yet.",
+        "Messages that some subscription has not received yet.",
         TOPIC,
         each(TopicStats::depth));
     each.gauge("subscriptions", "Subscribed queues.", TOPIC, each(it -> it.subscriptions().size()));

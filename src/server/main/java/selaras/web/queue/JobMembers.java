@@ -44,7 +44,7 @@ public class JobMembers {
       String member = body.pathOf("job_id");
       if (body.has("dedup_id")) {
         throw Problem.badMember(
-            member, "does not go with dedup_id, since it keeps duplicates out itself");
+            member, "cannot be combined with dedup_id, since it keeps duplicates out itself");
       }
       requireJobsIn(
           queue.orElseThrow(() -> Problem.badMember(member, "needs a queue; a topic has no jobs")),
@@ -62,7 +62,7 @@ public class JobMembers {
   String result(Body body, String member, String json, String queue, String receipt) {
     if (body.flag("moved")) {
       if (!json.isEmpty()) {
-        throw Problem.badMember(body.pathOf("moved"), "does not go with a result");
+        throw Problem.badMember(body.pathOf("moved"), "cannot be combined with a result");
       }
       return isJob(receipt) ? WorkQueue.MOVED : "";
     }

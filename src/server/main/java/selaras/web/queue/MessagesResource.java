@@ -124,14 +124,14 @@ public class MessagesResource {
   private static String onlyId(Query query) {
     for (String other : List.of("state", "cursor")) {
       if (query.optionalName(other).isPresent()) {
-        throw Problem.badMember(other, "does not go with message_id");
+        throw Problem.badMember(other, "cannot be combined with message_id");
       }
     }
     String id = query.name("message_id");
     if (!MessageSearch.isId(id)) {
       throw Problem.badMember(
           "message_id",
-          "is no id of a message, nor one of JMS or SQS; /search finds messages by other texts");
+          "is not a Selaras, JMS or SQS message id; /search finds messages by content");
     }
     return id;
   }
@@ -200,7 +200,7 @@ public class MessagesResource {
   private static JsonAnswer changed(String queue, Outcome outcome, String ifWrongState) {
     return switch (outcome) {
       case DONE -> QueueAnswers.success(queue);
-      case NOT_FOUND -> throw Problem.notFound("the queue has no message of this id");
+      case NOT_FOUND -> throw Problem.notFound("the queue has no message with this id");
       case WRONG_STATE -> throw wrongState(ifWrongState);
       case IN_TRANSACTION ->
           throw wrongState("a transaction holds the message; commit it or roll it back");

@@ -37,7 +37,7 @@ final class PropertiesJson {
     }
     PropertyType type =
         PropertyType.named(object.getString("type", ""))
-            .orElseThrow(() -> Problem.badMember(member + ".type", "is no type of a property"));
+            .orElseThrow(() -> Problem.badMember(member + ".type", "is not a property type"));
     JsonValue given = object.getOrDefault("label", JsonValue.NULL);
     String label =
         given == JsonValue.NULL ? "" : given instanceof JsonString s ? s.getString() : null;
@@ -65,7 +65,7 @@ final class PropertiesJson {
           default -> throw Problem.badMember(member, "must be a string, a number, true or false");
         };
     return MessageProperty.of(type, text, label)
-        .orElseThrow(() -> Problem.badMember(member, "is no value of the type " + type.word()));
+        .orElseThrow(() -> Problem.badMember(member, "is not a value of the type " + type.word()));
   }
 
   /** Returns the value of the member {@code properties}, or null if there are none. */

@@ -225,7 +225,7 @@ public class QueueAdminResource {
             .map(any -> QueueRequests.messageId(body, "message_id").toString());
     if (body.choice("to", "queue", "origin").equals("origin")) {
       if (messageId.isPresent()) {
-        throw Problem.badMember("message_id", "does not go with the origin");
+        throw Problem.badMember("message_id", "cannot be combined with the origin");
       }
       NameChecks rights = body.call().rights();
       Predicate<String> isAllowed =
@@ -311,7 +311,7 @@ public class QueueAdminResource {
   /** Programs also write {@code "all":true} for {@code "what":"all"}. */
   private static String whatToPurge(Body body) {
     if (body.has("all") && body.has("what")) {
-      throw Problem.badMember("all", "does not go with what");
+      throw Problem.badMember("all", "cannot be combined with what");
     }
     return body.flag("all") ? "all" : body.choice("what", "messages", "dead", "all", "lost");
   }

@@ -108,7 +108,8 @@ class QueueRequests {
   private Optional<String> name(Body body) {
     Optional<String> name = body.optionalName("name");
     if (name.isPresent() && body.has("dedup_id")) {
-      throw Problem.badMember("name", "does not go with dedup_id, which keeps the earlier message");
+      throw Problem.badMember(
+          "name", "cannot be combined with dedup_id, which keeps the earlier message");
     }
     return name;
   }
@@ -172,7 +173,7 @@ class QueueRequests {
     int perKey = query.count("per_key", 1, limits.batchMax());
     int backAfter = query.count("back_after", 0, UNLIMITED);
     if (selector.isPresent() && (perKey > 1 || backAfter > 0)) {
-      throw Problem.badMember("selector", "goes with neither per_key nor back_after");
+      throw Problem.badMember("selector", "cannot be combined with per_key or back_after");
     }
     return new Consume(max(query), visibility(query), autoAck, query.requestId())
         .inOrder(perKey, backAfter)
@@ -271,7 +272,7 @@ class QueueRequests {
     boolean dead = body.flag("dead");
     for (String kind : List.of("untried", "excused")) {
       if (body.flag(kind) && (dead || body.has("delay_ms"))) {
-        throw Problem.badMember(kind, "goes with neither dead nor delay_ms");
+        throw Problem.badMember(kind, "cannot be combined with dead or delay_ms");
       }
     }
     if (body.flag("untried")) {
@@ -298,7 +299,7 @@ class QueueRequests {
   /** Reads a nack of all messages of a poll. */
   Consume.Withdrawal withdraw(Body body) {
     if (body.flag("dead") || body.has("delay_ms")) {
-      throw Problem.badMember("poll_id", "goes with neither dead nor delay_ms");
+      throw Problem.badMember("poll_id", "cannot be combined with dead or delay_ms");
     }
     List<Body.Name> except =
         body.has("except")

@@ -39,7 +39,7 @@ final class TransactionAnswers {
                       .formatted(word(it.isCommitted())))
               .with("heuristic", word(it.isCommitted()));
       case TransactionOutcome.Unknown it ->
-          throw Problem.notFound("no transaction of this id is prepared");
+          throw Problem.notFound("no transaction with this id is prepared");
     };
   }
 
@@ -68,7 +68,7 @@ final class TransactionAnswers {
 
   static JsonAnswer forgotten(String id, boolean wasKept) {
     if (!wasKept) {
-      throw Problem.notFound("no transaction of this id has a heuristic outcome");
+      throw Problem.notFound("no transaction with this id has a heuristic outcome");
     }
     return JsonAnswer.success().with(ID, id);
   }

@@ -155,7 +155,7 @@ public class TransactionsResource {
       return entry.call().require(Right.SEND, NameKind.QUEUE, entry.name("queue"));
     }
     if (entry.has("queue")) {
-      throw Problem.badMember("messages[" + index + "].topic", "does not go with queue");
+      throw Problem.badMember("messages[" + index + "].topic", "cannot be combined with queue");
     }
     return HiddenQueue.of(entry.call().require(Right.SEND, NameKind.TOPIC, entry.name("topic")));
   }

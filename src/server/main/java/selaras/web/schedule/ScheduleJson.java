@@ -76,7 +76,8 @@ class ScheduleJson {
     }
     String name = body.name(isTopic ? "topic" : "queue");
     if ((isTopic ? TemporaryName.TOPIC : TemporaryName.QUEUE).matches(name)) {
-      throw TemporaryRefusedException.unsupported("a schedule cannot send to a temporary");
+      throw TemporaryRefusedException.unsupported(
+          "a schedule cannot send to a temporary queue or topic");
     }
     return new ScheduleDefinition.Destination(name, isTopic);
   }
@@ -105,7 +106,7 @@ class ScheduleJson {
     try {
       return ZoneId.of(id);
     } catch (DateTimeException e) {
-      throw Problem.badMember("zone", id + " is no time zone; give one such as Europe/Berlin");
+      throw Problem.badMember("zone", id + " is not a time zone; give one such as Europe/Berlin");
     }
   }
 
@@ -119,7 +120,7 @@ class ScheduleJson {
     if (message.properties().size() > max
         || !Collections.disjoint(message.properties().keySet(), own)) {
       throw Problem.badMember(
-          "properties", "must have at most " + max + " members, and none of " + own);
+          "properties", "must have at most " + max + " fields, and none of " + own);
     }
     return message;
   }

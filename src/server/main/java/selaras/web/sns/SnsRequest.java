@@ -17,7 +17,7 @@ record SnsRequest(FormTree form, String path) {
     try {
       return new SnsRequest(FormTree.parse(form), "");
     } catch (IllegalArgumentException e) {
-      throw new SnsException("MalformedQueryString", 400, "The request is no form.");
+      throw new SnsException("MalformedQueryString", 400, "The request is not a form.");
     }
   }
 

@@ -145,7 +145,7 @@ public class SqsReceiver {
               case ConsumeOutcome.Delivered it -> it.deliveries();
               case ConsumeOutcome.OverLimit it -> throw Problem.tooMany(it.limit());
               case ConsumeOutcome.NodeStops it ->
-                  throw SqsException.unavailable("This node stops; another one can answer.");
+                  throw SqsException.unavailable("This node is stopping; try another one.");
             });
   }
 

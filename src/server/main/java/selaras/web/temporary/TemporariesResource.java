@@ -103,7 +103,8 @@ public class TemporariesResource {
         .map(
             name -> {
               if (!TemporaryName.isAny(name.text())) {
-                throw Problem.badMember(name.member(), "is not the name of a temporary");
+                throw Problem.badMember(
+                    name.member(), "is not the name of a temporary queue or topic");
               }
               return body.call().unlessForeign(name.text());
             })

@@ -26,7 +26,8 @@ public record TlsSettings(Optional<TlsFiles> files, int port, boolean required, 
    */
   public static Optional<TlsFiles> files(Optional<Path> key, Optional<Path> certificate) {
     if (key.isPresent() != certificate.isPresent()) {
-      throw new IllegalArgumentException("api.tls.key and api.tls.certificate belong together");
+      throw new IllegalArgumentException(
+          "api.tls.key and api.tls.certificate must be set together");
     }
     return key.map(file -> new TlsFiles(file, certificate.orElseThrow()));
   }

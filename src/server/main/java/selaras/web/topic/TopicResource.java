@@ -214,7 +214,9 @@ public class TopicResource {
     if (filter.length() > Selector.MAX_FILTER_CHARS) {
       throw Problem.badMember(
           "filter",
-          "is no valid selector: it is longer than " + Selector.MAX_FILTER_CHARS + " characters");
+          "is not a valid selector: it is longer than "
+              + Selector.MAX_FILTER_CHARS
+              + " characters");
     }
     try {
       Selector.of(filter);

@@ -41,7 +41,7 @@ final class DefinitionsReaderTest {
         "queues:~  - a|line 2: queues must have lines",
         "queues:~  a:~    depth_max:5|line 3: queue a must have lines",
         "queues:~\ta: {}|line 2: indent with spaces",
-        "queues:~  a: {depth_max: 010}|line 2: 010 is no plain decimal",
+        "queues:~  a: {depth_max: 010}|line 2: 010 is not a plain decimal",
         "queues:~  a: {b: !file c}|line 2: the tag !file",
         "queues:~  a: &a {b: *a}|line 2: the alias stands inside its own anchor",
         "queues:~  a: &a~    <<: *a|line 3: the alias stands inside its own anchor",
@@ -74,7 +74,7 @@ final class DefinitionsReaderTest {
 
     assertThatThrownBy(() -> read(text.formatted(value)))
         .hasMessageStartingWith(
-            "line 3: if %s is a text, put it in quotes: message: %s;", value, quoted);
+            "line 3: if %s is a string, put it in quotes: message: %s;", value, quoted);
     assertThat(read(text.formatted(quoted)).get("schedule a")).contains(quoted);
   }
 
@@ -82,9 +82,9 @@ final class DefinitionsReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "schedules:~  a: {cron: */5 * * * *, queue: b}|line 2: if a text begins with *, put it in quotes",
-        "queues:~  @home: {}|line 2: if a text begins with @, put it in quotes",
-        "queues:~  a:~    key: !now|line 3: the tag !now is not supported; if a text begins with !, put it in quotes",
+        "schedules:~  a: {cron: */5 * * * *, queue: b}|line 2: if a string begins with *, put it in quotes",
+        "queues:~  @home: {}|line 2: if a string begins with @, put it in quotes",
+        "queues:~  a:~    key: !now|line 3: the tag !now is not supported; if a string begins with !, put it in quotes",
         "queues:~  a:~    key: \"C:\\dir\"|line 3: a backslash in double quotes begins an escape",
         "queues:~  a:~    b:\u00a01~    c: 2|line 4: replace the no-break space in line 3",
         "queues:~  a:~    b: 1~    c:\u00a02~    d: 3|line 5: replace the no-break space in line 4",

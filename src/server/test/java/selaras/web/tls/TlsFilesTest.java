@@ -36,7 +36,7 @@ final class TlsFilesTest {
   @Test
   void settings_thatDoNotFit_areRefused() {
     assertThatThrownBy(() -> TlsSettings.files(Optional.of(good.key()), Optional.empty()))
-        .hasMessageContaining("belong together");
+        .hasMessageContaining("must be set together");
     Duration second = Duration.ofSeconds(1);
     assertThatThrownBy(() -> new TlsSettings(Optional.empty(), 8443, true, second))
         .hasMessageContaining("api.tls.required");

@@ -199,7 +199,7 @@ public final class RetryingLogAppender extends GrpcLogAppender {
         if (System.nanoTime() - begun > WORKED_NANOS) {
           failures = 0;
         }
-        LOG.log(Level.INFO, () -> this + " failed, and goes on", e);
+        LOG.log(Level.INFO, () -> this + " failed, and continues", e);
         continueOnNewConnection(e);
       }
     }

@@ -24,9 +24,9 @@ record DiskRoom(long freeBytes, long fileBytes, long dataBytes, long maxBytes) {
     long freeNeeded = Math.max(copyBytes * 3 / 2, roomFor(copyBytes) - fileBytes);
     if (freeBytes < freeNeeded) {
       return Optional.of(
-          ("The disk of Redis has %d MB free, and needs %d MB. Each restart writes a new copy of"
-                  + " the data, about %d MB, and without room for it the server returns only"
-                  + " while the others work. Enlarge the disk, or consume or purge messages.")
+          ("The Redis disk has %d MB free, and needs %d MB. Each restart writes a new"
+                  + " copy of the data, about %d MB, and without room for it the server returns"
+                  + " only while the others work. Enlarge the disk, or consume or purge messages.")
               .formatted(freeBytes >> 20, freeNeeded >> 20, copyBytes >> 20));
     }
     if (freeBytes + fileBytes < roomFor(maxBytes)) {

@@ -60,7 +60,7 @@ public final class OwnDiskWatch implements AutoCloseable {
     try {
       readFigures();
     } catch (JedisException e) {
-      LOG.log(Level.DEBUG, "Redis at " + own + " has not told the size of its data", e);
+      LOG.log(Level.DEBUG, "Redis at " + own + " has not reported the size of its data", e);
       disconnect();
     }
     warnings =

@@ -112,7 +112,8 @@ public final class RedisTemporaries implements Temporaries {
 
   public void start(Duration interval, ScheduledExecutorService timer) {
     Duration outage = interval.plus(LATENESS_MAX);
-    RepeatedTask.every(interval, "the removal of temporaries", () -> sweep(outage), timer);
+    RepeatedTask.every(
+        interval, "the removal of temporary queues and topics", () -> sweep(outage), timer);
   }
 
   /**
