@@ -55,7 +55,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: selaras, instance: "node-1:8001"}
             exp_annotations:
-              summary: "node-1:8001 gives no metrics"
+              summary: "node-1:8001 is not reporting metrics"
               description: If it is down and one more of three nodes fails, no lock can be acquired. Start the node again, or remove it from the cluster and from prometheus.yml. If it runs, Prometheus has no valid token for it; see docker/prometheus/prometheus.yml.
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing",severity="critical"})

@@ -8,7 +8,7 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} gives no metrics"
+          summary: "{{ $labels.instance }} is not reporting metrics"
           description: If it is down and one more of three nodes fails, no lock can be acquired. Start the node again, or remove it from the cluster and from prometheus.yml. If it runs, Prometheus has no valid token for it; see docker/prometheus/prometheus.yml.
 
       - alert: SelarasNoLeader
@@ -19,8 +19,10 @@ groups:
         for: 15s
         labels: {severity: critical}
         annotations:
-          summary: no node leads
-          description: Lock calls answer 503. Are two of three nodes up, and can they reach each other? See docs/operating/troubleshooting.md#lock-calls-answer-503.
+          summary: the cluster has no leader
+          description: >-
+            Lock calls return 503. Are two of three nodes up, and can they reach each other? See
+            docs/operating/troubleshooting.md#lock-calls-answer-503.
 
       - alert: SelarasNodeWithoutLeader
         expr: selaras_raft_has_leader == 0
@@ -28,7 +30,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} knows no leader"
-          description: It is cut off from the others, or its disk is full; its lock calls answer 503. Look at its network, certificates and disk.
+          description: >-
+            It is cut off from the others, or its disk is full; its lock calls return 503. Look at its network,
+            certificates and disk.
 
       - alert: SelarasManyElections
         expr: max by (job, cluster, namespace, env) (increase(selaras_raft_leader_changes_total[10m])) > 5
@@ -58,13 +62,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the disk of {{ $labels.instance }} has {{ $value | humanizePercentage }} left"
-          description: A node whose disk is full takes no part in the cluster. Make room on the disk of raft.dir. See docs/operating/cluster.md#a-full-disk.
+          description: >-
+            A node whose disk is full takes no part in the cluster. Free up space on the disk of raft.dir. See
+            docs/operating/cluster.md#a-full-disk.
 
       - alert: SelarasCertificateEnds
         expr: selaras_certificate_remaining_seconds < 14 * 86400
         labels: {severity: warning}
         annotations:
-          summary: "a certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
+          summary: "a certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           description: Renew {{ $labels.key }}. A renewed raft.tls.certificate is used after a restart of the node.
 
       - alert: SelarasTokensRefused
@@ -72,7 +78,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} cannot use its changed tokens file"
+          summary: "{{ $labels.instance }} cannot use its changed token file"
           description: The previous tokens stay valid, removed ones too. The node's log names the line.
 
       - alert: SelarasTokensDiffer
@@ -102,7 +108,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: one lock call in a hundred takes over {{ $value | humanizeDuration }}
-          description: Look at the time that the disks need (selaras_raft_log_sync_seconds), and at the processors.
+          description: Check disk latency (selaras_raft_log_sync_seconds), and CPU load.
 
       - alert: SelarasLockTableFull
         expr: selaras_lock_table_bytes / selaras_lock_table_limit_bytes > 0.8
@@ -110,7 +116,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the lock table of {{ $labels.instance }} has {{ $value | humanizePercentage }} of its memory"
-          description: At 100% new locks, waits and sessions are answered with 429. See docs/operating/troubleshooting.md#calls-answer-429.
+          description: >-
+            At 100% new locks, waits and sessions are refused with 429. See
+            docs/operating/troubleshooting.md#calls-answer-429.
 
       - alert: SelarasDeadLetters
         expr: sum by (job, cluster, namespace, env, queue) (selaras_queue_dead) > 0
@@ -214,7 +222,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "a message of {{ or $labels.queue `a queue not shown by itself` }} has waited for {{ $value | humanizeDuration }}"
-          description: Is a consumer there? See docs/operating/troubleshooting.md#a-queue-grows.
+          description: Is a consumer running? See docs/operating/troubleshooting.md#a-queue-grows.
 
       - alert: SelarasHandlerStuck
         expr: max by (job, cluster, namespace, env, queue) (selaras_queue_oldest_running_seconds) > 3600
@@ -258,16 +266,19 @@ groups:
         for: 15s
         labels: {severity: critical}
         annotations:
-          summary: "Redis does not answer {{ $labels.instance }}"
-          description: Queue and cache answer 503; locks keep working. See docs/operating/redis-failures.md#redis-is-gone.
+          summary: "Redis is not responding to {{ $labels.instance }}"
+          description: >-
+            Queue and cache return 503; locks keep working. See docs/operating/redis-failures.md#redis-is-gone.
 
       - alert: SelarasRedisWaits
         expr: selaras_redis_failover_state{state="serving"} == 0
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} waits for a master of Redis with a majority"
-          description: Queue and cache answer 503. Start the servers that selaras status calls awaited. See docs/operating/redis-failures.md#queues-wait-for-a-redis-server.
+          summary: "{{ $labels.instance }} waits for a Redis master with a majority"
+          description: >-
+            Queue and cache return 503. Start the servers that selaras status calls awaited. See
+            docs/operating/redis-failures.md#queues-wait-for-a-redis-server.
 
       - alert: SelarasRedisServerMissing
         expr: min by (job, cluster, namespace, env, member) (selaras_redis_failover_server_ready) == 0
@@ -275,7 +286,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the Redis of {{ $labels.member }} confirms no changes"
-          description: If one more of three servers fails, queue and cache answer 503. The command selaras status says why. See docs/operating/redis-failures.md#a-redis-server-is-missing.
+          description: >-
+            If one more of three servers fails, queue and cache return 503. The command selaras status says why. See
+            docs/operating/redis-failures.md#a-redis-server-is-missing.
 
       - alert: SelarasRedisMasterChangesOften
         expr: >-
@@ -283,7 +296,7 @@ groups:
           - max by (job, cluster, namespace, env) (selaras_redis_failover_epoch offset 10m) > 5
         labels: {severity: warning}
         annotations:
-          summary: the nodes have chosen a master of Redis {{ $value }} times in ten minutes
+          summary: the nodes have chosen a Redis master {{ $value }} times in ten minutes
           description: The log of the nodes has the reason for each change. See docs/operating/redis-failures.md#the-master-of-redis-changes-often.
 
       - alert: SelarasRedisEvicts
@@ -309,15 +322,19 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the Redis of {{ $labels.instance }} has fewer replicas than redis.wait_replicas or min-replicas-to-write demands"
-          description: Queue and cache answer 503; locks keep working. Start the missing replicas. See docs/reference/redis.md#fail-over-of-an-external-redis.
+          description: >-
+            Queue and cache return 503; locks keep working. Start the missing replicas. See
+            docs/reference/redis.md#fail-over-of-an-external-redis.
 
       - alert: SelarasRedisDiskTooSmall
         expr: selaras_redis_warnings{setting="disk-space"} > 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "the Redis of {{ $labels.instance }} is short of room on its disk"
-          description: After a restart it may have no room for a copy of its data. Enlarge the disk before you restart a server; selaras doctor says by how much. See docs/operating/sizing.md.
+          summary: "the Redis of {{ $labels.instance }} is low on disk space"
+          description: >-
+            After a restart it may have no space for a copy of its data. Enlarge the disk before you restart a server;
+            selaras doctor says by how much. See docs/operating/sizing.md.
 
       - alert: SelarasPageUnreadable
         expr: max by (job, cluster, namespace, env) (selaras_redis_warnings{setting="unreadable-pages"}) > 0
@@ -334,7 +351,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot write pages"
-          description: Deep queues will refuse messages at their share of Redis. Make room on the disks, or consume messages. The node's log has the cause. See docs/operating/backlogs.md#when-the-disks-are-full.
+          description: >-
+            Deep queues will refuse messages at their Redis memory quota. Free up space on the disks, or consume
+            messages. The node's log has the cause. See docs/operating/backlogs.md#when-the-disks-are-full.
 
       - alert: SelarasPagesLacking
         expr: selaras_pages_lacking > 0
@@ -342,7 +361,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} lacks {{ $value }} pages"
-          description: Their messages have a copy less. Stop no other node until selaras wait-ready succeeds. See docs/operating/backlogs.md#turn-pages-on.
+          description: >-
+            Their messages have one copy fewer. Stop no other node until selaras wait-ready succeeds. See
+            docs/operating/backlogs.md#turn-pages-on.
 
       - alert: SelarasPagesFillDisk
         # Within six hours. A burst that ends within ten minutes does not count.
@@ -350,7 +371,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "the pages of deep queues will soon have no room on the disk of {{ $labels.instance }}"
+          summary: "the pages of deep queues will soon have no space on the disk of {{ $labels.instance }}"
           description: When a majority of the disks is full, deep queues refuse messages. Consume them, or enlarge the disk of pages.dir. See docs/operating/backlogs.md#when-the-disks-are-full.
 
       - alert: SelarasRedisAtRisk

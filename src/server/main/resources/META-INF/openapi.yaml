@@ -6,15 +6,14 @@ info:
   title: Selaras
   version: "1"
   description: >-
-    Locks replicated by Raft, a queue on Redis and a coherent cache in front of Redis. Any node serves
-    any call. A body may be sent with Content-Encoding gzip. A call for the role operator answers 400 to every
-    member and query parameter that it does not know. Any other call answers 400 to one of its own in another
-    spelling or place, such as ttl for ttl_ms, and ignores the rest. Every call
-    that changes something accepts a request_id. If it is sent again with the same request_id within five minutes,
-    to any node, it gets the same response and has no second effect. A request_id of the form series~NAME~NUMBER,
-    with a random name of 16 to 64 characters and a number from 1, belongs to a series of calls that are made one
-    after the other. Only the latest response of a series is kept, and a call with a lower number may get 409 request
-    superseded.
+    Locks replicated by Raft, a queue on Redis and a coherent cache in front of Redis. Any node serves any call. A body
+    may be sent with Content-Encoding gzip. Operator calls return 400 for any unknown field or query parameter. Other
+    calls return 400 for a known field that is misspelled or misplaced, such as ttl for ttl_ms, and ignore the rest.
+    Every call that changes something accepts a request_id. If it is sent again with the same request_id within five
+    minutes, to any node, it gets the same response and has no second effect. A request_id of the form
+    series~NAME~NUMBER, with a random name of 16 to 64 characters and a number from 1, belongs to a series of calls that
+    are made one after the other. Only the latest response of a series is kept, and a call with a lower number may get
+    409 request superseded.
 servers:
   - {url: /, description: This node}
 tags:
@@ -23,7 +22,7 @@ tags:
   - {name: queue, description: "At least once, first in, first out"}
   - {name: job, description: "Messages with a state and a result, and joins that wait for them"}
   - {name: topic, description: One message for many queues}
-  - {name: schedule, description: Messages at certain times}
+  - {name: schedule, description: Messages sent on a schedule}
   - {name: temporary, description: "Temporary queues and topics, and named subscriptions"}
   - {name: cache, description: Coherent copies of values in Redis}
   - {name: node, description: Status of this node and its view of the others}
@@ -43,15 +42,15 @@ paths:
       operationId: acquireLock
       summary: Acquire a lock
       description: >-
-        For the role client.
-        A holder that already has the lock gets the same lock again, with already_held. With wait_ms the call waits,
-        first come, first served, until its client disconnects. A holder that asks for the other lock_type converts its
-        lock: to shared at once, to exclusive with a new token, ahead of all who wait. On a lock that is held,
-        session_id attaches it to the session, and ttl_ms sets a new lease, but never a shorter one. A caller also stops
-        waiting when it gets a 503, except from a node that stops, or when its node has restarted or has been silent for
-        ten seconds. With a request_id it keeps its place if it has called another node by then. If the lock was granted
-        just before, it is held until its lease ends. One holder may have 500 waiting calls at a node, of these 50 for
-        one resource. A holder that asks for some of the resources of a lock that it holds gets a 409 deadlock.
+        For the role client. A holder that already has the lock gets the same lock again, with already_held. With
+        wait_ms the call waits, first come, first served, until its client disconnects. A holder that asks for the other
+        lock_type converts its lock: to shared at once, to exclusive with a new token, ahead of all waiters. On a lock
+        that is held, session_id attaches it to the session, and ttl_ms sets a new lease, but never a shorter one. A
+        caller also stops waiting when it gets a 503, except from a node that is shutting down, or when its node has
+        restarted or has been silent for ten seconds. With a request_id it keeps its place if it has called another node
+        by then. If the lock was granted just before, it is held until its lease ends. One holder may have 500 waiting
+        calls at a node, including up to 50 for one resource. A holder that asks for some of the resources of a lock
+        that it holds gets a 409 deadlock.
       requestBody:
         required: true
         content:
@@ -108,12 +107,12 @@ paths:
       description: For the role reader.
       parameters:
         - {name: prefix, in: query, description: lists only names that begin with it, schema: {type: string}, example: file}
-        - {name: limit, in: query, description: resources on a page, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, example: 10}
-        - {name: after, in: query, description: next of the previous page, schema: {type: string}}
+        - {name: limit, in: query, description: resources per page, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, example: 10}
+        - {name: after, in: query, description: "`next` value from the previous page", schema: {type: string}}
         - {$ref: "#/components/parameters/consistency"}
       responses:
         "200":
-          description: A page; next is missing on the last one
+          description: A page; next is omitted on the last one
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Listed"}
@@ -323,11 +322,11 @@ paths:
       operationId: followLock
       summary: Stream the events of a resource
       description: >-
-        For the role reader.
-        Server-Sent Events from any node; with the id of an event, the stream continues after it at another node. The
-        events are queued and left (a caller began to wait, or stopped waiting without the lock), granted, released,
-        expired and lost (an operator revoked it, whom the event names), and missed (events after the given id are no
-        longer available; list the locks again). A client that reads nothing for ten seconds is disconnected.
+        For the role reader. Server-Sent Events from any node; with the id of an event, the stream continues after it at
+        another node. The events are queued and left (a caller began to wait, or stopped waiting without the lock),
+        granted, released, expired and lost (an operator revoked it, and is named in the event), and missed (events
+        after the given id are no longer available; list the locks again). A client that reads nothing for ten seconds
+        is disconnected.
       parameters: [{$ref: "#/components/parameters/last_event_id"}, {$ref: "#/components/parameters/after_event"}]
       responses:
         "200": {$ref: "#/components/responses/Events"}
@@ -352,8 +351,8 @@ paths:
       summary: Stream the events of all resources
       description: For the role reader.
       parameters:
-        - {name: prefix, in: query, description: of the resources, schema: {type: string}}
-        - {name: holder_id, in: query, description: of the locks, schema: {type: string}}
+        - {name: prefix, in: query, description: a resource name prefix, schema: {type: string}}
+        - {name: holder_id, in: query, description: only events for this holder's locks, schema: {type: string}}
         - {name: event, in: query, description: only events of this name, schema: {type: string, default: any, enum: [any, queued, granted, left, released, expired, lost]}}
         - {$ref: "#/components/parameters/last_event_id"}
         - {$ref: "#/components/parameters/after_event"}
@@ -470,8 +469,8 @@ paths:
                 - {$ref: "#/components/schemas/QueueMessage"}
                 - type: object
                   properties:
-                    messages: {type: array, minItems: 1, maxItems: 100, description: several instead of one, items: {$ref: "#/components/schemas/QueueMessage"}}
-                    wait_ms: {type: integer, minimum: 0, maximum: 3600000, default: 0, description: milliseconds to wait while there is room for none of the messages}
+                    messages: {type: array, minItems: 1, maxItems: 100, description: "a batch of messages, instead of a single one", items: {$ref: "#/components/schemas/QueueMessage"}}
+                    wait_ms: {type: integer, minimum: 0, maximum: 3600000, default: 0, description: milliseconds to wait while none of the messages fit}
                     request_id: {$ref: "#/components/schemas/Name"}
                     fence: {$ref: "#/components/schemas/Fence"}
             examples:
@@ -500,12 +499,11 @@ paths:
       operationId: consume
       summary: Consume the next messages under a lease
       description: >-
-        For the role client.
-        A message that is not acknowledged within its lease is delivered again. With wait_ms the call waits for a
-        message if there is none, first come, first served at each node. If the caller hangs up while a message is on
-        its way, the next consumer gets it, and the delivery does not count. With a request_id, the message is kept for
-        a retry with the same id until its lease ends. With ack=auto, a message is lost if the caller hangs up, its wait
-        ends or the node stops at that moment.
+        For the role client. A message that is not acknowledged within its lease is delivered again. With wait_ms the
+        call waits for a message if there is none, first come, first served at each node. If the caller disconnects
+        while a message is on its way, the next consumer gets it, and the delivery does not count. With a request_id,
+        the message is kept for a retry with the same id until its lease ends. With ack=auto, a message is lost if the
+        caller disconnects, its wait ends or the node stops at that moment.
       parameters:
         - {$ref: "#/components/parameters/consume_wait_ms"}
         - {$ref: "#/components/parameters/consume_visibility_ms"}
@@ -517,7 +515,7 @@ paths:
         - {$ref: "#/components/parameters/consume_consumer"}
         - {$ref: "#/components/parameters/consume_takeover"}
         - {$ref: "#/components/parameters/consume_follow_groups"}
-        - {name: selector, in: query, description: "only matching messages are taken, and the others keep their places; goes with neither per_key nor back_after", schema: {$ref: "#/components/schemas/Selector"}}
+        - {name: selector, in: query, description: "only matching messages are taken, and the others keep their places; cannot be combined with per_key or back_after", schema: {$ref: "#/components/schemas/Selector"}}
         - {$ref: "#/components/parameters/request_id"}
       responses:
         "200":
@@ -583,7 +581,7 @@ paths:
     post:
       tags: [queue]
       operationId: heartbeat
-      summary: Show that a program which holds messages is alive
+      summary: Send a heartbeat for a consumer that holds messages
       description: >-
         For the role client.
         A consumer with a name makes this call every heartbeat_ms while it holds messages. It extends no lease.
@@ -598,7 +596,7 @@ paths:
                 consumer: {$ref: "#/components/schemas/Name"}
                 takeover: {type: boolean, default: false, description: as in its consume calls}
                 closed: {type: boolean, default: false, description: "the consumer has closed, and another one may be the single active consumer"}
-                poll_id: {type: string, description: "with closed: its last consume call, if that got no response. Its messages are returned, and if it arrives later, it does not take the turn"}
+                poll_id: {type: string, description: "with closed: its last consume call, if that got no response. Its messages are returned, and if it arrives later, it does not become the active consumer"}
             examples:
               alive: {value: {consumer: billing-7}}
       responses:
@@ -613,14 +611,13 @@ paths:
       operationId: subscribe
       summary: Receive messages as they arrive
       description: >-
-        For the role client.
-        Server-Sent Events. At most credit messages are unacknowledged at a time. Each has a lease, and an ack or nack
-        of its receipt, at any node, lets the next one come. After a disconnection, unacknowledged messages are
-        delivered again when their leases end, since the subscriber may still acknowledge them. The server closes the
-        stream after two leases in a row ended and no receipt was used.
+        For the role client. Server-Sent Events. At most credit messages are unacknowledged at a time. Each has a lease,
+        and an ack or nack of its receipt, at any node, allows the next delivery. After a disconnection, unacknowledged
+        messages are delivered again when their leases end, since the subscriber may still acknowledge them. The server
+        closes the stream after two leases in a row ended and no receipt was used.
       parameters:
         - {name: credit, in: query, description: messages that may be unacknowledged, schema: {type: integer, minimum: 1, maximum: 1000, default: 10}, example: 2}
-        - {name: visibility_ms, in: query, description: "milliseconds of each lease; by default that of the queue", schema: {type: integer, minimum: 1, maximum: 43200000}}
+        - {name: visibility_ms, in: query, description: "the lease duration in milliseconds; defaults to the queue's", schema: {type: integer, minimum: 1, maximum: 43200000}}
       responses:
         "200":
           description: The stream, which does not end
@@ -668,7 +665,7 @@ paths:
               properties:
                 url: {type: string, format: uri, maxLength: 256}
                 secret: {type: string, maxLength: 256, description: "signs each message; a random one by default"}
-                max_in_flight: {type: integer, minimum: 1, maximum: 64, default: 8, description: calls at the same time; up to twice as many while another node takes over}
+                max_in_flight: {type: integer, minimum: 1, maximum: 64, default: 8, description: concurrent calls; up to twice as many while another node takes over}
                 timeout_ms: {type: integer, minimum: 1, maximum: 60000, default: 10000, description: milliseconds that one call may take}
                 request_id: {$ref: "#/components/schemas/Name"}
             examples:
@@ -776,7 +773,7 @@ paths:
                 error: {type: string, description: "why the message has failed; its dead letter shows the first 1,000 characters of the latest error"}
                 untried: {type: boolean, default: false, description: the message was not processed; it returns to its place and this delivery is not counted}
                 poll_id: {$ref: "#/components/schemas/Name"}
-                excused: {type: boolean, default: false, description: "the failure was not the fault of the message; it comes again at once, and this delivery does not count towards max_deliveries"}
+                excused: {type: boolean, default: false, description: "the failure was not the fault of the message; it is redelivered immediately, and this delivery does not count towards max_deliveries"}
                 consumer: {type: string, description: "with poll_id: as in that call"}
                 takeover: {type: boolean, default: false, description: "with poll_id: as in that call"}
                 except: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Name"}, description: "with poll_id: the receipts that have arrived from another attempt of that call, which stay valid"}
@@ -805,7 +802,7 @@ paths:
               properties:
                 receipt: {$ref: "#/components/schemas/Name"}
                 receipts: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Name"}}
-                progress: {description: "with receipt: how far its job is. Any JSON of at most 1,024 bytes"}
+                progress: {description: "with receipt: the job's progress. Any JSON of at most 1,024 bytes"}
                 untried: {type: boolean, default: false, description: "no handler has started yet, so the time limit counts from now"}
                 request_id: {$ref: "#/components/schemas/Name"}
                 visibility_ms: {type: integer, minimum: 1, maximum: 43200000, default: 30000, description: milliseconds from now}
@@ -823,11 +820,11 @@ paths:
     get:
       tags: [queue]
       operationId: listConsumers
-      summary: List who holds messages, or has asked for some in the last five minutes
+      summary: List consumers that hold messages or have polled in the last five minutes
       description: For the role reader. Consumers with the same name, principal, address and protocol are one entry.
       responses:
         "200":
-          description: The consumers, the latest first
+          description: The consumers, newest first
           content:
             application/json:
               schema:
@@ -843,11 +840,11 @@ paths:
                       required: [address, protocol, seen_ago_ms]
                       properties:
                         principal: {type: string}
-                        name: {type: string, description: "of its program, from the parameter consumer or the application id of an SDK of AWS"}
+                        name: {type: string, description: "the client's name, from the consumer parameter or the AWS SDK application id"}
                         in_flight: {type: integer, description: "the messages that it holds, if that is known"}
                         address: {type: string, description: the address from which the node was called}
                         protocol: {type: string, enum: [poll, subscribe, sqs]}
-                        seen_ago_ms: {type: integer, format: int64, description: up to ten seconds too large}
+                        seen_ago_ms: {type: integer, format: int64, description: may be overstated by up to ten seconds}
               example: {success: true, queue: orders, consumers: [{principal: app, address: 10.0.0.21, protocol: poll, seen_ago_ms: 2100}]}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -858,12 +855,14 @@ paths:
       tags: [queue]
       operationId: listMessages
       summary: "List the messages in a state, or find one by its id"
-      description: For the role reader. The oldest come first; ready ones and dead letters come partition by partition. A page may be short or empty although another follows.
+      description: >-
+        For the role reader. The oldest come first; ready ones and dead letters come partition by partition. A page may
+        be short or empty even if another follows.
       parameters:
         - {name: state, in: query, schema: {type: string, enum: [in_flight, ready, delayed, waiting, dead], default: in_flight}}
         - {$ref: "#/components/parameters/max"}
-        - {name: cursor, in: query, description: from the page before, schema: {type: string}}
-        - {name: message_id, in: query, description: "instead of a state; the list then has this message, or none. Also takes a JMSMessageID or the MessageId of SQS", schema: {type: string}}
+        - {name: cursor, in: query, description: from the previous page, schema: {type: string}}
+        - {name: message_id, in: query, description: "instead of a state; the list then has this message, or none. Also takes a JMSMessageID or an SQS MessageId", schema: {type: string}}
       responses:
         "200":
           description: The messages
@@ -875,8 +874,8 @@ paths:
                 properties:
                   success: {$ref: "#/components/schemas/Success"}
                   queue: {type: string}
-                  cursor: {type: string, description: missing on the last page}
-                  partial: {type: boolean, description: "an id of JMS or SQS was not found, but only the first messages of each state were read"}
+                  cursor: {type: string, description: omitted on the last page}
+                  partial: {type: boolean, description: "a JMS or SQS message id was not found, but only the first messages of each state were read"}
                   messages:
                     type: array
                     items: {$ref: "#/components/schemas/InspectedMessage"}
@@ -918,16 +917,16 @@ paths:
       summary: "Find messages by text, key, name or property"
       description: >-
         For the role reader. Give at least one condition; a message must meet all. One call reads at most ten pages of
-        500 messages, so repeat it with the same conditions and the cursor until that is missing. A message that changes
-        its state meanwhile may come twice, or not at all.
+        500 messages, so repeat it with the same conditions and the cursor until no cursor is returned. A message that
+        changes its state meanwhile may appear twice, or not at all.
       parameters:
-        - {name: text, in: query, description: "a part of the body, key, name, job_id, error or a property's value, in any case; or the whole id of the queue, of JMS or of SQS", schema: {type: string}, example: A-1017}
+        - {name: text, in: query, description: "a part of the body, key, name, job_id, error or a property's value, ignoring case; or a complete Selaras, JMS or SQS message id", schema: {type: string}, example: A-1017}
         - {name: key, in: query, schema: {type: string}}
         - {name: name, in: query, schema: {type: string}}
         - {name: property, in: query, description: "NAME=VALUE, or NAME for any value", schema: {type: string}}
         - {name: state, in: query, description: all states by default, schema: {type: string, enum: [in_flight, ready, delayed, waiting, dead]}}
         - {$ref: "#/components/parameters/max"}
-        - {name: cursor, in: query, description: from the call before, schema: {type: string}}
+        - {name: cursor, in: query, description: from the previous call, schema: {type: string}}
       responses:
         "200":
           description: The messages that this call has found
@@ -940,8 +939,8 @@ paths:
                   success: {$ref: "#/components/schemas/Success"}
                   queue: {type: string}
                   messages: {type: array, items: {$ref: "#/components/schemas/InspectedMessage"}}
-                  searched: {type: integer, description: how many messages this call has passed}
-                  unreadable: {type: integer, description: "how many of these were not found, but have a body of bytes that is no UTF-8 and may hide the text; missing for none"}
+                  searched: {type: integer, description: how many messages this call scanned}
+                  unreadable: {type: integer, description: "how many of these did not match, but have a binary body that is not UTF-8 and may hide the text; omitted if there are none"}
                   total: {type: integer, format: int64, description: "how many there are to search; only without a cursor in the request"}
                   cursor: {type: string, description: missing when all are searched}
               example: {success: true, queue: orders, messages: [], searched: 4000, total: 90000, cursor: ready.0-40af400000000000}
@@ -953,7 +952,7 @@ paths:
     post:
       tags: [queue]
       operationId: giveBackMessage
-      summary: Make a message ready that is in flight or delayed
+      summary: Make an in-flight or delayed message ready
       description: For the role operator. The receipt of its consumer becomes invalid, and that delivery does not count.
       requestBody:
         required: true
@@ -1011,7 +1010,7 @@ paths:
       description: For the role reader. A time in which the queue was empty and unused has only a point at each end.
       responses:
         "200":
-          description: "The points, the oldest first"
+          description: "The points, oldest first"
           content:
             application/json:
               schema:
@@ -1026,7 +1025,7 @@ paths:
                     items:
                       type: object
                       properties:
-                        at: {type: integer, format: int64, description: milliseconds since 1970 by the clock of Redis}
+                        at: {type: integer, format: int64, description: milliseconds since 1970 by the Redis clock}
                         depth: {type: integer}
                         in_flight: {type: integer}
                         held_back: {type: integer, description: delayed and waiting messages}
@@ -1044,14 +1043,14 @@ paths:
     get:
       tags: [cluster]
       operationId: listEvents
-      summary: "List the starts, leaders, masters and changes by operators of the last week"
+      summary: "List the last week's node starts, leader changes, Redis failovers and operator actions"
       description: For the role reader. The cluster keeps the latest 1,000 events of each kind.
       parameters:
         - {name: kind, in: query, schema: {type: string, enum: [all, cluster, operator], default: all}}
         - {name: max, in: query, schema: {type: integer, minimum: 1, maximum: 2000, default: 100}}
       responses:
         "200":
-          description: "The events, the latest first"
+          description: "The events, newest first"
           content:
             application/json:
               schema:
@@ -1065,7 +1064,7 @@ paths:
                       type: object
                       required: [at, kind, node, text]
                       properties:
-                        at: {type: integer, format: int64, description: milliseconds since 1970 by the clock of the node}
+                        at: {type: integer, format: int64, description: milliseconds since 1970 by the node's clock}
                         kind: {type: string, enum: [cluster, operator]}
                         node: {type: string}
                         text: {type: string}
@@ -1082,7 +1081,7 @@ paths:
       description: For the role reader. A queue that does not exist has the statistics of an empty one.
       responses:
         "200":
-          description: The present state, and totals since the first message
+          description: The current state, and totals since the first message
           content:
             application/json:
               schema: {$ref: "#/components/schemas/QueueStats"}
@@ -1097,7 +1096,7 @@ paths:
     get:
       tags: [queue]
       operationId: deadLetters
-      summary: "List the dead letters of a queue, in the order of their production"
+      summary: "List the dead letters of a queue, in the order they were sent"
       description: For the role reader.
       parameters: [{$ref: "#/components/parameters/max"}, {$ref: "#/components/parameters/after_message"}]
       responses:
@@ -1144,7 +1143,7 @@ paths:
               type: object
               properties:
                 message_id: {type: string, description: the dead letter; all if omitted}
-                to: {type: string, enum: [queue, origin], default: queue, description: "origin: moves the dead letters that other queues have sent here back to those"}
+                to: {type: string, enum: [queue, origin], default: queue, description: "origin: returns dead letters from other queues to their source queues"}
                 request_id: {$ref: "#/components/schemas/Name"}
             examples:
               all: {value: {request_id: r-2}}
@@ -1173,10 +1172,10 @@ paths:
             schema:
               type: object
               properties:
-                what: {type: string, enum: [messages, dead, all, lost], default: messages, description: "lost removes only the messages in pages of which no sound copy exists; it gets a 503 while a node that may have one does not answer"}
+                what: {type: string, enum: [messages, dead, all, lost], default: messages, description: "lost removes only the messages in pages of which no intact copy exists; it gets a 503 while a node that may have one does not answer"}
                 dry_run: {type: boolean, default: false, description: "only with lost: counts these messages, and removes none"}
-                cursor: {type: string, description: "only with lost: that of the last response, to go on from there"}
-                all: {type: boolean, deprecated: true, description: true is the same as what with the value all}
+                cursor: {type: string, description: "only with lost: the cursor from the previous response"}
+                all: {type: boolean, deprecated: true, description: true is the same as what=all}
                 request_id: {$ref: "#/components/schemas/Name"}
             examples:
               deadLetters: {value: {what: dead}}
@@ -1195,10 +1194,10 @@ paths:
     post:
       tags: [queue]
       operationId: setPace
-      summary: Set the rates of a queue and the limits of its keys
+      summary: Set a queue's rate limits and per-key limits
       description: >-
-        For the role operator.
-        It replaces these members of the definition, and leaves the others. The queue is created if it does not exist.
+        For the role operator. It replaces these fields of the definition, and leaves the others. The queue is created
+        if it does not exist.
       requestBody:
         required: true
         content:
@@ -1209,7 +1208,7 @@ paths:
               unlimited: {value: {key_turns: false}}
       responses:
         "200":
-          description: The pace of the queue
+          description: The queue's rate limits and per-key limits
           content:
             application/json:
               schema: {$ref: "#/components/schemas/PaceSet"}
@@ -1223,10 +1222,10 @@ paths:
     post:
       tags: [queue]
       operationId: pauseQueue
-      summary: Stop the deliveries of a queue
+      summary: Pause a queue
       description: >-
-        For the role operator.
-        Producers go on, and leased messages can be settled. The queue is created if it does not exist.
+        For the role operator. Producers can still send, and leased messages can be settled. The queue is created if it
+        does not exist.
       responses:
         "200":
           description: The queue is paused
@@ -1243,7 +1242,7 @@ paths:
     post:
       tags: [queue]
       operationId: hold
-      summary: Stop the deliveries of a queue or of one key for a time
+      summary: Suspend deliveries from a queue or key for a given time
       description: >-
         For the role client.
         A longer hold stays as it is. The message of a receipt goes back to its place, and its delivery does not count.
@@ -1256,7 +1255,7 @@ paths:
               required: [hold_ms]
               properties:
                 hold_ms: {type: integer, format: int64, minimum: 1, maximum: 43200000}
-                key: {type: string, maxLength: 256, description: missing for the whole queue}
+                key: {type: string, maxLength: 256, description: omitted for the whole queue}
                 receipt: {type: string}
                 request_id: {$ref: "#/components/schemas/Name"}
             examples:
@@ -1278,11 +1277,11 @@ paths:
     post:
       tags: [queue]
       operationId: resumeQueue
-      summary: End the pause and the hold of a queue, or the hold of one key
+      summary: Resume a paused or held queue, or a held key
       description: >-
         For the role operator.
       parameters:
-        - {name: key, in: query, description: missing for the whole queue, schema: {$ref: "#/components/schemas/Name"}}
+        - {name: key, in: query, description: omitted for the whole queue, schema: {$ref: "#/components/schemas/Name"}}
       responses:
         "200":
           description: The queue or the key delivers again
@@ -1298,7 +1297,7 @@ paths:
     post:
       tags: [queue]
       operationId: cancel
-      summary: Remove a message that no consumer has
+      summary: Remove a message that is not in flight
       description: >-
         For the role client.
         Give either message_id or name.
@@ -1436,9 +1435,9 @@ paths:
       summary: List the queues with their statistics, by name
       description: For the role reader.
       parameters:
-        - {name: max, in: query, description: queues on a page, schema: {type: integer, minimum: 1, maximum: 100, default: 100}, example: 10}
+        - {name: max, in: query, description: queues per page, schema: {type: integer, minimum: 1, maximum: 100, default: 100}, example: 10}
         - {name: after, in: query, description: the last name of the previous page, schema: {type: string}}
-        - {name: contains, in: query, description: "lists only queues with this text in their name, in any case", schema: {type: string}}
+        - {name: contains, in: query, description: "lists only queues with this text in their name, ignoring case", schema: {type: string}}
       responses:
         "200":
           description: A page of queues
@@ -1455,11 +1454,10 @@ paths:
     get:
       tags: [job]
       operationId: checkJobs
-      summary: Check that all nodes have jobs and joins
+      summary: Check that all nodes support jobs and joins
       description: >-
-        For the role reader.
-        Ask before the first job, because a node of release 0.6 would store it as a plain message. Such a node answers
-        404. During an upgrade the others answer 503 upgrade pending.
+        For the role reader. Ask before the first job, because a 0.6 node would store it as a plain message. Such a node
+        returns 404. During an upgrade the others return 503 upgrade pending.
       responses:
         "200":
           description: Jobs can be sent
@@ -1476,7 +1474,7 @@ paths:
       tags: [job]
       operationId: listRunningJobs
       summary: List the jobs that consumers hold, with their progress
-      description: For the role reader. They come partition by partition, the oldest first.
+      description: For the role reader. They come partition by partition, oldest first.
       parameters: [{name: max, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 100}}]
       responses:
         "200":
@@ -1500,13 +1498,12 @@ paths:
     get:
       tags: [job]
       operationId: showJob
-      summary: Show a job or a join, or wait for its end
+      summary: Show a job or a join, or wait for it to finish
       description: >-
-        For the role reader.
-        A send with job_id makes a job. With wait_ms the call answers as soon as the job has ended, and else with its
-        state when that time is over. A job is unknown again job_retention_ms after its end.
+        For the role reader. A send with job_id makes a job. With wait_ms the call returns as soon as the job finishes,
+        or with its current state when the wait times out. A job's record is removed job_retention_ms after it finishes.
       parameters:
-        - {name: wait_ms, in: query, description: milliseconds to wait for the end, schema: {type: integer, minimum: 0, maximum: 3600000, default: 0}, example: 10}
+        - {name: wait_ms, in: query, description: milliseconds to wait for the job to finish, schema: {type: integer, minimum: 0, maximum: 3600000, default: 0}, example: 10}
       responses:
         "200":
           description: The job
@@ -1649,10 +1646,12 @@ paths:
       tags: [job]
       operationId: listParts
       summary: List the parts of a join with their outcomes and results
-      description: For the role reader. They come in the order in which they were added. A page may be short or empty although another follows.
+      description: >-
+        For the role reader. They come in the order in which they were added. A page may be short or empty even if
+        another follows.
       parameters:
-        - {name: state, in: query, description: "failed: any other outcome than success", schema: {type: string, enum: [all, open, failed], default: all}}
-        - {name: after, in: query, description: next of the previous page, schema: {type: integer, minimum: 0}}
+        - {name: state, in: query, description: "failed: any outcome other than success", schema: {type: string, enum: [all, open, failed], default: all}}
+        - {name: after, in: query, description: "`next` value from the previous page", schema: {type: integer, minimum: 0}}
         - {name: max, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, example: 10}
       responses:
         "200":
@@ -1666,7 +1665,7 @@ paths:
                   success: {$ref: "#/components/schemas/Success"}
                   queue: {type: string}
                   job_id: {type: string, description: the id of the join}
-                  next: {type: integer, description: missing on the last page}
+                  next: {type: integer, description: omitted on the last page}
                   parts:
                     type: array
                     items:
@@ -1691,7 +1690,7 @@ paths:
     post:
       tags: [job]
       operationId: sealJoin
-      summary: Let a join end once it has no open part
+      summary: Seal a join, so that it finishes when all its parts have
       description: For the role client. Takes no body, and may be repeated.
       responses:
         "200":
@@ -1709,7 +1708,7 @@ paths:
       tags: [job]
       operationId: listOpenJoins
       summary: List the joins that have not ended
-      description: For the role reader. The one that has stood still for longest comes first.
+      description: For the role reader. The one that has been idle longest comes first.
       parameters:
         - {name: queue, in: query, description: only the joins of this queue, schema: {$ref: "#/components/schemas/Name"}}
         - {name: max, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 100}}
@@ -1723,7 +1722,7 @@ paths:
                 required: [success, open, joins]
                 properties:
                   success: {$ref: "#/components/schemas/Success"}
-                  open: {type: integer, format: int64, description: "how many there are, also beyond max"}
+                  open: {type: integer, format: int64, description: "the total count, regardless of max"}
                   joins: {type: array, items: {$ref: "#/components/schemas/Job"}}
               example: {success: true, open: 1, joins: [{queue: reports, job_id: all-pages, state: running, still_ms: 2100,
                 progress: {parts: 2, succeeded: 1, failed: 0, cancelled: 0, expired: 0, open: 1},
@@ -1739,8 +1738,8 @@ paths:
       operationId: publish
       summary: Send a message to all queues that are subscribed
       description: >-
-        For the role client.
-        The body is that of produce. Without subscriptions the call succeeds and stores nothing.
+        For the role client. The request body is the same as for produce. Without subscriptions the call succeeds and
+        stores nothing.
       requestBody:
         required: true
         content:
@@ -1750,8 +1749,8 @@ paths:
                 - {$ref: "#/components/schemas/Message"}
                 - type: object
                   properties:
-                    messages: {type: array, minItems: 1, maxItems: 100, description: several instead of one, items: {$ref: "#/components/schemas/Message"}}
-                    wait_ms: {type: integer, minimum: 0, maximum: 3600000, default: 0, description: milliseconds to wait while there is room for none of the messages}
+                    messages: {type: array, minItems: 1, maxItems: 100, description: "a batch of messages, instead of a single one", items: {$ref: "#/components/schemas/Message"}}
+                    wait_ms: {type: integer, minimum: 0, maximum: 3600000, default: 0, description: milliseconds to wait while none of the messages fit}
                     request_id: {$ref: "#/components/schemas/Name"}
                     fence: {$ref: "#/components/schemas/Fence"}
             examples:
@@ -1785,8 +1784,8 @@ paths:
             schema:
               type: object
               properties:
-                filter: {type: string, maxLength: 4096, description: a JMS selector on the properties; missing for all messages}
-                when_full: {type: string, enum: [wait, drop_oldest], description: "what happens while the queue is full; if it is missing, a new subscription waits, and another one keeps its setting"}
+                filter: {type: string, maxLength: 4096, description: a JMS selector on the properties; omitted for all messages}
+                when_full: {type: string, enum: [wait, drop_oldest], description: "what happens while the queue is full; if it is missing, a new subscription waits, and an existing one keeps its setting"}
             examples:
               abroad: {value: {filter: "country <> 'ID'"}}
       responses:
@@ -1827,7 +1826,7 @@ paths:
     get:
       tags: [topic]
       operationId: awaitCopies
-      summary: Wait until a subscribed queue has all that was published before
+      summary: Wait until a subscribed queue has received everything published so far
       description: >-
         For the role client.
         The call waits for less than a second.
@@ -1859,7 +1858,7 @@ paths:
               type: object
               properties:
                 depth_max: {type: integer, minimum: 1, description: "messages that may wait for a subscription; by default queue.depth.max"}
-                depth_max_bytes: {type: integer, format: int64, minimum: 0, description: "about how many bytes these may have; by default queue.memory.percent of the memory of Redis"}
+                depth_max_bytes: {type: integer, format: int64, minimum: 0, description: "their approximate maximum size in bytes; by default queue.memory.percent of Redis memory"}
             examples:
               small: {value: {depth_max: 5000}}
       responses:
@@ -1888,7 +1887,7 @@ paths:
               type: object
               properties:
                 depth_max: {type: integer, minimum: 1, description: "messages that may wait for a subscription; by default queue.depth.max"}
-                depth_max_bytes: {type: integer, format: int64, minimum: 0, description: "about how many bytes these may have; by default queue.memory.percent of the memory of Redis"}
+                depth_max_bytes: {type: integer, format: int64, minimum: 0, description: "their approximate maximum size in bytes; by default queue.memory.percent of Redis memory"}
             examples:
               deeper: {value: {depth_max: 5000}}
       responses:
@@ -1945,7 +1944,7 @@ paths:
       description: >-
         For the role reader.
       parameters:
-        - {name: max, in: query, description: topics on a page, schema: {type: integer, minimum: 1, maximum: 100, default: 100}, example: 10}
+        - {name: max, in: query, description: topics per page, schema: {type: integer, minimum: 1, maximum: 100, default: 100}, example: 10}
         - {name: after, in: query, description: the last name of the previous page, schema: {type: string}}
       responses:
         "200":
@@ -1994,7 +1993,7 @@ paths:
     get:
       tags: [schedule]
       operationId: getSchedule
-      summary: Read a schedule with its next and last times
+      summary: Read a schedule with its next and last runs
       description: >-
         For the role reader.
       responses:
@@ -2013,8 +2012,7 @@ paths:
       operationId: deleteSchedule
       summary: Delete a schedule
       description: >-
-        For the role operator.
-        Its messages stay. The call succeeds also if there is no such schedule.
+        For the role operator. Its messages stay. The call succeeds even if there is no such schedule.
       responses:
         "200":
           description: There is no such schedule any more
@@ -2030,7 +2028,7 @@ paths:
     post:
       tags: [schedule]
       operationId: pauseSchedule
-      summary: Stop a schedule
+      summary: Pause a schedule
       description: >-
         For the role operator.
       responses:
@@ -2049,10 +2047,9 @@ paths:
     post:
       tags: [schedule]
       operationId: resumeSchedule
-      summary: Let a paused schedule go on
+      summary: Resume a paused schedule
       description: >-
-        For the role operator.
-        The times of the pause give no messages.
+        For the role operator. Runs that fell due during the pause are skipped.
       responses:
         "200":
           description: The running schedule
@@ -2071,8 +2068,7 @@ paths:
       operationId: runSchedule
       summary: Send the message of a schedule now
       description: >-
-        For the role operator.
-        The schedule may be paused. Its times stay as they are.
+        For the role operator. The schedule may be paused. Its regular runs are unaffected.
       parameters:
         - {name: request_id, in: query, schema: {$ref: "#/components/schemas/Name"}}
       responses:
@@ -2095,7 +2091,7 @@ paths:
       description: >-
         For the role reader.
       parameters:
-        - {name: max, in: query, description: schedules on a page, schema: {type: integer, minimum: 1, maximum: 100, default: 100}, example: 10}
+        - {name: max, in: query, description: schedules per page, schema: {type: integer, minimum: 1, maximum: 100, default: 100}, example: 10}
         - {name: after, in: query, description: the last name of the previous page, schema: {type: string}}
       responses:
         "200":
@@ -2141,7 +2137,7 @@ paths:
     post:
       tags: [temporary]
       operationId: renewTemporaries
-      summary: Renew the leases of temporaries
+      summary: Renew the leases of temporary queues and topics
       description: >-
         For the role client.
         Each lease then lasts at least ttl_ms. The response names those that have ended.
@@ -2171,10 +2167,10 @@ paths:
     post:
       tags: [temporary]
       operationId: deleteTemporaries
-      summary: End temporaries at once
+      summary: Delete temporary queues and topics immediately
       description: >-
-        For the role client.
-        Their messages and subscriptions end with them. It succeeds also for those that have ended before.
+        For the role client. Their messages and subscriptions end with them. It succeeds even for those that no longer
+        exist.
       requestBody:
         required: true
         content:
@@ -2203,9 +2199,8 @@ paths:
       operationId: joinSubscription
       summary: Become a consumer of a named subscription
       description: >-
-        For the role client.
-        The subscription is created if it does not exist, and replaced if it has another topic or filter and no consumer.
-        The consumer is a temporary, which is renewed and deleted like the others.
+        For the role client. The subscription is created if it does not exist, and replaced if it has another topic or
+        filter and no consumer. The consumer has a lease, and is renewed and deleted like a temporary queue.
       requestBody:
         required: true
         content:
@@ -2215,7 +2210,7 @@ paths:
               required: [topic]
               properties:
                 topic: {$ref: "#/components/schemas/Name"}
-                filter: {type: string, maxLength: 4096, description: a JMS selector on the properties; missing for all messages}
+                filter: {type: string, maxLength: 4096, description: a JMS selector on the properties; omitted for all messages}
                 durable: {type: boolean, default: false, description: whether it stays without consumers}
                 shared: {type: boolean, default: false, description: whether it may have several consumers}
                 ttl_ms: {$ref: "#/components/schemas/Ttl"}
@@ -2230,7 +2225,7 @@ paths:
               schema: {$ref: "#/components/schemas/NamedSubscriptionChanged"}
               example: {success: true, subscription: billing, queue: temporary-queue-7f1a9c3e58d05b0c7e1d9a3f48c2b6e4, consumer: temporary-consumer-5b0c7e1d9a3f48c2b6e4d07f1a9c3e58, ttl_ms: 30000, created: true}
         "409":
-          description: The subscription has a consumer, or only one of it and the wanted one is shared
+          description: The subscription has a consumer, or its shared setting differs from the request
           content:
             application/problem+json:
               schema: {$ref: "#/components/schemas/Problem"}
@@ -2254,7 +2249,7 @@ paths:
               schema: {$ref: "#/components/schemas/NamedSubscriptionChanged"}
               example: {success: true, subscription: billing, removed: true}
         "409":
-          description: The subscription has a consumer, or only one of it and the wanted one is shared
+          description: The subscription has a consumer, or its shared setting differs from the request
           content:
             application/problem+json:
               schema: {$ref: "#/components/schemas/Problem"}
@@ -2270,7 +2265,7 @@ paths:
       description: >-
         For the role reader.
       parameters:
-        - {name: max, in: query, description: subscriptions on a page, schema: {type: integer, minimum: 1, maximum: 100, default: 100}, example: 10}
+        - {name: max, in: query, description: subscriptions per page, schema: {type: integer, minimum: 1, maximum: 100, default: 100}, example: 10}
         - {name: after, in: query, description: the last name of the previous page, schema: {type: string}}
       responses:
         "200":
@@ -2484,8 +2479,8 @@ paths:
                 keys: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Name"}}
                 consistency: {$ref: "#/components/schemas/CacheConsistency"}
                 watch_id: {type: string, description: "makes the read strict; if this node has the watch, the entries have keep_ms"}
-                read_number: {type: integer, format: int64, minimum: 1, description: "with watch_id: higher than that of each read that the program began before. Without it, the watch keeps only the keys that were read last, two for each copy"}
-                released: {type: array, minItems: 1, maxItems: 1000, items: {type: string}, description: "with read_number: keys of which the program has neither a copy nor a read in flight. The watch no longer needs them"}
+                read_number: {type: integer, format: int64, minimum: 1, description: "with watch_id: higher than that of each read that the client began before. Without it, the watch keeps only the keys that were read last, two for each copy"}
+                released: {type: array, minItems: 1, maxItems: 1000, items: {type: string}, description: "with read_number: keys of which the client has neither a copy nor a read in flight. The watch no longer needs them"}
             examples:
               two: {value: {keys: ["user:1001", "user:1002"]}}
       responses:
@@ -2503,10 +2498,10 @@ paths:
     get:
       tags: [cache]
       operationId: listCopies
-      summary: List the copies of this node
+      summary: List the entries in this node's cache
       description: For the role operator.
       parameters:
-        - {name: limit, in: query, description: copies on a page, schema: {type: integer, minimum: 1, maximum: 100, default: 100}, example: 10}
+        - {name: limit, in: query, description: copies per page, schema: {type: integer, minimum: 1, maximum: 100, default: 100}, example: 10}
         - {name: after, in: query, description: the last key of the previous page, schema: {type: string}}
       responses:
         "200":
@@ -2529,7 +2524,7 @@ paths:
         the response has no next. Keys come in no particular order, and rarely twice.
       parameters:
         - {name: prefix, in: query, description: only keys that begin with this text, schema: {type: string}, example: "user:"}
-        - {name: after, in: query, description: the next of the previous page, schema: {type: string}}
+        - {name: after, in: query, description: the `next` value from the previous page, schema: {type: string}}
       responses:
         "200":
           description: A page of keys
@@ -2540,7 +2535,7 @@ paths:
                 required: [success, keys]
                 properties:
                   success: {type: boolean}
-                  next: {type: string, description: missing on the last page}
+                  next: {type: string, description: omitted on the last page}
                   keys:
                     type: array
                     items:
@@ -2550,7 +2545,7 @@ paths:
                         key: {type: string}
                         version: {type: integer, format: int64}
                         bytes: {type: integer, description: the estimated memory of the entry}
-                        ttl_ms: {type: integer, format: int64, description: missing if the value does not expire}
+                        ttl_ms: {type: integer, format: int64, description: omitted if the value does not expire}
                         recomputable: {type: boolean}
               example: {success: true, keys: [{key: "user:1001", version: 4, bytes: 192, recomputable: false}]}
         "401": {$ref: "#/components/responses/Unauthorized"}
@@ -2565,7 +2560,7 @@ paths:
         next. Keys that are written meanwhile may remain.
       parameters:
         - {name: prefix, in: query, required: true, description: cannot be empty, schema: {type: string}, example: "old-prices:"}
-        - {name: after, in: query, description: the next of the previous page, schema: {type: string}}
+        - {name: after, in: query, description: the `next` value from the previous page, schema: {type: string}}
       responses:
         "200":
           description: The page is deleted
@@ -2576,7 +2571,7 @@ paths:
                 required: [success, deleted]
                 properties:
                   success: {type: boolean}
-                  next: {type: string, description: missing on the last page}
+                  next: {type: string, description: omitted on the last page}
                   deleted: {type: integer}
               example: {success: true, deleted: 12}
         "401": {$ref: "#/components/responses/Unauthorized"}
@@ -2659,7 +2654,7 @@ paths:
     post:
       tags: [cache]
       operationId: openWatch
-      summary: Open a watch, to keep copies of entries in a program
+      summary: Open a watch for a client's near cache
       description: >-
         For the role reader. The watch exists only at this node. Read entries with its watch_id by POST /cache/get,
         and poll it without a pause. A watch without polls ends after five times cache.silence.max_ms.
@@ -2671,7 +2666,7 @@ paths:
               type: object
               required: [capacity]
               properties:
-                capacity: {type: integer, minimum: 1, description: the most copies that the program keeps}
+                capacity: {type: integer, minimum: 1, description: the capacity of the near cache}
             examples:
               small: {value: {capacity: 10000}}
       responses:
@@ -2692,9 +2687,9 @@ paths:
       operationId: pollWatch
       summary: Acknowledge changes, and wait for further ones or a new lease
       description: >-
-        For the role reader. First drop the copies that the response names, and do not keep what reads of these keys
-        that are in flight return. Then serve the other copies until the lease ends. After a 404, drop all copies and
-        open a new watch.
+        For the role reader. First drop the copies that the response names, and do not cache the results of in-flight
+        reads of those keys. Then serve the other copies until the lease ends. After a 404, drop all copies and open a
+        new watch.
       requestBody:
         required: true
         content:
@@ -2702,7 +2697,7 @@ paths:
             schema:
               type: object
               properties:
-                after: {type: integer, format: int64, minimum: 0, default: 0, description: the position in the last response that the program has followed}
+                after: {type: integer, format: int64, minimum: 0, default: 0, description: the position in the last response that the client has applied}
                 wait_ms: {type: integer, minimum: 0, maximum: 5000, default: 0}
             examples:
               first: {value: {after: 0, wait_ms: 600}}
@@ -2729,7 +2724,7 @@ paths:
     delete:
       tags: [cache]
       operationId: closeWatch
-      summary: End a watch, so that strict writes do not wait for the program
+      summary: End a watch, so that strict writes do not wait for the client
       description: For the role reader. Drop all copies first.
       responses:
         "200":
@@ -2747,7 +2742,7 @@ paths:
     get:
       tags: [node]
       operationId: memoryAccounts
-      summary: Show what uses the memory of Redis
+      summary: Show what uses Redis memory
       description: For the role reader. The sizes are up to half a minute old, and estimates if Redis has many keys.
       responses:
         "200":
@@ -2760,7 +2755,7 @@ paths:
                 properties:
                   success: {$ref: "#/components/schemas/Success"}
                   used_bytes: {type: integer, format: int64, description: 0 until this node has measured the accounts}
-                  max_bytes: {type: integer, format: int64, description: missing without maxmemory}
+                  max_bytes: {type: integer, format: int64, description: omitted without maxmemory}
                   quota_bytes: {type: integer, format: int64, description: the current quota of a queue or topic on one master}
                   under_pressure: {type: boolean, description: whether quotas have shrunk}
                   advice: {type: string, description: "under pressure, the main cause and what to do"}
@@ -2792,7 +2787,7 @@ paths:
       tags: [node]
       operationId: comparePages
       summary: Compare the pages of this node with the catalog now
-      description: For the role reader. Waits for two seconds at most, and then answers with what the node knows.
+      description: For the role reader. Waits for two seconds at most, and then responds with what the node knows.
       responses:
         "200":
           description: What the node has found
@@ -2804,8 +2799,8 @@ paths:
                 properties:
                   success: {$ref: "#/components/schemas/Success"}
                   needed: {type: integer, description: the pages that the queues of the cluster need}
-                  lacking: {type: integer, description: those of which this node has no sound copy}
-                  compared_ms_ago: {type: integer, format: int64, description: "when the latest complete comparison began; missing if there was none"}
+                  lacking: {type: integer, description: those of which this node has no intact copy}
+                  compared_ms_ago: {type: integer, format: int64, description: "when the latest complete comparison began; omitted if there was none"}
               example: {success: true, needed: 12, lacking: 0, compared_ms_ago: 4}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -2860,15 +2855,16 @@ paths:
       tags: [node]
       operationId: access
       summary: Show what a principal may do, and why
-      description: For the role reader. A limited principal may call it too. Each node answers by its own file of tokens.
+      description: >-
+        For the role reader. A limited principal may call it too. Each node responds based on its own token file.
       parameters:
-        - {name: principal, in: query, description: "another principal than the caller; for the role operator", schema: {type: string, maxLength: 128}}
-        - {name: groups, in: query, description: "the groups of that principal's signed token, separated by commas", schema: {type: string}}
-        - {name: name, in: query, description: a name for which to list the rights, schema: {$ref: "#/components/schemas/Name"}}
+        - {name: principal, in: query, description: "a principal other than the caller; for the role operator", schema: {type: string, maxLength: 128}}
+        - {name: groups, in: query, description: "the groups of that principal's JWT, separated by commas", schema: {type: string}}
+        - {name: name, in: query, description: a name for which to list the permissions, schema: {$ref: "#/components/schemas/Name"}}
         - {name: kind, in: query, description: the kind of that name, schema: {type: string, enum: [queue, topic, schedule, lock, cache key], default: queue}}
       responses:
         "200":
-          description: The role of the principal, and its lines of rights
+          description: The role of the principal, and its permission rules
           content:
             application/json:
               schema:
@@ -2876,11 +2872,11 @@ paths:
                 required: [success, role, rules]
                 properties:
                   success: {$ref: "#/components/schemas/Success"}
-                  principal: {type: string, description: missing for a caller without a token}
+                  principal: {type: string, description: omitted for a caller without a token}
                   role: {type: string, enum: [none, limited, reader, client, operator]}
                   rules: {$ref: "#/components/schemas/Rules"}
                   refusal: {type: string, description: why all calls of the principal are refused}
-                  outdated: {type: boolean, description: "the file of tokens has an error, so an earlier one is in use"}
+                  outdated: {type: boolean, description: "the token file has an error, so an earlier one is in use"}
                   rights:
                     type: array
                     description: only with a name
@@ -2900,7 +2896,7 @@ paths:
       tags: [node]
       operationId: role
       summary: Show whether this node is the leader
-      description: For the role reader. Clients can send lock calls to the leader, which saves the way from another node.
+      description: For the role reader. Clients can send lock calls to the leader, which saves a network hop.
       responses:
         "200":
           description: The role of the node
@@ -3023,7 +3019,7 @@ paths:
       tags: [node]
       operationId: locksReady
       summary: Check whether the node can serve lock calls
-      description: For anybody. Unlike `/health/ready`, this check stays up while Redis is away.
+      description: For anybody. Unlike `/health/ready`, this check stays up while Redis is unavailable.
       security: [{}]
       parameters:
         - name: with
@@ -3049,7 +3045,7 @@ paths:
       description: For the role reader.
       responses:
         "200":
-          description: Present values, and totals since this node started
+          description: Current values, and totals since this node started
           content:
             text/plain:
               schema: {type: string}
@@ -3064,10 +3060,9 @@ paths:
       operationId: backup
       summary: Back up the locks and sessions, or the whole cluster
       description: >-
-        For the role operator.
-        The file contains everything that was acknowledged before the call. Its first line has the format, and it has a
-        SHA-256. A backup that fails on the way ends with the reason, so check the file with selaras backup verify. A
-        cluster restores it with raft.restore.file.
+        For the role operator. The file contains everything that was acknowledged before the call. Its first line has
+        the format, and it has a SHA-256. A backup that fails partway ends with the reason, so check the file with
+        selaras backup verify. A cluster restores it with raft.restore.file.
       parameters:
         - {name: scope, in: query, description: "all: also definitions, schedules, fences and messages", schema: {type: string, enum: [locks, all], default: locks}}
       responses:
@@ -3084,11 +3079,10 @@ paths:
     get:
       tags: [cluster]
       operationId: exportDefinitions
-      summary: Write all definitions as YAML
+      summary: Export all definitions as YAML
       description: >-
-        For the role operator.
-        The text has queues, webhooks, topics, subscriptions and schedules, without secrets and without the members that
-        have their default.
+        For the role operator. The document contains queues, webhooks, topics, subscriptions and schedules, without
+        secrets and without fields that have their default value.
       responses:
         "200":
           description: The definitions
@@ -3107,11 +3101,10 @@ paths:
     post:
       tags: [cluster]
       operationId: applyDefinitions
-      summary: Create and change what a text of YAML defines
+      summary: Apply the definitions in a YAML document
       description: >-
-        For the role operator.
-        The whole text is checked first, and a mistake gets a 400 with its line. The call deletes nothing, and may be
-        repeated.
+        For the role operator. The whole document is validated first, and an error gets a 400 with its line. The call
+        deletes nothing, and may be repeated.
       requestBody:
         required: true
         content:
@@ -3143,21 +3136,22 @@ paths:
                         action: {type: string, enum: [create, change]}
                         subject: {type: string}
                         members: {type: array, items: {type: object, required: [member], properties: {member: {type: string}, from: {}, to: {}}}}
-                        secret: {type: string, description: that of a webhook which this call has created}
+                        secret: {type: string, description: the secret of a webhook created by this call}
                   warnings:
                     type: array
-                    description: "what the text most likely does not mean, each with its line; missing if there is none"
+                    description: "likely mistakes in the document, each with its line; omitted if there is none"
                     items: {type: string}
                   unlisted:
                     type: array
-                    description: what the cluster has and the text has not, in an order in which it can be deleted
+                    description: >-
+                      what exists in the cluster but not in the document, in an order in which it can be deleted
                     items:
                       type: object
                       required: [subject, path]
                       properties:
                         subject: {type: string}
                         path: {type: string, description: for a DELETE}
-                        messages: {type: integer, format: int64, description: "those of a queue, with its dead letters"}
+                        messages: {type: integer, format: int64, description: "a queue's messages, including dead letters"}
               example: {success: true, changes: [{action: change, subject: queue invoices, members: [{member: max_deliveries, from: 5, to: 3}]}], unlisted: []}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -3168,9 +3162,8 @@ paths:
       operationId: members
       summary: List the voting members of the cluster, as known to this node
       description: >-
-        For the role operator.
-        The member changing is true from the start of an addition or removal to its end. The node asks the leader for
-        that, for one second at most.
+        For the role operator. The field changing is true from the start of an addition or removal to its end. The node
+        asks the leader for that, for one second at most.
       responses:
         "200": {$ref: "#/components/responses/Members"}
         "401": {$ref: "#/components/responses/Unauthorized"}
@@ -3191,7 +3184,7 @@ paths:
             schema:
               type: object
               properties:
-                node_id: {type: string, description: "the new leader; by default, the follower that has most of the log"}
+                node_id: {type: string, description: "the new leader; by default, the most up-to-date follower"}
             examples:
               named: {value: {node_id: node-1}}
       responses:
@@ -3219,7 +3212,7 @@ paths:
         For the role reader. Only releases before 0.6 have stored such messages. One call searches a part of the
         topics, so repeat it with after until the response has no next.
       parameters:
-        - {name: after, in: query, description: the member next of the previous response, schema: {type: string}}
+        - {name: after, in: query, description: the field next of the previous response, schema: {type: string}}
       responses:
         "200":
           description: What this part of the search has found
@@ -3238,7 +3231,7 @@ paths:
                       properties:
                         topic: {type: string}
                         count: {type: integer, format: int64}
-                  next: {type: string, description: missing if the search is complete}
+                  next: {type: string, description: omitted if the search is complete}
               example: {success: true, topics: [{topic: orders, count: 1}]}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -3247,7 +3240,7 @@ paths:
     post:
       tags: [cluster]
       operationId: recoverRedis
-      summary: Go on with the Redis servers that are left
+      summary: Recover using the remaining Redis servers
       description: >-
         For the role operator.
         This can lose acknowledged changes, so first read redis.failover.possible_loss in /status. The call responds
@@ -3273,12 +3266,12 @@ paths:
                 required: [success, possible_loss]
                 properties:
                   success: {$ref: "#/components/schemas/Success"}
-                  possible_loss: {type: string, description: "what may have been lost, for people"}
+                  possible_loss: {type: string, description: "what may have been lost, in human-readable form"}
               example: {success: true, possible_loss: Changes after the position 7.1042 may be lost.}
         "409":
           description: >-
-            Nothing was changed. nothing to recover: no server is awaited, none is left to go on with, the epoch is
-            another, or the nodes do not choose the master of this Redis
+            Nothing was changed. nothing to recover: no server is awaited, none is left to continue with, the epoch has
+            changed, or the nodes do not choose the master of this Redis
           content:
             application/problem+json:
               schema: {$ref: "#/components/schemas/Problem"}
@@ -3293,11 +3286,10 @@ paths:
       operationId: addMember
       summary: Add a member to the cluster
       description: >-
-        For the role operator.
-        The node must run, started with cluster.join=true and an empty raft.dir. It receives the state of the others
-        before it becomes a member; if it receives nothing for raft.staging.timeout_ms, the call answers 409.
-        The call can be repeated; after a 503 the repetition returns the result. The
-        address of a member cannot be changed: remove the member, and add it under another name.
+        For the role operator. The node must be running, started with cluster.join=true and an empty raft.dir. It
+        receives the state of the others before it becomes a member; if it receives nothing for raft.staging.timeout_ms,
+        the call returns 409. The call can be repeated; after a 503 the repetition returns the result. The address of a
+        member cannot be changed: remove the member, and add it under another name.
       parameters:
         - {name: node_id, in: path, required: true, schema: {type: string, maxLength: 64}, example: node-1}
       requestBody:
@@ -3324,11 +3316,10 @@ paths:
       operationId: removeMember
       summary: Remove a member from the cluster
       description: >-
-        For the role operator.
-        The node may be running or lost. A leader hands over leadership first. If the node still runs, stop it
-        afterwards; its live check fails. Removing a node that is not a member is not an error. If the node is being
-        added, this cancels the addition, whose call answers 409. It also answers 409 while some pages are not on a
-        majority of the other members.
+        For the role operator. The node may be running or lost. A leader hands over leadership first. If the node still
+        runs, stop it afterwards; its live check fails. Removing a node that is not a member is not an error. If the
+        node is being added, this cancels the addition, whose call returns 409. It also returns 409 while some pages are
+        not on a majority of the other members.
       parameters:
         - {name: node_id, in: path, required: true, schema: {type: string, maxLength: 64}, example: node-4}
         - {name: force, in: query, description: removes the node even if pages lose copies that they need, schema: {type: boolean, default: false}}
@@ -3341,17 +3332,17 @@ paths:
 
 components:
   securitySchemes:
-    bearer: {type: http, scheme: bearer, description: "a static token, or a signed one (MicroProfile JWT)"}
+    bearer: {type: http, scheme: bearer, description: "a static token, or a JWT (MicroProfile JWT)"}
   parameters:
     schedule: {name: schedule, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: nightly}
     consume_wait_ms: {name: wait_ms, in: query, description: milliseconds to wait for a message, schema: {type: integer, minimum: 0, maximum: 3600000, default: 0}, example: 100}
-    consume_visibility_ms: {name: visibility_ms, in: query, description: milliseconds of the lease, schema: {type: integer, minimum: 1, maximum: 43200000, default: 30000}}
-    consume_max: {name: max, in: query, description: largest number of messages, schema: {type: integer, minimum: 1, maximum: 100, default: 1}}
+    consume_visibility_ms: {name: visibility_ms, in: query, description: the lease duration in milliseconds, schema: {type: integer, minimum: 1, maximum: 43200000, default: 30000}}
+    consume_max: {name: max, in: query, description: maximum number of messages, schema: {type: integer, minimum: 1, maximum: 100, default: 1}}
     consume_ack: {name: ack, in: query, description: "auto: messages are acknowledged when they are sent, so each is delivered at most once", schema: {type: string, enum: [manual, auto], default: manual}}
-    consume_per_key: {name: per_key, in: query, description: "in a queue ordered by key, the most messages with one key that the call leases; they come in order", schema: {type: integer, minimum: 1, maximum: 100, default: 1}}
+    consume_per_key: {name: per_key, in: query, description: "in a queue ordered by key, the maximum number of messages with one key that the call leases; they come in order", schema: {type: integer, minimum: 1, maximum: 100, default: 1}}
     consume_back_after: {name: back_after, in: query, description: "a returned message that was delivered this many times goes behind the other ready messages; by default it keeps its place", schema: {type: integer, minimum: 1}}
     consume_poll_id: {name: poll_id, in: query, description: "a new random id, such as a UUID, by which a nack returns the messages of this call if its response is lost", schema: {$ref: "#/components/schemas/Name"}}
-    consume_consumer: {name: consumer, in: query, description: "the name of the program, or program/consumer. No message then overtakes those of a dead program, and the call can get a response with standby", schema: {$ref: "#/components/schemas/Name"}}
+    consume_consumer: {name: consumer, in: query, description: "the name of the client, or client/consumer. No message then overtakes those of a dead client, and the call can get a response with standby", schema: {$ref: "#/components/schemas/Name"}}
     consume_takeover: {name: takeover, in: query, description: "with consumer: a successor may have its messages after five seconds without a heartbeat, before their leases end", schema: {type: boolean, default: false}}
     consume_follow_groups: {name: follow_groups, in: query, description: "with consumer: it handles messages one after the other, and so may hold several of one JMSXGroupID", schema: {type: boolean, default: false}}
     coordinator:
@@ -3359,7 +3350,7 @@ components:
       in: query
       description: >-
         xa: the caller is an XA coordinator. If another caller ends a transaction that it has prepared, the outcome is
-        listed as heuristic until it is forgotten, and the coordinator's calls get a 409 with the member heuristic.
+        listed as heuristic until it is forgotten, and the coordinator's calls get a 409 with the field heuristic.
         local: the caller commits at once, and the nodes roll back what stays prepared for two minutes.
       schema: {type: string, enum: [none, xa, local], default: none}
     resource_id: {name: resource_id, in: path, required: true, description: slashes allowed, schema: {$ref: "#/components/schemas/Name"}, example: file1}
@@ -3369,11 +3360,11 @@ components:
     job_id: {name: job_id, in: path, required: true, description: a slash must be encoded, schema: {$ref: "#/components/schemas/Name"}, example: july}
     join_id: {name: join_id, in: path, required: true, description: a slash must be encoded, schema: {$ref: "#/components/schemas/Name"}, example: all-pages}
     topic: {name: topic, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: orders}
-    max: {name: max, in: query, description: largest number of messages, schema: {type: integer, minimum: 1, maximum: 100}, example: 10}
+    max: {name: max, in: query, description: maximum number of messages, schema: {type: integer, minimum: 1, maximum: 100}, example: 10}
     after_message: {name: after, in: query, description: the message_id of the last message of the previous page, schema: {type: string}}
     request_id: {name: request_id, in: query, description: "identifies the request, so that a retry has no second effect", schema: {$ref: "#/components/schemas/Name"}}
     principal: {name: principal, in: query, description: "the owner of the transaction, if it is not the caller; for the role operator", schema: {type: string, maxLength: 128}}
-    consistency: {name: consistency, in: query, description: "linearizable: the present state; local: the state at this node, which may be slightly older", schema: {type: string, enum: [linearizable, local], default: linearizable}}
+    consistency: {name: consistency, in: query, description: "linearizable: the current state; local: the state at this node, which may be slightly older", schema: {type: string, enum: [linearizable, local], default: linearizable}}
     last_event_id: {name: Last-Event-ID, in: header, description: continue after this event, schema: {type: string}}
     after_event: {name: after, in: query, description: the same for clients that cannot send the header, schema: {type: string}}
 
@@ -3482,15 +3473,15 @@ components:
           example: {success: false, type: "urn:selaras:problem:unauthorized", title: unauthorized, status: 401, detail: this needs a bearer token}
     Forbidden:
       description: >-
-        forbidden: the caller lacks the role or the right for a name, or is on another machine in the open mode; not
-        yours: the lock, session or receipt belongs to another principal
+        forbidden: the caller lacks the role or the permission for a name, or is on another machine in the open mode;
+        not yours: the lock, session or receipt belongs to another principal
       content:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
           example: {success: false, type: "urn:selaras:problem:forbidden", title: forbidden, status: 403, detail: this needs the role operator, role: operator}
     Problem:
       description: >-
-        400: member names the invalid member; 429: a limit is reached; 503: no quorum or no Redis. If
+        400: member names the invalid field; 429: a limit is reached; 503: no quorum or no Redis. If
         may_have_been_applied is true and the call had no request_id, read the state before a retry.
       content:
         application/problem+json:
@@ -3500,7 +3491,7 @@ components:
             noQuorum: {value: {success: false, type: "urn:selaras:problem:no-quorum", title: no quorum, status: 503, detail: no leader with a majority accepted the command in time, may_have_been_applied: false}}
 
   schemas:
-    Payload: {description: "Any JSON, also null"}
+    Payload: {description: "Any JSON, including null"}
     Name: {type: string, minLength: 1, maxLength: 256}
     Rules:
       type: array
@@ -3508,10 +3499,10 @@ components:
         type: object
         required: [rule, source]
         properties:
-          rule: {type: string, description: a line of rights}
-          source: {type: string, description: where it stands}
+          rule: {type: string, description: a permission rule}
+          source: {type: string, description: where the rule is defined}
     Principal: {type: string, description: "the principal of the holder, unless the mode is open"}
-    Ttl: {type: integer, minimum: 1, maximum: 86400000, default: 30000, description: milliseconds of the lease}
+    Ttl: {type: integer, minimum: 1, maximum: 86400000, default: 30000, description: the lease duration in milliseconds}
     LockType: {type: string, enum: [exclusive, shared], default: exclusive}
     Success: {type: boolean, enum: [true]}
     Members:
@@ -3570,7 +3561,7 @@ components:
         fencing_token: {type: integer, format: int64, description: greater than that of any lock granted before}
         expires_in_ms: {type: integer, format: int64}
         count: {type: integer, description: permits taken}
-        permits: {type: integer, description: permits there are}
+        permits: {type: integer, description: total permits}
         holds: {type: integer, description: how often a reentrant lock has to be released}
         already_held: {$ref: "#/components/schemas/AlreadyHeld"}
     GrantedAll:
@@ -3585,7 +3576,7 @@ components:
         expires_in_ms: {type: integer, format: int64}
         holds: {type: integer}
         already_held: {$ref: "#/components/schemas/AlreadyHeld"}
-    AlreadyHeld: {type: boolean, enum: [true], description: "there when this holder had the lock before the call, perhaps taken by another process with the same holder_id"}
+    AlreadyHeld: {type: boolean, enum: [true], description: "present if this holder had the lock before the call, perhaps taken by another process with the same holder_id"}
     Renewed:
       type: object
       required: [success, lock_id, fencing_token, expires_in_ms]
@@ -3733,11 +3724,11 @@ components:
       minLength: 1
       maxLength: 256
       description: >-
-        Makes the message a job. A second one with this id is not stored while the record of the first lives. Not with
-        dedup_id, and not for a topic or a temporary queue. The id chooses the partition, so in a queue with several, the
-        id of a job with a key or a name has to begin with that in braces, as in {alice}17.
+        Makes the message a job. A second one with this id is not stored while the first job's record exists. Not with
+        dedup_id, and not for a topic or a temporary queue. The id chooses the partition, so in a queue with several,
+        the id of a job with a key or a name has to begin with that in braces, as in {alice}17.
     JobState: {type: string, enum: [waiting, running, succeeded, failed, cancelled, expired], description: the last four never change}
-    JobReason: {type: string, description: "why it has not succeeded, such as max_deliveries, requested or part_failed; target_full for a join whose message waits for room"}
+    JobReason: {type: string, description: "why it has not succeeded, such as max_deliveries, requested or part_failed; target_full for a join whose message waits for space"}
     Moved: {type: boolean, default: false, description: "the message was only copied elsewhere, so its job is cancelled. A plain message is acknowledged as usual"}
     Job:
       type: object
@@ -3751,10 +3742,10 @@ components:
         cancel_requested: {type: boolean, description: "it was cancelled while running, or is a cancelled join whose message waits for space"}
         result: {$ref: "#/components/schemas/Payload"}
         error: {type: string, description: "the cause of the latest failed attempt, or why a join has failed"}
-        progress: {description: "that of the latest delivery. For a join, an object with the numbers parts, open, succeeded, failed, cancelled and expired"}
+        progress: {description: "the progress of the latest delivery. For a join, an object with the numbers parts, open, succeeded, failed, cancelled and expired"}
         message_id: {type: string, description: "for a join, that of the message which it has sent"}
         deliveries: {type: integer}
-        created_at: {type: integer, format: int64, description: milliseconds since 1970 by the clock of Redis}
+        created_at: {type: integer, format: int64, description: milliseconds since 1970 by the Redis clock}
         started_at: {type: integer, format: int64, description: its first delivery}
         ended_at: {type: integer, format: int64}
         part_of:
@@ -3804,7 +3795,7 @@ components:
         queue: {type: string}
         message: {$ref: "#/components/schemas/Payload"}
         message_id: {type: string}
-        job_id: {type: string, description: "repeats that of the request; a node of release 0.6 leaves it out"}
+        job_id: {type: string, description: "repeats that of the request; a 0.6 node leaves it out"}
         duplicate: {type: boolean}
         results: {$ref: "#/components/schemas/Results"}
     Published:
@@ -3825,7 +3816,7 @@ components:
         topic: {type: string}
         depth_max_bytes: {type: integer, format: int64}
         depth_max: {type: integer}
-        limit_warning: {type: string, description: says that a limit of the definition is more than the memory of Redis can hold}
+        limit_warning: {type: string, description: says that a limit of the definition is more than Redis memory can hold}
         queue: {type: string}
         when_full: {type: string, enum: [drop_oldest]}
         filter: {type: string}
@@ -3838,7 +3829,7 @@ components:
       properties:
         success: {$ref: "#/components/schemas/Success"}
         topic: {type: string}
-        depth: {type: integer, format: int64, description: messages that some subscription has not got yet}
+        depth: {type: integer, format: int64, description: messages that some subscription has not received yet}
         depth_max_bytes: {type: integer, format: int64}
         bytes: {type: integer, format: int64, description: "of the stored messages and dead letters, as the limits count them"}
         memory_bytes: {type: integer, format: int64, description: "all that it keeps in Redis, as last measured"}
@@ -3846,7 +3837,7 @@ components:
         limit_kind: {$ref: "#/components/schemas/LimitKind"}
         limit_setting: {type: string, description: the setting that raises this limit}
         full_percent: {type: number, description: "how much of this limit is used; at 100, messages are refused"}
-        limit_warning: {type: string, description: says that a limit of the definition is more than the memory of Redis can hold}
+        limit_warning: {type: string, description: says that a limit of the definition is more than Redis memory can hold}
         depth_max: {type: integer}
         published: {type: integer, format: int64, description: messages since the topic was created}
         subscriptions: {type: array, items: {$ref: "#/components/schemas/Subscribed"}}
@@ -3881,7 +3872,7 @@ components:
         success: {$ref: "#/components/schemas/Success"}
         subscription: {type: string}
         queue: {type: string, description: the queue to consume}
-        consumer: {type: string, description: the name of the temporary that keeps the caller's place}
+        consumer: {type: string, description: the name of the temporary resource that keeps the caller's place}
         ttl_ms: {type: integer}
         created: {type: boolean, description: true if the subscription is new or was replaced}
         removed: {type: boolean, description: false if there was no such subscription}
@@ -3924,8 +3915,8 @@ components:
           title: {type: string}
           status: {type: integer}
           detail: {type: string}
-    Priority: {type: integer, minimum: 0, maximum: 9, description: "missing if it is the default, 4"}
-    ExpiresAt: {type: integer, format: int64, description: "when the time to live ends, in milliseconds since 1970 by the clock of Redis"}
+    Priority: {type: integer, minimum: 0, maximum: 9, description: "omitted if it is the default, 4"}
+    ExpiresAt: {type: integer, format: int64, description: "when the time to live ends, in milliseconds since 1970 by the Redis clock"}
     Selector: {type: string, maxLength: 131072, description: "a JMS selector on the properties and JMSPriority; missing or blank for all messages"}
     Delivery:
       type: object
@@ -3961,10 +3952,10 @@ components:
         priority: {$ref: "#/components/schemas/Priority"}
         expires_at: {$ref: "#/components/schemas/ExpiresAt"}
         status: {type: string, enum: [empty]}
-        time_limit_ms: {type: integer, format: int64, description: "how long a handler may run; missing without a limit or without messages"}
+        time_limit_ms: {type: integer, format: int64, description: "how long a handler may run; omitted without a limit or without messages"}
         heartbeat_ms: {type: integer, description: "for a consumer with a name: the time between its heartbeats while it holds messages"}
         active: {type: boolean, enum: [true], description: it is the single active consumer}
-        standby: {type: string, enum: [inactive, unconfirmed], description: "the call has not waited, and is to be repeated after a pause. inactive: another consumer is the active one; unconfirmed: the program that holds messages may be dead"}
+        standby: {type: string, enum: [inactive, unconfirmed], description: "the call has not waited, and is to be repeated after a pause. inactive: another consumer is the active one; unconfirmed: the client that holds messages may be dead"}
         messages: {type: array, description: all of them where max was over 1, items: {$ref: "#/components/schemas/Delivery"}}
     Settled:
       type: object
@@ -3974,7 +3965,7 @@ components:
         queue: {type: string}
         receipt: {type: string}
         returned: {type: integer, description: the number of messages that a nack of a poll_id has returned}
-        cancel_requested: {type: boolean, description: "after an extension: the job is to stop"}
+        cancel_requested: {type: boolean, description: "after an extension: the handler should stop"}
         results: {$ref: "#/components/schemas/Results"}
     QueueStats:
       type: object
@@ -3993,15 +3984,15 @@ components:
         acknowledged: {type: integer, format: int64}
         expired: {type: integer, format: int64, description: messages removed at the end of their time to live or their retention}
         dropped: {type: integer, format: int64, description: messages removed to make room for the copies of a topic}
-        cancelled: {type: integer, format: int64, description: "messages that were cancelled or replaced; missing for none"}
-        paused: {type: boolean, description: missing unless the queue is paused}
-        held_ms: {type: integer, format: int64, description: "for how long the queue is still held; missing if it is not"}
-        oldest_running_ms: {type: integer, format: int64, description: "the age of the oldest running attempt, except for those in prepared transactions; missing for none"}
-        ignored_cancellations: {type: integer, format: int64, description: "jobs that still run ten seconds after they were cancelled, up to 1,000 per partition; missing for none"}
-        finished_jobs: {type: integer, format: int64, description: "about how many finished jobs can still be read; missing for none"}
+        cancelled: {type: integer, format: int64, description: "messages that were cancelled or replaced; omitted if there are none"}
+        paused: {type: boolean, description: omitted unless the queue is paused}
+        held_ms: {type: integer, format: int64, description: "for how long the queue is still held; omitted if it is not"}
+        oldest_running_ms: {type: integer, format: int64, description: "the age of the oldest running attempt, except for those in prepared transactions; omitted if there are none"}
+        ignored_cancellations: {type: integer, format: int64, description: "jobs that still run ten seconds after they were cancelled, up to 1,000 per partition; omitted if there are none"}
+        finished_jobs: {type: integer, format: int64, description: "about how many finished jobs can still be read; omitted if there are none"}
         job_history_since: {type: integer, format: int64, description: "how far back they reach, in ms since 1970"}
-        job_history_truncated: {type: boolean, description: missing unless older ones were dropped to free space}
-        throttled_keys: {type: integer, format: int64, description: "keys whose messages wait for their rate or the end of a hold; missing for none"}
+        job_history_truncated: {type: boolean, description: omitted unless older ones were dropped to free space}
+        throttled_keys: {type: integer, format: int64, description: "keys whose messages wait for their rate or the end of a hold; omitted if there are none"}
         produced_per_second: {type: number}
         delivered_per_second: {type: number}
         acknowledged_per_second: {type: number}
@@ -4011,7 +4002,7 @@ components:
         limit_kind: {$ref: "#/components/schemas/LimitKind"}
         limit_setting: {type: string, description: the setting that raises this limit}
         full_percent: {type: number, description: "how much of this limit is used; at 100, messages are refused"}
-        full_in_ms: {type: integer, format: int64, description: "when it is reached at the rate of the last 10 to 20 seconds; missing if the queue is full or does not grow"}
+        full_in_ms: {type: integer, format: int64, description: "when it is reached at the rate of the last 10 to 20 seconds; omitted if the queue is full or does not grow"}
         drops_oldest: {type: boolean, description: "true if a subscription drops old messages at this limit, and nothing was refused for a minute"}
         limit_warning: {type: string, description: says that a limit of the definition is more than Redis or the disks can hold}
     LimitKind:
@@ -4033,7 +4024,7 @@ components:
               state: {type: string, enum: [full, nearly_full, too_high]}
               queue: {type: string, description: "a finding without a queue and a topic is about all of them"}
               topic: {type: string}
-              detail: {type: string, description: what is the matter and what to do}
+              detail: {type: string, description: what is wrong and what to do}
               limit: {type: integer, format: int64}
               limit_kind: {$ref: "#/components/schemas/LimitKind"}
               limit_setting: {type: string}
@@ -4058,14 +4049,14 @@ components:
         queue: {type: string}
         purged: {type: integer, format: int64}
         lost: {type: integer, format: int64, description: "only for what lost: the messages in lost pages that are still there, as far as this call has looked"}
-        cursor: {type: string, description: "only for what lost, if the time of this call was too short: where the next one goes on"}
+        cursor: {type: string, description: "only for what lost, if the time of this call was too short: where the next one continues"}
     Peeked:
       type: object
       required: [success, queue, messages]
       properties:
         success: {$ref: "#/components/schemas/Success"}
         queue: {type: string}
-        cursor: {type: string, description: "where the next page begins; missing on the last page. A page with a cursor can be empty"}
+        cursor: {type: string, description: "where the next page begins; omitted on the last page. A page with a cursor can be empty"}
         messages:
           type: array
           items:
@@ -4092,7 +4083,7 @@ components:
         url: {type: string, format: uri}
         max_in_flight: {type: integer}
         timeout_ms: {type: integer, format: int64}
-        secret: {type: string, description: "only in the answer to the call that created it"}
+        secret: {type: string, description: "only in the response to the call that created it"}
         owner: {type: string, description: 'the node that sends the messages, as this node knows it'}
     Definition:
       type: object
@@ -4106,18 +4097,18 @@ components:
         message_max_bytes: {type: integer, minimum: 1}
         dedup_window_ms: {type: integer, minimum: 1}
         retention_ms: {type: integer, minimum: 0, default: 0, description: "the time after which waiting messages are removed, counted from when they were produced or their latest delay ended; 0 for never"}
-        retry_immediate: {type: integer, minimum: 0, description: "the number of retries that come at once; 0 by default if retry_delay_ms is given"}
-        retry_delay_ms: {type: integer, format: int64, minimum: 0, description: the delay of the next retry}
-        retry_factor: {type: integer, minimum: 1, maximum: 100, description: how many times as long each further delay is}
+        retry_immediate: {type: integer, minimum: 0, description: "the number of immediate retries; 0 by default if retry_delay_ms is given"}
+        retry_delay_ms: {type: integer, format: int64, minimum: 0, description: the delay before the first delayed retry}
+        retry_factor: {type: integer, minimum: 1, maximum: 100, description: the backoff multiplier}
         retry_delay_max_ms: {type: integer, format: int64, minimum: 0, description: the longest delay}
-        retry_jitter_percent: {type: integer, minimum: 0, maximum: 100, description: "by how much a delay is lengthened at most, at random"}
+        retry_jitter_percent: {type: integer, minimum: 0, maximum: 100, description: "the maximum random jitter added to a delay"}
         group_order: {type: boolean, description: "whether the messages of a JMSXGroupID stay in order; by default they do unless ordering is given"}
         single_active_consumer: {type: boolean, description: whether all consumers but one stand by}
-        depth_max_bytes: {type: integer, format: int64, minimum: 0, description: "about how many bytes the messages of a partition may have; by default its share of queue.memory.percent"}
+        depth_max_bytes: {type: integer, format: int64, minimum: 0, description: "the approximate maximum size of a partition in bytes; by default its share of queue.memory.percent"}
         dead_letter_queue: {type: string, description: the queue that receives the dead letters}
         job_retention_ms: {type: integer, format: int64, minimum: 5000, maximum: 31622400000, default: 86400000, description: "how long a finished job is kept. Unless it is set, the oldest paged jobs are dropped when space runs out"}
         time_limit_ms: {type: integer, format: int64, minimum: 0, maximum: 31622400000, default: 0, description: "how long one attempt may take: at least 100, or 0 for no limit"}
-        result_max_bytes: {type: integer, minimum: 1, default: 65536, description: the largest result of a job}
+        result_max_bytes: {type: integer, minimum: 1, default: 65536, description: the maximum size of a job result}
         rate: {$ref: "#/components/schemas/Rate"}
         rate_window_ms: {$ref: "#/components/schemas/RateWindowMs"}
         rate_burst: {$ref: "#/components/schemas/RateBurst"}
@@ -4152,9 +4143,9 @@ components:
         depth_max_bytes: {type: integer, format: int64}
         limit_warning: {type: string, description: says that a limit of the definition is more than Redis or the disks can hold}
         dead_letter_queue: {type: string}
-        job_retention_ms: {type: integer, format: int64, description: missing unless it was set}
-        time_limit_ms: {type: integer, format: int64, description: missing if there is no limit}
-        result_max_bytes: {type: integer, description: missing if it is the default}
+        job_retention_ms: {type: integer, format: int64, description: omitted unless it was set}
+        time_limit_ms: {type: integer, format: int64, description: omitted if there is no limit}
+        result_max_bytes: {type: integer, description: omitted if it is the default}
         rate: {$ref: "#/components/schemas/Rate"}
         rate_window_ms: {$ref: "#/components/schemas/RateWindowMs"}
         rate_burst: {$ref: "#/components/schemas/RateBurst"}
@@ -4163,14 +4154,14 @@ components:
         key_rate_burst: {$ref: "#/components/schemas/KeyRateBurst"}
         key_in_flight_max: {$ref: "#/components/schemas/KeyInFlightMax"}
         key_turns: {$ref: "#/components/schemas/KeyTurns"}
-    Rate: {type: integer, minimum: 1, maximum: 1000000000, description: "deliveries of the whole queue in each window; missing for no limit"}
+    Rate: {type: integer, minimum: 1, maximum: 1000000000, description: "deliveries of the whole queue in each window; omitted for no limit"}
     RateWindowMs: {type: integer, format: int64, minimum: 1, maximum: 2678400000, description: "the window of rate; 1000 by default"}
-    RateBurst: {type: integer, minimum: 1, description: "deliveries at once after a quiet time; by default those of 100 ms, and at least 1"}
-    KeyRate: {type: integer, minimum: 1, maximum: 1000000000, description: "deliveries of each key in each window; missing for no limit"}
+    RateBurst: {type: integer, minimum: 1, description: "the burst size; by default 100 ms worth of deliveries, and at least 1"}
+    KeyRate: {type: integer, minimum: 1, maximum: 1000000000, description: "deliveries of each key in each window; omitted for no limit"}
     KeyRateWindowMs: {type: integer, format: int64, minimum: 1, maximum: 2678400000, description: "the window of key_rate; 1000 by default"}
     KeyRateBurst: {type: integer, minimum: 1, description: "like rate_burst, for each key"}
-    KeyInFlightMax: {type: integer, minimum: 1, description: "leased messages of each key; missing for no limit"}
-    KeyTurns: {type: boolean, description: "whether the keys deliver one after the other; by default they do if keys have a limit"}
+    KeyInFlightMax: {type: integer, minimum: 1, description: "maximum in-flight messages per key; omitted for no limit"}
+    KeyTurns: {type: boolean, description: "whether deliveries are scheduled fairly across keys; on by default if keys have a limit"}
     Pace:
       type: object
       properties:
@@ -4217,7 +4208,7 @@ components:
       properties:
         cron: {type: string, maxLength: 256, description: "five fields, or six with the seconds first"}
         zone: {type: string, description: "the time zone of cron, such as Europe/Berlin; UTC by default"}
-        every_ms: {type: integer, format: int64, minimum: 1000, maximum: 31622400000, description: "the times are the multiples of this since 1970"}
+        every_ms: {type: integer, format: int64, minimum: 1000, maximum: 31622400000, description: "runs occur at multiples of this interval since 1970"}
         queue: {$ref: "#/components/schemas/Name"}
         topic: {$ref: "#/components/schemas/Name"}
         message: {$ref: "#/components/schemas/Payload"}
@@ -4225,9 +4216,9 @@ components:
         priority: {$ref: "#/components/schemas/Priority"}
         ttl_ms: {type: integer, format: int64, minimum: 0, description: the time to live of each message}
         properties: {$ref: "#/components/schemas/Properties"}
-        missed: {type: string, enum: [once, all, skip], default: once, description: "whether times that were missed in a row give one message, one each, or none"}
-        missed_after_ms: {type: integer, format: int64, minimum: 1000, default: 60000, description: by how much a time must be late to count as missed}
-        skip_while_open: {type: boolean, default: false, description: whether a time is skipped while the latest message is still in its queue}
+        missed: {type: string, enum: [once, all, skip], default: once, description: "whether consecutive missed runs send one message, one each, or none"}
+        missed_after_ms: {type: integer, format: int64, minimum: 1000, default: 60000, description: how late a run must be to count as missed}
+        skip_while_open: {type: boolean, default: false, description: whether a run is skipped while the latest message is still in its queue}
         paused: {type: boolean, description: "missing to leave the schedule paused or running, as it is"}
     Schedule:
       type: object
@@ -4250,14 +4241,14 @@ components:
         missed_after_ms: {type: integer, format: int64}
         skip_while_open: {type: boolean}
         paused: {type: boolean}
-        next_at: {type: integer, format: int64, description: missing while it is paused}
+        next_at: {type: integer, format: int64, description: omitted while it is paused}
         last_at: {type: integer, format: int64, description: the time of the latest message}
         last_message_id: {type: string}
-        skipped_at: {type: integer, format: int64, description: "the latest time that gave no message, or the first of several in a row"}
+        skipped_at: {type: integer, format: int64, description: "the latest run that sent no message, or the first of several in a row"}
         sent: {type: integer, format: int64, description: the number of its messages}
-        late_ms: {type: integer, format: int64, description: for how long the next time has been due or messages have been refused}
-        error: {type: string, description: "why the message of that time was refused; the nodes keep trying"}
-        warning: {type: string, description: "the cron expression looks like one of Quartz, where it means other days of the week"}
+        late_ms: {type: integer, format: int64, description: for how long the next run has been due or messages have been refused}
+        error: {type: string, description: "why the message for that run was refused; the nodes keep trying"}
+        warning: {type: string, description: "the cron expression looks like a Quartz expression, where it means other days of the week"}
     ScheduleChanged:
       type: object
       required: [success, schedule]
@@ -4274,11 +4265,11 @@ components:
         schedules: {type: array, items: {$ref: "#/components/schemas/Schedule"}}
     InspectedMessage:
       type: object
-      description: with the members of a peeked message
+      description: with the fields of a peeked message
       properties:
         message_id: {type: string}
         state: {type: string, enum: [ready, in_flight, in_transaction, delayed, waiting, dead]}
-        holder: {type: string, description: "the name of the program that holds it, or else its address and protocol; missing if not known"}
+        holder: {type: string, description: "the name of the client that holds it, or else its address and protocol; omitted if not known"}
         blocked_by: {type: string, enum: [pause, hold, key_hold, key_rate, key_in_flight_max], description: what keeps a ready message from the consumers}
         deliveries: {type: integer}
         error: {type: string, description: the cause of the latest failed attempt}
@@ -4308,7 +4299,7 @@ components:
             properties:
               queue: {$ref: "#/components/schemas/Name"}
               receipt: {type: string}
-              result: {description: "the result of its job, which counts with the commit"}
+              result: {description: "the result of its job, which takes effect on commit"}
               moved: {$ref: "#/components/schemas/Moved"}
     Transaction:
       type: object
@@ -4316,7 +4307,7 @@ components:
       properties:
         success: {$ref: "#/components/schemas/Success"}
         transaction_id: {type: string}
-        receipts: {type: integer, description: how many receipts were prepared; missing if none}
+        receipts: {type: integer, description: how many receipts were prepared; omitted if none}
         unknown: {type: boolean, description: true if a rollback found no such transaction; otherwise missing}
     Committed:
       type: object
@@ -4325,7 +4316,7 @@ components:
         success: {$ref: "#/components/schemas/Success"}
         transaction_id: {type: string}
         messages: {type: integer, description: how many were sent}
-        duplicates: {type: array, items: {type: integer}, description: "the places in messages, from 0, of the jobs that existed already; missing if none"}
+        duplicates: {type: array, items: {type: integer}, description: "the zero-based indexes in messages of the jobs that existed already; omitted if none"}
     Transactions:
       type: object
       required: [success, messages_max, transactions]
@@ -4339,13 +4330,13 @@ components:
             required: [transaction_id, age_ms, messages, queues]
             properties:
               transaction_id: {type: string}
-              principal: {type: string, description: whose it is; missing where callers have no names}
+              principal: {type: string, description: its owner; missing where callers have no names}
               state: {type: string, enum: [prepared, decided, committing], description: "decided: it is committed, but its messages are still hidden"}
               age_ms: {type: integer, format: int64, description: "since it was prepared, or since it was decided"}
               messages: {type: integer}
-              receipts: {type: integer, description: messages that it acknowledges; missing if none}
+              receipts: {type: integer, description: messages that it acknowledges; omitted if none}
               queues: {type: array, maxItems: 10, items: {type: string}, description: the first ten}
-              topics: {type: array, maxItems: 10, items: {type: string}, description: missing if none}
+              topics: {type: array, maxItems: 10, items: {type: string}, description: omitted if none}
         heuristic:
           type: array
           description: transactions that were ended without their XA coordinator, which has not learnt of it yet
@@ -4380,7 +4371,7 @@ components:
               reason: {type: string}
               error: {type: string, description: the cause of the latest failed attempt}
               deliveries: {type: integer}
-              produced_at: {type: integer, format: int64, description: "when it was produced, in milliseconds since 1970 by the clock of Redis"}
+              produced_at: {type: integer, format: int64, description: "when it was produced, in milliseconds since 1970 by the Redis clock"}
               dead_for_ms: {type: integer, format: int64}
               first_delivery_ago_ms: {type: integer, format: int64}
               last_delivery_ago_ms: {type: integer, format: int64}
@@ -4403,7 +4394,7 @@ components:
             anyOf:
               - {$ref: "#/components/schemas/QueueStats"}
               - {type: object, required: [queue], properties: {queue: {type: string}}}
-    CacheConsistency: {type: string, enum: [default, strict], default: default, description: "strict: linearizable; a write answers when every other copy is gone"}
+    CacheConsistency: {type: string, enum: [default, strict], default: default, description: "strict: linearizable; a write returns when every other copy is gone"}
     Entries:
       type: object
       required: [success, entries, absent]
@@ -4419,7 +4410,7 @@ components:
               source: {type: string, enum: [cache, redis]}
               state: {$ref: "#/components/schemas/Mesi"}
               version: {type: integer, format: int64}
-              keep_ms: {type: integer, format: int64, description: "with watch_id: for how long after sending the request the program may keep a copy"}
+              keep_ms: {type: integer, format: int64, description: "with watch_id: for how long after sending the request the client may keep a copy"}
         absent: {type: array, items: {type: string}}
         absent_versions: {type: object, additionalProperties: {type: integer, format: int64}, description: "by key, what the 404 of each absent one would have as its version"}
         left_out: {type: array, items: {type: string}, description: "keys that were not read, because the values before them are 1048576 characters long (cache.batch.max_chars); ask for them again"}
@@ -4510,7 +4501,7 @@ components:
         role: {type: string, enum: [leader, follower, candidate]}
         term: {type: integer, format: int64}
         leader: {type: string}
-        waits_for: {type: string, description: "what a node with an empty disk waits for before it takes part in Raft; not there otherwise"}
+        waits_for: {type: string, description: "what a node with an empty disk waits for before it takes part in Raft; omitted otherwise"}
         commit_index: {type: integer, format: int64}
         applied_index: {type: integer, format: int64}
         peers:
@@ -4532,7 +4523,7 @@ components:
             servers: {type: array, items: {type: string}}
             masters:
               type: array
-              description: the masters that answered the latest check; a figure that Redis does not tell is missing
+              description: the masters that answered the latest check; a figure that Redis does not report is missing
               items:
                 type: object
                 properties:
@@ -4542,14 +4533,14 @@ components:
                   replicas: {type: integer, description: the replicas that keep up}
             warnings:
               type: array
-              description: the settings and states of the masters that break a promise of Selaras
+              description: the settings and states of the masters that break a Selaras guarantee
               items:
                 type: object
                 properties:
                   setting: {type: string, description: "the name of the setting, such as maxmemory-policy"}
                   server: {type: string, description: "host and port of the master, or for pages the id of the node"}
                   detail: {type: string, description: what is wrong and what to do}
-                  stops_calls: {type: boolean, description: whether queues and the cache answer 503 because replicas are missing}
+                  stops_calls: {type: boolean, description: whether queues and the cache return 503 because replicas are missing}
         queue: {type: object, properties: {partitions_owned: {type: array, items: {type: string}}}}
         pages:
           type: object
@@ -4557,7 +4548,7 @@ components:
           properties:
             store: {type: string, enum: [disks, bucket, none], description: where this node writes pages}
             needed: {type: integer, description: the pages that the queues of the cluster need}
-            lacking: {type: integer, description: those of which this node has no sound copy}
+            lacking: {type: integer, description: those of which this node has no intact copy}
             room_bytes: {type: integer, format: int64, description: what pages may still take on the disk of this node}
             file_system: {type: string, description: "the type of the file system of pages.dir, such as ext4"}
         cache: {$ref: "#/components/schemas/CacheStats"}
@@ -4571,7 +4562,7 @@ components:
             share_percent: {type: integer}
             raft_file_system: {type: string, description: "the type of the file system of raft.dir, such as ext4"}
             overcommit_memory: {type: integer, description: the setting vm.overcommit_memory of Linux}
-            certificates_end_in_ms: {type: integer, format: int64, description: until the first of the node's certificates ends}
+            certificates_end_in_ms: {type: integer, format: int64, description: until the first of the node's certificates expires}
         tokens_differ_from: {type: array, items: {type: string}, description: the members whose tokens or permissions differ from this node's}
         uptime_ms: {type: integer, format: int64}
         version: {type: string}
@@ -4584,10 +4575,10 @@ components:
           type: string
           enum: [serving, changing, waiting]
           description: >-
-            serving: a master has a majority; changing: the nodes are choosing one; waiting: queues and the cache answer
+            serving: a master has a majority; changing: the nodes are choosing one; waiting: queues and the cache return
             503 until a server or a node returns, or an operator recovers Redis
-        epoch: {type: integer, format: int64, description: "rises with each choice of a master; 0 before the first"}
-        master: {type: string, description: "host and port of the master; missing while there is none"}
+        epoch: {type: integer, format: int64, description: "increases each time a master is chosen; 0 before the first"}
+        master: {type: string, description: "host and port of the master; omitted while there is none"}
         reason: {type: string, description: "why the master has changed the last time, or is changing now"}
         servers:
           type: array
@@ -4601,10 +4592,10 @@ components:
                 type: string
                 enum: [master, replica, filling, sealed, down]
                 description: "filling: it receives a full copy; sealed: it follows no master and accepts no writes"
-              version: {type: string, description: "its program, such as Redis 7.0.15; missing while it is down"}
+              version: {type: string, description: "its software version, such as Redis 7.0.15; omitted while it is down"}
               position:
                 type: object
-                description: how far its data reach; missing while it is down
+                description: its replication position; omitted while it is down
                 properties:
                   epoch: {type: integer, format: int64}
                   counter: {type: integer, format: int64}
@@ -4612,7 +4603,7 @@ components:
               awaited: {type: boolean, description: whether queues wait for it}
               problem: {type: string, description: why it is down or has no vote}
         detail: {type: string, description: "why queues wait, and for which servers; only in the state waiting"}
-        possible_loss: {type: string, description: "what POST /cluster/redis/recover may lose; missing if that call cannot help"}
+        possible_loss: {type: string, description: "what POST /cluster/redis/recover may lose; omitted if that call cannot help"}
     Health:
       type: object
       description: as in MicroProfile Health
@@ -4631,7 +4622,7 @@ components:
     Up: {type: string, enum: [UP, DOWN]}
     Problem:
       type: object
-      description: a problem document of RFC 9457 with members that help the caller to act
+      description: an RFC 9457 problem document with fields that help the caller to act
       required: [success, type, title, status, detail]
       properties:
         success: {type: boolean, enum: [false]}
@@ -4639,13 +4630,13 @@ components:
         title: {type: string}
         status: {type: integer}
         detail: {type: string}
-        member: {type: string, description: the wrong member of the request}
+        member: {type: string, description: the invalid field in the request}
         may_have_been_applied: {type: boolean}
         incident: {type: string, description: names the failure in the log of the node}
-        principal: {type: string, description: "403: who lacks a right; 429: whose limit it is, if it is that of one principal"}
-        right: {type: string, enum: [look, send, consume, use, manage], description: "403: the right that a limited principal lacks"}
-        kind: {type: string, enum: [queue, topic, schedule, lock, cache key], description: "403: what it lacks the right for"}
-        name: {type: string, description: "403: the name for which it lacks the right"}
+        principal: {type: string, description: "403: who lacks a permission; 429: whose limit it is, if it is that of one principal"}
+        right: {type: string, enum: [look, send, consume, use, manage], description: "403: the permission that a limited principal lacks"}
+        kind: {type: string, enum: [queue, topic, schedule, lock, cache key], description: "403: what it lacks the permission for"}
+        name: {type: string, description: "403: the name for which it lacks the permission"}
         limit: {type: integer, format: int64, description: "429: how many there may be; for a full queue or topic, in messages or in bytes as limit_kind says"}
         limit_kind: {$ref: "#/components/schemas/LimitKind"}
         limit_setting: {type: string, description: "429: the setting that raises the limit of a full queue or topic"}
