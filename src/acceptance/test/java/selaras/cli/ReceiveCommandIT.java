@@ -45,6 +45,19 @@ final class ReceiveCommandIT {
   }
 
   @Test
+  void worker_withACount_usesAllWorkersForMessagesThatTrickleIn() throws Exception {
+    String script =
+        """
+        selaras queue send $N first >/dev/null
+        selaras queue receive $N --count 3 --workers 3 -- sh -c 'read m; touch $m; until [ -e third ]; do sleep 0.1; done' &
+        await test -e first; selaras queue send $N second >/dev/null
+        await test -e second; selaras queue send $N third >/dev/null
+        await test -e third; wait $!; echo $?
+        """;
+    assertThat(Shell.run(directory, script)).containsExactly("0");
+  }
+
+  @Test
   void worker_thatHangs_isFoundByItsProcess_andItsMessageGoesToAnother() throws Exception {
     String script =
         """

@@ -31,9 +31,9 @@ final class ReleasedApiIT {
       Pattern.compile(
           String.join(
               "|",
-              "selaras\\.client\\.(cache|gson|http|json|link|memory|messaging|reentrant|selector|xa)\\..*",
+              "selaras\\.client\\.(cache|gson|handler|http|json|link|memory|messaging|reentrant|selector|xa)\\..*",
               "selaras\\.client\\.lease\\.(?!LossReason$).*",
-              "selaras\\.connector\\.(client|gson|link|payara|provider|recovery|selector)\\..*",
+              "selaras\\.connector\\.(client|gson|health|link|payara|provider|recovery|selector)\\..*",
               "selaras\\.jms\\.(context|destination|message|session|transaction)\\..*"));
 
   @ParameterizedTest

@@ -176,8 +176,9 @@ record WorkerContract(
     }
     shutdown.get(2 * BOUND.toSeconds(), TimeUnit.SECONDS);
 
-    queue.awaitState("finishing", "succeeded");
-    assertThat(output.statistic("produced")).isEqualTo(1);
+    boolean commits = worker.commitsDuringShutdown();
+    queue.awaitState("finishing", commits ? "succeeded" : "waiting");
+    assertThat(output.statistic("produced")).isEqualTo(commits ? 1 : 0);
     handlers.awaitInterruption("unfinished");
     queue.awaitState("unfinished", worker.interruptsHandlers() ? "waiting" : "succeeded");
   }

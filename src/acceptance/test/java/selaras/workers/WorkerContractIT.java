@@ -25,6 +25,12 @@ final class WorkerContractIT {
     all.put("asyncio", () -> new ScriptWorker("python3", "worker.py", "asyncio"));
     all.put("node", () -> new ScriptWorker("node", "worker.mjs"));
     all.put("cli", CommandLineWorker::new);
+    all.put("java", JavaWorker::new);
+    all.put("jms", JmsWorker::new);
+    all.put("spring", () -> new SpringWorker(SpringWorker.Blocking.class));
+    all.put("spring-async", () -> new SpringWorker(SpringWorker.Asynchronous.class));
+    all.put("spring-jms", () -> new SpringWorker(SpringWorker.Jms.class));
+    all.put("bean", BeanWorker::new);
     return all;
   }
 

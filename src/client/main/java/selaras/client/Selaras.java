@@ -846,5 +846,8 @@ public final class Selaras implements AutoCloseable {
     ServiceCalls.awaitEnd(handlers.returned(), rest.apply(INTERRUPT_AT));
     handlers.interrupt();
     ServiceCalls.awaitEnd(handlers.returned(), rest.apply(HANDLERS_UNTIL));
+    if (!handlers.returned().isDone()) {
+      handlers.abandonIfExiting();
+    }
   }
 }

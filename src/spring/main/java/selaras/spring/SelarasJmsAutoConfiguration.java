@@ -19,6 +19,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
 import org.springframework.jms.annotation.EnableJms;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.core.JmsClient;
 import org.springframework.jms.core.JmsOperations;
 import org.springframework.jms.core.JmsTemplate;
@@ -48,6 +49,13 @@ import selaras.jms.message.AllowedClasses;
 @ConditionalOnMissingBean(ConnectionFactory.class)
 @EnableConfigurationProperties(SelarasJmsProperties.class)
 public class SelarasJmsAutoConfiguration {
+  /** Creates the bean that applies time limits and cancellations to listener methods. */
+  @Bean
+  JmsListenerSupervision selarasJmsListenerSupervision(
+      ObjectProvider<JmsListenerEndpointRegistry> registries) {
+    return new JmsListenerSupervision(registries);
+  }
+
   /** Spring reads the objects for the application, so the provider cannot tell its packages. */
   private static SelarasConnectionFactory factory(
       Selaras selaras, SelarasJmsProperties properties, BeanFactory beans) {

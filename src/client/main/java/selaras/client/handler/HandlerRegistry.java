@@ -38,6 +38,18 @@ public final class HandlerRegistry {
     workers.keySet().forEach(RunningHandlers::interrupt);
   }
 
+  /**
+   * Gives up the handlers that still run if the JVM is exiting, so that their messages lose no
+   * attempt. Otherwise they may run for long, and nobody else may have their messages yet.
+   */
+  public void abandonIfExiting() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(Thread.currentThread()); // only a probe
+    } catch (IllegalStateException exiting) {
+      workers.keySet().forEach(RunningHandlers::abandon);
+    }
+  }
+
   /** Returns a future that completes when the handlers that are running now have returned. */
   public CompletableFuture<Void> returned() {
     return CompletableFuture.allOf(

@@ -49,6 +49,10 @@ public final class RunningHandlers {
     running.forEach(handler -> handler.raise(StopReason.SHUTDOWN));
   }
 
+  void abandon() {
+    running.forEach(handler -> handler.raise(StopReason.EXIT));
+  }
+
   public boolean isInterrupted() {
     return isInterrupted;
   }

@@ -5,7 +5,8 @@ package selaras.client.job;
 public interface JobHandler<T> {
   /**
    * Handles one job. It succeeds when this method returns, and is delivered again later when it
-   * throws. The thread is interrupted if the job is cancelled, or if its lease is lost.
+   * throws. The thread is interrupted if the job is cancelled, if its lease is lost, at the queue's
+   * time limit and at a shutdown.
    *
    * @return the result: any object that can be converted to JSON, or null for none
    */

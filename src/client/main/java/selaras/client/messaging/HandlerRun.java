@@ -76,6 +76,8 @@ public final class HandlerRun {
       timeLimitError().ifPresent(message::noteError);
     } else if (reason == StopReason.SHUTDOWN && timeLimitError().isEmpty()) {
       message.excuse();
+    } else if (reason == StopReason.EXIT && message.isBeingExtended()) {
+      settleAsStopped();
     }
     guard.interrupt();
   }

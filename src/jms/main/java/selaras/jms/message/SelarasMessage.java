@@ -108,6 +108,11 @@ public class SelarasMessage implements Message {
     isBodyReadOnly = false;
   }
 
+  /** Returns what ties a message to the session that has received it. */
+  public static Acknowledger acknowledgerOf(Message message) {
+    return message instanceof SelarasMessage own ? own.acknowledger : Acknowledger.NONE;
+  }
+
   @Override
   public void acknowledge() throws JMSException {
     acknowledger.acknowledge();

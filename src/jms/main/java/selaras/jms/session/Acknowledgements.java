@@ -177,6 +177,11 @@ final class Acknowledgements {
     }
   }
 
+  /** Returns whether a message waits for the application's acknowledgement or commit. */
+  synchronized boolean isOpen(MessageLease message) {
+    return inTransactions.contains(message) || unacknowledged.contains(message);
+  }
+
   private synchronized boolean forget(MessageLease message) {
     return unacknowledged.remove(message);
   }

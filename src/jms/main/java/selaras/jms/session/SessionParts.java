@@ -22,6 +22,7 @@ import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.Messaging;
 import selaras.client.messaging.SerialConsumer;
 import selaras.client.queue.HoldException;
+import selaras.jms.message.DeliveryFacts.Acknowledger;
 import selaras.jms.session.Deliveries.Delivery;
 import selaras.jms.transaction.SessionTransaction;
 
@@ -106,12 +107,17 @@ final class SessionParts {
   }
 
   Message decode(MessageLease message, Destination from) {
-    return ReceivedMessages.of(message, from, connection.settings().codec(), this::acknowledge);
+    return ReceivedMessages.of(
+        message, from, connection.settings().codec(), new Origin(this, message));
   }
 
-  private void acknowledge() throws JMSException {
-    checkOpen();
-    acknowledgements.acknowledge();
+  /** The session and the lease of a received message. */
+  record Origin(SessionParts session, MessageLease lease) implements Acknowledger {
+    @Override
+    public void acknowledge() throws JMSException {
+      session.checkOpen();
+      session.acknowledgements.acknowledge();
+    }
   }
 
   /**
