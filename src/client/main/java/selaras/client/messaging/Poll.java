@@ -25,6 +25,11 @@ final class Poll {
 
   private static final Duration MAX_WITHDRAWAL = Duration.ofSeconds(30);
 
+  /** How long, and how often at most, a consumer with a short lease repeats a withdrawal. */
+  private static final Duration REPEAT_FOR = Duration.ofSeconds(15);
+
+  private static final int MAX_REPEATS = 5;
+
   /**
    * How many responses in a row are dropped. A way that needs a retry for every call still works.
    */
@@ -127,7 +132,7 @@ final class Poll {
   }
 
   /**
-   * Withdraws the poll if it may have leased messages that have not arrived. This is repeated once,
+   * Withdraws the poll if it may have leased messages that have not arrived. This is repeated,
    * since a node that stood still may carry out the request later.
    *
    * @return completed, never with a failure, when the first withdrawal has ended or each node has
@@ -141,8 +146,23 @@ final class Poll {
     withdrawn = CompletableFuture.allOf(withdrawn, withdraw());
     withdrawn.whenComplete((response, failure) -> ended.complete(null));
     source.delayedTasks.after(source.beforeNext.multipliedBy(3), () -> ended.complete(null));
-    source.delayedTasks.after(shorter(source.lease.dividedBy(2), MAX_WITHDRAWAL), this::withdraw);
+    repeatWithdrawal(1);
     return ended;
+  }
+
+  /** Comes twice within a lease, so that a message which was leased late loses no attempt. */
+  private void repeatWithdrawal(int number) {
+    Duration pause = shorter(source.lease.dividedBy(2), MAX_WITHDRAWAL);
+    boolean isLast =
+        number == MAX_REPEATS || pause.multipliedBy(number + 1L).compareTo(REPEAT_FOR) > 0;
+    source.delayedTasks.after(
+        pause,
+        () -> {
+          withdraw();
+          if (!isLast) {
+            repeatWithdrawal(number + 1);
+          }
+        });
   }
 
   private CompletableFuture<Answer> withdraw() {
