@@ -21,9 +21,9 @@ public final class Allowances {
   private static final int SMALLEST_QUOTAS = 2_000;
 
   /** Quotas bottom out a margin before the reserve, since the buffers of Redis come and go. */
-private static final int AMPLE_PER_MARGIN = 6;
+  private static final int AMPLE_PER_MARGIN = 6;
 
-private static final int MEMORY_PER_BODY_BUDGET = 8;
+  private static final int MEMORY_PER_BODY_BUDGET = 8;
   private static final int MEMORY_PER_CALL = 32;
   private static final int QUOTA_PER_FENCE_QUOTA = 4;
   private static final int SMALL_CALL_BYTES = 16 << 10;
@@ -58,7 +58,7 @@ private static final int MEMORY_PER_BODY_BUDGET = 8;
 
   private static int halvings(long free, long ample) {
     double margin = (double) ample / AMPLE_PER_MARGIN;
-double ratio = Math.max(0, free - margin) / (ample - margin);
+    double ratio = Math.max(0, free - margin) / (ample - margin);
     return free >= ample ? 0 : Math.min(Long.SIZE - 1, -Math.getExponent(ratio * ratio));
   }
 
