@@ -61,7 +61,8 @@ records.take_ended(p, function(entry)
   return true
 end)
 
-if ids[1] or page.pins > 0 then  for i, state in ipairs({'succeeded', 'failed', 'cancelled', 'expired'}) do
+if ids[1] or page.pins > 0 then
+  for i, state in ipairs({'succeeded', 'failed', 'cancelled', 'expired'}) do
     page[state] = tonumber(args.states[i])
   end
   local reusable = {}
@@ -71,7 +72,7 @@ if ids[1] or page.pins > 0 then  for i, state in ipairs({'succeeded', 'failed', 
   records.delete(p, ids, record_bytes)
   page.name, page.from, page.weight = args.page, args.ended_from, page.weight - count_job_bytes()
   catalog.append_page(p, page, ids, times, reusable)
-if p:has('JOB_OF') then
+  if p:has('JOB_OF') then
     p:announce() -- results may have held back the deliveries
   end
 end

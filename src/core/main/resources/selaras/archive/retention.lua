@@ -1,7 +1,7 @@
 -- Drops the oldest pages of the archive: those whose retention has ended, and others if space runs out. queue/sweep has
 -- these arguments for it:
 --   keeps_history  whether the user has set the retention. History then never gives way, and counts against the quota
---   nominal_share  the quota without memory pressure, or 0. History that would fit into it unpaged never gives way
+--   nominal_share  the quota without memory pressure, or 0 for no limit. What would fit into it unpaged never gives way
 --   disks_full     whether no more pages can be written
 -- The field archive_kept of COUNTS is set while keeps_history is. These fields of the state belong here:
 --   cut_to            the ms up to which jobs were dropped early, until their retention would have ended
@@ -27,7 +27,7 @@ end
 
 local function gives_way(p, page, args)
   local state = p.archive
-  if args.keeps_history or state.weight - page.weight < args.nominal_share then
+  if args.keeps_history or args.nominal_share == 0 or state.weight - page.weight < args.nominal_share then
     return false
   end
   plan_for_disks(p, state, args)

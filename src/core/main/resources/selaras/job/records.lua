@@ -50,7 +50,8 @@ local function unpack_job(id, stored)
 end
 
 -- Adds to job_bytes, and to one of its parts if that is named.
-function records.count(p, all, part, of_part)  local GROWTH_STEP, added = 500000, of_part or all
+function records.count(p, all, part, of_part)
+  local GROWTH_STEP, added = 500000, of_part or all
   redis.call('HINCRBY', p.COUNTS, 'job_bytes', integer(all))
   if part and redis.call('HINCRBY', p.COUNTS, part, integer(added)) % GROWTH_STEP < added then
     redis.call('PUBLISH', 'selaras:q:grown', string.match(p.prefix, '{(.+)}')) -- wakes the pager

@@ -5,7 +5,8 @@
 local jobs = require 'job/jobs'
 
 local p, out = require('queue/partition').open(args), {}
-for i, id in ipairs(args.ids) do  local job = jobs.find(p, id) or require('archive/catalog').find_job(p, id)
+for i, id in ipairs(args.ids) do
+  local job = jobs.find(p, id) or require('archive/catalog').find_job(p, id)
   if p.now > tonumber(args.link_until) then
     out[i] = 'late'
   elseif not job then

@@ -116,6 +116,18 @@ class JobHistoryIT extends HistoryFixture {
   }
 
   @Test
+  void fullDisks_costNoHistory_ifRedisHasNoLimit() {
+    maxMemory = Long.MAX_VALUE;
+    runJobs(0, 20, 1_000);
+    archive(5);
+
+    diskSpace = 0;
+    paged.tend(pages, 1);
+
+    assertThat(history().jobs()).isEqualTo(20);
+  }
+
+  @Test
   void runningJobs_reserveMemory_onlyWhileTheDisksAreFull() {
     maxMemory = 4_000_000;
     submit(0, 200);

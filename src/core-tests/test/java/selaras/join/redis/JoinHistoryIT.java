@@ -211,6 +211,39 @@ class JoinHistoryIT extends HistoryFixture {
   }
 
   @Test
+  void nodeThatHasJustStarted_dropsNoResults() {
+    fanOut(20);
+    finishSome(20, 60_000);
+    maxMemory = 2_000_000;
+    isDiskSpaceKnown = false;
+
+    paged.notices.carry(new Partition(pages, 0));
+
+    isDiskSpaceKnown = true;
+    archive(100);
+    expectResults(20, 60_000);
+  }
+
+  @Test
+  void partInAnUnreadablePage_delaysOnlyItsOwnJoin() {
+    runJobs(0, 1, 1_000);
+    archive(1);
+    var page = TestPages.FILES.remove(historyPages(pages).getFirst());
+    fanOut(1);
+    var other = new JobName(pages, "other");
+    paged.joins.create(new NewJoin(other, Optional.empty(), HOUR, false, false), ANYBODY);
+    paged.joins.add(other, newParts(1, 2), ANYBODY);
+    paged.jobs.cancel(other);
+
+    paged.tend(pages, 1);
+
+    assertThat(paged.read(pages, "1").status().reason()).isEqualTo("join_ended");
+    TestPages.FILES.put(page.name(), page);
+    paged.tend(pages, 1);
+    expectResults(1, 1_000);
+  }
+
+  @Test
   void joinFromBeforePagesWereOn_isArchivedToo() {
     node.joins.create(withLastStep, ANYBODY);
     node.joins.add(join, newParts(0, 40), ANYBODY);

@@ -21,9 +21,11 @@ final class RecentPagesTest {
   private void want(PageName page, long sequence) {
     if (recent.find(page, List.of(sequence)).isEmpty()) {
       reads++;
+      long first = Math.min(sequence, 1); // only job history starts at 0
       byte[] packed = new byte[1_000];
       var all =
-          LongStream.range(0, MESSAGES).mapToObj(it -> new PagedText(it, packed, new byte[0]));
+          LongStream.range(first, first + MESSAGES)
+              .mapToObj(it -> new PagedText(it, packed, new byte[0]));
       recent.keep(new PageTexts(page, all.toList()), List.of(sequence));
     }
   }
@@ -36,7 +38,7 @@ final class RecentPagesTest {
   void pages_thatFit_areReadOnce() {
     List<PageName> pages = pages(4);
 
-    LongStream.range(0, MESSAGES).forEach(it -> pages.forEach(page -> want(page, it)));
+    LongStream.rangeClosed(1, MESSAGES).forEach(it -> pages.forEach(page -> want(page, it)));
 
     assertThat(reads).isEqualTo(4);
   }
@@ -45,18 +47,32 @@ final class RecentPagesTest {
   void manyPages_consumedInTurns_areNotReadForEachMessage() {
     List<PageName> pages = pages(32);
 
-    LongStream.range(0, MESSAGES).forEach(it -> pages.forEach(page -> want(page, it)));
+    LongStream.rangeClosed(1, MESSAGES).forEach(it -> pages.forEach(page -> want(page, it)));
 
     assertThat(reads).isLessThan(32 * MESSAGES / 20);
   }
 
   @Test
+  void lookupsOfOldJobs_leaveTheBacklogAndTheLatestHistoryInTheCache() {
+    PageName backlog = pages(1).getFirst();
+    want(backlog, 1);
+
+    for (PageName history : pages(50)) {
+      want(history, 0);
+      want(history, 0);
+    }
+    want(backlog, MESSAGES);
+
+    assertThat(reads).isEqualTo(51);
+  }
+
+  @Test
   void page_thatIsNotInUse_makesRoomWhole() {
     List<PageName> pages = pages(5);
-    pages.subList(0, 4).forEach(page -> want(page, 0));
+    pages.subList(0, 4).forEach(page -> want(page, 1));
     nanos += Duration.ofMinutes(1).toNanos();
 
-    want(pages.get(4), 0);
+    want(pages.get(4), 1);
 
     assertThat(pages.stream().map(it -> recent.find(it, List.of(MESSAGES - 1L)).isPresent()))
         .containsExactly(false, true, true, true, true);
@@ -65,7 +81,7 @@ final class RecentPagesTest {
   @Test
   void readingAhead_isAskedForOnce_whenAPageIsReadInOrder() {
     PageName page = pages(1).getFirst();
-    want(page, 0);
+    want(page, 1);
 
     assertThat(
             Stream.generate(() -> recent.noteDelivered(new Partition("q", 0), page, 100)).limit(4))

@@ -24,11 +24,13 @@ import selaras.testing.Eventually;
 public abstract class HistoryFixture extends JobFixture {
   protected volatile long maxMemory = 1L << 30;
   protected volatile long diskSpace = Long.MAX_VALUE;
+  protected volatile boolean isDiskSpaceKnown = true;
   protected final JobNode paged =
-      JobNode.on(
-          server,
-          new MemoryPolicy(this::usage, 25, 10, () -> OptionalLong.of(diskSpace)),
-          JobNode.HOUR);
+      JobNode.on(server, new MemoryPolicy(this::usage, 25, 10, this::pageRoom), JobNode.HOUR);
+
+  private OptionalLong pageRoom() {
+    return isDiskSpaceKnown ? OptionalLong.of(diskSpace) : OptionalLong.empty();
+  }
 
   private List<MasterUsage> usage() {
     return List.of(

@@ -13,6 +13,7 @@ import selaras.async.Futures;
 import selaras.queue.Partition;
 import selaras.queue.paging.ArchivePage;
 import selaras.queue.redis.PartitionCalls;
+import selaras.store.StoreUnavailableException;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.ScriptCall;
 
@@ -28,6 +29,9 @@ public final class RedisNotices {
 
   /** The pause after a round with few notices, so that those of a busy queue share the next one. */
   private static final Duration GATHERING = Duration.ofMillis(10);
+
+  /** The reply of a join whose notices have to wait. */
+  private static final String LATER = "later";
 
   private static final int MANY = 250;
   private static final int JOINS_AT_ONCE = 32;
@@ -73,7 +77,7 @@ public final class RedisNotices {
         throw e;
       }
       if (carried.isEmpty() && work.visit.isEmpty()) {
-        return; // the joins wait for the pager, and the next sweep tries again
+        return; // the joins wait for pages, and the next sweep tries again
       } else if (carried.size() < MANY && work.visit.isEmpty()) {
         LockSupport.parkNanos(GATHERING.toNanos());
       }
@@ -112,7 +116,7 @@ public final class RedisNotices {
               .toList();
       for (int i = 0; i < some.size(); i++) {
         try {
-          if (!Futures.await(replies.get(i)).equals("later")) {
+          if (!Futures.await(replies.get(i)).equals(LATER)) {
             some.get(i).getValue().forEach(it -> carried.add(it.field));
           }
         } catch (RuntimeException e) {
@@ -127,11 +131,17 @@ public final class RedisNotices {
 
   private CompletableFuture<Object> finish(StoredJoin join, Partition from, List<Notice> notices) {
     Map<String, ArchivePage> pages = new HashMap<>();
+    List<String> outcomes;
+    try {
+      outcomes = notices.stream().map(it -> outcomeOf(it, pages)).toList();
+    } catch (StoreUnavailableException e) { // the page reader reports it, and other joins continue
+      return CompletableFuture.completedFuture(LATER);
+    }
     String prefix = StoredJoin.prefix(from);
     ScriptCall call =
         join.call(FINISH)
             .data("names", notices, it -> prefix + it.jobId())
-            .data("outcomes", notices, it -> outcomeOf(it, pages));
+            .data("outcomes", outcomes);
     return calls.withQueue(
         join.partition().queue(), it -> it.begin(join.partition(), it.forStoring(call)));
   }

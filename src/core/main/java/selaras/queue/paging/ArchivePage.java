@@ -23,8 +23,8 @@ import selaras.page.PagedText;
  * Ids are escaped as in Redis.
  */
 public final class ArchivePage {
-  /** The cache of pages trims them from the front, so one that has its first item is complete. */
-  private static final List<Long> FIRST_ITEM = List.of(0L);
+  /** No message has this sequence, so it tells {@link RecentPages} to keep a page whole. */
+  static final List<Long> FIRST_ITEM = List.of(0L);
 
   private final Map<String, byte[]> items;
 

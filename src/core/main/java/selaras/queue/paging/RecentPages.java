@@ -19,7 +19,7 @@ import selaras.queue.Partition;
  * <p>Consumers go through a page from its beginning to its end. If they do so in more partitions
  * than there is room for pages, a cache that drops whole pages would never have the next one. So
  * this one halves the largest page while all are in use, and keeps the texts that will be wanted
- * next.
+ * next. A page of job history is only useful whole, so those are dropped instead, and first.
  */
 final class RecentPages {
   private static final Duration IN_USE = Duration.ofSeconds(5);
@@ -33,6 +33,7 @@ final class RecentPages {
     long lastWanted;
     long usedAt;
     int untilReadAhead;
+    boolean isHistory;
   }
 
   private final long maxBytes;
@@ -65,28 +66,39 @@ final class RecentPages {
   synchronized void keep(PageTexts whole, List<Long> wanted) {
     Kept it = new Kept();
     it.texts = whole;
+    it.isHistory = wanted.equals(ArchivePage.FIRST_ITEM);
     it.untilReadAhead = Math.ceilDiv(whole.all().size(), PAGE_PER_PROOF_OF_ORDER);
     noteUse(it, wanted);
     Kept before = kept.put(whole.page(), it);
     bytes += whole.bytes() - (before == null ? 0 : before.texts.bytes());
     while (bytes > maxBytes && kept.size() > 1) {
-      shrink();
+      shrink(it);
     }
   }
 
-  private void shrink() {
+  private void shrink(Kept newest) {
     Kept eldest = kept.values().iterator().next();
     Kept largest = Collections.max(kept.values(), comparingLong(it -> it.texts.bytes()));
     boolean isInUse = nanos.getAsLong() - eldest.usedAt < IN_USE.toNanos();
-    if (isInUse && largest.texts.bytes() >= 2 * MIN_BYTES) {
+    Optional<Kept> history =
+        kept.values().stream()
+            .filter(it -> it.isHistory && (it != newest || it == largest))
+            .findFirst();
+    if (isInUse && history.isPresent()) {
+      drop(history.get());
+    } else if (isInUse && largest.texts.bytes() >= 2 * MIN_BYTES) {
       PageTexts half = largest.texts.halfAfter(largest.lastWanted);
       bytes -= largest.texts.bytes() - half.bytes();
       largest.texts = half;
       largest.untilReadAhead = 0; // there is no room for the next page
     } else {
-      bytes -= kept.remove(eldest.texts.page()).texts.bytes();
-      lastDelivered.values().remove(eldest.texts.page());
+      drop(eldest);
     }
+  }
+
+  private void drop(Kept it) {
+    bytes -= kept.remove(it.texts.page()).texts.bytes();
+    lastDelivered.values().remove(it.texts.page());
   }
 
   synchronized Optional<PageTexts> lastDelivered(Partition partition) {
