@@ -82,6 +82,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- newer than the one that Event Ruler brings -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>2.23.0</version>
+    </dependency>
     <!-- Payara contains these -->
     <dependency>
       <groupId>jakarta.platform</groupId>
@@ -169,7 +175,7 @@
                 <artifactItem>
                   <groupId>org.webjars</groupId>
                   <artifactId>swagger-ui</artifactId>
-                  <version>5.34.1</version>
+                  <version>5.35.1</version>
                   <includes>**/swagger-ui.css,**/swagger-ui-bundle.js</includes>
                   <fileMappers>
                     <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
