@@ -3,12 +3,16 @@
 --   raise_to     the new version; missing in the first partition, which chooses it. Versions start from the clock, so
 --                they keep rising after the key has expired
 --   keep_ms      the minimum lifetime of the key
--- Returns the new version
+--   repeats      set if the first partition is to choose the version of its latest deletion instead
+-- Returns the new version, or 0 if there is no deletion to repeat
 local integer = require 'store/integer'
 
 local p = require('queue/partition').open(args)
 local changed, deleted = string.match(redis.call('GET', p.VERSION) or '0 0', '^(%d+) (%d+)$')
-local version = args.raise_to or math.max(changed + 1, p.now)
+local version = args.raise_to or args.repeats and tonumber(deleted) or math.max(changed + 1, p.now)
+if version == 0 then
+  return 0
+end
 deleted = args.is_deletion and integer(math.max(deleted, version)) or deleted
 local value = integer(math.max(changed, version)) .. ' ' .. deleted
 redis.call('SET', p.VERSION, value, 'PX', integer(math.max(args.keep_ms, redis.call('PTTL', p.VERSION))))

@@ -1,5 +1,6 @@
 package selaras.queue.redis;
 
+import static java.util.Comparator.comparingInt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -164,6 +165,22 @@ class DefinitionVersionsIT {
     operator.queue.produce(queue, batch(10));
 
     assertThat(stale.takeBodies(queue)).hasSize(10);
+  }
+
+  @Test
+  void batch_afterRecreationWithMorePartitions_isStoredOnce() {
+    operator.define(queue, settings(1, 50, 100));
+    recreate(2);
+    QueueDefinition definition = settings(2, 50, 100);
+    var addedPartitionFirst =
+        batch(20).messages().stream()
+            .sorted(comparingInt(it -> -definition.partitionFor(queue, it.routingKey("")).index()))
+            .toList();
+
+    stale.queue.produce(
+        queue, new Produce(addedPartitionFirst, Optional.empty(), Optional.empty()));
+
+    assertThat(operator.admin.stats(queue).depth()).isEqualTo(20);
   }
 
   @Test

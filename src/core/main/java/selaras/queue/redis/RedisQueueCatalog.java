@@ -420,6 +420,9 @@ public final class RedisQueueCatalog implements QueueCatalog {
     if (TemporaryName.QUEUE.matches(queue)) {
       throw TemporaryRefusedException.unsupported("a temporary queue cannot be defined");
     }
+    if (expected.orElse("").isEmpty()) {
+      versions.prepareCreation(definition.partitionsOf(queue));
+    }
     ScriptCall call =
         defining(creator, queue, CatalogEntry.text(definition, limits.defaults()))
             .rememberedIn(answer("define", queue, request), request.rememberFor());

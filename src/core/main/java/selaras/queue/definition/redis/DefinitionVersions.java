@@ -61,6 +61,17 @@ public final class DefinitionVersions {
     }
   }
 
+  /**
+   * Copies the deletion of a former queue of this name to all partitions of one that is about to be
+   * created. Otherwise a call could store messages in an added partition, be rejected by an old
+   * one, and store them again.
+   */
+  public void prepareCreation(List<Partition> partitions) {
+    if (partitions.size() > 1) {
+      raise(partitions, DELETED.with("repeats", true));
+    }
+  }
+
   /** Publishes a change for which no user waits, and so never waits for older nodes. */
   public void invalidate(List<Partition> partitions) {
     raise(partitions, CHANGED);
@@ -73,6 +84,9 @@ public final class DefinitionVersions {
         return false;
       }
       long version = (Long) Futures.await(redis.apply(partitions.getFirst(), call));
+      if (version == 0) {
+        return true;
+      }
       cache.sawVersion(partitions.getFirst().queue(), version);
       ScriptCall follow = call.with("raise_to", version);
       Futures.inGroups(partitions.subList(1, partitions.size()), it -> redis.apply(it, follow))
