@@ -3,7 +3,8 @@
 --   FENCE           the greatest token seen for the resource, in decimal
 --   FLOOR           the greatest token of the fences that were freed early (store/merge-fences)
 --   fence_token     that of the call
---   seen_elsewhere  a newer token that another fence has seen, if any
+--   seen_elsewhere  a newer token that another fence has seen, if any. It is not stored, since it may be a floor,
+--                   which would lock out the current holder
 --   fence_ms        how long a fence is kept after its last use
 --   held_at         the stamp from an earlier attempt, if the token was found to hold its lock after that attempt
 --   is_released     set if it was found not to hold its lock
@@ -19,6 +20,10 @@ local function check_floor(token)
   if newer_of(token, floor) == token then
     return nil
   elseif args.is_released then
+    -- not on every refusal, since each extension makes the lookups under way start over
+    if redis.call('PTTL', args.FLOOR) < args.fence_ms * 0.9 then
+      redis.call('PEXPIRE', args.FLOOR, args.fence_ms)
+    end
     return floor
   end
   local ends = redis.call('PEXPIRETIME', args.FLOOR)
@@ -30,10 +35,13 @@ end
 if args.FENCE then
   local token, seen = args.fence_token, redis.call('GET', args.FENCE)
   local newest = newer_of(newer_of(token, seen), args.seen_elsewhere)
-  local objection = newest == token and seen ~= token and check_floor(token)
+  if newest ~= token then
+    redis.call('PEXPIRE', args.FENCE, args.fence_ms)
+    return newest
+  end
+  local objection = seen ~= token and check_floor(token)
   if objection then
     return objection
   end
-  redis.call('SET', args.FENCE, newest, 'PX', args.fence_ms)
-  return newest ~= token and newest or nil
+  redis.call('SET', args.FENCE, token, 'PX', args.fence_ms)
 end

@@ -15,8 +15,9 @@ record EvictionTasks(Parts parts) {
   private static final Partition EVICTIONS = new Partition("evictions", 0);
 
   void start() {
+    var keeper = new FenceKeeper(parts.store, parts.fences, parts.upgradeGate);
     RepeatedTask.every(INTERVAL, "cache eviction", this::evictValues, parts.queueTimer);
-    RepeatedTask.every(INTERVAL, "merging old fences", this::mergeFences, parts.queueTimer);
+    RepeatedTask.every(INTERVAL, "merging old fences", () -> mergeFences(keeper), parts.queueTimer);
   }
 
   private void evictValues() {
@@ -27,10 +28,9 @@ record EvictionTasks(Parts parts) {
     }
   }
 
-  private void mergeFences() {
+  private void mergeFences(FenceKeeper keeper) {
     if (parts.partitionOwners.isOwnedHere(EVICTIONS)) {
-      new FenceKeeper(parts.store, parts.fences, parts.upgradeGate)
-          .keepWithin(parts.memory.quotaOf(Account.FENCES), parts.memory.bytesOf(Account.FENCES));
+      keeper.keepWithin(parts.memory.quotaOf(Account.FENCES), parts.memory.bytesOf(Account.FENCES));
     }
   }
 }

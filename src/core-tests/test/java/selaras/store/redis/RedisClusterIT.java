@@ -260,6 +260,24 @@ class RedisClusterIT {
     keysLike("selaras:seen:floor*").forEach(key -> one.store.call(redis -> redis.del(key)));
   }
 
+  @Test
+  void fence_holderBelowTheFloor_passesAfterAFormerOneWasRefused() {
+    var fences =
+        new Fences(
+            Duration.ofHours(1),
+            one.store,
+            it -> CompletableFuture.completedFuture(it.token() == 8));
+    var show = LuaScript.load("store/fence").call().key("ENTRY", "{decisions}");
+    String floor = fences.floorOf("selaras:fence:leader");
+    one.store.call(redis -> redis.set(floor, "100"));
+    try {
+      assertThat(fences.run(show, Optional.of(new Fence("leader", 7))).join()).isEqualTo("100");
+      assertThat(fences.run(show, Optional.of(new Fence("leader", 8))).join()).isNull();
+    } finally {
+      one.store.call(redis -> redis.del(floor));
+    }
+  }
+
   private static List<String> keysLike(String pattern) {
     return new KeyScan(one.store, pattern).batches().flatMap(List::stream).distinct().toList();
   }

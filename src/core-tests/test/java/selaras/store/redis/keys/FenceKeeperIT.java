@@ -59,6 +59,30 @@ class FenceKeeperIT {
   }
 
   @Test
+  void formerHolder_cannotOutlastTheFloorByRetrying() {
+    overflow(10_000);
+    store.call(it -> it.expire("selaras:seen:floor", 60));
+
+    assertThat(show("stock", 7)).isNotNull();
+
+    assertThat(store.<Long>call(it -> it.ttl("selaras:seen:floor"))).isGreaterThan(60);
+  }
+
+  @Test
+  void oneMeasurement_causesOneScan() {
+    var keeper = new FenceKeeper(store, fences, level -> true);
+    keeper.keepWithin(QUOTA, 2 * QUOTA);
+    isUpgraded = false;
+    overflow(10_000);
+
+    keeper.keepWithin(QUOTA, 2 * QUOTA);
+    assertThat(hasFence("order:10000")).isTrue();
+
+    keeper.keepWithin(QUOTA, 3 * QUOTA);
+    assertThat(hasFence("order:10000")).isFalse();
+  }
+
+  @Test
   void longTimeHolder_passesWithOneLookup_evenAfterAFormerOneWasRefused() {
     show("stock", 8);
     overflow(10_000);

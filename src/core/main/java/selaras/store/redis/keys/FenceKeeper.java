@@ -16,9 +16,9 @@ import selaras.store.redis.ScriptCall;
 /**
  * Keeps the fences within their memory quota, by merging the least recently used ones into a floor
  * (see {@link Fences}). An index would double their size, so it finds them with a scan, and then
- * frees half of the quota at once. Several nodes may do so at the same time.
+ * frees half of the quota at once. Several nodes may do so at the same time. For one thread.
  */
-public record FenceKeeper(RedisStore store, Fences fences, UpgradeGate gate) {
+public final class FenceKeeper {
   private static final LuaScript MERGE =
       LuaScript.load("store/merge-fences").alsoWhenFull().expendable();
   private static final int BYTES_PER_FENCE = 96;
@@ -27,20 +27,34 @@ public record FenceKeeper(RedisStore store, Fences fences, UpgradeGate gate) {
   /** Quotas shrink under memory pressure, but freeing less than this is not worth a scan. */
   private static final long MIN_QUOTA = 128 << 10;
 
+  private final RedisStore store;
+  private final Fences fences;
+  private final UpgradeGate gate;
+  private long handledExcess;
+
+  public FenceKeeper(RedisStore store, Fences fences, UpgradeGate gate) {
+    this.store = store;
+    this.fences = fences;
+    this.gate = gate;
+  }
+
   /**
    * Merges fences if they exceed the quota. Blocks.
    *
-   * @param measuredBytes their size according to a recent estimate
+   * @param measuredBytes their size according to a recent estimate. It stays too high for a while
+   *     after a merge, so the same figures cause no second scan
    */
   public void keepWithin(long quotaBytes, long measuredBytes) {
     long quota = Math.max(MIN_QUOTA, quotaBytes);
     // a 0.7 node does not read the floor, and would accept any token for a merged fence
-    if (measuredBytes > quota && gate.wasOpen(UpgradeLevel.RELEASE_0_8)) {
+    long excess = gate.wasOpen(UpgradeLevel.RELEASE_0_8) ? measuredBytes - quota : 0;
+    if (excess > 0 && excess != handledExcess) {
       Census census = mergeUpTo(0);
       if (census.bytes > quota / 2) {
         mergeUpTo(census.expiryThatLeaves(quota / 2));
       }
     }
+    handledExcess = excess;
   }
 
   /** Merges the fences that expire by this time of Redis, and counts the others. */
