@@ -1,6 +1,7 @@
 package selaras.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import selaras.client.job.JobHandle;
 import selaras.client.job.JobInfo;
+import selaras.client.job.JoinHandle;
+import selaras.client.job.JoinOptions;
 import selaras.client.queue.QueueSettings;
 import selaras.testing.Eventually;
 
@@ -59,6 +62,38 @@ final class HandlerStopTest {
     assertThat(outcome.state()).isEqualTo(JobInfo.State.FAILED);
     assertThat(outcome.error().orElseThrow()).contains("time limit");
     assertThat(client.queue("output").statistics().depth()).isZero();
+  }
+
+  @Test
+  void stuckActiveConsumer_yieldsToItsStandby() {
+    cluster.defineQueue("ordered", "{\"time_limit_ms\":1500,\"single_active_consumer\":true}");
+    Semaphore mayReturn = new Semaphore(0);
+    client.listen("ordered", 1, String.class, text -> mayReturn.acquireUninterruptibly());
+    JobHandle job = client.submit("ordered", "");
+    Eventually.holds("the handler hangs", WAIT, mayReturn::hasQueuedThreads);
+
+    try (Selaras standby = cluster.connect()) {
+      standby.work("ordered", 1, String.class, (text, running) -> "taken over");
+      assertThat(job.result(String.class, WAIT)).isEqualTo("taken over");
+    } finally {
+      mayReturn.release();
+    }
+  }
+
+  @Test
+  void resultsOfAFailedJoin_nameTheCause_notACancelledPart() {
+    JoinHandle join =
+        client.join(
+            JoinOptions.in("joins").withFailFast(),
+            parts -> {
+              parts.submit("unserved", 1);
+              parts.submit("work", 0);
+            });
+    client.work("work", 1, Integer.class, (divisor, job) -> 6 / divisor);
+    join.await(WAIT);
+
+    assertThatThrownBy(() -> join.results(Integer.class).forEach(result -> {}))
+        .hasMessageContaining("by zero");
   }
 
   @Test

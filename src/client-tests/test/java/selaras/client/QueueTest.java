@@ -24,6 +24,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
@@ -190,6 +191,25 @@ final class QueueTest {
     selaras.send("mails", new Mail("ann"));
     assertThat(interrupted.join()).isTrue();
     Eventually.holds("given back", WAIT, () -> !queue.requests("nack").isEmpty());
+  }
+
+  @Test
+  void listen_handlerSwallowsTheLossOfItsLease_messageIsNotAcknowledged() {
+    queue.age = OLD;
+    queue.refusesToExtend = true;
+    selaras.listen(
+        "mails",
+        1,
+        Mail.class,
+        mail -> {
+          while (!Thread.interrupted()) {
+            LockSupport.park();
+          }
+        });
+    selaras.send("mails", new Mail("ann"));
+    Eventually.holds(
+        "failed", WAIT, () -> queue.requests("nack").toString().contains("lease was lost"));
+    assertThat(queue.requests("ack")).isEmpty();
   }
 
   private static void awaitInterruption(CompletableFuture<Boolean> interrupted)

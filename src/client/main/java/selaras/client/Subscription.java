@@ -22,9 +22,9 @@ public interface Subscription extends AutoCloseable {
   }
 
   /**
-   * Ends the subscription and interrupts its running message handlers, without waiting for them. If
-   * a handler then throws, its message is redelivered and the attempt does not count. Call {@link
-   * #close(Duration)} before to give handlers time to finish, and afterwards to wait for them.
+   * Ends the subscription and interrupts its running message handlers, without waiting for them.
+   * Their messages are redelivered, and the attempts do not count. Call {@link #close(Duration)}
+   * before to give handlers time to finish, and afterwards to wait for them.
    */
   default void interrupt() {
     close(Duration.ZERO);

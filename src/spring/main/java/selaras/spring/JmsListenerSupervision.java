@@ -3,7 +3,9 @@ package selaras.spring;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
-import org.springframework.beans.factory.ObjectProvider;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
@@ -14,10 +16,12 @@ import selaras.jms.session.PolledListener;
 
 /**
  * Puts a {@link PolledListener} around each {@code @JmsListener} method. It runs in the first
- * lifecycle phase, when the containers exist but have not started.
+ * lifecycle phase, when the containers exist but have not started. So it also stops last, and
+ * interrupts the methods that would otherwise outlive their beans and block the shutdown.
  */
 final class JmsListenerSupervision implements SmartLifecycle {
-  private final ObjectProvider<JmsListenerEndpointRegistry> registries;
+  private final ConfigurableApplicationContext context;
+  private final List<PolledListener> listeners = new CopyOnWriteArrayList<>();
   private volatile boolean isRunning;
 
   private record Supervised(SessionAwareMessageListener<Message> target, PolledListener supervisor)
@@ -28,27 +32,35 @@ final class JmsListenerSupervision implements SmartLifecycle {
     }
   }
 
-  JmsListenerSupervision(ObjectProvider<JmsListenerEndpointRegistry> registries) {
-    this.registries = registries;
+  JmsListenerSupervision(ConfigurableApplicationContext context) {
+    this.context = context;
   }
 
   @Override
   public void start() {
-    registries.forEach(it -> it.getListenerContainers().forEach(JmsListenerSupervision::supervise));
+    context
+        .getBeanProvider(JmsListenerEndpointRegistry.class)
+        .forEach(it -> it.getListenerContainers().forEach(this::supervise));
     isRunning = true;
   }
 
-  private static void supervise(MessageListenerContainer container) {
+  private void supervise(MessageListenerContainer container) {
     if (container instanceof DefaultMessageListenerContainer polling
         && polling.getMessageListener() instanceof AbstractAdaptableMessageListener method) {
-      polling.setMessageListener(
-          new Supervised(method, new PolledListener(polling::getMaxConcurrentConsumers)));
+      PolledListener listener = new PolledListener(polling::getMaxConcurrentConsumers);
+      listeners.add(listener);
+      polling.setMessageListener(new Supervised(method, listener));
     }
   }
 
   @Override
   public void stop() {
     isRunning = false;
+    if (context.isClosed()) {
+      context
+          .getBeanProvider(SelarasProperties.class)
+          .ifAvailable(it -> PolledListener.stopAll(listeners, it.workers().stopTimeout()));
+    }
   }
 
   @Override

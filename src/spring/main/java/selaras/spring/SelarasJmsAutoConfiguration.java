@@ -15,11 +15,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClas
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jms.XAConnectionFactoryWrapper;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
 import org.springframework.jms.annotation.EnableJms;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
-import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.core.JmsClient;
 import org.springframework.jms.core.JmsOperations;
 import org.springframework.jms.core.JmsTemplate;
@@ -51,9 +51,8 @@ import selaras.jms.message.AllowedClasses;
 public class SelarasJmsAutoConfiguration {
   /** Creates the bean that applies time limits and cancellations to listener methods. */
   @Bean
-  JmsListenerSupervision selarasJmsListenerSupervision(
-      ObjectProvider<JmsListenerEndpointRegistry> registries) {
-    return new JmsListenerSupervision(registries);
+  JmsListenerSupervision selarasJmsListenerSupervision(ConfigurableApplicationContext context) {
+    return new JmsListenerSupervision(context);
   }
 
   /** Spring reads the objects for the application, so the provider cannot tell its packages. */

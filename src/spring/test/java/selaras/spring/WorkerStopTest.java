@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
+import org.springframework.boot.jms.autoconfigure.JmsAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jms.annotation.JmsListener;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import selaras.client.InMemoryCluster;
@@ -31,8 +34,15 @@ final class WorkerStopTest {
   private final Database database = new Database();
   private final ApplicationContextRunner application =
       new ApplicationContextRunner()
-          .withConfiguration(AutoConfigurations.of(SelarasAutoConfiguration.class))
-          .withPropertyValues("selaras.workers.stop-timeout=100ms")
+          .withConfiguration(
+              AutoConfigurations.of(
+                  SelarasAutoConfiguration.class,
+                  SelarasJmsAutoConfiguration.class,
+                  JmsAutoConfiguration.class,
+                  LifecycleAutoConfiguration.class))
+          .withPropertyValues(
+              "selaras.workers.stop-timeout=100ms",
+              "spring.lifecycle.timeout-per-shutdown-phase=100ms")
           .withBean(Selaras.class, cluster::connect)
           .withBean(Database.class, () -> database);
 
@@ -77,6 +87,24 @@ final class WorkerStopTest {
     }
   }
 
+  record Swallowing(Database database) {
+    @QueueWorker(queue = "payouts")
+    void pay(String account) {
+      try {
+        database.query();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  record Listening(Database database) {
+    @JmsListener(destination = "payouts")
+    void pay(String account) throws InterruptedException {
+      database.query();
+    }
+  }
+
   static class ByHand {
     ByHand(Selaras selaras, Database database) {
       selaras.listen("payouts", 1, String.class, account -> database.query());
@@ -107,7 +135,14 @@ final class WorkerStopTest {
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {Blocking.class, Asynchronous.class, ByHand.class})
+  @ValueSource(
+      classes = {
+        Blocking.class,
+        Asynchronous.class,
+        Swallowing.class,
+        Listening.class,
+        ByHand.class
+      })
   void shutdown_interruptsBeforeBeansAreDestroyed_andCostsNoAttempt(Class<?> bean) {
     other.queue("payouts").define(QueueSettings.defaults().withMaxDeliveries(1));
     JobHandle job = other.submit("payouts", "ann");

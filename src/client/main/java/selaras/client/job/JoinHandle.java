@@ -64,13 +64,16 @@ public final class JoinHandle extends JobHandle {
    * Returns the results of all {@link #parts}. The stream throws what {@link
    * JoinPart#result(Class)} throws, so that no part is missing unnoticed.
    *
-   * @throws JobFailedException if the join was cancelled or has expired
+   * @throws JobFailedException if the join has failed, was cancelled or has expired
    * @throws IllegalStateException if the join is not sealed yet, so that parts may be missing
    */
   public <T> Stream<T> results(Class<T> type) {
     JsonObject join = read();
     JobInfo.State state = JobInfo.of(join).state();
-    if (state == JobInfo.State.CANCELLED || state == JobInfo.State.EXPIRED) {
+    if (state == JobInfo.State.FAILED) {
+      throwFirstFailure();
+    }
+    if (state.hasEnded() && state != JobInfo.State.SUCCEEDED) {
       throw new JobFailedException(
           toString(),
           PlainJson.member(join, "state"),
@@ -83,6 +86,14 @@ public final class JoinHandle extends JobHandle {
       throw new IllegalStateException(this + " is not sealed yet, so parts may be missing");
     }
     return resultsOfParts(type);
+  }
+
+  /** Skips the parts that were only cancelled because of the real failure. */
+  private void throwFirstFailure() {
+    failedParts()
+        .filter(part -> !part.reason().equals(Optional.of("join_ended")))
+        .findFirst()
+        .ifPresent(part -> part.result(Object.class));
   }
 
   <T> Stream<T> resultsOfParts(Class<T> type) {

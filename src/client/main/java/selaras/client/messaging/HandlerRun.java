@@ -48,9 +48,7 @@ public final class HandlerRun {
 
   /**
    * Begins the run of a JMS listener or a message-driven bean. These know nothing of leases, so an
-   * outage does not interrupt them. They cannot throw {@link InterruptedException} and often
-   * swallow it, so their message is redelivered even if they return normally after a shutdown's
-   * interrupt.
+   * outage does not interrupt them.
    */
   public static HandlerRun ofListener(MessageLease message, RunningHandlers worker) {
     return new HandlerRun(message, true, Optional.empty()).addTo(worker);
@@ -109,17 +107,21 @@ public final class HandlerRun {
     }
   }
 
-  /** Returns whether the message must not be acknowledged, even if the handler returned. */
+  /**
+   * Returns whether the message must not be acknowledged, even if the handler returned. It may have
+   * swallowed the interrupt and left its work half done.
+   */
   public boolean isAborted() {
-    return signal.wasRaised(StopReason.TIME_LIMIT)
-        || (isListener && signal.wasRaised(StopReason.SHUTDOWN));
+    return signal.wasRaised(StopReason.TIME_LIMIT) || signal.wasRaised(StopReason.SHUTDOWN);
   }
 
   /** Returns whether a request to stop, rather than the handler, decides the attempt's outcome. */
   public boolean wasStopped(boolean hasFailed) {
-    return isAborted()
-        || (hasFailed
-            && (signal.wasRaised(StopReason.CANCELLED) || signal.wasRaised(StopReason.SHUTDOWN)));
+    return isAborted() || (hasFailed && signal.wasRaised(StopReason.CANCELLED));
+  }
+
+  boolean hasLostLease() {
+    return signal.wasRaised(StopReason.LEASE_LOST);
   }
 
   /** Returns the attempt's error if the handler has run into the time limit. */

@@ -69,9 +69,29 @@ final class NamedConsumer {
     Duration interval = Duration.ofMillis(answer.number("heartbeat_ms"));
     noteTurn(answer.body().has("active"), interval);
     for (MessageLease message : messages) {
-      heartbeats.sendUntil(message.settled(), queue, interval);
+      heartbeats.sendUntil(endOf(message), queue, interval);
       serial.ifPresent(it -> it.holds(queue, message));
     }
+  }
+
+  /**
+   * Returns when a message needs no more heartbeats. A handler that hangs beyond the time limit
+   * never settles its message, and must not keep a standby consumer from taking over. A consumer
+   * that can still work renews its turn with its next poll.
+   */
+  private CompletableFuture<Void> endOf(MessageLease message) {
+    if (message.timeLimit().isEmpty()) {
+      return message.settled();
+    }
+    CompletableFuture<Void> end = message.settled().copy();
+    message
+        .lease()
+        .onLost(
+            why -> {
+              end.complete(null);
+              turn.complete(null);
+            });
+    return end;
   }
 
   /** An active consumer that works on a message which it has acknowledged must not look dead. */

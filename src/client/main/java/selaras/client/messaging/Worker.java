@@ -82,6 +82,8 @@ public final class Worker implements Recipient {
       run.settleAsStopped();
     } else if (failure != null) {
       failed(message, failure);
+    } else if (run.hasLostLease()) { // the receipt may still be valid, but the work half done
+      message.fail("the handler was interrupted because its lease was lost");
     } else {
       message.acknowledge();
     }

@@ -3,6 +3,10 @@ package selaras.jms.session;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.TransactionRolledBackException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import selaras.client.handler.FailureText;
 import selaras.client.handler.RunningHandlers;
@@ -19,7 +23,7 @@ public final class PolledListener {
   private final IntSupplier concurrency;
 
   /** Created with the first message, which tells the queue and the client. */
-  private RunningHandlers running;
+  private volatile RunningHandlers running;
 
   /** One call of the listener. */
   public interface Invocation {
@@ -41,6 +45,17 @@ public final class PolledListener {
     } else {
       listener.run();
     }
+  }
+
+  /** Waits for running calls at a shutdown, and interrupts those that outlast the grace period. */
+  public static void stopAll(List<PolledListener> listeners, Duration grace) {
+    List<RunningHandlers> all =
+        listeners.stream().map(it -> it.running).filter(Objects::nonNull).toList();
+    CompletableFuture<Void> returned =
+        Waits.all(all.stream().map(RunningHandlers::returned).toList());
+    Waits.end(returned, grace);
+    all.forEach(RunningHandlers::interrupt);
+    Waits.end(returned, RunningHandlers.INTERRUPT_WAIT);
   }
 
   private static void supervise(MessageLease message, RunningHandlers running, Invocation listener)
