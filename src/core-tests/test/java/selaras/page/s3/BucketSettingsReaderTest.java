@@ -213,6 +213,8 @@ final class BucketSettingsReaderTest {
     "https://my-bucket.s3.eu-west-1.amazonaws.com,eu-west-1",
     "https://in-us-east-2.s3-us-gov-west-1.amazonaws.com:443/,us-gov-west-1",
     "https://s3.dualstack.cn-north-1.amazonaws.com.cn/my-bucket,cn-north-1",
+    "https://my-bucket.s3.eusc-de-east-1.amazonaws.eu,eusc-de-east-1",
+    "https://s3.eusc-de-east-1.amazonaws.eu/my-bucket,eusc-de-east-1",
     "https://my-bucket.s3.amazonaws.com,us-east-1",
     "http://127.0.0.1/s3.eu-west-1.amazonaws.com,us-east-1"
   })

@@ -103,6 +103,19 @@ final class RenewedKeyTest implements KeySource {
   }
 
   @Test
+  void expiredKey_isFetchedOnceAMinute_unlessTheBucketRefusesIt() throws IOException {
+    life = Optional.of(Duration.ofMinutes(-1));
+    after(0);
+    now = now.plusSeconds(59);
+    assertThat(after(0)).isEqualTo("key-1");
+    now = now.plusSeconds(1);
+    assertThat(after(0)).isEqualTo("key-2");
+    now = now.plusSeconds(1);
+    key.doubt(key.get());
+    assertThat(after(0)).isEqualTo("key-3");
+  }
+
+  @Test
   void callers_duringASlowRenewal_goOnWithTheOldKey() throws Exception {
     after(0);
     answers.acquire();

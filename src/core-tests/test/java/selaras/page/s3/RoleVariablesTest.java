@@ -21,4 +21,11 @@ final class RoleVariablesTest {
 
     assertThat(variables.containerAgent()).hasToString(chosen);
   }
+
+  @ParameterizedTest
+  @CsvSource({"eu-west-1,com", "cn-north-1,com.cn", "eusc-de-east-1,eu"})
+  void sts_isInThePartitionOfItsRegion(String region, String domain) {
+    assertThat(new RoleVariables(Map.of()).sts(region))
+        .hasToString("https://sts." + region + ".amazonaws." + domain);
+  }
 }

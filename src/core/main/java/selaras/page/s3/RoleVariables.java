@@ -44,14 +44,17 @@ final class RoleVariables {
    */
   KeySource webIdentity(String bucketRegion) {
     Secret token = Secret.inFile(IDENTITY_FILE, Path.of(required(IDENTITY_FILE)));
-    String region = value("AWS_REGION").or(() -> value("AWS_DEFAULT_REGION")).orElse(bucketRegion);
-    String regional = "https://sts." + region + "." + domainOf(region);
-    URI sts =
-        address("AWS_ENDPOINT_URL_STS")
-            .or(() -> address("AWS_ENDPOINT_URL"))
-            .orElseGet(() -> parsed("AWS_REGION", regional));
+    URI sts = sts(bucketRegion);
     String session = value("AWS_ROLE_SESSION_NAME").orElse("selaras");
     return new WebIdentityRole(sts, required("AWS_ROLE_ARN"), session, token);
+  }
+
+  URI sts(String bucketRegion) {
+    String region = value("AWS_REGION").or(() -> value("AWS_DEFAULT_REGION")).orElse(bucketRegion);
+    String regional = "https://sts." + region + "." + domainOf(region);
+    return address("AWS_ENDPOINT_URL_STS")
+        .or(() -> address("AWS_ENDPOINT_URL"))
+        .orElseGet(() -> parsed("AWS_REGION", regional));
   }
 
   KeySource container() {
