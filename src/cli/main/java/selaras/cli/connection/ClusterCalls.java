@@ -12,6 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import selaras.cli.terminal.CommandFailure;
 import selaras.client.Options;
@@ -66,7 +67,7 @@ public final class ClusterCalls implements AutoCloseable {
   /** Returns a client of its own, which the caller closes. */
   public Selaras connect(Duration lease) {
     Options chosen = Options.defaults().withLease(lease).withTimeout(timeout());
-    chosen = options.token().map(chosen::withToken).orElse(chosen);
+    chosen = options.tokenSource().map(chosen::withToken).orElse(chosen);
     chosen = options.authorityFile().map(chosen::withAuthority).orElse(chosen);
     return Selaras.connect(addresses(), chosen);
   }
@@ -77,11 +78,15 @@ public final class ClusterCalls implements AutoCloseable {
 
   private synchronized Transport transport() {
     if (transport == null) {
-      Optional<String> token = options.token();
+      Optional<Supplier<String>> token = options.tokenSource();
       tasks = new DelayedTasks(Optional.empty());
       transport =
           new HttpTransport(
-              ServiceNodes.parse(addresses()), tasks, clock, () -> token, options.authority());
+              ServiceNodes.parse(addresses()),
+              tasks,
+              clock,
+              () -> token.map(Supplier::get),
+              options.authority());
     }
     return transport;
   }

@@ -1,11 +1,6 @@
 package selaras.cli.connection;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,11 +20,9 @@ import selaras.client.http.ServiceNodes;
  * cluster is not sent to another.
  */
 public final class ConnectionOptions {
-  private static final int MAX_TOKEN_BYTES = 64 << 10;
-
   private final Map<String, String> environment;
   private final LocalSettings local;
-  private Optional<String> token;
+  private Optional<Supplier<String>> tokenSource;
   private Optional<Authority> authority;
 
   @Option(
@@ -87,26 +80,30 @@ public final class ConnectionOptions {
     return URI.create(url);
   }
 
-  /** Returns the token. A file is read once, because it may be a pipe. */
-  synchronized Optional<String> token() {
-    if (token == null) {
-      token =
-          Optional.ofNullable(tokenFile)
-              .map(ConnectionOptions::read)
-              .or(() -> variable("SELARAS_TOKEN"))
-              .or(() -> variable("SELARAS_TOKEN_FILE").map(file -> read(Path.of(file))))
-              .or(() -> ifLocal(local::tokenFile).map(ConnectionOptions::read))
-              .map(BearerToken::checked);
-    }
-    return token;
+  Optional<String> token() {
+    return tokenSource().map(Supplier::get);
   }
 
-  private static String read(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(MAX_TOKEN_BYTES), UTF_8);
-    } catch (IOException e) {
-      throw CommandFailure.ofFile(file, "read the token in", e);
+  /** Returns the source of the current token, or throws if the given token cannot be used. */
+  synchronized Optional<Supplier<String>> tokenSource() {
+    if (tokenSource == null) {
+      tokenSource =
+          Optional.ofNullable(tokenFile)
+              .map(ConnectionOptions::inFile)
+              .or(() -> variable("SELARAS_TOKEN").map(ConnectionOptions::fixed))
+              .or(() -> variable("SELARAS_TOKEN_FILE").map(file -> inFile(Path.of(file))))
+              .or(() -> ifLocal(local::tokenFile).map(ConnectionOptions::inFile));
     }
+    return tokenSource;
+  }
+
+  private static Supplier<String> inFile(Path file) {
+    return new TokenInFile(file, System::nanoTime);
+  }
+
+  private static Supplier<String> fixed(String token) {
+    String checked = BearerToken.checked(token);
+    return () -> checked;
   }
 
   private Optional<Path> ifLocal(Supplier<Optional<Path>> setting) {
