@@ -7,6 +7,11 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSSecurityRuntimeException;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -78,9 +83,20 @@ abstract class TeamCalls {
     String[] groups =
         Stream.generate(() -> UUID.randomUUID().toString()).limit(200).toArray(String[]::new);
     groups[0] = "client";
-    node.signed(node.issuer.token("popular", groups))
-        .post(1, "/queue/produce/many-groups", MESSAGE)
-        .ok();
+    String token = node.issuer.token("popular", groups);
+    node.signed(token).post(1, "/queue/produce/many-groups", MESSAGE).ok();
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      var request =
+          HttpRequest.newBuilder(URI.create(node.address() + "/access"))
+              .header("Authorization", "Bearer " + token)
+              .timeout(Duration.ofSeconds(30))
+              .build();
+      // the first request upgrades the connection to HTTP/2
+      http.sendAsync(request, BodyHandlers.discarding()).join();
+      var response = http.sendAsync(request, BodyHandlers.discarding()).join();
+      assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
+      assertThat(response.statusCode()).isEqualTo(200);
+    }
   }
 
   @Test
