@@ -89,6 +89,27 @@ final class TokenSyncIT {
   }
 
   @Test
+  void startingNode_waitsForWhatWasRevokedWhileItWasDown() throws Exception {
+    start("one", LEAKED).sync.revoke(FOREVER);
+    Node two = start("two", LEAKED);
+    assertThat(two.sync.awaitRevocations(Duration.ZERO)).isFalse();
+    two.sync.exchange();
+    assertThat(two.sync.awaitRevocations(Duration.ZERO)).isTrue();
+    assertThat(two.tokens.find("leaked")).isEmpty();
+  }
+
+  @Test
+  void revocation_spreadsFromANodeThatCannotSaveIt() throws IOException {
+    Node one = start("one", LEAKED);
+    Files.delete(disks.resolve("one"));
+    assertThatThrownBy(() -> one.sync.revoke(FOREVER)).hasMessageContaining("cannot be written");
+    Node two = start("two", LEAKED);
+    two.sync.exchange();
+    assertThat(two.tokens.find("leaked")).isEmpty();
+    assertThat(two.sync.pendingMembers()).containsExactly("one");
+  }
+
+  @Test
   void damagedFile_stopsTheStart() throws IOException {
     start("one");
     Files.writeString(disks.resolve("one/revoked-tokens"), "abc");

@@ -45,7 +45,7 @@ public final class Revocations {
     return expiries;
   }
 
-  /** Adds revocations and forgets expired ones. They take effect even if saving them fails. */
+  /** Adds revocations and forgets expired ones. They take effect at once. */
   synchronized void merge(Map<String, Long> more) {
     Map<String, Long> next = new HashMap<>(expiries);
     more.forEach((id, expiry) -> next.merge(id, expiry, Math::max));
@@ -53,6 +53,10 @@ public final class Revocations {
     if (!next.equals(expiries)) {
       expiries = Map.copyOf(next);
     }
+  }
+
+  /** Writes the file if the revocations have changed. */
+  synchronized void save() {
     if (expiries != saved) {
       write();
       saved = expiries;

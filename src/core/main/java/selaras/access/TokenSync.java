@@ -3,10 +3,13 @@ package selaras.access;
 import static selaras.access.TokenBoard.Section.DIGESTS;
 import static selaras.access.TokenBoard.Section.REVOKED;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import selaras.cluster.NodeId;
 
@@ -21,6 +24,7 @@ public final class TokenSync {
   private final Revocations revocations;
   private final TokenBoard board;
   private final Supplier<Collection<NodeId>> members;
+  private final CountDownLatch caughtUp = new CountDownLatch(1);
   private volatile List<String> differing = List.of();
 
   public TokenSync(
@@ -44,7 +48,11 @@ public final class TokenSync {
 
   /** Reads the board, and writes only what has changed. */
   public void exchange() {
-    exchangeRevocations();
+    try {
+      exchangeRevocations();
+    } finally {
+      revocations.save(); // last, so that a failing disk cannot keep them from the other nodes
+    }
     String ofTokens = tokens.digest();
     String own = ofTokens + " " + digestOfRevocations();
     Map<String, String> digests = new HashMap<>(board.read(DIGESTS));
@@ -63,6 +71,7 @@ public final class TokenSync {
     Map<String, Long> shared = new HashMap<>();
     board.read(REVOKED).forEach((id, expiry) -> shared.put(id, Long.valueOf(expiry)));
     revocations.merge(shared);
+    caughtUp.countDown();
     Map<String, Long> known = revocations.all();
     known.forEach(
         (id, expiry) -> {
@@ -71,6 +80,11 @@ public final class TokenSync {
           }
         });
     shared.keySet().forEach(expired -> board.remove(REVOKED, expired));
+  }
+
+  /** Waits until this node knows what was revoked while it was down. Returns false on a timeout. */
+  public boolean awaitRevocations(Duration timeout) throws InterruptedException {
+    return caughtUp.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** Returns the members whose tokens differed at the latest exchange. Never blocks. */

@@ -102,7 +102,9 @@ public class Node implements ServletContextListener {
     parts.startDeletingLibraries();
     parts.ownDisk.ifPresent(OwnDiskWatch::start);
     parts.ownDisk.ifPresent(disk -> parts.store.includeWarnings(disk::warnings));
-    if (restore.isEmpty() && parts.settings.definitions.isEmpty()) {
+    if (restore.isEmpty()
+        && parts.settings.definitions.isEmpty()
+        && parts.settings.access.isOpen()) {
       startUsersOfRedis();
       serve();
     } else {
@@ -122,6 +124,7 @@ public class Node implements ServletContextListener {
       unlessEnded(this::startUsersOfRedis);
       StartDefinitions definitions = parts.settings.definitions.orElse(null);
       boolean isDone = definitions == null || definitions.apply(applier, DEFINITIONS_FIRST);
+      TokenExchanges.awaitFirst(parts);
       unlessEnded(this::serve);
       while (!isDone) {
         isDone = definitions.apply(applier, DEFINITIONS_LATE);

@@ -199,6 +199,11 @@ final class JwtTokensTest {
   }
 
   @Test
+  void find_expiryOfNull_isNothing() throws JOSEException {
+    checkNothing(signed(claims().expirationTime(null).serializeNullClaims(true).build()));
+  }
+
+  @Test
   void find_wrongClaims_isNothing() throws JOSEException {
     checkNothing(signed(claims().claim("groups", "client").build()));
     checkNothing(signed(claims().claim("upn", 7).build()));

@@ -98,6 +98,9 @@ public final class JwtTokens implements Tokens, AutoCloseable {
 
   private Proof verify(SignedJWT token) throws ParseException, BadJOSEException, JOSEException {
     JWTClaimsSet verified = processor.process(token, null);
+    if (verified.getExpirationTime() == null) { // the verifier accepts "exp": null
+      throw new BadJOSEException("the claim exp has no value");
+    }
     Map<String, Object> claims = verified.getClaims();
     ClaimMapping mapping = settings.claims();
     if (!settings.audiences().isEmpty()

@@ -47,13 +47,17 @@ class WaitingCalls {
     }
 
     /**
-     * A wait for a lock keeps its place in line: it reads no data, and a renewal needs a valid
-     * token.
+     * A wait for a lock or semaphore keeps its place in line: it reads no data, and a renewal needs
+     * a valid token.
      */
     boolean hasOutlivedToken(long now) {
       return call.isStream()
           ? now > expiry
-          : now - expiry > GRACE_OF_POLLS.toMillis() && !call.path().startsWith("/lock");
+          : now - expiry > GRACE_OF_POLLS.toMillis() && !waitsForLock();
+    }
+
+    private boolean waitsForLock() {
+      return call.path().startsWith("/lock") || call.path().startsWith("/semaphore/");
     }
   }
 
