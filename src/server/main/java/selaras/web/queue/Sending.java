@@ -51,7 +51,7 @@ public class Sending {
   @Inject
   Sending(QueueRequests requests, PrincipalShare share) {
     this.requests = requests;
-    this.waits = new Places(Capacity.ofNode("waiting sends", MAX_WAITING, share));
+    this.waits = new Places(Capacity.ofNode("waiters", MAX_WAITING, share));
   }
 
   /**
