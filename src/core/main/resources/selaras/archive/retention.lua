@@ -6,6 +6,7 @@
 -- The field archive_kept of COUNTS is set while keeps_history is. These fields of the state belong here:
 --   cut_to            the ms up to which jobs were dropped early, until their retention would have ended
 --   shed_to, shed_at  the weight down to which the archive shrinks for full disks, and the ms when that was decided
+--   pressed_at        the ms since which Redis has been under memory pressure
 local catalog = require 'archive/catalog'
 
 local retention = {}
@@ -19,9 +20,20 @@ local function plan_for_disks(p, state, args)
   end
 end
 
+local function note_pressure(p, args)
+  local state = p.archive
+  local since = args.is_crowded and (state.pressed_at or p.now) or nil
+  if since ~= state.pressed_at then
+    state.pressed_at = since
+    catalog.save_state(p)
+  end
+end
+
 -- Returns the memory that open work leaves for the archive.
 local function memory_left(p, args)
-  local quota = args.is_crowded and math.min(args.least_share, args.nominal_share / 2) or args.least_share
+  local PATIENCE_MS = 60000 -- dropped history never comes back, so a burst in another queue must not cost any
+  local is_pressed = p.now - (p.archive.pressed_at or p.now) >= PATIENCE_MS
+  local quota = is_pressed and math.min(args.least_share, args.nominal_share / 2) or args.nominal_share
   return quota > 0 and quota - require('pages/memory').lasting(p, require('queue/bytes').usage(p), args) or math.huge
 end
 
@@ -58,6 +70,7 @@ function retention.apply(p, before, args)
     return 0
   end
   note_promise(p, args)
+  note_pressure(p, args)
   local dropped = drop_pages(p, before, args)
   local state, page = catalog.state(p), catalog.oldest_page(p)
   local has_compacted = state and require('archive/index').compact(p, state)

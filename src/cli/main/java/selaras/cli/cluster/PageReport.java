@@ -16,6 +16,8 @@ import selaras.cli.terminal.JsonFields;
 final class PageReport {
   private static final String HELP = ": docs/operating/backlogs.md";
 
+  private static final long LOW_SPACE_BYTES = 1L << 30;
+
   private final List<JsonObject> statuses;
 
   /**
@@ -56,6 +58,8 @@ final class PageReport {
                         .formatted(nodes));
               }
             });
+if (changes.isEmpty() && needed() > 0 && leastRoom().orElse(Long.MAX_VALUE) < LOW_SPACE_BYTES) {
+changes.add(summary() + " Add disk space before backlogs and job history run out of it" + HELP); }
     if (!changes.isEmpty() || statuses.isEmpty()) {
       return changes.stream().map(it -> check(ProductionChecks.CHANGE, it)).toList();
     }
@@ -66,12 +70,13 @@ final class PageReport {
             : check("ok", summary()));
   }
 
-  private String summary() {
-    OptionalLong room =
+  private OptionalLong leastRoom() { return
         pages()
             .filter(it -> it.has("room_bytes"))
             .mapToLong(it -> JsonFields.number(it, "room_bytes"))
-            .min();
+            .min(); }
+
+private String summary() { OptionalLong room = leastRoom();
     return "Deep queues have "
         + Counts.of(needed(), "page")
         + (room.isEmpty()

@@ -29,13 +29,16 @@ final class PageReportTest {
 
   @Test
   void healthyPages_areCountedWithTheRoomOfTheFullestDisk() {
-    JsonObject first = node("a", "store: disks, needed: 3, room_bytes: 9437184", "");
-    JsonObject second = node("b", "store: disks, needed: 4, room_bytes: 2097152", "");
-    String summary = "Deep queues have 4 pages, and the fullest disk has room for 2 MB more.";
+    JsonObject first = node("a", "store: disks, needed: 3, room_bytes: 9663676416", "");
+    JsonObject second = node("b", "store: disks, needed: 4, room_bytes: 2147483648", "");
+    String summary = "Deep queues have 4 pages, and the fullest disk has room for 2048 MB more.";
 
     assertThat(new PageReport(List.of(first, second, OLD_NODE)).lines()).containsExactly(summary);
     assertThat(checks(first, second, OLD_NODE)).containsExactly("ok " + summary);
   }
+
+@Test void diskThatIsNearlyFull_needsAChange() {
+assertThat(checks(node("a", "store: disks, needed: 3, room_bytes: 9437184", ""))).singleElement().asString().startsWith("change").contains("9 MB", "Add disk space"); }
 
   @Test
   void withoutPages_onlyDoctorHasANote() {

@@ -101,6 +101,25 @@ class JobHistoryIT extends HistoryFixture {
   }
 
   @Test
+  void memoryPressure_costsHistory_onlyIfItLasts() {
+    runJobs(0, 1_000, 1_000);
+    archive(50);
+    maxMemory = 1_000_000;
+    usedMemory = 850_000;
+    paged.tend(pages, 1);
+    assertThat(history().jobs()).isEqualTo(1_000);
+
+    String aMinuteLater =
+        """
+        local state = cmsgpack.unpack(redis.call('GET', KEYS[1]))
+        state.pressed_at = state.pressed_at - 60000
+        redis.call('SET', KEYS[1], cmsgpack.pack(state))""";
+    redis.eval(aMinuteLater, 1, key(pages, "archive"));
+    paged.tend(pages, 1);
+    assertThat(history().jobs()).isLessThan(500);
+  }
+
+  @Test
   void fullDisks_costATenthOfTheHistory_butNeverWhatRedisCouldHaveKept() {
     runJobs(0, 1_000, 1_000);
     archive(50);

@@ -22,6 +22,7 @@ import selaras.testing.Eventually;
 
 /** Adds a node with pages, whose memory and disk space each test can set. */
 public abstract class HistoryFixture extends JobFixture {
+  protected volatile long usedMemory;
   protected volatile long maxMemory = 1L << 30;
   protected volatile long diskSpace = Long.MAX_VALUE;
   protected volatile boolean isDiskSpaceKnown = true;
@@ -35,7 +36,7 @@ public abstract class HistoryFixture extends JobFixture {
   private List<MasterUsage> usage() {
     return List.of(
         new MasterUsage(
-            "redis", OptionalLong.of(0), OptionalLong.of(maxMemory), OptionalLong.empty()));
+            "redis", OptionalLong.of(usedMemory), OptionalLong.of(maxMemory), OptionalLong.empty()));
   }
 
   @AfterEach
