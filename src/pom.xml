@@ -126,7 +126,8 @@
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.15.0</version>
+        <!-- in strict mode, 2.15 refuses unpaired surrogates, which stored messages may contain -->
+        <version>2.14.0</version>
       </dependency>
       <dependency>
         <groupId>redis.clients</groupId>
