@@ -58,8 +58,10 @@ final class PageReport {
                         .formatted(nodes));
               }
             });
-if (changes.isEmpty() && needed() > 0 && leastRoom().orElse(Long.MAX_VALUE) < LOW_SPACE_BYTES) {
-changes.add(summary() + " Add disk space before backlogs and job history run out of it" + HELP); }
+    if (changes.isEmpty() && needed() > 0 && leastRoom().orElse(Long.MAX_VALUE) < LOW_SPACE_BYTES) {
+      changes.add(
+          summary() + " Add disk space before backlogs and job history run out of it" + HELP);
+    }
     if (!changes.isEmpty() || statuses.isEmpty()) {
       return changes.stream().map(it -> check(ProductionChecks.CHANGE, it)).toList();
     }
@@ -70,13 +72,15 @@ changes.add(summary() + " Add disk space before backlogs and job history run out
             : check("ok", summary()));
   }
 
-  private OptionalLong leastRoom() { return
-        pages()
-            .filter(it -> it.has("room_bytes"))
-            .mapToLong(it -> JsonFields.number(it, "room_bytes"))
-            .min(); }
+  private OptionalLong leastRoom() {
+    return pages()
+        .filter(it -> it.has("room_bytes"))
+        .mapToLong(it -> JsonFields.number(it, "room_bytes"))
+        .min();
+  }
 
-private String summary() { OptionalLong room = leastRoom();
+  private String summary() {
+    OptionalLong room = leastRoom();
     return "Deep queues have "
         + Counts.of(needed(), "page")
         + (room.isEmpty()

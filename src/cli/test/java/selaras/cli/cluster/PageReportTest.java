@@ -37,8 +37,14 @@ final class PageReportTest {
     assertThat(checks(first, second, OLD_NODE)).containsExactly("ok " + summary);
   }
 
-@Test void diskThatIsNearlyFull_needsAChange() {
-assertThat(checks(node("a", "store: disks, needed: 3, room_bytes: 9437184", ""))).singleElement().asString().startsWith("change").contains("9 MB", "Add disk space"); }
+  @Test
+  void diskThatIsNearlyFull_needsAChange() {
+    assertThat(checks(node("a", "store: disks, needed: 3, room_bytes: 9437184", "")))
+        .singleElement()
+        .asString()
+        .startsWith("change")
+        .contains("9 MB", "Add disk space");
+  }
 
   @Test
   void withoutPages_onlyDoctorHasANote() {

@@ -38,15 +38,16 @@ final class OwnResponses {
           entry("subscriptions", List.of("subscription", "subscriptions")),
           entry("topics", List.of("topics")),
           entry("cache", List.of("key", "entries", "results", "hit_rate")),
+          entry("cache-keys", List.of("keys", "deleted")),
           entry("cache-watch", List.of("watch_id")),
           entry("transactions", List.of("transaction_id", "transactions")),
           entry("schedule", List.of("schedule")),
           entry("schedules", List.of("schedules")),
           entry("events", List.of("events")),
           entry("definitions", List.of("yaml", "changes")),
-          entry("access", List.of("rules")),
+          entry("access", List.of("rules", "revoked")),
           entry("role", List.of("role")),
-          entry("status", List.of("node_id", "lacking")),
+          entry("status", List.of("node_id", "lacking", "accounts")),
           entry("cluster", List.of("members", "node_id", "possible_loss", "topics")));
 
   private OwnResponses() {}

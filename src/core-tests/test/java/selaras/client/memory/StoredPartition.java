@@ -353,7 +353,7 @@ final class StoredPartition {
 
   void checkThatNothingIsLeft() {
     require(
-        Set.of("counts", "lanes", "returns").containsAll(keys.keySet()),
+        Set.of("counts", "lanes", "returns", "sources").containsAll(keys.keySet()),
         "an empty queue has no keys of messages or jobs");
     require(!key("counts").containsKey("job_bytes"), "a queue without records does not count them");
   }

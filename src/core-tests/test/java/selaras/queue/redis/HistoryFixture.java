@@ -36,7 +36,10 @@ public abstract class HistoryFixture extends JobFixture {
   private List<MasterUsage> usage() {
     return List.of(
         new MasterUsage(
-            "redis", OptionalLong.of(usedMemory), OptionalLong.of(maxMemory), OptionalLong.empty()));
+            "redis",
+            OptionalLong.of(usedMemory),
+            OptionalLong.of(maxMemory),
+            OptionalLong.empty()));
   }
 
   @AfterEach

@@ -142,7 +142,10 @@ final class ServerScriptsIT {
     List<String> lines =
         Files.readAllLines(Path.of("src/core/main/resources/selaras/store/fence.lua"));
     int line =
-        IntStream.range(0, lines.size()).filter(i -> lines.get(i).contains("'GET'")).sum() + 1;
+        IntStream.range(0, lines.size())
+                .filter(i -> lines.get(i).contains("'GET', args.FENCE"))
+                .sum()
+            + 1;
     operator.lpush("fence", "no text");
     RedisStore node = nodeWithout(missingRight);
 
