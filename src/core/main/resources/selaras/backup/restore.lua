@@ -1,5 +1,5 @@
 -- Writes one chunk of a backup into each of the KEYS. A call that is sent again changes nothing.
---   types, expiries, offsets, sizes  those of each chunk; see KeyChunk
+--   types, expiries, offsets, sizes  those of each chunk; see KeyChunk. A floor of store/fence has the type FLOOR
 --   word_counts                      how many of the words belong to each
 -- Returns 1, or 0 if a key lacks earlier chunks, since Redis has lost them
 local COUNT = {LIST = 'LLEN', SET = 'SCARD', SORTED_SET = 'ZCARD', HASH = 'HLEN', STREAM = 'XLEN'}
@@ -17,7 +17,12 @@ end
 -- Returns false if the key lacks earlier chunks.
 local function write(chunk, first_word, last_word)
   local key, kind, expires_at, offset = args.KEYS[chunk], args.types[chunk], args.expiries[chunk], args.offsets[chunk]
-  if kind == 'STRING' then
+  if kind == 'FLOOR' then
+    local token = require('store/newer-token')(words[last_word], redis.call('GET', key))
+    local ends = math.max(tonumber(expires_at), redis.call('PEXPIRETIME', key))
+    redis.call('SET', key, token, 'PXAT', require('store/integer')(ends))
+    return true
+  elseif kind == 'STRING' then
     -- a fence that Redis still has is newer than that of the backup
     redis.call('SET', key, words[last_word], 'NX', unpack(expires_at == '0' and {} or {'PXAT', expires_at}))
     return true

@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.StreamEntryID;
+import redis.clients.jedis.params.SetParams;
 import redis.clients.jedis.params.XAddParams;
 import redis.clients.jedis.util.SafeEncoder;
 import selaras.ManualPage;
@@ -45,7 +47,9 @@ import selaras.page.PageName;
 import selaras.queue.Partition;
 import selaras.queue.redis.JobNode;
 import selaras.queue.redis.TestPages;
+import selaras.store.Fence;
 import selaras.store.redis.ClusterSettings;
+import selaras.store.redis.Fences;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.RedisSettingsReader;
@@ -383,11 +387,19 @@ final class RedisBackupIT {
       IntStream.range(0, 3)
           .forEach(i -> cluster.at(i, redis -> redis.configSet("repl-diskless-sync-delay", "0")));
       addEachType(1_500);
+      var hour = SetParams.setParams().ex(3_600);
+      from.set("selaras:seen:floor", "99", hour);
       assertThat(
               new RedisRestore(store, pages(), save(settings(source)), true, events::add).attempt())
           .isTrue();
+      var fences = new Fences(Duration.ofHours(1), store);
+      var show = LuaScript.load("store/fence").call().key("ENTRY", "{decisions}");
+      assertThat(fences.run(show, Optional.of(new Fence("leader", 7))).join()).isEqualTo("99");
+      store.call(redis -> redis.set(fences.floorOf("selaras:fence:leader"), "100", hour));
 
       restore(save(ClusterSettings.of(cluster)), true);
+      assertThat(to.getDel("selaras:seen:floor")).isEqualTo("100");
+      from.del("selaras:seen:floor");
       assertThat(contents(to)).isEqualTo(contents(from));
     }
   }

@@ -10,6 +10,7 @@ import redis.clients.jedis.util.JedisClusterCRC16;
 import selaras.async.Futures;
 import selaras.backup.KeyChunk;
 import selaras.store.StoreUnavailableException;
+import selaras.store.redis.Fences;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ScriptCall;
@@ -39,6 +40,16 @@ final class ChunkLoader implements KeyChunk.Sink {
 
   @Override
   public void accept(KeyChunk chunk) {
+    if (Fences.isFloor(chunk.key())) {
+      for (String floor : Fences.floorsCovering(chunk.key(), store)) {
+        add(new KeyChunk(chunk.type(), floor, chunk.expiresAt(), 0, chunk.size(), chunk.words()));
+      }
+    } else {
+      add(chunk);
+    }
+  }
+
+  private void add(KeyChunk chunk) {
     if (chunks == MAX_CHUNKS || bySlot.size() == MAX_CALLS || bytes >= MAX_BYTES) {
       flush();
     }
@@ -76,7 +87,7 @@ final class ChunkLoader implements KeyChunk.Sink {
     return RESTORE
         .call()
         .key("KEYS", ofSlot.stream().map(KeyChunk::key).toList())
-        .data("types", ofSlot, it -> it.type().name())
+        .data("types", ofSlot, it -> Fences.isFloor(it.key()) ? "FLOOR" : it.type().name())
         .data("expiries", ofSlot, KeyChunk::expiresAt)
         .data("offsets", ofSlot, KeyChunk::offset)
         .data("sizes", ofSlot, KeyChunk::size)

@@ -1,6 +1,7 @@
 package selaras.store.redis;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -8,6 +9,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.util.JedisClusterCRC16;
 import redis.clients.jedis.util.JedisClusterHashTag;
 import selaras.store.Fence;
@@ -158,9 +161,25 @@ public final class Fences {
 
   /** Returns the key of the floor into which a fence is merged. */
   public String floorOf(String fenceKey) {
-    return store.isPartitioned()
-        ? FLOOR + ":{" + TripCounter.tagOf(JedisClusterCRC16.getSlot(fenceKey)) + "}"
-        : FLOOR;
+    return store.isPartitioned() ? floorOfSlot(JedisClusterCRC16.getSlot(fenceKey)) : FLOOR;
+  }
+
+  public static boolean isFloor(String key) {
+    return key.startsWith(FLOOR);
+  }
+
+  /** Returns the floors of a store that cover a floor from either a single Redis or a cluster. */
+  public static List<String> floorsCovering(String floor, RedisStore store) {
+    if (!store.isPartitioned()) {
+      return List.of(FLOOR);
+    }
+    return floor.equals(FLOOR)
+        ? IntStream.range(0, Protocol.CLUSTER_HASHSLOTS).mapToObj(Fences::floorOfSlot).toList()
+        : List.of(floor);
+  }
+
+  private static String floorOfSlot(int slot) {
+    return FLOOR + ":{" + TripCounter.tagOf(slot) + "}";
   }
 
   private static String key(Fence fence) {
