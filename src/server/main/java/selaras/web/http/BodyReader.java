@@ -7,6 +7,7 @@ import jakarta.ws.rs.NotSupportedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.Semaphore;
@@ -52,6 +53,7 @@ public class BodyReader {
   private static final int MAX_OVERSIZED_WAITING = 4;
 
   final RequestLimits limits;
+  private final LargeMessages largeMessages;
   private final Semaphore arriving;
   private final Semaphore parsing;
 
@@ -59,7 +61,8 @@ public class BodyReader {
   private final Semaphore oversized = new Semaphore(1, true);
 
   @Inject
-  BodyReader(RequestLimits limits) {
+  BodyReader(RequestLimits limits, LargeMessages largeMessages) {
+    this.largeMessages = largeMessages;
     this.limits = limits;
     this.arriving =
         bytesOfHeap(
@@ -108,11 +111,23 @@ public class BodyReader {
     try {
       long cutOff = limitOf(call) + 1L;
       int maxBytes = (int) (length < 0 ? cutOff : Math.min(length, cutOff));
-      return readAll(request.getInputStream(), maxBytes, start);
+      byte[] body = readAll(request.getInputStream(), maxBytes, start);
+      return length < 0 && body.length == cutOff ? resume(call, body, start) : body;
     } catch (IOException e) {
       checkTimeout(start);
       throw Problem.clientGone();
     }
+  }
+
+  /** Reads more of a chunked body that was cut off, if its limit has just been raised. */
+  private byte[] resume(Call call, byte[] begun, long start) throws IOException {
+    largeMessages.refreshRoom(call);
+    if (begun.length > limitOf(call)) {
+      return begun;
+    }
+    var whole =
+        new SequenceInputStream(new ByteArrayInputStream(begun), call.request().getInputStream());
+    return readAll(whole, limitOf(call) + 1, start);
   }
 
   private int limitOf(Call call) {

@@ -34,16 +34,25 @@ public class LargeMessages {
 
   /** Adds room for one such message to the limit of a call that produces. Blocks. */
   public void makeRoom(Call call) {
+    makeRoom(call, neededFor(call));
+  }
+
+  private void makeRoom(Call call, long needed) {
     if (call.path().startsWith(PRODUCE)) {
       try {
         String queue = PercentEncoding.decode("queue", call.path().substring(PRODUCE.length()));
         if (call.rights().may(Right.SEND, NameKind.QUEUE, queue)) {
-          call.extraBodyBytes = inBase64(Math.min(limitOf(queue, neededFor(call)), MAX_BYTES));
+          call.extraBodyBytes = inBase64(Math.min(limitOf(queue, needed), MAX_BYTES));
         }
       } catch (StoreUnavailableException e) {
         throw ProblemMapper.problem(e);
       }
     }
+  }
+
+  /** Rereads the limit that a chunked body has exceeded, since it may have been raised. Blocks. */
+  void refreshRoom(Call call) {
+    makeRoom(call, Long.MAX_VALUE);
   }
 
   /** Returns the limit of a queue that admits this body. That of a chunked body is unknown. */

@@ -69,11 +69,10 @@ public class QueueSubscriptionsResource {
   public void subscribe(@Context Call call, @Suspended AsyncResponse answer) throws IOException {
     String queue = call.unlessForeign(call.name());
     var consumer = notes.caller(call, "subscribe", "");
-    Subscriber.Options options =
-        requests.options(
-            queue, call.query(), consumer.mark(), () -> definition(queue).visibility());
     // without Redis, the request is answered with a 503 instead of a stream without messages
-    definition(queue);
+    QueueDefinition definition = catalog.latest(queue).orElse(limits.defaults());
+    Subscriber.Options options =
+        requests.options(queue, call.query(), consumer.mark(), definition::visibility);
     BooleanSupplier isConnected = call.connection()::isConnected;
     Streams.EventSender sender =
         stream ->
@@ -136,10 +135,6 @@ public class QueueSubscriptionsResource {
         subscriber.unsent(deliveries.subList(sent, deliveries.size()));
       }
     }
-  }
-
-  private QueueDefinition definition(String queue) {
-    return catalog.definition(queue).orElse(limits.defaults());
   }
 
   /**

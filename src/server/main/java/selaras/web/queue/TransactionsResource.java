@@ -13,10 +13,12 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import selaras.access.Owner;
@@ -163,10 +165,14 @@ public class TransactionsResource {
   /** Reads the receipts of a transaction, if it has any. All of them must belong to the caller. */
   private List<TransactedReceipt> receipts(Body body) {
     List<TransactedReceipt> receipts = new ArrayList<>();
+    Set<String> reread = new HashSet<>();
     if (body.isList(RECEIPTS, MESSAGES)) {
       for (Body entry : body.objects(RECEIPTS, Transactions.ENTRIES_MAX)) {
         String queue = body.call().require(Right.CONSUME, NameKind.QUEUE, entry.name("queue"));
         String text = requests.receipt(entry);
+        if (entry.has("result") && reread.add(queue)) {
+          catalog.latest(queue); // updates the cached result limit, which no script checks later
+        }
         receipts.add(
             Receipt.parse(text)
                 .map(

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.zip.GZIPOutputStream;
@@ -122,5 +123,24 @@ class BodyTest {
   @Test
   void depth_ofAMillionLevels_found() {
     assertThat(Body.depth("[".repeat(1_000_000))).isEqualTo(1_000_000);
+  }
+
+  @Test
+  void chunkedBody_isReadWhole_ifItsLimitWasJustRaised() {
+    var raised =
+        new LargeMessages() {
+          @Override
+          void refreshRoom(Call call) {
+            call.extraBodyBytes = 200_000;
+          }
+        };
+    String text = "0123456789".repeat(15_000);
+    Call call =
+        new FakeRequest("POST", "/queue/produce/q")
+            .json(text.getBytes(StandardCharsets.UTF_8))
+            .with("getContentLengthLong", -1L)
+            .call();
+
+    assertThat(new BodyReader(FakeRequest.LIMITS, raised).read(call)).isEqualTo(text);
   }
 }

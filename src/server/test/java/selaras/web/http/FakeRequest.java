@@ -49,7 +49,8 @@ public final class FakeRequest {
   }
 
   public Call call() {
-    return new Call(request(), ClientConnection.UNKNOWN, new BodyReader(LIMITS));
+    return new Call(
+        request(), ClientConnection.UNKNOWN, new BodyReader(LIMITS, new LargeMessages()));
   }
 
   private static final class Input extends ServletInputStream {
