@@ -1,5 +1,6 @@
 package selaras.memory;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ public final class MemoryPolicy {
   private final Supplier<OptionalLong> pageRoom;
   private volatile AccountSizes sizes = new AccountSizes(MemoryCensus.NONE);
   private volatile Held held = new Held(Map.of(), Holdings.NONE);
+  private volatile Duration pageDeletionDelay = Duration.ofMinutes(5);
 
   /**
    * @param readings returns the same list until there is a new reading
@@ -152,5 +154,14 @@ public final class MemoryPolicy {
         new Held(
             Map.copyOf(byPrincipal),
             byPrincipal.values().stream().reduce(Holdings.NONE, Holdings::plus));
+  }
+
+  /** Returns how long ago a page must have been dropped for its disk space to be free now. */
+  public Duration pageDeletionDelay() {
+    return pageDeletionDelay;
+  }
+
+  public void notePageDeletionDelay(Duration delay) {
+    pageDeletionDelay = delay;
   }
 }

@@ -3,6 +3,7 @@
 --   keeps_history  whether the user has set the retention. History then never gives way, and counts against the quota
 --   nominal_share  the quota without memory pressure, or 0 for no limit. What would fit into it unpaged never gives way
 --   disks_full     whether no more pages can be written
+--   shed_pause_ms  how long it takes until a dropped page frees disk space
 -- The field archive_kept of COUNTS is set while keeps_history is. These fields of the state belong here:
 --   cut_to            the ms up to which jobs were dropped early, until their retention would have ended
 --   shed_to, shed_at  the weight down to which the archive shrinks for full disks, and the ms when that was decided
@@ -11,10 +12,10 @@ local catalog = require 'archive/catalog'
 
 local retention = {}
 
--- Files are deleted minutes after they leave the catalog, so full disks cost only a tenth of the history at a time.
+-- Files are deleted long after they leave the catalog, so full disks cost only a tenth of the history at a time.
 local function plan_for_disks(p, state, args)
-  local PAUSE_MS, KEPT = 300000, 0.9
-  if args.disks_full and p.now - (state.shed_at or 0) >= PAUSE_MS then
+  local KEPT = 0.9
+  if args.disks_full and p.now - (state.shed_at or 0) >= tonumber(args.shed_pause_ms) then
     state.shed_to, state.shed_at = math.floor(state.weight * KEPT), p.now
     catalog.save_state(p)
   end

@@ -54,6 +54,9 @@ final class PageParts implements AutoCloseable {
   /** A round lists all pages, so the pause grows with their number, up to a minute. */
   private static final int PAGES_PER_PAUSE = 100_000;
 
+  /** One round notices that a page is unneeded, and another deletes it. */
+  private static final Duration TWO_SLOW_ROUNDS = Duration.ofMinutes(2);
+
   /** A disk is then checked at about 5 GB in an hour. A bucket checks itself. */
   private static final int CHECKS_PER_ROUND = 24;
 
@@ -78,6 +81,8 @@ final class PageParts implements AutoCloseable {
   private final MemberDisks disks;
   private final PageKeeper keeper;
   private final PageRoom room;
+  private final MemoryPolicy memory;
+  private final Duration deletionDelay;
   private long nextRoundAt = System.nanoTime();
 
   /**
@@ -86,7 +91,8 @@ final class PageParts implements AutoCloseable {
   PageParts(Parts parts) {
     PageSettings settings = parts.settings.pages;
     var self = parts.topology.self();
-    MemoryPolicy memory = parts.memory;
+    memory = parts.memory;
+    deletionDelay = settings.keepUnneeded.plus(TWO_SLOW_ROUNDS);
     var disk =
         new DiskPages(
             settings.directory,
@@ -177,6 +183,7 @@ final class PageParts implements AutoCloseable {
   }
 
   void start(Duration interval) {
+    memory.notePageDeletionDelay(deletionDelay);
     pager.start(interval);
     RepeatedTask.every(Duration.ZERO, interval, "the upkeep of pages", this::keepIfDue, timer);
   }
@@ -192,6 +199,9 @@ final class PageParts implements AutoCloseable {
       Duration pause =
           BETWEEN_ROUNDS.multipliedBy(Math.clamp(health.pages() / PAGES_PER_PAUSE, 1, 6));
       nextRoundAt = System.nanoTime() + (health.isCatchingUp() ? 0 : pause.toNanos());
+      boolean areDisksFull = room.get().orElse(1) <= 0;
+      memory.notePageDeletionDelay(
+          areDisksFull ? deletionDelay.plus(needed.ageOfOldestBackup()) : deletionDelay);
     }
   }
 

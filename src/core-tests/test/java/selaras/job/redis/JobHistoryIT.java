@@ -132,6 +132,10 @@ class JobHistoryIT extends HistoryFixture {
     paged.tend(pages, 1);
 
     assertThat(history().jobs()).isBetween(850L, 900L);
+
+    memoryPolicy.notePageDeletionDelay(Duration.ZERO);
+    paged.tend(pages, 1);
+    assertThat(history().jobs()).isLessThan(850);
   }
 
   @Test

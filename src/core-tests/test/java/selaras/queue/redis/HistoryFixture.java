@@ -26,8 +26,8 @@ public abstract class HistoryFixture extends JobFixture {
   protected volatile long maxMemory = 1L << 30;
   protected volatile long diskSpace = Long.MAX_VALUE;
   protected volatile boolean isDiskSpaceKnown = true;
-  protected final JobNode paged =
-      JobNode.on(server, new MemoryPolicy(this::usage, 25, 10, this::pageRoom), JobNode.HOUR);
+  protected final MemoryPolicy memoryPolicy = new MemoryPolicy(this::usage, 25, 10, this::pageRoom);
+  protected final JobNode paged = JobNode.on(server, memoryPolicy, JobNode.HOUR);
 
   private OptionalLong pageRoom() {
     return isDiskSpaceKnown ? OptionalLong.of(diskSpace) : OptionalLong.empty();

@@ -127,6 +127,7 @@ public final class PartitionContext {
         .withIf(retention > 0, "retention_ms", retention)
         .with("key_limits", definition.policy().pace().keyLimitsText())
         .with("job_retention_ms", definition.policy().jobs().retention().toMillis())
+        .data("shed_pause_ms", catalog.memory().pageDeletionDelay().toMillis())
         .with("keeps_history", definition.policy().jobs().isPromised())
         .with("nominal_share", catalog.memory().allowances().nominalQuota(definition.partitions()));
   }
