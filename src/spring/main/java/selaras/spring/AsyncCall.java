@@ -66,6 +66,10 @@ final class AsyncCall implements AutoCloseable {
     }
   }
 
+  boolean isAttached() {
+    return isAttached;
+  }
+
   private synchronized InterruptGuard start() {
     if (isStopped) {
       throw new CancellationException("the worker method was stopped before it started");

@@ -12,6 +12,7 @@ import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.jms.listener.MessageListenerContainer;
 import org.springframework.jms.listener.SessionAwareMessageListener;
 import org.springframework.jms.listener.adapter.AbstractAdaptableMessageListener;
+import selaras.jms.SelarasConnectionFactory;
 import selaras.jms.session.PolledListener;
 
 /**
@@ -50,6 +51,18 @@ final class JmsListenerSupervision implements SmartLifecycle {
       PolledListener listener = new PolledListener(polling::getMaxConcurrentConsumers);
       listeners.add(listener);
       polling.setMessageListener(new Supervised(method, listener));
+      keepLastMessage(polling);
+    }
+  }
+
+  /**
+   * Rejecting a message that was received just before a stop would use up an attempt. A container
+   * with a shared connection stops that too, so it receives no later ones.
+   */
+  private static void keepLastMessage(DefaultMessageListenerContainer container) {
+    if (container.getConnectionFactory() instanceof SelarasConnectionFactory
+        && container.getCacheLevel() >= DefaultMessageListenerContainer.CACHE_CONNECTION) {
+      container.setAcceptMessagesWhileStopping(true);
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.Future;
 import org.reactivestreams.FlowAdapters;
 import org.reactivestreams.Publisher;
@@ -21,8 +22,8 @@ final class WorkerResult {
 
   /**
    * Blocks until the work has ended, and returns its value or throws what it failed with. An
-   * interrupt cancels a reactive subscription, and is passed on to an {@code @Async} method. A
-   * future is never cancelled: that would hide whether its work is still running.
+   * interrupt is passed on to an {@code @Async} method, and cancels any other work that can be
+   * cancelled.
    */
   static Object await(Object result, AsyncCall call) throws Exception {
     Future<?> end = end(result);
@@ -34,7 +35,8 @@ final class WorkerResult {
       } catch (ExecutionException e) {
         throw failure(e.getCause());
       } catch (InterruptedException e) {
-        boolean hasStopped = isFuture ? call.stop() : end.cancel(true);
+        boolean cancels = !isFuture || (!call.isAttached() && passesOnCancellation(end));
+        boolean hasStopped = cancels ? end.cancel(true) : call.stop();
         if (hasStopped) {
           throw e;
         }
@@ -50,6 +52,11 @@ final class WorkerResult {
       throw error;
     }
     return thrown instanceof Exception it ? it : new UndeclaredThrowableException(thrown);
+  }
+
+  /** Cancelling these two kinds does not reach their work, and would hide that it still runs. */
+  private static boolean passesOnCancellation(Future<?> future) {
+    return future.getClass() != CompletableFuture.class && !(future instanceof ForkJoinTask);
   }
 
   private static Future<?> end(Object result) {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +18,7 @@ import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration
 import org.springframework.boot.jms.autoconfigure.JmsAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import selaras.client.InMemoryCluster;
@@ -77,6 +80,20 @@ final class WorkerStopTest {
     CompletableFuture<String> pay(String account) throws InterruptedException {
       database.query();
       return CompletableFuture.completedFuture("paid");
+    }
+  }
+
+  record Submitting(Database database) {
+    @QueueWorker(queue = "payouts")
+    Future<String> pay(String account) {
+      var task =
+          new FutureTask<>(
+              () -> {
+                database.query();
+                return "paid";
+              });
+      new Thread(task).start();
+      return task;
     }
   }
 
@@ -151,5 +168,31 @@ final class WorkerStopTest {
 
     assertThat(database.events).containsExactly("began", "stopped", "closed");
     assertThat(job.status().state()).isEqualTo(JobInfo.State.WAITING);
+  }
+
+  @Test
+  void cancellation_cancelsAFutureThatCanStopItsWork() {
+    JobHandle job = other.submit("payouts", "ann");
+    application
+        .withBean(Submitting.class)
+        .run(
+            context -> {
+              awaitStart();
+              job.cancel();
+              assertThat(job.await(WAIT).state()).isEqualTo(JobInfo.State.CANCELLED);
+              Eventually.holds("the work stops", WAIT, () -> database.events.contains("stopped"));
+            });
+  }
+
+  @Test
+  void listenerContainer_acceptsTheMessageItHasReceivedWhileStopping() {
+    application
+        .withBean(Listening.class)
+        .run(
+            context ->
+                assertThat(
+                        context.getBean(JmsListenerEndpointRegistry.class).getListenerContainers())
+                    .extracting("acceptMessagesWhileStopping")
+                    .containsExactly(true));
   }
 }

@@ -2,6 +2,7 @@ package selaras.client.cdi;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
@@ -16,12 +17,16 @@ import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessProducer;
 import jakarta.enterprise.inject.spi.ProcessSyntheticBean;
+import jakarta.enterprise.inject.spi.Producer;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.inject.Singleton;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.stream.Stream;
 import selaras.client.Selaras;
 
@@ -45,8 +50,9 @@ public class ClientExtension implements Extension {
   /** How long running handlers may continue at an undeployment, as for message-driven beans. */
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-  /** The client that this extension has created, or null. */
-  private volatile Selaras created;
+  /** The application's clients. Held weakly, since a producer may create one for each use. */
+  private final Set<Selaras> clients =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   private boolean hasOwnClient;
   private String user;
@@ -106,8 +112,11 @@ public class ClientExtension implements Extension {
             && found.getBean().getQualifiers().contains(Default.Literal.INSTANCE);
   }
 
-  void followTransactions(@Observes ProcessProducer<?, Selaras> found) {
-    JakartaTransactions.followedBy(found);
+  void adoptProduced(@Observes ProcessProducer<?, Selaras> found) {
+    Producer<Selaras> own = found.getProducer();
+    found
+        .configureProducer()
+        .produceWith((CreationalContext<Selaras> context) -> adopt(own.produce(context)));
   }
 
   void addClient(@Observes AfterBeanDiscovery discovered, BeanManager beans) {
@@ -116,21 +125,21 @@ public class ClientExtension implements Extension {
           .<Selaras>addBean()
           .types(Selaras.class, Object.class)
           .scope(Singleton.class)
-          .produceWith(any -> connect(beans))
+          .produceWith(any -> adopt(ClientFactory.connect(beans.getEvent())))
           .disposeWith((client, any) -> client.close());
     }
   }
 
-  private Selaras connect(BeanManager beans) {
-    created = JakartaTransactions.followedBy(ClientFactory.connect(beans.getEvent()));
-    return created;
+  private Selaras adopt(Selaras client) {
+    if (client != null) {
+      clients.add(client);
+    }
+    return JakartaTransactions.followedBy(client);
   }
 
   /** Stops the handlers while the beans that they use still exist. */
   void stopWorkers(@Observes @BeforeDestroyed(ApplicationScoped.class) Object event) {
-    if (created != null) {
-      created.stopWorkers(STOP_TIMEOUT);
-    }
+    List.copyOf(clients).forEach(client -> client.stopWorkers(STOP_TIMEOUT));
   }
 
   void checkAddress(@Observes AfterDeploymentValidation validated) {

@@ -1,8 +1,5 @@
 package selaras.client.cdi;
 
-import jakarta.enterprise.context.spi.CreationalContext;
-import jakarta.enterprise.inject.spi.ProcessProducer;
-import jakarta.enterprise.inject.spi.Producer;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Optional;
@@ -29,14 +26,6 @@ final class JakartaTransactions implements TransactionSource {
       client.followTransactions(new JakartaTransactions());
     }
     return client;
-  }
-
-  /** Makes the clients of a producer of the application follow the transactions. */
-  static void followedBy(ProcessProducer<?, Selaras> found) {
-    Producer<Selaras> own = found.getProducer();
-    found
-        .configureProducer()
-        .produceWith((CreationalContext<Selaras> context) -> followedBy(own.produce(context)));
   }
 
   @Override

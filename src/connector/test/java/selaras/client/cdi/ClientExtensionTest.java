@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import selaras.client.InMemoryCluster;
 import selaras.client.Options;
 import selaras.client.Selaras;
+import selaras.client.exceptions.JobTimeoutException;
 import selaras.connector.InMemoryQueues;
 import selaras.connector.QueueConnectionFactory;
 import selaras.connector.QueueInjection;
@@ -227,6 +228,20 @@ class ClientExtensionTest {
       Job job = application.select(Job.class).get();
       job.run();
       assertThat(job.runs()).isZero();
+    }
+  }
+
+  @Test
+  void ownProducer_workersStopWithTheApplication() {
+    Selaras client;
+    try (SeContainer application = deploy(OwnClient.class)) {
+      client = application.select(Selaras.class).get();
+      client.listen("orders", 1, String.class, order -> {});
+    }
+    try (client) {
+      var job = client.submit("orders", "late");
+      assertThatThrownBy(() -> job.await(Duration.ofMillis(300)))
+          .isInstanceOf(JobTimeoutException.class);
     }
   }
 }
