@@ -37,7 +37,7 @@ import selaras.client.job.JobOptions;
 import selaras.client.job.JoinOptions;
 import selaras.testing.Eventually;
 
-/** Tests which calls jobs and joins make, and what they do if calls fail or a node is old. */
+/** Tests which calls jobs and joins make, and what they do if calls fail. */
 final class JobTrafficTest {
   private static final Duration WAIT = Duration.ofSeconds(30);
 
@@ -134,44 +134,6 @@ final class JobTrafficTest {
   }
 
   @Test
-  void nodeWithoutJobs_getsNoMessage() {
-    Selaras client =
-        through(
-            (call, real) ->
-                call.target().template().startsWith("/jo")
-                    ? refusal(404, "no such path")
-                    : real.get());
-
-    List<Runnable> attempts =
-        List.of(
-            () -> client.submit("q", 1),
-            () -> client.submitAll("q", List.of(1)),
-            () -> client.transaction().submit("q", 1),
-            () -> client.join("q", 1, parts -> {}),
-            () -> client.job("q", "id").await(WAIT));
-
-    attempts.forEach(it -> assertThatThrownBy(it::run).hasMessageContaining("release 0.7"));
-    assertThat(direct.queue("q").statistics().depth()).isZero();
-  }
-
-  @Test
-  void nodeThatIgnoresTheId_isNoticed() {
-    Selaras client =
-        through(
-            (call, real) -> {
-              if (call.route() != Route.PRODUCE) {
-                return real.get();
-              }
-              JsonObject plain =
-                  JsonParser.parseString("{results:[{success:true,message_id:m}]}")
-                      .getAsJsonObject();
-              return CompletableFuture.completedFuture(new Answer(200, plain, Duration.ZERO, 0, 0));
-            });
-
-    assertThatThrownBy(() -> client.submit("q", 1)).hasMessageContaining("as a plain message");
-  }
-
-  @Test
   void result_afterSilenceAndRefusedWaits_stillComes() {
     Queue<CompletableFuture<Answer>> faults =
         new ConcurrentLinkedQueue<>(
@@ -192,7 +154,8 @@ final class JobTrafficTest {
 
     assertThatThrownBy(() -> client.job("q", "id").await(Duration.ofMillis(100)))
         .isExactlyInstanceOf(UnavailableException.class);
-    assertThatThrownBy(() -> client.submit("q", 1)).isExactlyInstanceOf(UnavailableException.class);
+    assertThatThrownBy(() -> client.submit("q", 1))
+        .isExactlyInstanceOf(UnknownOutcomeException.class);
   }
 
   @Test
@@ -285,7 +248,7 @@ final class JobTrafficTest {
                 IntStream.range(0, 1_200)
                     .forEach(i -> parts.submit("q", "x".repeat(i < 600 ? 1 : 2_000))));
 
-    List<ApiCall> batches = calls.subList(2, calls.size() - 1);
+    List<ApiCall> batches = calls.subList(1, calls.size() - 1);
     assertThat(batches).hasSizeBetween(3, 600).allMatch(it -> it.payload().length() < 300_000);
     assertThat(batches)
         .allMatch(it -> it.payload().members().getAsJsonArray("parts").size() <= 500);

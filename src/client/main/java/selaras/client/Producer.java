@@ -61,7 +61,6 @@ final class Producer {
   JobHandle submit(String queue, Object message, JobOptions options) {
     Target to = toQueue(queue);
     Payload.Message entry = entry(message, options.toMessageOptions());
-    jobs.requireJobs();
     return handle(queue, entry, send(to, entry, options.fence()));
   }
 
@@ -119,7 +118,6 @@ final class Producer {
       batch.add(entry(message, its.toMessageOptions()));
       fences.add(its.fence());
     }
-    jobs.requireJobs();
     List<Answer> stored = sendBatch(to, batch, fences);
     return IntStream.range(0, batch.size())
         .mapToObj(i -> handle(queue, batch.get(i), stored.get(i)))

@@ -96,7 +96,6 @@ public final class QueueTransaction {
     if (options.fence().isPresent()) {
       throw new IllegalArgumentException("fence: a job in a transaction has none");
     }
-    jobs.requireJobs();
     MessageOptions all = options.toMessageOptions();
     int place = add(queue, false, message, all);
     return jobs.job(queue, all.jobId().orElseThrow(), () -> isDuplicate(place));

@@ -72,11 +72,10 @@ public final class BackupCommands {
     try {
       return calls.download(node, PATH + "?scope=all");
     } catch (CommandFailure refusal) {
-      boolean isOldNode = refusal.getMessage().startsWith("bad request: scope:");
-      if (!isOldNode && !refusal.getMessage().startsWith("snapshot refused:")) {
+      if (!refusal.getMessage().startsWith("snapshot refused:")) {
         throw refusal;
       }
-      String cause = isOldNode ? node + " runs a release before 0.5" : refusal.getMessage();
+      String cause = refusal.getMessage();
       if (BackupFormat.isOfCluster(file)) {
         throw new CommandFailure(
             "%s has messages, and is not replaced by the locks alone (%s)".formatted(file, cause));

@@ -39,7 +39,6 @@ final class FreshPages {
       NodeCalls.NodeResponse response = calls.get(node.address, "/status/pages");
       return switch (response.status()) {
         case 200 -> problemIn(response.body());
-        case 404 -> Optional.empty(); // a node of release 0.6
         default -> Optional.of(response.asFailure().getMessage());
       };
     } catch (IOException e) {

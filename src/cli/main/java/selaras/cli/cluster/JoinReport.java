@@ -30,9 +30,8 @@ final class JoinReport {
         NodeResponse response = node.get("/joins");
         if (response.status() == 200) {
           return checks(response.body(), node);
-        } else if (response.status() != 404) { // beside a node of release 0.6 there are no joins
-          obstacle = "a node has answered " + response.status();
         }
+        obstacle = "a node has answered " + response.status();
       } catch (IOException e) {
         obstacle = String.valueOf(e.getMessage());
       }

@@ -17,7 +17,6 @@ import selaras.cli.terminal.JsonFields;
  */
 record LimitReport(List<JsonObject> findings, long omitted, String obstacle) {
   private static final String CHECK = "limits";
-  private static final String OLD_NODES = "that needs a node of release 0.6";
   private static final String NO_NODE = "no node reaches Redis";
   private static final int MAX_STATUS_LINES = 10;
 
@@ -32,8 +31,7 @@ record LimitReport(List<JsonObject> findings, long omitted, String obstacle) {
           return new LimitReport(
               JsonFields.objects(body, "findings"), JsonFields.number(body, "omitted"), "");
         }
-        obstacle =
-            response.status() == 404 ? OLD_NODES : "a node has answered " + response.status();
+        obstacle = "a node has answered " + response.status();
       } catch (IOException e) {
         obstacle = String.valueOf(e.getMessage());
       }
@@ -56,7 +54,7 @@ record LimitReport(List<JsonObject> findings, long omitted, String obstacle) {
 
   /** Returns the lines for {@code status}, which has said already if Redis is away. */
   List<String> lines() {
-    if (!List.of("", NO_NODE, OLD_NODES).contains(obstacle)) {
+    if (!List.of("", NO_NODE).contains(obstacle)) {
       return List.of(unchecked());
     }
     List<String> all =

@@ -97,10 +97,7 @@ final class RedisSetupChecks {
     for (int step = 0; step < MAX_STEPS; step++) {
       NodeResponse response = node.get(UNPORTABLE + query);
       if (response.status() != 200) {
-        throw new IOException(
-            response.status() == 404
-                ? "that needs a node of release 0.6"
-                : "a node has answered " + response.status());
+        throw new IOException("a node has answered " + response.status());
       }
       for (JsonObject it : JsonFields.objects(response.body(), "topics")) {
         counts.merge(JsonFields.text(it, "topic"), JsonFields.number(it, "count"), Long::sum);

@@ -44,8 +44,6 @@ final class DefinitionsEndpoint {
       return answer.body();
     } else if (answer.body().has("line")) {
       throw new CommandFailure(source + ", " + JsonFields.text(answer.body(), "detail"));
-    } else if (answer.status() == 404) {
-      throw new IOException("it runs a release before 0.5");
     } else if (answer.status() == 503) {
       throw new IOException(answer.asFailure().getMessage());
     }

@@ -16,7 +16,6 @@ import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
 import selaras.cli.terminal.TextTable;
 import selaras.client.http.Names;
-import selaras.client.http.Target;
 import selaras.units.Units;
 
 /** The commands that submit, await, show and cancel jobs. */
@@ -97,11 +96,7 @@ public final class JobCommands {
       throw CommandFailure.usage("--at-most needs --wait");
     }
     JsonObject entry = options.entry(message != null ? message : terminal.input().all());
-    calls.get(Target.of("/jobs"));
     JsonObject sent = cluster.change("POST", QueueCommands.path("produce", queue), entry);
-    if (!sent.has("job_id")) {
-      throw new CommandFailure("a node has stored a plain message; " + JobEndpoint.OLD_NODES);
-    }
     sent.remove("message");
     if (sent.has("duplicate") && options.id != null) {
       terminal.note("the job " + JobText.name(sent) + " exists already, so nothing was stored");

@@ -119,9 +119,7 @@ final class FindCommand implements Runnable {
             .with("state", state)
             .with("max", Math.min(count - found.size(), MAX_PAGE))
             .with("cursor", cursor);
-    return cluster
-        .find(search)
-        .orElseThrow(() -> new CommandFailure("the search needs nodes of release 0.6 or later"));
+    return cluster.get(search);
   }
 
   private void writeNew(TextTable table, List<JsonObject> messages) {

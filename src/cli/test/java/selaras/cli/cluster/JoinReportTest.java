@@ -57,7 +57,6 @@ final class JoinReportTest {
     assertThat(checks(node(200, join("busy", 1, true, 1, ""))))
         .containsExactly("ok No open join is stuck.");
     assertThat(checks(node(200))).isEmpty();
-    assertThat(checks(node(404))).isEmpty();
     assertThat(checks(node(503)))
         .containsExactly("note The joins were not checked (a node has answered 503).");
   }

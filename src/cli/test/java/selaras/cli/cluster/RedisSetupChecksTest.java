@@ -11,7 +11,7 @@ import selaras.cli.connection.NodeCalls.NodeResponse;
 
 final class RedisSetupChecksTest {
   private static final Reader CLEAN = path -> new NodeResponse(200, json("{topics: []}"));
-  private static final Reader OLD = path -> new NodeResponse(404, json("{}"));
+  private static final Reader FAILING = path -> new NodeResponse(404, json("{}"));
 
   private static JsonObject json(String text) {
     return JsonParser.parseString(text).getAsJsonObject();
@@ -34,14 +34,14 @@ final class RedisSetupChecksTest {
                     path.contains("after=")
                         ? "{topics: [{topic: a, count: 2}, {topic: b, count: 1}]}"
                         : "{topics: [{topic: a, count: 1}], next: '7:a'}"));
-    assertThat(findings("{}", OLD, node))
+    assertThat(findings("{}", FAILING, node))
         .contains("change A newer Redis would abort on 3 messages in the topic a, 1 message in");
   }
 
   @Test
   void topicsThatWereNotSearched_areNotCalledClean() {
     assertThat(findings("{}", CLEAN)).contains("ok No topic has");
-    assertThat(findings("{}", OLD)).contains("note Topics were not searched", "release 0.6");
+    assertThat(findings("{}", FAILING)).contains("note Topics were not searched", "404");
     assertThat(findings("{}")).contains("note Topics were not searched");
   }
 

@@ -2,7 +2,6 @@ package selaras.cli.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static selaras.cli.cluster.FakeNode.SERVING;
 
@@ -98,12 +97,5 @@ final class WaitReadyCommandTest {
     node.on("/status/pages", call -> FakeNode.answer(call, 200, answers.remove()));
     waitReady("20s");
     assertThat(answers).isEmpty();
-  }
-
-  @Test
-  void nodeOfTheLastRelease_isTakenAtItsWord() {
-    hasPagesOnDisk();
-    node.on("/status/pages", call -> FakeNode.answer(call, 404, "{}"));
-    assertThatCode(() -> waitReady("1s")).doesNotThrowAnyException();
   }
 }

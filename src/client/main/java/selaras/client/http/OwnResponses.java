@@ -61,7 +61,7 @@ final class OwnResponses {
 
   private static boolean fits(ApiCall call, JsonObject body) {
     List<String> members = MEMBERS.get(call.target().resource());
-    // the check for jobs has no other member, and is followed by a call that has one
+    // the check for jobs has no other member
     boolean isCheck = call.target().template().equals("/jobs");
     return members == null || isCheck || members.stream().anyMatch(body::has);
   }

@@ -13,12 +13,9 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import selaras.client.exceptions.JobFailedException;
 import selaras.client.exceptions.ResultDroppedException;
-import selaras.client.exceptions.UnavailableException;
-import selaras.client.exceptions.UnknownOutcomeException;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
-import selaras.client.http.Target;
 import selaras.client.json.PlainJson;
 import selaras.client.messaging.Messaging;
 
@@ -34,7 +31,6 @@ public final class JobClient {
   final WaitSlots waits;
   final Conversions conversions;
   private final Responses responses;
-  private volatile boolean areJobsKnown;
 
   /** How the client converts between the objects of a program and JSON. */
   public record Conversions(
@@ -56,27 +52,8 @@ public final class JobClient {
     this.responses = responses;
   }
 
-  /** Throws unless all nodes have jobs, since one of release 0.6 would store a plain message. */
-  public void requireJobs() {
-    if (areJobsKnown) {
-      return;
-    }
-    try {
-      call(ApiCall.get(Target.of("/jobs")));
-    } catch (UnknownOutcomeException e) {
-      throw new UnavailableException(e.getMessage(), e); // no job has been sent
-    }
-    areJobsKnown = true;
-  }
-
   /** Returns the handle of a job, given the successful response for its message. */
   public JobHandle stored(String queue, String id, Answer answer) {
-    if (!answer.string("job_id").equals(id)) {
-      areJobsKnown = false;
-      throw new UnknownOutcomeException(
-          "job " + id + " was stored as a plain message, by a node that is older than release 0.7",
-          null);
-    }
     boolean isDuplicate = answer.body().has("duplicate");
     return job(queue, id, () -> isDuplicate);
   }
@@ -93,13 +70,11 @@ public final class JobClient {
   public <E extends Exception> JoinHandle join(JoinOptions options, JoinParts.Block<E> block)
       throws E {
     Objects.requireNonNull(block, "block");
-    requireJobs();
     return new JoinCreation(this, options).run(block);
   }
 
   /** Makes a join of existing jobs, and returns its last step. A failure leaves them alone. */
   public JobHandle after(JoinOptions options, List<? extends JobHandle> earlier) {
-    requireJobs();
     return new JoinCreation(this, options).runAfter(earlier);
   }
 
@@ -117,9 +92,6 @@ public final class JobClient {
   }
 
   Answer successful(Answer answer) {
-    if (answer.status() == 404 && !answer.isNotFound()) {
-      answer.body().addProperty("detail", "jobs need nodes of release 0.7 or later");
-    }
     return responses.successful().apply(answer);
   }
 
