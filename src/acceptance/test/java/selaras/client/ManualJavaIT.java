@@ -47,7 +47,7 @@ final class ManualJavaIT {
       textBlock =
           """
           java | putIfVersion | values.get("visits", Integer.class).value().get() | 2
-          java | fencedBy | selaras.queue("sums").browse("", Integer.class).mapToInt(it -> it.body()).sum() | 3
+          java | fencedBy | selaras.queue("sums").browse("", Integer.class).mapToInt(it -> it.content()).sum() | 3
           jobs | selaras.work("totals" | total | 7
           joins | selaras.work("squares" | sum | 30
           pace | cancelNamed | selaras.queue("reminders").statistics().cancelled() | 2

@@ -89,6 +89,7 @@ class RollingUpgradeIT {
         strictWritesOfTheReleaseReachPrograms();
         featuresOfTheReleaseWorkAtBothBuilds();
         jobsAndJoinsWork("mixed");
+        newFormatsWaitForTheLastNode();
         MessagesOfTwoBuilds.exchange(release, port, port + 2);
       }
     }
@@ -140,6 +141,23 @@ class RollingUpgradeIT {
       assertThat(cli.run("backup", "save", HOME.resolve("backup-" + node).toString()).ok())
           .contains("messages")
           .doesNotContain("the locks alone");
+    }
+  }
+
+  /** Only the first node is new. */
+  private void newFormatsWaitForTheLastNode() {
+    assertThat(
+            List.of(
+                put(0, "/queue/mixed", "{\"time_limit_ms\":60000}"),
+                api(0).post(1, "/access/revocations", "{\"sha256\":\"" + "0".repeat(64) + "\"}")))
+        .allSatisfy(it -> assertThat(it.problem(503).string("title")).isEqualTo("upgrade pending"));
+    api(1).get(1, "/queue/mixed").ok();
+    api(0).send("PATCH", 1, "/queue/mixed", "application/json", "{\"max_deliveries\":7}").ok();
+    assertThat(api(1).get(1, "/queue/mixed").ok().number("max_deliveries")).isEqualTo(7);
+    try (Jedis client = new Jedis(redis.uri())) {
+      for (String pattern : List.of("*:archive*", "*:version", "selaras:tokens:revoked")) {
+        assertThat(client.keys(pattern)).isEmpty();
+      }
     }
   }
 
