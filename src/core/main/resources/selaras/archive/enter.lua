@@ -71,6 +71,7 @@ if ids[1] or page.pins > 0 then
   end
   records.delete(p, ids, record_bytes)
   page.name, page.from, page.weight = args.page, args.ended_from, page.weight - count_job_bytes()
+  records.cite_page(p, ids, page)
   catalog.append_page(p, page, ids, times, reusable)
   if p:has('JOB_OF') then
     p:announce() -- results may have held back the deliveries

@@ -6,7 +6,7 @@
 --   NOTICES     hash: <link>;<id> -> <state>:<reason>:<value>, until a node has carried it to the join (join/notices).
 --               One with a long value ends after the reason and cites the record, so that many joins need no copies.
 --               That of an archived job is @<number of its page>, and pins that page
---   <NOTICES>:cited  hash: id -> the number of notices that cite its record, which stays until they are carried
+--   <NOTICES>:cited  hash: id -> the number of notices that cite its record, which cannot expire before them
 -- These fields of COUNTS belong here:
 --   job_bytes     about the memory of all records, notices and joins. It exists as long as any of them does
 --   result_bytes  the part of it that ended records and notices take
@@ -284,9 +284,27 @@ function records.drop_void_entries(p)
   end)
 end
 
--- Returns a function that tells whether an id cannot be archived now: a notice cites its record, or its entry is void.
+-- Points the notices that cite some records at the new page that has these records.
+function records.cite_page(p, ids, page)
+  local is_paged, replaced, added = {}, '@' .. integer(page.number), 0
+  for _, id in ipairs(redis.call('EXISTS', cited(p)) == 1 and ids or {}) do
+    is_paged[id] = redis.call('HDEL', cited(p), id) == 1 or nil
+  end
+  local notices = next(is_paged) and redis.call('HGETALL', p.NOTICES) or {}
+  for i = 1, #notices, 2 do
+    if is_paged[cited_by(notices[i], notices[i + 1]) or ''] then
+      redis.call('HSET', p.NOTICES, notices[i], replaced)
+      page.pins, added = page.pins + 1, added + #replaced - #notices[i + 1]
+    end
+  end
+  records.count(p, added, 'result_bytes')
+end
+
+-- Returns a function that tells whether an id cannot be archived now: its entry is void, or its record is cited and
+-- there are too many notices for cite_page to search.
 function records.staying_check(p)
-  local has_cited, has_void = redis.call('EXISTS', cited(p)) == 1, redis.call('EXISTS', void(p)) == 1
+  local SEARCHED = 20000
+  local has_cited, has_void = redis.call('HLEN', p.NOTICES) > SEARCHED, redis.call('EXISTS', void(p)) == 1
   return function(id)
     return has_cited and redis.call('HEXISTS', cited(p), id) == 1
       or has_void and redis.call('HEXISTS', void(p), id) == 1
@@ -299,7 +317,7 @@ function records.delete(p, ids, size)
   records.count(p, 0 - size, 'result_bytes')
 end
 
--- Removes some records that have ended before a time. Returns how many it has looked at.
+-- Removes some records that have ended before a time. Returns how many it has looked at, or 0 if no work is left.
 -- forget_join  removes the rest of a join, and returns false if that is still needed
 function records.forget(p, before, forget_join)
   local AT_ONCE, JOIN_WEIGHT = 1000, 10
@@ -329,7 +347,7 @@ function records.forget(p, before, forget_join)
   redis.call('LTRIM', p.JOBS_ENDED, looked, -1)
   call_with_all('RPUSH', p.JOBS_ENDED, staying)
   records.delete(p, ids, size)
-  return looked
+  return (looked > #staying or work >= AT_ONCE) and looked or 0
 end
 
 function records.exist(p)

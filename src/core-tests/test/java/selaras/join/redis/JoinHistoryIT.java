@@ -211,6 +211,18 @@ class JoinHistoryIT extends HistoryFixture {
   }
 
   @Test
+  void results_moveToPages_whileTheirNoticesStillWait() {
+    fanOut(20);
+    finishSome(20, 60_000);
+
+    paged.pages.pageOutAll(new Partition(pages, 0), 100);
+
+    assertThat(memoryOf(pages)).isLessThan(100_000);
+    archive(100);
+    expectResults(20, 60_000);
+  }
+
+  @Test
   void nodeThatHasJustStarted_dropsNoResults() {
     fanOut(20);
     finishSome(20, 60_000);

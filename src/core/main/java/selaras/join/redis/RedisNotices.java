@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import selaras.async.Futures;
+import selaras.join.CopyPacer;
 import selaras.queue.Partition;
 import selaras.queue.paging.ArchivePage;
 import selaras.queue.redis.PartitionCalls;
@@ -24,6 +25,13 @@ import selaras.store.redis.ScriptCall;
 public final class RedisNotices {
   private static final LuaScript NOTICES = LuaScript.load("join/notices").alsoWhenFull();
   private static final LuaScript FINISH = LuaScript.load("join/finish").alsoWhenFull();
+  private static final ScriptCall COPIED =
+      LuaScript.load("archive/backlog")
+          .alsoWhenFull()
+          .expendable()
+          .call()
+          .with("of_copies", true)
+          .with("waits_above", 0);
   private static final LuaScript VISIT = LuaScript.load("join/visit").alsoWhenFull();
   private static final LuaScript VISITED = LuaScript.load("join/visited").alsoWhenFull();
 
@@ -38,6 +46,7 @@ public final class RedisNotices {
   private static final int BEFORE_PARTS = 6;
 
   private final PartitionCalls calls;
+  private final CopyPacer pacer;
 
   /**
    * @param field that of its hash, which names the join and the job
@@ -62,6 +71,7 @@ public final class RedisNotices {
 
   public RedisNotices(PartitionCalls calls) {
     this.calls = calls;
+    this.pacer = new CopyPacer(calls.memory(), it -> (Long) calls.run(it, COPIED));
   }
 
   /** Works until the partition has nothing left, or the thread is interrupted. */
@@ -116,7 +126,7 @@ public final class RedisNotices {
               .toList();
       for (int i = 0; i < some.size(); i++) {
         try {
-          if (!Futures.await(replies.get(i)).equals(LATER)) {
+          if (Futures.await(replies.get(i))) {
             some.get(i).getValue().forEach(it -> carried.add(it.field));
           }
         } catch (RuntimeException e) {
@@ -129,21 +139,32 @@ public final class RedisNotices {
     }
   }
 
-  private CompletableFuture<Object> finish(StoredJoin join, Partition from, List<Notice> notices) {
+  /** The future says whether the join has taken the notices. */
+  private CompletableFuture<Boolean> finish(StoredJoin join, Partition from, List<Notice> notices) {
     Map<String, ArchivePage> pages = new HashMap<>();
     List<String> outcomes;
     try {
       outcomes = notices.stream().map(it -> outcomeOf(it, pages)).toList();
     } catch (StoreUnavailableException e) { // the page reader reports it, and other joins continue
-      return CompletableFuture.completedFuture(LATER);
+      return CompletableFuture.completedFuture(false);
     }
     String prefix = StoredJoin.prefix(from);
     ScriptCall call =
         join.call(FINISH)
             .data("names", notices, it -> prefix + it.jobId())
             .data("outcomes", outcomes);
-    return calls.withQueue(
-        join.partition().queue(), it -> it.begin(join.partition(), it.forStoring(call)));
+    long bytes = outcomes.stream().mapToLong(String::length).sum();
+    Partition target = join.partition();
+    return pacer.admitsAtOnce(bytes)
+        ? copy(target, call)
+        : CompletableFuture.completedFuture(
+            pacer.copyInTurn(target, bytes, () -> Futures.await(copy(target, call))));
+  }
+
+  private CompletableFuture<Boolean> copy(Partition target, ScriptCall call) {
+    return calls
+        .withQueue(target.queue(), it -> it.begin(target, it.forStoring(call)))
+        .thenApply(reply -> !reply.equals(LATER));
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import selaras.access.Owner;
 import selaras.async.Futures;
+import selaras.memory.MemoryPolicy;
 import selaras.queue.DefineOutcome;
 import selaras.queue.HiddenQueue;
 import selaras.queue.NewMessage;
@@ -46,6 +47,10 @@ public final class PartitionCalls {
   /** Creates a queue with the default settings, unless it exists. Bypasses the cache. */
   public DefineOutcome create(Owner creator, String queue) {
     return Futures.await(catalog.register(creator, queue, cached -> false));
+  }
+
+  public MemoryPolicy memory() {
+    return catalog.memory();
   }
 
   /** Runs an idempotent script with the keys of a partition. */

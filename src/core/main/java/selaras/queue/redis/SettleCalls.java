@@ -86,7 +86,7 @@ final class SettleCalls {
   private CompletableFuture<Boolean> isPagerBehind(Partition partition) {
     long quota = catalog.isUpgraded() ? catalog.shareOf(partition) : 0;
     return partitions
-        .run(partition, QueueScripts.RESULT_BACKLOG.call())
+        .run(partition, QueueScripts.RESULT_BACKLOG.call().with("waits_above", quota))
         .thenApply(bytes -> quota > 0 && (Long) bytes > quota);
   }
 
