@@ -42,6 +42,7 @@ class LimitMetrics {
   @Inject private QueueMetricsLimits limits;
 
   private Survey survey;
+  private Set<String> namedQueues;
   private long readAtNanos;
 
   void describe(MetricSet<?> metrics) {
@@ -80,7 +81,7 @@ class LimitMetrics {
   /** Returns the bytes by name. Those beyond the limit are summed up under the empty name. */
   private Map<String, Long> bytes(List<Backlog> all) {
     Map<String, Long> byName = new HashMap<>();
-    Set<String> named = queues.named();
+    Set<String> named = namedQueues();
     for (Backlog it : all) {
       boolean isNamed =
           HiddenQueue.isOne(it.queue())
@@ -98,7 +99,7 @@ class LimitMetrics {
       Function<Fullness, Optional<Double>> figure) {
     return all -> {
       Map<List<String>, Double> series = new HashMap<>();
-      Set<String> named = queues.named();
+      Set<String> named = namedQueues();
       Stream<Backlog> ranking =
           all.stream()
               .filter(it -> !it.dropsOldest())
@@ -129,8 +130,18 @@ class LimitMetrics {
         .toList();
   }
 
+  /**
+   * Read along with the survey: if each had its own age, two slow readings would keep outdating
+   * each other.
+   */
+  private synchronized Set<String> namedQueues() {
+    survey();
+    return namedQueues;
+  }
+
   private synchronized Survey survey() {
     if (survey == null || System.nanoTime() - readAtNanos >= limits.maxAge().toNanos()) {
+      namedQueues = queues.named();
       Stream<Partition> topics =
           forwarders.owned().stream()
               .filter(topic -> !TemporaryName.TOPIC.matches(topic))
