@@ -54,7 +54,15 @@ public final class ConsumeLoop {
   private final Backoff afterFailure = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
   private final Backoff whenEmpty = new Backoff(Duration.ofMillis(10), Duration.ofMillis(250));
 
-  /** Limits the log for each kind of failure: the status of a response, or zero for any other. */
+  private static final int NO_RESPONSE = 0;
+  private static final int LOCAL_FAILURE = -1;
+
+  /**
+   * Lets a second outage be logged soon after a recovery, but not every one of a flapping series.
+   */
+  private final LogLimit freshStarts = new LogLimit();
+
+  /** Limits the log for each kind of failure: the status of a response, or one of the two above. */
   private final Map<Integer, LogLimit> failureLogs = new HashMap<>();
 
   /** The calls of {@link #wake} since the loop last had no room; zero while it waits for room. */
@@ -196,7 +204,9 @@ public final class ConsumeLoop {
   private Duration take(Answer answer, Throwable failure) {
     if (failure != null) {
       poll.failed(failure);
-      return failure instanceof CancellationException ? Duration.ZERO : failed("" + failure);
+      return failure instanceof CancellationException
+          ? Duration.ZERO
+          : failed(NO_RESPONSE, "" + failure);
     }
     try {
       List<MessageLease> messages = poll.answered(answer);
@@ -247,6 +257,9 @@ public final class ConsumeLoop {
     afterFailure.reset();
     if (hasLoggedFailure) {
       hasLoggedFailure = false;
+      if (freshStarts.allows(source.clock.getAsLong())) {
+        failureLogs.clear();
+      }
       log(Level.INFO, "consumes again");
     }
     return messages.isEmpty() ? foundNothing() : foundMessages();
@@ -303,7 +316,7 @@ public final class ConsumeLoop {
   }
 
   private Duration failed(String why) {
-    return failed(0, why);
+    return failed(LOCAL_FAILURE, why);
   }
 
   /** Logs each kind of failure once a minute, and returns the pause before the next poll. */
