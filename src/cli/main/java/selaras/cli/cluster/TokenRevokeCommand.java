@@ -12,6 +12,7 @@ import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
 import selaras.cli.terminal.TextFiles;
 import selaras.client.http.Answer;
+import selaras.client.http.ApiCall;
 import selaras.client.http.Target;
 
 /** Revokes a token, and waits until every node has confirmed that. */
@@ -85,7 +86,7 @@ public final class TokenRevokeCommand implements Runnable {
     long deadline = System.nanoTime() + cluster.timeout().toNanos();
     while (!outcome.getAsJsonArray(PENDING).isEmpty() && System.nanoTime() - deadline < 0) {
       ClusterCalls.pause(BETWEEN_CHECKS);
-      Answer answer = cluster.await(REVOCATIONS, Duration.ZERO);
+      Answer answer = cluster.attempt(id -> ApiCall.get(REVOCATIONS));
       if (answer.status() == 401) {
         throw new CommandFailure(
             "you have revoked your own token; repeat the command with another to see that all nodes have applied this");
