@@ -16,6 +16,7 @@ import selaras.client.exceptions.ResultDroppedException;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
+import selaras.client.http.Target;
 import selaras.client.json.PlainJson;
 import selaras.client.messaging.Messaging;
 
@@ -26,7 +27,6 @@ import selaras.client.messaging.Messaging;
  */
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class JobClient {
-
   final Messaging messaging;
   final WaitSlots waits;
   final Conversions conversions;
@@ -50,6 +50,11 @@ public final class JobClient {
     this.waits = new WaitSlots(messaging.delayedTasks().executor());
     this.conversions = conversions;
     this.responses = responses;
+  }
+
+  /** Throws unless the cluster supports jobs. */
+  public void requireJobs() {
+    call(ApiCall.get(Target.of("/jobs")));
   }
 
   /** Returns the handle of a job, given the successful response for its message. */
