@@ -803,6 +803,7 @@ paths:
                 receipt: {$ref: "#/components/schemas/Name"}
                 receipts: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Name"}}
                 progress: {description: "with receipt: the job's progress. Any JSON of at most 1,024 bytes"}
+                checkpoint: {description: "with receipt: where the job's next attempt resumes. Any JSON of at most 1,024 bytes, except null"}
                 untried: {type: boolean, default: false, description: "no handler has started yet, so the time limit counts from now"}
                 request_id: {$ref: "#/components/schemas/Name"}
                 visibility_ms: {type: integer, minimum: 1, maximum: 43200000, default: 30000, description: milliseconds from now}
@@ -3925,6 +3926,7 @@ components:
         message_id: {type: string}
         key: {type: string}
         receipt: {type: string}
+        checkpoint: {description: what an earlier attempt of this job has saved}
         deliveries: {type: integer}
         traceparent: {$ref: "#/components/schemas/Traceparent"}
         tracestate: {$ref: "#/components/schemas/Tracestate"}
@@ -3943,6 +3945,7 @@ components:
         message_id: {type: string}
         key: {type: string}
         receipt: {type: string, description: acknowledges the message}
+        checkpoint: {description: what an earlier attempt of this job has saved}
         deliveries: {type: integer, description: "how often it was delivered, this time included"}
         traceparent: {$ref: "#/components/schemas/Traceparent"}
         tracestate: {$ref: "#/components/schemas/Tracestate"}
@@ -3964,6 +3967,7 @@ components:
         success: {type: boolean, description: false when one of several was refused}
         queue: {type: string}
         receipt: {type: string}
+        checkpoint_saved: {type: boolean, enum: [true], description: confirms that the checkpoint of an extension was stored}
         returned: {type: integer, description: the number of messages that a nack of a poll_id has returned}
         cancel_requested: {type: boolean, description: "after an extension: the handler should stop"}
         results: {$ref: "#/components/schemas/Results"}

@@ -16,6 +16,7 @@ import selaras.queue.property.MessageProperty;
  * @param isLast whether the queue is known to have had no other ready message then, for any
  *     consumer
  * @param timeLimit how long its handler may run
+ * @param checkpoint what an earlier attempt of this job has saved, as JSON, or empty
  */
 public record Delivery(
     Message message,
@@ -23,19 +24,26 @@ public record Delivery(
     long producedMillis,
     long firstMillis,
     boolean isLast,
-    TimeLimit timeLimit) {
+    TimeLimit timeLimit,
+    String checkpoint) {
   public Delivery(Message message, Receipt receipt, long producedMillis, long firstMillis) {
-    this(message, receipt, producedMillis, firstMillis, false, TimeLimit.NONE);
+    this(message, receipt, producedMillis, firstMillis, false, TimeLimit.NONE, "");
   }
 
   public Delivery asLast() {
-    return new Delivery(message, receipt, producedMillis, firstMillis, true, timeLimit);
+    return new Delivery(message, receipt, producedMillis, firstMillis, true, timeLimit, checkpoint);
   }
 
   public Delivery limitedBy(TimeLimit limit) {
     return limit.isSet()
-        ? new Delivery(message, receipt, producedMillis, firstMillis, isLast, limit)
+        ? new Delivery(message, receipt, producedMillis, firstMillis, isLast, limit, checkpoint)
         : this;
+  }
+
+  public Delivery withCheckpoint(String json) {
+    return json.isEmpty()
+        ? this
+        : new Delivery(message, receipt, producedMillis, firstMillis, isLast, timeLimit, json);
   }
 
   /** Returns how often the message has been delivered, including this delivery. */

@@ -45,12 +45,14 @@ public sealed interface LeaseCommand {
    * empty time means the visibility timeout of the queue.
    *
    * @param progress how far a job is, as JSON; empty to leave that as it is
+   * @param checkpoint where the job's next attempt resumes, as JSON; empty to leave that as it is
    * @param isUntried whether no handler has started yet, so that the time limit counts from now
    */
   record Extend(
       String receipt,
       Optional<Duration> visibility,
       String progress,
+      String checkpoint,
       boolean isUntried,
       Optional<String> requestId)
       implements LeaseCommand {
@@ -59,7 +61,7 @@ public sealed interface LeaseCommand {
         Optional<Duration> visibility,
         String progress,
         Optional<String> requestId) {
-      this(receipt, visibility, progress, false, requestId);
+      this(receipt, visibility, progress, "", false, requestId);
     }
 
     public Extend(String receipt, Optional<Duration> visibility, Optional<String> requestId) {

@@ -207,6 +207,7 @@ function records.close(p, jobs)
     call_with_all('HSET', p.JOBS, all)
     call_with_all('RPUSH', p.JOBS_ENDED, ended)
     store_notices(p, notices)
+    freed = freed + require('job/checkpoints').remove(p, jobs)
     records.count(p, added - freed, 'result_bytes', added)
   end
 end

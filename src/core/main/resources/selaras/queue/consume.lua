@@ -10,7 +10,8 @@
 --         Then come the number of selected messages that are gone, and 1 if the script has made dead letters.
 --         If there are messages, their token follows; three texts with spaces, of their sequences, the numbers of their
 --         deliveries and the ms of their first deliveries, of which the last two may have one value for all; and then
---         the extras and the packed message of each. Those of a paged one are stand-ins (pages/stand-in)
+--         the extras and the packed message of each. Those of a paged one are stand-ins (pages/stand-in).
+--         A list of checkpoints may follow (job/checkpoints)
 -- Its arguments are:
 --   tokens          of each call: that of its deliveries
 --   lease_ms        0 to remove the messages at once
@@ -56,6 +57,7 @@ for call = 1, args.calls do
     out[call] = {'superseded', 0, 0}
   elseif messages and (messages[1] or keeps_empty) then
     out[call] = recall.answer(messages.token and 'repeated' or 'done', 0, messages)
+    require('job/checkpoints').append(p, out[call], messages)
     all_bytes = all_bytes + messages.bytes
   else
     open[#open + 1], tokens[#open + 1] = call, args.tokens[call]
@@ -153,6 +155,9 @@ if open[served + 1] then
     else
       local outcome, passed, messages = deliver(tokens[i], allowed - delivered)
       out[call] = recall.answer(outcome, passed, messages)
+      if counts[8] then
+        require('job/checkpoints').append(p, out[call], messages)
+      end
       delivered, all_bytes = delivered + #messages, all_bytes + messages.bytes
       if messages[1] or keeps_empty and outcome == 'done' then
         keep_answer(call, recall.memory_of_messages(args, args.ANSWERS[call], messages))

@@ -1,6 +1,6 @@
 -- Acts on one delivered message of each call, given its receipt in seqs, deliveries and tokens. The action is one of:
 --   extend     sets the end of the lease to its leases_ms from now. The lease may also become shorter. It notes the
---              progresses of jobs, if there are any. With is_untried, the time limit starts again (queue/time-limit)
+--              progresses and checkpoints of jobs. With is_untried, the time limit starts again (queue/time-limit)
 --   end lease  ends it now. The receipt stays valid, as it does when the time of a lease is over
 --   hand back  puts a message that reached no consumer back in its place. The delivery does not count
 --   fail       returns the message, at once or after a delay; after max_deliveries it becomes a dead letter
@@ -49,6 +49,9 @@ local function extend(seq, meta, call)
   end
   if args.progresses and redis.call('HEXISTS', p.JOB_OF, seq) == 1 then
     require('job/running').note(p, seq, nil, args.progresses[call])
+  end
+  if args.checkpoints and redis.call('HEXISTS', p.JOB_OF, seq) == 1 then
+    require('job/records').count(p, require('job/checkpoints').save(p, seq, args.checkpoints[call]))
   end
   return p:has('RUNNING') and require('job/running').get(p, seq) and 'cancel requested' or 'done'
 end

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -29,6 +30,7 @@ import selaras.client.job.JobHandle;
 import selaras.client.job.JobInfo;
 import selaras.client.job.JobInfo.State;
 import selaras.client.job.JobOptions;
+import selaras.client.job.RunningJob;
 import selaras.client.queue.QueueSettings;
 import selaras.testing.Eventually;
 
@@ -222,6 +224,35 @@ interface JobCases extends ContractCluster {
     seen.countDown();
 
     assertThat(job.await(WAIT).progress()).contains("1000");
+  }
+
+  @Test
+  default void checkpoint_reachesLaterAttempts_evenAfterAnInterruptAndARollback() {
+    JobHandle job = one().submit(name("q"), 1);
+    List<RunningJob> attempts = new CopyOnWriteArrayList<>();
+    two()
+        .workInTransaction(
+            name("q"),
+            1,
+            Integer.class,
+            (any, running, transaction) -> {
+              attempts.add(running);
+              if (running.lastCheckpoint(Month.class).isEmpty()) {
+                running.checkpoint(new Month(1));
+                Thread.currentThread().interrupt();
+                running.checkpoint(new Month(2));
+                throw new IllegalStateException("interrupted: " + Thread.interrupted());
+              }
+              assertThatExceptionOfType(RefusedException.class)
+                  .isThrownBy(() -> attempts.get(0).checkpoint(new Month(9)));
+              assertThatIllegalArgumentException()
+                  .isThrownBy(() -> running.checkpoint("ä".repeat(600)));
+              assertThatIllegalArgumentException().isThrownBy(() -> running.checkpoint(null));
+              return running.lastCheckpoint(Month.class).orElseThrow();
+            });
+
+    assertThat(job.result(Month.class, WAIT)).isEqualTo(new Month(2));
+    assertThat(attempts).hasSize(2);
   }
 
   @Test

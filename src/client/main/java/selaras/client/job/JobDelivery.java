@@ -3,13 +3,16 @@ package selaras.client.job;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import selaras.client.http.Answer;
 import selaras.client.json.PlainJson;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.WatchedJob;
@@ -29,12 +32,14 @@ public final class JobDelivery implements RunningJob {
   /** The joins to which the handler adds parts, by their queues and ids. */
   private final Map<List<String>, JoinParts> joins = new ConcurrentHashMap<>();
 
+  private volatile Optional<JsonElement> checkpoint;
   private volatile JoinParts ownJoin;
   private volatile boolean hasEnded;
 
   public JobDelivery(JobClient calls, MessageLease message) {
     this.calls = calls;
     this.message = message;
+    this.checkpoint = message.checkpoint();
   }
 
   /** Runs the handler, stores the parts that it has added, and gives the message its result. */
@@ -65,15 +70,39 @@ public final class JobDelivery implements RunningJob {
 
   @Override
   public void progress(Object progress) {
-    message.watch().ifPresent(watch -> watch.report(checked(progress)));
+    message.watch().ifPresent(watch -> watch.report(checked("progress", progress)));
   }
 
-  private JsonElement checked(Object progress) {
-    JsonElement json = calls.conversions.json().apply(progress);
+  @Override
+  public void checkpoint(Object state) {
+    if (id().isEmpty()) {
+      return;
+    }
+    JsonElement json = checked("checkpoint", state);
+    if (json.isJsonNull()) {
+      throw new IllegalArgumentException("checkpoint: must not be null");
+    }
+    CompletableFuture<Answer> sent = message.saveCheckpoint(json, calls.messaging.timeout());
+    // not interruptible, so that a handler which is asked to stop can still save its position
+    sent.exceptionally(failure -> null).join();
+    if (!calls.successful(calls.await(sent)).body().has("checkpoint_saved")) {
+      throw new UnsupportedOperationException("checkpoints require Selaras 0.8 on all nodes");
+    }
+    checkpoint = Optional.of(json);
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // the caller names the type
+  public <T> Optional<T> lastCheckpoint(Type type) {
+    return checkpoint.map(it -> (T) calls.conversions.value().apply(PlainJson.textOf(it), type));
+  }
+
+  private JsonElement checked(String name, Object value) {
+    JsonElement json = calls.conversions.json().apply(value);
     int bytes = json.toString().getBytes(StandardCharsets.UTF_8).length;
     if (bytes > MAX_PROGRESS_BYTES) {
       throw new IllegalArgumentException(
-          "progress: " + bytes + " bytes as JSON; at most " + MAX_PROGRESS_BYTES);
+          name + ": " + bytes + " bytes as JSON; at most " + MAX_PROGRESS_BYTES);
     }
     return json;
   }

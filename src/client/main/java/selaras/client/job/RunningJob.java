@@ -1,5 +1,6 @@
 package selaras.client.job;
 
+import java.lang.reflect.Type;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
@@ -20,6 +21,30 @@ public interface RunningJob {
    * @throws IllegalArgumentException if it is larger, or cannot be converted
    */
   void progress(Object progress);
+
+  /**
+   * Saves the position from which the job's next attempt can resume, and blocks until the cluster
+   * has stored it. This works even after an interrupt. It does nothing for a plain message.
+   *
+   * <p>A checkpoint is never part of a transaction, so save it only for work that has committed.
+   *
+   * @param state any object of at most 1 KiB as JSON, except null
+   * @throws IllegalArgumentException if it is larger, or cannot be converted
+   * @throws selaras.client.exceptions.RefusedException if this attempt has lost the job
+   */
+  default void checkpoint(Object state) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not save checkpoints");
+  }
+
+  /** Returns the latest checkpoint of this or an earlier attempt. Does not call the cluster. */
+  default <T> Optional<T> lastCheckpoint(Class<T> type) {
+    return lastCheckpoint((Type) type);
+  }
+
+  /** Returns a checkpoint of a generic type; see {@link #lastCheckpoint(Class)}. */
+  default <T> Optional<T> lastCheckpoint(Type type) {
+    return Optional.empty();
+  }
 
   /**
    * Returns whether somebody has cancelled the job. The handler learns that within about a second,

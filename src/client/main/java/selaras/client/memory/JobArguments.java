@@ -43,7 +43,7 @@ final class JobArguments {
 
   /** Returns a call for each of the {@code receipts} of a call, with its one of the results. */
   static List<CallArguments> forEachReceipt(CallArguments call) {
-    for (String member : List.of("result", "progress")) {
+    for (String member : List.of("result", "progress", "checkpoint")) {
       if (json(call, member).isPresent()) {
         throw Refusal.badMember(member, "needs one receipt");
       }
@@ -67,6 +67,11 @@ final class JobArguments {
   /** Returns the progress as JSON, or an empty text. */
   static String progress(CallArguments call) {
     return checked(call, "progress", MOST_PROGRESS_BYTES);
+  }
+
+  /** Returns the checkpoint as JSON, or an empty string. */
+  static String checkpoint(CallArguments call) {
+    return checked(call, "checkpoint", MOST_PROGRESS_BYTES);
   }
 
   private static String checked(CallArguments call, String member, long limit) {

@@ -43,6 +43,7 @@ final class JobRecord {
   private Optional<Status> outcome = Optional.empty();
   private long ended;
   private String progress = "";
+  private Optional<String> checkpoint = Optional.empty();
   private Optional<EndCause> cancelMark = Optional.empty();
 
   JobRecord(String id, long now, Consumer<JobRecord> onEnd) {
@@ -125,6 +126,14 @@ final class JobRecord {
 
   void setProgress(String json) {
     progress = json;
+  }
+
+  void setCheckpoint(String json) {
+    checkpoint = Optional.of(json);
+  }
+
+  Optional<String> checkpoint() {
+    return checkpoint;
   }
 
   Status status() {

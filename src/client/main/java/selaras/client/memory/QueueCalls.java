@@ -252,6 +252,7 @@ final class QueueCalls {
 
   private static Reply extend(InMemoryQueue queue, CallArguments call, long now) {
     String progress = JobArguments.progress(call);
+    String checkpoint = JobArguments.checkpoint(call);
     StoredMessage message = queue.requireReceipt(call.name("receipt"));
     if (!queue.extend(
         message, now + ConsumeRequest.lease(call, queue.terms()), call.flag("untried"), now)) {
@@ -260,6 +261,10 @@ final class QueueCalls {
     message.job.filter(any -> !progress.isEmpty()).ifPresent(it -> it.setProgress(progress));
     JsonObject body = new JsonObject();
     body.addProperty("receipt", message.receipt);
+    if (!checkpoint.isEmpty()) {
+      message.job.ifPresent(it -> it.setCheckpoint(checkpoint));
+      body.addProperty("checkpoint_saved", true);
+    }
     message
         .job
         .flatMap(JobRecord::cancelMark)

@@ -2,6 +2,7 @@ package selaras.client.memory;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -61,13 +62,22 @@ final class WaitingConsumers {
   }
 
   private static JsonObject delivered(List<StoredMessage> messages, int most) {
-    JsonObject body = messages.isEmpty() ? new JsonObject() : messages.get(0).json();
+    JsonObject body = messages.isEmpty() ? new JsonObject() : delivery(messages.get(0));
     if (most > 1) {
       JsonArray all = new JsonArray();
-      messages.forEach(message -> all.add(message.json()));
+      messages.forEach(message -> all.add(delivery(message)));
       body.add("messages", all);
     }
     return body;
+  }
+
+  private static JsonObject delivery(StoredMessage message) {
+    JsonObject json = message.json();
+    message
+        .job
+        .flatMap(JobRecord::checkpoint)
+        .ifPresent(it -> json.add("checkpoint", JsonParser.parseString(it)));
+    return json;
   }
 
   /** Returns the first time at which a wait ends, or a consumer may be allowed a message. */

@@ -1,8 +1,11 @@
 package selaras.client.messaging;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import selaras.client.http.Answer;
 import selaras.client.json.PlainJson;
 import selaras.content.Content;
@@ -22,6 +25,19 @@ final class DeliveredMessages {
       return several.asList().stream().map(it -> of(it.getAsJsonObject())).toList();
     }
     return answer.body().has("receipt") ? List.of(of(answer.body())) : List.of();
+  }
+
+  /** Returns the checkpoints of the delivered jobs, by receipt. */
+  static Map<String, JsonElement> checkpoints(Answer answer) {
+    JsonArray list =
+        answer.body().getAsJsonArray(answer.pushed().isEmpty() ? "messages" : "checkpoints");
+    Map<String, JsonElement> all = new HashMap<>();
+    for (JsonElement entry : list == null ? List.of(answer.body()) : list.asList()) {
+      if (entry instanceof JsonObject it && it.has("checkpoint")) {
+        all.put(it.get("receipt").getAsString(), it.get("checkpoint"));
+      }
+    }
+    return all;
   }
 
   private static PushedMessage of(JsonObject delivery) {

@@ -37,6 +37,7 @@ public final class MessageLease extends QueuedMessage {
 
   final MessageSource source;
   private final Optional<Duration> timeLimit;
+  private final Optional<JsonElement> checkpoint;
   private final String receipt;
   private final Lease lease;
   private final Renewal renewal;
@@ -56,8 +57,13 @@ public final class MessageLease extends QueuedMessage {
    * @param asked the time at which the request was sent that got the message
    */
   MessageLease(
-      MessageSource source, PushedMessage delivery, long asked, Optional<Duration> timeLimit) {
+      MessageSource source,
+      PushedMessage delivery,
+      long asked,
+      Optional<Duration> timeLimit,
+      Optional<JsonElement> checkpoint) {
     super(delivery);
+    this.checkpoint = checkpoint;
     this.timeLimit = timeLimit;
     this.source = source;
     this.receipt = delivery.receipt();
@@ -219,10 +225,24 @@ public final class MessageLease extends QueuedMessage {
 
   /** Sends an extension with the progress of this job. */
   CompletableFuture<Answer> extendWith(JsonElement progress, Duration atMost) {
+    return source.call(Route.EXTEND, extensionBody("progress", progress), atMost);
+  }
+
+  /** Returns the checkpoint that an earlier attempt of this job has saved. */
+  public Optional<JsonElement> checkpoint() {
+    return checkpoint;
+  }
+
+  /** Sends a checkpoint. Its request id keeps a delayed retry from overwriting a later one. */
+  public CompletableFuture<Answer> saveCheckpoint(JsonElement state, Duration atMost) {
+    return source.callOnce(Route.EXTEND, extensionBody("checkpoint", state), atMost);
+  }
+
+  private JsonObject extensionBody(String field, JsonElement value) {
     JsonObject body = receiptBody();
     body.addProperty("visibility_ms", lease.length().toMillis());
-    body.add("progress", progress);
-    return source.call(Route.EXTEND, body, atMost);
+    body.add(field, value);
+    return body;
   }
 
   private JsonObject receiptBody() {

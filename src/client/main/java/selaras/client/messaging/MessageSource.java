@@ -309,9 +309,17 @@ public final class MessageSource {
     Optional<Duration> timeLimit =
         Optional.ofNullable(answer.body().get("time_limit_ms"))
             .map(it -> Duration.ofMillis(it.getAsLong()));
+    Map<String, JsonElement> checkpoints = DeliveredMessages.checkpoints(answer);
     Map<Boolean, List<MessageLease>> byWhetherProcessed =
         DeliveredMessages.of(answer).stream()
-            .map(delivery -> new MessageLease(this, delivery, answer.sent(), timeLimit))
+            .map(
+                delivery ->
+                    new MessageLease(
+                        this,
+                        delivery,
+                        answer.sent(),
+                        timeLimit,
+                        Optional.ofNullable(checkpoints.get(delivery.receipt()))))
             .collect(Collectors.partitioningBy(MessageLease::wasProcessed));
     byWhetherProcessed.get(true).forEach(MessageLease::acknowledge);
     consumer.ifPresent(it -> it.received(answer, byWhetherProcessed.get(false)));

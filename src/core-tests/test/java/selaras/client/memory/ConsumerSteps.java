@@ -89,11 +89,16 @@ final class ConsumerSteps {
                 receipt,
                 Optional.of(time.plusMillis(Trial.TICK)),
                 report.progress(lease),
+                checkpoint(lease),
                 isUntried(),
                 id);
         case HAND_BACK -> new LeaseCommand.HandBack(receipt, id);
         case END_LEASE -> new LeaseCommand.EndLease(receipt, id);
       };
+    }
+
+    private String checkpoint(Lease lease) {
+      return pick % 3 == 0 ? "" : report.progress(lease);
     }
 
     private boolean isUntried() {
@@ -119,6 +124,8 @@ final class ConsumerSteps {
                     (ticks + 1) * Trial.TICK,
                     "untried",
                     isUntried(),
+                    "checkpoint",
+                    JsonParser.parseString(checkpoint(lease)),
                     "progress",
                     JsonParser.parseString(report.progress(lease)));
             case HAND_BACK -> Trial.json("untried", true);

@@ -250,6 +250,10 @@ record Receive(
     List<Lease> leases = new ArrayList<>();
     for (int i = 0; i < got.size(); i++) {
       StoredMessage message = expected.get(i);
+      if (lease > 0) {
+        assertThat(got.get(i).checkpoint())
+            .isEqualTo(message.job.flatMap(JobRecord::checkpoint).orElse(""));
+      }
       leases.add(
           new Lease(
               part, message, lease == 0 ? "none" : message.receipt, got.get(i).receipt(), command));

@@ -2,6 +2,7 @@ package selaras.client.memory;
 
 import static selaras.client.memory.StoredPartition.number;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ final class StoredRecords {
       Pattern.compile("(?:!\\d,\\d*!)?(?:=[^;]+;)?#([^;]+);");
   private static final int OPEN_OVERHEAD = 170;
   private static final int ENDED_OVERHEAD = 100;
+  private static final long CHECKPOINT_OVERHEAD = 60;
 
   /**
    * @param message the sequence and the random part of the id of its message
@@ -84,6 +86,9 @@ final class StoredRecords {
         partition.key("jobs:running").keySet().stream()
             .allMatch(it -> open.containsKey(it) && partition.isLeased(it)),
         "only leased jobs have a progress or a mark");
+    partition.require(
+        hasPurge() || open.keySet().containsAll(partition.key("jobs:checkpoints").keySet()),
+        "only open jobs have checkpoints");
     checkSizes();
   }
 
@@ -104,9 +109,15 @@ final class StoredRecords {
     Map<String, String> counts = partition.key("counts");
     partition.require(
         number(counts.get("job_bytes")) - number(counts.get("archive_bytes"))
-            == bytes(true) + bytes(false),
+            == bytes(true) + bytes(false) + checkpointBytes(),
         "records are counted");
     partition.require(number(counts.get("result_bytes")) == bytes(false), "results are counted");
+  }
+
+  private long checkpointBytes() {
+    return partition.key("jobs:checkpoints").values().stream()
+        .mapToLong(it -> CHECKPOINT_OVERHEAD + it.getBytes(StandardCharsets.UTF_8).length)
+        .sum();
   }
 
   private List<String> ids(boolean areOpen) {

@@ -43,7 +43,7 @@ class TimeLimitIT extends JobFixture {
     return node.settle(
         pages,
         new LeaseCommand.Extend(
-            delivery.receipt().toString(), Optional.of(time), "", isUntried, Optional.empty()));
+            delivery.receipt().toString(), Optional.of(time), "", "", isUntried, Optional.empty()));
   }
 
   /** Moves all single leases into the past. */

@@ -2,7 +2,9 @@ package selaras.queue.redis;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -419,15 +421,33 @@ final class ConsumeCall {
     if (answer.size() == BEFORE_MESSAGES) {
       return CompletableFuture.completedFuture(offered);
     }
-    var messages = new PackedMessage.Columns(answer.subList(BEFORE_MESSAGES, answer.size()));
+    Map<String, String> checkpoints = checkpointsIn(answer);
+    int end = answer.size() - (checkpoints.isEmpty() ? 0 : 1);
+    var messages = new PackedMessage.Columns(answer.subList(BEFORE_MESSAGES, end));
     return DeliveredTexts.of(partitions, partition, messages, held, leaseTime().dividedBy(2))
         .thenApply(
             read -> {
-              read.deliveries().forEach(it -> taken.add(it.limitedBy(timeLimit())));
+              for (Delivery it : read.deliveries()) {
+                String checkpoint =
+                    checkpoints.getOrDefault(it.receipt().messageId().sequence(), "");
+                taken.add(it.limitedBy(timeLimit()).withCheckpoint(checkpoint));
+              }
               if (outcome.equals("emptied") && read.isWhole() && definition.partitions() == 1) {
                 taken.add(taken.removeLast().asLast());
               }
               return offered;
             });
+  }
+
+  /** Returns the checkpoints that follow the messages, by sequence. */
+  private static Map<String, String> checkpointsIn(List<?> answer) {
+    if (!(answer.getLast() instanceof List<?> pairs)) {
+      return Map.of();
+    }
+    Map<String, String> all = new HashMap<>();
+    for (int i = 0; i < pairs.size(); i += 2) {
+      all.put((String) pairs.get(i), (String) pairs.get(i + 1));
+    }
+    return all;
   }
 }

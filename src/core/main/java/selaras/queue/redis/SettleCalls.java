@@ -127,7 +127,7 @@ final class SettleCalls {
       case LeaseCommand.Excuse it ->
           call.with("action", "excuse").data("errors", List.of(it.error()));
       case LeaseCommand.Extend it ->
-          (it.progress().isEmpty() ? call : call.data("progresses", List.of(it.progress())))
+          withJson(withJson(call, "progresses", it.progress()), "checkpoints", it.checkpoint())
               .with("action", "extend")
               .with("is_untried", it.isUntried())
               .data(
@@ -136,6 +136,10 @@ final class SettleCalls {
       case LeaseCommand.EndLease it -> call.with("action", "end lease");
       case LeaseCommand.HandBack it -> call.with("action", "hand back");
     };
+  }
+
+  private static ScriptCall withJson(ScriptCall call, String name, String json) {
+    return json.isEmpty() ? call : call.data(name, List.of(json));
   }
 
   /** Adds a policy, with its jitter drawn. */

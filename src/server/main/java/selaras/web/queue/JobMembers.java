@@ -11,6 +11,8 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.Receipt;
 import selaras.queue.WorkQueue;
 import selaras.queue.policy.JobPolicy;
+import selaras.store.UpgradeGate;
+import selaras.store.UpgradeLevel;
 import selaras.temporary.TemporaryName;
 import selaras.web.http.Body;
 import selaras.web.http.JsonAnswer;
@@ -27,6 +29,7 @@ public class JobMembers {
 
   @Inject private QueueCatalog catalog;
   @Inject private RequestLimits api;
+  @Inject private UpgradeGate gate;
 
   /** Throws unless a queue can have jobs. */
   public void requireJobsIn(String queue, String member) {
@@ -75,6 +78,16 @@ public class JobMembers {
   String progress(Body body, String receipt) {
     String json = body.optionalJson("progress");
     return json.isEmpty() ? json : checked("progress", json, receipt, JobPolicy.MAX_PROGRESS_BYTES);
+  }
+
+  /** Returns the checkpoint as JSON, or an empty string. */
+  String checkpoint(Body body, String receipt) {
+    String json = body.optionalJson("checkpoint");
+    if (json.isEmpty()) {
+      return json;
+    }
+    gate.require(UpgradeLevel.RELEASE_0_8, "checkpoints");
+    return checked("checkpoint", json, receipt, JobPolicy.MAX_PROGRESS_BYTES);
   }
 
   private static String checked(String member, String json, String receipt, int limit) {

@@ -102,8 +102,21 @@ final class QueueAnswers {
   }
 
   /** Returns the response to a consume call whose messages the link pushes before it. */
-  static JsonAnswer afterPushes(String queue, Consume command) {
-    return withHeartbeat(success(queue), command);
+  static JsonAnswer afterPushes(String queue, Consume command, List<Delivery> pushed) {
+    List<JsonAnswer> checkpoints =
+        pushed.stream()
+            .filter(it -> !it.checkpoint().isEmpty())
+            .map(
+                it -> withCheckpoint(new JsonAnswer().with("receipt", it.receipt().toString()), it))
+            .toList();
+    return withHeartbeat(success(queue), command)
+        .with("checkpoints", checkpoints.isEmpty() ? null : checkpoints);
+  }
+
+  private static JsonAnswer withCheckpoint(JsonAnswer answer, Delivery delivery) {
+    return delivery.checkpoint().isEmpty()
+        ? answer
+        : answer.withJson("checkpoint", delivery.checkpoint());
   }
 
   private static JsonAnswer withHeartbeat(JsonAnswer answer, Consume command) {
@@ -134,7 +147,7 @@ final class QueueAnswers {
     withMessage(answer, delivery.message())
         .with("receipt", delivery.receipt().toString())
         .with("deliveries", delivery.deliveries());
-    return withTrace(answer, delivery.message());
+    return withTrace(withCheckpoint(answer, delivery), delivery.message());
   }
 
   static PushedMessage pushed(Delivery delivery) {

@@ -320,7 +320,12 @@ class QueueRequests {
 
   LeaseCommand extend(Body body, String receipt, Optional<String> requestId) {
     return new LeaseCommand.Extend(
-        receipt, visibility(body), jobs.progress(body, receipt), body.flag("untried"), requestId);
+        receipt,
+        visibility(body),
+        jobs.progress(body, receipt),
+        jobs.checkpoint(body, receipt),
+        body.flag("untried"),
+        requestId);
   }
 
   QueueDefinition definition(String queue, Body body) {

@@ -149,7 +149,7 @@ public class QueueResource {
       return QueueAnswers.consumed(queue, command, all);
     }
     call.attachments().get().push(all.stream().map(QueueAnswers::pushed).toList());
-    return QueueAnswers.afterPushes(queue, command);
+    return QueueAnswers.afterPushes(queue, command, all);
   }
 
   /** Takes the heartbeat of a consumer with a name, or notes that it has closed. */
@@ -297,12 +297,17 @@ public class QueueResource {
   @Path("/extend/{queue}")
   @RequiresRole(Role.CLIENT)
   @RequiresRight(to = Right.CONSUME, on = NameKind.QUEUE)
-  @Reads(body = "receipt receipts visibility_ms progress untried request_id")
+  @Reads(body = "receipt receipts visibility_ms progress checkpoint untried request_id")
   public CompletionStage<JsonAnswer> extend(Body body) {
-    if (body.has("progress") && body.isList("receipts", "receipt")) {
-      throw Problem.badMember("progress", "needs one receipt");
+    for (String field : List.of("progress", "checkpoint")) {
+      if (body.has(field) && body.isList("receipts", "receipt")) {
+        throw Problem.badMember(field, "needs one receipt");
+      }
     }
-    return settleEach(body, (receipt, requestId) -> requests.extend(body, receipt, requestId));
+    // 0.7 nodes ignore a checkpoint, so clients need an explicit confirmation
+    boolean hasCheckpoint = !body.optionalJson("checkpoint").isEmpty();
+    return settleEach(body, (receipt, requestId) -> requests.extend(body, receipt, requestId))
+        .thenApply(it -> it.withFlag("checkpoint_saved", hasCheckpoint));
   }
 
   /**
