@@ -17,7 +17,24 @@ public record Job(
     Times times,
     String sender,
     List<JobName> partOf,
-    Optional<JoinProgress> join) {
+    Optional<JoinProgress> join,
+    RerunLinks links) {
+
+  /** Creates a job that has no other runs. */
+  public Job(
+      JobName name,
+      JobStatus status,
+      Run run,
+      Times times,
+      String sender,
+      List<JobName> partOf,
+      Optional<JoinProgress> join) {
+    this(name, status, run, times, sender, partOf, join, RerunLinks.NONE);
+  }
+
+  public Job with(RerunLinks others) {
+    return new Job(name, status, run, times, sender, partOf, join, others);
+  }
 
   /**
    * What its consumers have done.

@@ -21,9 +21,10 @@ function reuse.is_allowed(p, job, args)
     or job.ended <= tonumber(redis.call('HGET', p.COUNTS, 'deleted_at') or 0)
 end
 
--- Removes the earlier job with an id, if there is one. The caller then saves the new record, which hides an
--- archived one.
-function reuse.free_id(p, job)
+-- Removes the earlier job with an id, if there is one, and its links to reruns. The caller then saves the new record,
+-- which hides an archived one.
+function reuse.free_id(p, id, job)
+  require('rerun/links').remove(p, id)
   if job and not job.page then
     if job.message == 'join' then
       require('join/joins').remove(p, job.id)

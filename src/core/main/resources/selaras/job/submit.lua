@@ -42,7 +42,7 @@ return function(p, args)
 
   local function add(i, message_id)
     if ids[i] ~= '' then
-      reuse.free_id(p, by_id[ids[i]])
+      reuse.free_id(p, ids[i], by_id[ids[i]])
       new[#new + 1] = records.new(p, ids[i], message_id, args.owner, args.link)
       by_id[ids[i]] = new[#new]
     end

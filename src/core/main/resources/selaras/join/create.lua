@@ -32,8 +32,10 @@ return require('store/answers').once(args, function()
   elseif require('pages/memory').is_filled_by_jobs(p, args) then
     return 'full', true
   end
-  reuse.free_id(p, twin)
-  reuse.free_id(p, twin_of_message)
+  reuse.free_id(p, args.id, twin)
+  if job_id then
+    reuse.free_id(p, job_id, twin_of_message)
+  end
   local join = {
     id = args.id, created = p.now, deadline = p.now + args.deadline_ms, fail_fast = args.fail_fast,
     only_on_success = args.only_on_success, by_key = args.by_key, delay_ms = args.delay_ms, quiet_ms = args.quiet_ms,

@@ -53,6 +53,8 @@ local ENDINGS = {
   -- join/joins, join/holds and join/parts
   JOINS = 'joins', JOIN_TEXTS = 'joins:texts', JOINS_OPEN = 'joins:all-open', JOINS_DUE = 'joins:due',
   JOIN_VISITS = 'joins:visits', JOINS_HELD = 'joins:held', JOINS_COPIES = 'joins:copies',
+  -- rerun/links
+  RERUNS = 'jobs:reruns',
   -- archive/catalog and archive/index
   ARCHIVE = 'archive', ARCHIVE_PAGES = 'archive:pages', ARCHIVE_INFO = 'archive:info', ARCHIVE_INDEX = 'archive:index',
   -- topic/log and topic/sources

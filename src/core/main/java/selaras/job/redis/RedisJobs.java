@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import selaras.async.Futures;
 import selaras.job.Job;
 import selaras.job.JobName;
 import selaras.job.Jobs;
+import selaras.job.RerunLinks;
 import selaras.queue.JobIds;
 import selaras.queue.Partition;
 import selaras.queue.QueueCatalog;
@@ -25,6 +27,8 @@ import selaras.store.redis.ScriptCall;
 /** The jobs on Redis. Each script works on one partition. Thread-safe. */
 public final class RedisJobs implements Jobs {
   private static final LuaScript READ = LuaScript.load("job/read").alsoWhenFull().expendable();
+  static final LuaScript READ_LINKS =
+      LuaScript.load("rerun/read-links").alsoWhenFull().expendable();
   private static final LuaScript CANCEL = LuaScript.load("job/cancel").alsoWhenFull();
   private static final LuaScript LIST_RUNNING =
       LuaScript.load("job/list-running").alsoWhenFull().expendable();
@@ -70,7 +74,36 @@ public final class RedisJobs implements Jobs {
             .archivePage((String) reply.getFirst())
             .thenApply(
                 page -> StoredJobs.parse(partition, description(page, storedName(name.id()))))
+            .thenCombine(links(partition, name), (job, links) -> job.map(it -> it.with(links)))
         : completedFuture(StoredJobs.parse(partition, reply));
+  }
+
+  private CompletableFuture<RerunLinks> links(Partition partition, JobName name) {
+    return calls
+        .begin(partition, READ_LINKS.call().data("ids", List.of(storedName(name.id()))))
+        .thenApply(reply -> StoredJobs.links(((List<?>) reply).getFirst()));
+  }
+
+  /** Adds the links to up to a thousand jobs that were read from the pages of a partition. */
+  public List<Job> withLinks(Partition partition, List<Job> archived) {
+    ScriptCall call = READ_LINKS.call().data("ids", archived, it -> storedName(it.name().id()));
+    List<?> links = archived.isEmpty() ? List.of() : (List<?>) calls.run(partition, call);
+    return IntStream.range(0, archived.size())
+        .mapToObj(i -> archived.get(i).with(StoredJobs.links(links.get(i))))
+        .toList();
+  }
+
+  /**
+   * Returns the newest run of a job, which may be the job itself. Its own record may have expired.
+   */
+  public CompletableFuture<JobName> latestRun(JobName name) {
+    return find(name, (context, partition) -> links(partition, name).thenApply(Optional::of))
+        .thenApply(
+            links ->
+                links
+                    .filter(RerunLinks::hasNext)
+                    .map(it -> new JobName(name.queue(), it.latest()))
+                    .orElse(name));
   }
 
   /** Returns what {@code jobs.describe} did while the job was in Redis, or an empty list. */
@@ -93,7 +126,8 @@ public final class RedisJobs implements Jobs {
                     it.head().ended(),
                     it.head().deliveries(),
                     0L,
-                    join))
+                    join,
+                    List.of()))
         .orElse(List.of());
   }
 

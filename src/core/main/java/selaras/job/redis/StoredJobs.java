@@ -10,6 +10,7 @@ import selaras.job.JobName;
 import selaras.job.JobState;
 import selaras.job.JobStatus;
 import selaras.job.JoinProgress;
+import selaras.job.RerunLinks;
 import selaras.queue.Partition;
 
 /** Reads what {@code job/jobs.lua} tells of a job. */
@@ -58,7 +59,16 @@ public final class StoredJobs {
             .filter(link -> !link.isEmpty())
             .map(StoredJobs::nameIn)
             .toList(),
-        join);
+        join,
+        links(it.get(14)));
+  }
+
+  /** Parses what {@code links.describe} returns. */
+  static RerunLinks links(Object reply) {
+    List<?> it = (List<?>) reply;
+    return it.isEmpty()
+        ? RerunLinks.NONE
+        : new RerunLinks(nameOf(text(it, 0)), nameOf(text(it, 1)), nameOf(text(it, 2)));
   }
 
   private static JoinProgress join(List<?> it) {

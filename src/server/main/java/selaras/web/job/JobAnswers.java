@@ -44,6 +44,9 @@ final class JobAnswers {
         .with("created_at", job.times().created())
         .withPositive("started_at", job.times().started())
         .withPositive("ended_at", job.times().ended())
+        .with("rerun_of", orNull(job.links().previous()))
+        .with("rerun_as", orNull(job.links().next()))
+        .with("latest_run", orNull(job.links().latest()))
         .with("part_of", joins.isEmpty() ? null : joins);
   }
 
