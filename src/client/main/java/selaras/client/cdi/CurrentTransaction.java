@@ -3,13 +3,9 @@ package selaras.client.cdi;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Optional;
-import javax.naming.InitialContext;
-import javax.naming.NamingException;
 
 /** The transaction of the calling thread, which keeps locks until it has ended. */
 final class CurrentTransaction {
-  private static final String REGISTRY = "java:comp/TransactionSynchronizationRegistry";
-
   private final TransactionSynchronizationRegistry registry;
 
   private CurrentTransaction(TransactionSynchronizationRegistry registry) {
@@ -23,16 +19,12 @@ final class CurrentTransaction {
    * Returns the transaction of the calling thread. Returns empty if there is none, or if the
    * application runs without Jakarta Transactions.
    */
-  @SuppressWarnings("BanJNDI") // the name is a constant, and injection fails without transactions
   static Optional<CurrentTransaction> find() {
-    try {
-      var registry = (TransactionSynchronizationRegistry) new InitialContext().lookup(REGISTRY);
-      return registry.getTransactionKey() == null
-          ? Optional.empty()
-          : Optional.of(new CurrentTransaction(registry));
-    } catch (NamingException | NoClassDefFoundError e) {
-      return Optional.empty();
-    }
+    // no lambdas, because linking them would load the registry's class, which may be missing
+    var registry = Registries.find().orElse(null);
+    return registry == null || registry.getTransactionKey() == null
+        ? Optional.empty()
+        : Optional.of(new CurrentTransaction(registry));
   }
 
   /** Returns the lock that the transaction keeps on a resource. */

@@ -3,8 +3,6 @@ package selaras.client.cdi;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Optional;
-import javax.naming.InitialContext;
-import javax.naming.NamingException;
 import selaras.client.Selaras;
 import selaras.client.cache.CacheTransaction;
 import selaras.client.cache.CacheTransaction.Reads;
@@ -13,8 +11,6 @@ import selaras.client.cache.TransactionSource;
 
 /** Lets the cache of an injected client follow the transactions of Jakarta EE. Thread-safe. */
 final class JakartaTransactions implements TransactionSource {
-  private static final String REGISTRY = "java:comp/TransactionSynchronizationRegistry";
-
   /** Null until a thread of the application has found it; other threads have no such name. */
   private volatile TransactionSynchronizationRegistry registry;
 
@@ -55,14 +51,13 @@ final class JakartaTransactions implements TransactionSource {
     return transaction;
   }
 
-  @SuppressWarnings("BanJNDI") // the name is a constant, and injection fails without transactions
   private boolean hasRegistry() {
     if (registry == null) {
-      try {
-        registry = (TransactionSynchronizationRegistry) new InitialContext().lookup(REGISTRY);
-      } catch (NamingException | NoClassDefFoundError e) {
+      var found = Registries.find();
+      if (found.isEmpty()) {
         return false;
       }
+      registry = found.get();
     }
     return true;
   }

@@ -19,11 +19,12 @@ import selaras.client.Selaras;
 @ApplicationScoped
 public class ServiceCheck implements HealthCheck {
   @Inject private Instance<Selaras> selaras;
-  @Inject private ClientExtension extension;
+  @Inject private Instance<ClientExtension> extension;
+  @Inject private Instance<ClientUsage> usage;
 
   @Override
   public HealthCheckResponse call() {
-    boolean isUp = !extension.hasClient() || selaras.get().isReachable();
+    boolean isUp = !ClientUsage.hasClient(extension, usage) || selaras.get().isReachable();
     return HealthCheckResponse.named("selaras-client").status(isUp).build();
   }
 }

@@ -20,14 +20,12 @@ import selaras.client.Selaras;
 @ApplicationScoped
 public class WorkersCheck implements HealthCheck {
   @Inject private Instance<Selaras> selaras;
-
-  /** Unsatisfied in a container that does not run portable extensions. */
   @Inject private Instance<ClientExtension> extension;
+  @Inject private Instance<ClientUsage> usage;
 
   @Override
   public HealthCheckResponse call() {
-    boolean hasClient =
-        extension.isResolvable() ? extension.get().hasClient() : selaras.isResolvable();
+    boolean hasClient = ClientUsage.hasClient(extension, usage);
     List<String> stuck = hasClient ? selaras.get().stuckQueues() : List.of();
     var response = HealthCheckResponse.named("selaras-workers").status(stuck.isEmpty());
     return (stuck.isEmpty() ? response : response.withData("stuck", String.join(", ", stuck)))
