@@ -31,6 +31,7 @@ public final class ConnectionFactoryReferences implements ObjectFactory {
     add(reference, "timeoutMillis", factory.getTimeoutMillis());
     add(reference, "leaseMillis", factory.getLeaseMillis());
     add(reference, "blockOnAcknowledge", factory.isBlockOnAcknowledge());
+    add(reference, "individualAcknowledge", factory.isIndividualAcknowledge());
     return reference;
   }
 
@@ -58,6 +59,10 @@ public final class ConnectionFactoryReferences implements ObjectFactory {
         reference,
         "blockOnAcknowledge",
         it -> factory.setBlockOnAcknowledge(Boolean.parseBoolean(it)));
+    read(
+        reference,
+        "individualAcknowledge",
+        it -> factory.setIndividualAcknowledge(Boolean.parseBoolean(it)));
     return factory;
   }
 

@@ -71,6 +71,7 @@ public final class SelarasConnectionFactory
   private volatile long timeoutMillis = 10_000;
   private volatile long leaseMillis = 20_000;
   private volatile boolean blockOnAcknowledge;
+  private volatile boolean individualAcknowledge;
 
   /** The client that the application has given, or null. */
   private final transient SharedClient given;
@@ -194,6 +195,23 @@ public final class SelarasConnectionFactory
     return blockOnAcknowledge;
   }
 
+  /**
+   * Sets whether {@code Message.acknowledge} in {@code CLIENT_ACKNOWLEDGE} mode applies only to
+   * that message, rather than to all that its session has delivered. Frameworks that read ahead of
+   * their handlers need this. It can then be called from any thread. As in the automatic modes, it
+   * does not throw during an outage, and the message may be redelivered.
+   *
+   * @see Redelivery
+   */
+  public void setIndividualAcknowledge(boolean individualAcknowledge) {
+    this.individualAcknowledge = individualAcknowledge;
+  }
+
+  /** Returns what {@link #setIndividualAcknowledge} has set. */
+  public boolean isIndividualAcknowledge() {
+    return individualAcknowledge;
+  }
+
   private static String emptyToNull(String value) {
     return value == null || value.isBlank() ? null : value;
   }
@@ -309,7 +327,7 @@ public final class SelarasConnectionFactory
     if (codec == null) {
       codec = new MessageCodec(AllowedClasses.parse(allowedClasses));
     }
-    return new ConnectionSettings(clientId, codec, blockOnAcknowledge);
+    return new ConnectionSettings(clientId, codec, blockOnAcknowledge, individualAcknowledge);
   }
 
   private synchronized SharedClient acquire(String password) throws JMSException {

@@ -201,6 +201,7 @@ final class SelarasConnectionFactoryTest {
     factory.setTimeoutMillis(1_234);
     factory.setLeaseMillis(5_678);
     factory.setBlockOnAcknowledge(true);
+    factory.setIndividualAcknowledge(true);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
       out.writeObject(factory);

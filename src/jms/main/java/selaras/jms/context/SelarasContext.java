@@ -30,6 +30,7 @@ import jakarta.jms.Topic;
 import java.io.Serializable;
 import java.util.concurrent.locks.ReentrantLock;
 import selaras.jms.context.RuntimeExceptions.Call;
+import selaras.jms.message.SelarasMessage;
 
 /**
  * A session with its connection. The session is created at its first use, since a connection takes
@@ -311,7 +312,7 @@ public class SelarasContext implements JMSContext {
     checkOpen();
     Message received = lastReceived;
     if (received != null) {
-      run(received::acknowledge);
+      run(SelarasMessage.acknowledgerOf(received)::acknowledgeSession);
     }
   }
 

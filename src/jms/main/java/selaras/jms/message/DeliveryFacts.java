@@ -27,5 +27,15 @@ public record DeliveryFacts(
     Acknowledger NONE = () -> {};
 
     void acknowledge() throws JMSException;
+
+    /** Acknowledges all of the session's messages, even with individual acknowledgements. */
+    default void acknowledgeSession() throws JMSException {
+      acknowledge();
+    }
+
+    /** Fails this message alone. Returns false unless it is acknowledged individually. */
+    default boolean fail(Throwable cause) {
+      return false;
+    }
   }
 }

@@ -213,6 +213,15 @@ final class Acknowledgements {
     }
   }
 
+  /** Acknowledges one message, unless it is already settled, and waits for the cluster. */
+  void acknowledgeOnly(MessageLease message) {
+    if (forget(message)) {
+      track(acknowledging, message);
+      message.acknowledge();
+      Waits.end(message.settled(), messaging.timeout());
+    }
+  }
+
   /** Has the unacknowledged messages delivered again, as the retry policy says. */
   void recover() {
     Waits.end(returnUnacknowledged(message -> message.fail("")), messaging.timeout());

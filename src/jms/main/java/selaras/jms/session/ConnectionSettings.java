@@ -8,5 +8,17 @@ import selaras.jms.message.MessageCodec;
  * @param clientId the client id, or null if the application may set one
  * @param blockOnAcknowledge whether even a fast consumer in {@code AUTO_ACKNOWLEDGE} waits for each
  *     acknowledgement
+ * @param individualAcknowledge whether {@code Message.acknowledge} applies only to its own message
  */
-public record ConnectionSettings(String clientId, MessageCodec codec, boolean blockOnAcknowledge) {}
+public record ConnectionSettings(
+    String clientId,
+    MessageCodec codec,
+    boolean blockOnAcknowledge,
+    boolean individualAcknowledge) {
+  /**
+   * Creates settings in which a message acknowledges its whole session, as the specification says.
+   */
+  public ConnectionSettings(String clientId, MessageCodec codec, boolean blockOnAcknowledge) {
+    this(clientId, codec, blockOnAcknowledge, false);
+  }
+}

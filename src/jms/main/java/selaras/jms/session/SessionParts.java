@@ -4,6 +4,7 @@ import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
+import jakarta.jms.Session;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -37,6 +38,7 @@ final class SessionParts {
   private final Deliveries deliveries = new Deliveries();
   private final ListenerThread listeners;
   private final Acknowledgements acknowledgements;
+  private final boolean isIndividual;
   private final Sends sends;
   private final LoadedMessages loaded = new LoadedMessages(this);
   private final Set<SelarasConsumer> consumers = ConcurrentHashMap.newKeySet();
@@ -53,7 +55,10 @@ final class SessionParts {
       int mode,
       Function<Runnable, ? extends SessionTransaction> transactions) {
     this.connection = connection;
-    this.serial = Optional.of(messaging().newSerialConsumer());
+    this.isIndividual =
+        mode == Session.CLIENT_ACKNOWLEDGE && connection.settings().individualAcknowledge();
+    // individual messages can fail in any order, so the session must hold only one of each group
+    this.serial = isIndividual ? Optional.empty() : Optional.of(messaging().newSerialConsumer());
     this.listeners = new ListenerThread(deliveries, messaging().delayedTasks().threads());
     this.acknowledgements = new Acknowledgements(deliveries, connection, mode, transactions);
     this.sends = new Sends(connection, acknowledgements.transaction());
@@ -115,8 +120,26 @@ final class SessionParts {
   record Origin(SessionParts session, MessageLease lease) implements Acknowledger {
     @Override
     public void acknowledge() throws JMSException {
+      if (session.isIndividual) {
+        session.checkOpen();
+        session.acknowledgements.acknowledgeOnly(lease);
+      } else {
+        acknowledgeSession();
+      }
+    }
+
+    @Override
+    public void acknowledgeSession() throws JMSException {
       session.checkOpen();
       session.acknowledgements.acknowledge();
+    }
+
+    @Override
+    public boolean fail(Throwable cause) {
+      if (session.isIndividual) {
+        session.acknowledgements.failed(lease, cause);
+      }
+      return session.isIndividual;
     }
   }
 
