@@ -1429,6 +1429,35 @@ paths:
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
+  /queues/options:
+    get:
+      tags: [queue]
+      operationId: listQueueOptions
+      summary: List the options of a queue definition, for display
+      description: For the role reader. Times and windows are in milliseconds, and sizes in bytes.
+      responses:
+        "200":
+          description: The options that this node supports
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, options]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  options:
+                    type: array
+                    items:
+                      type: object
+                      required: [name, kind, label]
+                      properties:
+                        name: {type: string}
+                        kind: {type: string, enum: [count, percent, time, size, rate, window, flag, choice, queue]}
+                        label: {type: string}
+              example: {success: true, options: [{name: partitions, kind: count, label: Partitions}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
   /queues:
     get:
       tags: [queue]

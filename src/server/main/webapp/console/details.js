@@ -2,27 +2,17 @@
 
 import { call, segment } from './api.js';
 import { attempt } from './journal.js';
-import { el, number, time } from './text.js';
+import { el, number, size, time } from './text.js';
 
-const FACTS = [
-  ['partitions', 'Partitions', number],
-  ['ordering', 'Ordering', String],
-  ['visibility_ms', 'Message lease', time],
-  ['time_limit_ms', 'Time limit of an attempt', time],
-  ['max_deliveries', 'Max deliveries', number],
-  ['depth_max', 'Max messages per partition', number],
-  ['in_flight_max', 'Max in flight', number],
-  ['message_max_bytes', 'Max message bytes', number],
-  ['dedup_window_ms', 'Duplicates are dropped for', time],
-  ['retention_ms', 'Retention', (millis) => (millis === 0 ? 'forever' : time(millis))],
-  ['job_retention_ms', 'Finished jobs are kept for', time],
-  ['result_max_bytes', 'Max result bytes', number],
-  ['dead_letter_queue', 'Dead letters move to', String],
-  ['rate', 'Rate', (messages, all) => rate(messages, all.rate_window_ms, all.rate_burst)],
-  ['key_rate', 'Rate limit per key', (messages, all) => rate(messages, all.key_rate_window_ms, all.key_rate_burst)],
-  ['key_in_flight_max', 'Max in flight per key', number],
-  ['key_turns', 'Fair scheduling', (does) => (does ? 'yes' : 'no')],
-];
+const FORMATS = {
+  count: number,
+  rate: number,
+  window: time,
+  time,
+  size,
+  percent: (value) => `${value} %`,
+  flag: (isOn) => (isOn ? 'yes' : 'no'),
+};
 
 const dialog = document.getElementById('details');
 const title = document.getElementById('details-title');
@@ -49,19 +39,16 @@ export function openDetails(queue, onSend) {
 }
 
 function showDefinition(queue) {
-  call('GET', `/queue/${segment(queue)}`).then((answer) => definition.replaceChildren(...facts(answer)), (failure) => {
+  const requests = [call('GET', '/queues/options'), call('GET', `/queue/${segment(queue)}`)];
+  Promise.all(requests).then(([{ options }, values]) => definition.replaceChildren(...facts(options, values)), (failure) => {
     trouble.textContent = `Not shown: ${failure.message}.`;
     trouble.hidden = false;
   });
 }
 
-function rate(messages, windowMillis, burst) {
-  return `${number(messages)} in ${time(windowMillis)}, ${number(burst)} at once`;
-}
-
-function facts(answer) {
-  return FACTS.filter(([name]) => answer[name] !== undefined).map(([name, label, format]) =>
-    el('div', {}, el('dt', {}, label), el('dd', { 'data-fact': name }, format(answer[name], answer))));
+function facts(options, values) {
+  return options.filter(({ name }) => name in values).map(({ name, kind, label }) =>
+    el('div', {}, el('dt', {}, label), el('dd', { 'data-fact': name }, (FORMATS[kind] ?? String)(values[name]))));
 }
 
 async function sendTestMessage(queue) {

@@ -1,2 +1,2 @@
-/** The content of a message, in the one form that the client, the link and the nodes share. */
+/** What the client, the link and the nodes share: message content and the options of a queue. */
 package selaras.content;

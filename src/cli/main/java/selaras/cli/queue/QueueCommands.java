@@ -57,7 +57,7 @@ public final class QueueCommands {
     new ControlCommands(terminal, cluster).addTo(queue);
     new MessageCommands(terminal, cluster).addTo(queue);
     return queue
-        .addSubcommand("define", new DefineCommand(terminal, cluster))
+        .addSubcommand("define", DefineCommand.create(terminal, cluster))
         .addSubcommand("receive", new ReceiveCommand(terminal, cluster));
   }
 

@@ -3,6 +3,7 @@ package selaras.client.memory;
 import java.util.Optional;
 import selaras.client.memory.call.CallArguments;
 import selaras.client.memory.call.Refusal;
+import selaras.content.QueueOption;
 
 /**
  * The definition of a queue. A queue that is used without a definition has the defaults. Partitions
@@ -26,7 +27,6 @@ record QueueTerms(
     Jobs jobs) {
   private static final long HALF_A_DAY = 43_200_000;
   private static final long MOST_BYTES = 1_048_576;
-  private static final long MOST_QUEUE_BYTES = 1L << 50;
   private static final int LARGE_BYTES = 16 << 20;
   static final QueueTerms DEFAULTS =
       new QueueTerms(
@@ -56,7 +56,7 @@ record QueueTerms(
     private static final long GRACE_MILLIS = 500;
 
     static TimeLimit of(CallArguments call) {
-      long millis = call.number("time_limit_ms", 0, 0, MessageContent.LONGEST_DELAY);
+      long millis = number(call, QueueOption.TIME_LIMIT_MS, 0);
       if (millis > 0 && millis < MIN_MILLIS) {
         throw Refusal.badMember(
             "time_limit_ms", "must be at least " + MIN_MILLIS + ", or 0 for no limit");
@@ -83,22 +83,22 @@ record QueueTerms(
     if (deadLetterQueue.equals(Optional.of(queue))) {
       throw Refusal.badMember("dead_letter_queue", "must be another queue");
     }
-    long partitions = count(call, "partitions", 1);
+    long partitions = number(call, QueueOption.PARTITIONS, 1);
     if (call.flag("single_active_consumer") && partitions > 1) {
       throw Refusal.badMember("single_active_consumer", "needs a queue with one partition");
     }
-    long bytes = call.number("depth_max_bytes", 0, 0, MOST_QUEUE_BYTES);
+    long bytes = number(call, QueueOption.DEPTH_MAX_BYTES, 0);
     return new QueueTerms(
         ordering.equals("key"),
-        (int) count(call, "max_deliveries", DEFAULTS.deliveries),
-        call.number("dedup_window_ms", DEFAULTS.dedupMillis, 1, HALF_A_DAY),
-        call.number("message_max_bytes", MOST_BYTES, 1, LARGE_BYTES),
-        call.number("visibility_ms", DEFAULTS.leaseMillis, 1, HALF_A_DAY),
-        call.number("retention_ms", 0, 0, MessageContent.LONGEST_LIFE),
+        (int) number(call, QueueOption.MAX_DELIVERIES, DEFAULTS.deliveries),
+        number(call, QueueOption.DEDUP_WINDOW_MS, DEFAULTS.dedupMillis, HALF_A_DAY),
+        number(call, QueueOption.MESSAGE_MAX_BYTES, MOST_BYTES, LARGE_BYTES),
+        number(call, QueueOption.VISIBILITY_MS, DEFAULTS.leaseMillis, HALF_A_DAY),
+        number(call, QueueOption.RETENTION_MS, 0),
         TimeLimit.of(call),
         new Limits(
-            partitions * count(call, "depth_max", DEFAULTS.limits.depth),
-            partitions * count(call, "in_flight_max", DEFAULTS.limits.inFlight),
+            partitions * number(call, QueueOption.DEPTH_MAX, DEFAULTS.limits.depth),
+            partitions * number(call, QueueOption.IN_FLIGHT_MAX, DEFAULTS.limits.inFlight),
             bytes == 0 ? Long.MAX_VALUE : (long) ((double) partitions * bytes)),
         deadLetterQueue,
         RetryDelays.of(call),
@@ -107,12 +107,8 @@ record QueueTerms(
             : !call.members().has("ordering"),
         call.flag("single_active_consumer"),
         new Jobs(
-            call.number(
-                "job_retention_ms",
-                DEFAULTS.jobs.retentionMillis,
-                5_000,
-                MessageContent.LONGEST_DELAY),
-            call.number("result_max_bytes", DEFAULTS.jobs.resultBytes, 1, MOST_BYTES),
+            number(call, QueueOption.JOB_RETENTION_MS, DEFAULTS.jobs.retentionMillis),
+            number(call, QueueOption.RESULT_MAX_BYTES, DEFAULTS.jobs.resultBytes, MOST_BYTES),
             partitions > 1));
   }
 
@@ -120,7 +116,12 @@ record QueueTerms(
     return keepsGroups && !byKey;
   }
 
-  private static long count(CallArguments call, String member, long byDefault) {
-    return call.number(member, byDefault, 1, Integer.MAX_VALUE);
+  static long number(CallArguments call, QueueOption option, long byDefault) {
+    return number(call, option, byDefault, option.max());
+  }
+
+  /** Reads an option whose upper bound is a setting on a real node. */
+  static long number(CallArguments call, QueueOption option, long byDefault, long max) {
+    return call.number(option.field(), byDefault, option.min(), max);
   }
 }

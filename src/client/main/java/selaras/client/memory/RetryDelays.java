@@ -2,6 +2,7 @@ package selaras.client.memory;
 
 import java.util.concurrent.ThreadLocalRandom;
 import selaras.client.memory.call.CallArguments;
+import selaras.content.QueueOption;
 
 /** The retry policy of a queue, with its delays in milliseconds. */
 record RetryDelays(long immediate, long first, long factor, long longest, long jitterPercent) {
@@ -11,15 +12,15 @@ record RetryDelays(long immediate, long first, long factor, long longest, long j
     long first = call.number("retry_delay_ms", DEFAULTS.first, 0, MessageContent.LONGEST_DELAY);
     long immediate = call.members().has("retry_delay_ms") ? 0 : DEFAULTS.immediate;
     return new RetryDelays(
-        call.number("retry_immediate", immediate, 0, Integer.MAX_VALUE),
+        QueueTerms.number(call, QueueOption.RETRY_IMMEDIATE, immediate),
         first,
-        call.number("retry_factor", DEFAULTS.factor, 1, 100),
+        QueueTerms.number(call, QueueOption.RETRY_FACTOR, DEFAULTS.factor),
         call.number(
             "retry_delay_max_ms",
             Math.max(first, DEFAULTS.longest),
             first,
             MessageContent.LONGEST_DELAY),
-        call.number("retry_jitter_percent", DEFAULTS.jitterPercent, 0, 100));
+        QueueTerms.number(call, QueueOption.RETRY_JITTER_PERCENT, DEFAULTS.jitterPercent));
   }
 
   /** Returns the delay after so many failed deliveries. */

@@ -14,11 +14,6 @@ import selaras.content.Content;
 public record JobPolicy(Duration retention, int resultBytes, boolean isPromised) {
   public static final JobPolicy DEFAULT = new JobPolicy(Duration.ofDays(1), 64 << 10, false);
 
-  /**
-   * A caller that waits needs some time to read the outcome, also if it misses the notification.
-   */
-  public static final Duration MIN_RETENTION = Duration.ofSeconds(5);
-
   public static final int MAX_PROGRESS_BYTES = 1 << 10;
 
   /** Creates a policy whose retention is promised if it differs from the default. */

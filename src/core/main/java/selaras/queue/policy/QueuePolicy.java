@@ -1,5 +1,7 @@
 package selaras.queue.policy;
 
+import selaras.content.QueueOption;
+
 /**
  * How a queue retries, orders and limits its messages.
  *
@@ -24,7 +26,7 @@ public record QueuePolicy(
       new QueuePolicy(RetryPolicy.DEFAULT, false, false, 0, PacePolicy.FREE);
 
   /** The greatest limit in bytes, which a script of Redis still counts exactly. */
-  public static final long MAX_BYTES = 1L << 50;
+  public static final long MAX_BYTES = QueueOption.DEPTH_MAX_BYTES.max();
 
   public QueuePolicy(
       RetryPolicy retry,

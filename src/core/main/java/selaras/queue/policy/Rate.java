@@ -1,6 +1,7 @@
 package selaras.queue.policy;
 
 import java.time.Duration;
+import selaras.content.QueueOption;
 
 /**
  * A limit of deliveries. They are spread evenly, and no window has more than {@code messages} plus
@@ -10,9 +11,8 @@ import java.time.Duration;
  * @param burst how many deliveries may come at once after a quiet time
  */
 public record Rate(int messages, Duration window, int burst) {
-  public static final int MAX_MESSAGES = 1_000_000_000;
+  public static final int MAX_MESSAGES = (int) QueueOption.RATE.max();
   public static final Duration DEFAULT_WINDOW = Duration.ofSeconds(1);
-  public static final Duration MAX_WINDOW = Duration.ofDays(31);
 
   /** The longest time in which the permits of a burst may have to be earned. */
   public static final Duration MAX_REFILL = Duration.ofDays(3_660);

@@ -1,6 +1,7 @@
 package selaras.queue.policy;
 
 import java.time.Duration;
+import selaras.content.QueueOption;
 import selaras.input.Bound;
 
 /**
@@ -14,8 +15,8 @@ import selaras.input.Bound;
  */
 public record RetryPolicy(
     int immediate, Duration first, int factor, Duration longest, int jitterPercent) {
-  public static final int MAX_FACTOR = 100;
-  public static final int MAX_JITTER_PERCENT = 100;
+  public static final int MAX_FACTOR = (int) QueueOption.RETRY_FACTOR.max();
+  public static final int MAX_JITTER_PERCENT = (int) QueueOption.RETRY_JITTER_PERCENT.max();
 
   /** Five deliveries last for more than a minute: the delays are 0, 2, 10 and 50 seconds. */
   public static final RetryPolicy DEFAULT =

@@ -10,7 +10,6 @@ import java.time.Duration;
 public record TimeLimit(long millis) {
   public static final TimeLimit NONE = new TimeLimit(0);
   public static final Duration MIN = Duration.ofMillis(100);
-  public static final Duration MAX = Duration.ofDays(366);
 
   /** Covers the network and a short wait in a prefetch buffer, so a handler gets the full limit. */
   public static final Duration GRACE = Duration.ofMillis(500);

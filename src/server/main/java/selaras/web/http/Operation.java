@@ -74,7 +74,7 @@ public record Operation(
     return Optional.of(
         reads == null
             ? new KnownMembers("", "", refusesAll)
-            : new KnownMembers(reads.body(), reads.query(), refusesAll));
+            : new KnownMembers(reads.options().fields + reads.body(), reads.query(), refusesAll));
   }
 
   private static String path(Method method) {

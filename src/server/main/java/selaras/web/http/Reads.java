@@ -4,6 +4,9 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.util.Set;
+import java.util.stream.Collectors;
+import selaras.content.QueueOption;
 
 /**
  * The members and query parameters that a resource method reads. A method without this annotation
@@ -21,6 +24,21 @@ public @interface Reads {
 
   /** The parameters that {@link Members#fence} reads in a query. */
   String FENCE_PARAMETERS = " fence.resource_id fence.fencing_token";
+
+  /** The queue options that a body may have, in addition to {@link #body}. */
+  enum Options {
+    NONE(Set.of()),
+    PACE(QueueOption.ofPace()),
+    ALL(QueueOption.all());
+
+    final String fields;
+
+    Options(Set<QueueOption> options) {
+      fields = options.stream().map(it -> it.field() + " ").collect(Collectors.joining());
+    }
+  }
+
+  Options options() default Options.NONE;
 
   String body() default "";
 

@@ -2,7 +2,6 @@ package selaras.web.queue;
 
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.time.Duration;
 import java.util.Optional;
 import selaras.content.Content;
 import selaras.queue.JobIds;
@@ -15,20 +14,12 @@ import selaras.store.UpgradeGate;
 import selaras.store.UpgradeLevel;
 import selaras.temporary.TemporaryName;
 import selaras.web.http.Body;
-import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
-import selaras.web.http.RequestLimits;
 
 /** Reads the members by which the calls of queues deal with jobs. Thread-safe. */
 @Singleton
 public class JobMembers {
-  /** The members of a queue's definition that make its {@link JobPolicy}. */
-  static final String POLICY = "job_retention_ms result_max_bytes";
-
-  private static final Duration MAX_RETENTION = Duration.ofDays(366);
-
   @Inject private QueueCatalog catalog;
-  @Inject private RequestLimits api;
   @Inject private UpgradeGate gate;
 
   /** Throws unless a queue can have jobs. */
@@ -111,27 +102,5 @@ public class JobMembers {
         .map(QueueDefinition::policy)
         .map(it -> it.jobs())
         .orElse(JobPolicy.DEFAULT);
-  }
-
-  JobPolicy policy(Body body) {
-    JobPolicy usual = JobPolicy.DEFAULT;
-    var retention =
-        body.optionalNumber(
-            "job_retention_ms", JobPolicy.MIN_RETENTION.toMillis(), MAX_RETENTION.toMillis());
-    int maxBytes = Math.max(api.valueBytes(), usual.resultBytes());
-    return new JobPolicy(
-        Duration.ofMillis(retention.orElse(usual.retention().toMillis())),
-        body.count("result_max_bytes", usual.resultBytes(), maxBytes),
-        retention.isPresent());
-  }
-
-  /** Adds the members that differ from their defaults. */
-  static JsonAnswer write(JsonAnswer answer, JobPolicy policy) {
-    JobPolicy usual = JobPolicy.DEFAULT;
-    return answer
-        .with("job_retention_ms", policy.isPromised() ? policy.retention().toMillis() : null)
-        .with(
-            "result_max_bytes",
-            policy.resultBytes() == usual.resultBytes() ? null : policy.resultBytes());
   }
 }

@@ -2,13 +2,16 @@ package selaras.web.queue;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Supplier;
+import selaras.content.QueueOption;
 import selaras.queue.DeadLetter;
 import selaras.queue.PeekedMessage;
 import selaras.queue.PeekedPage;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueStats;
+import selaras.queue.definition.OptionValues;
 import selaras.web.http.JsonAnswer;
 
 /** Creates the responses to operators about queues. */
@@ -82,18 +85,14 @@ final class QueueAdminAnswers {
 
   /** Describes a queue. Its retention and its dead-letter queue are missing if it has none. */
   static JsonAnswer definition(String queue, QueueDefinition definition) {
-    JsonAnswer answer =
-        QueueAnswers.success(queue)
-            .with("partitions", definition.partitions())
-            .with("ordering", definition.ordering().name().toLowerCase(Locale.ROOT))
-            .with("max_deliveries", definition.maxDeliveries())
-            .with("visibility_ms", definition.visibility().toMillis())
-            .with("depth_max", definition.depthMax())
-            .with("in_flight_max", definition.inFlightMax())
-            .with("message_max_bytes", definition.messageBytes())
-            .with("dedup_window_ms", definition.dedupWindow().toMillis())
-            .withPositive("retention_ms", definition.retention().toMillis())
-            .with("dead_letter_queue", definition.deadLetterQueue().orElse(null));
-    return PolicyJson.write(answer, definition.policy());
+    return options(queue, definition, QueueOption.all());
+  }
+
+  static JsonAnswer options(String queue, QueueDefinition definition, Set<QueueOption> shown) {
+    JsonAnswer answer = QueueAnswers.success(queue);
+    OptionValues.of(definition)
+        .forEach(
+            (option, value) -> answer.with(option.field(), shown.contains(option) ? value : null));
+    return answer;
   }
 }

@@ -62,15 +62,16 @@ public class QueueAdminResource {
   @Inject private MoveTasks moves;
   @Inject private LargeResponses largeResponses;
   @Inject private QueueRequests requests;
+  @Inject private DefinitionRequests definitions;
 
   @PUT
   @Path("/{queue}")
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.OPERATOR)
   @RequiresRight(to = Right.MANAGE, on = NameKind.QUEUE)
-  @Reads(body = QueueRequests.DEFINITION + " request_id")
+  @Reads(options = Reads.Options.ALL, body = "request_id")
   public Response define(Body body) {
-    QueueDefinition wanted = requests.definition(body.call().name(), body);
+    QueueDefinition wanted = definitions.definition(body.call().name(), body);
     return store(body, before -> wanted);
   }
 
@@ -80,13 +81,13 @@ public class QueueAdminResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.OPERATOR)
   @RequiresRight(to = Right.MANAGE, on = NameKind.QUEUE)
-  @Reads(body = QueueRequests.DEFINITION + " request_id")
+  @Reads(options = Reads.Options.ALL, body = "request_id")
   public Response update(Body body) {
     String queue = body.call().name();
     return store(
         body,
         before ->
-            requests.definition(
+            definitions.definition(
                 queue, before.map(it -> body.patching(settingsOf(queue, it))).orElse(body)));
   }
 
@@ -123,7 +124,7 @@ public class QueueAdminResource {
   /** Checks a request like {@link #define}, and describes its queue without storing it. */
   public JsonAnswer preview(Body body) {
     String queue = body.call().name();
-    return describe(queue, requests.definition(queue, body));
+    return describe(queue, definitions.definition(queue, body));
   }
 
   public JsonAnswer describe(String queue, QueueDefinition definition) {

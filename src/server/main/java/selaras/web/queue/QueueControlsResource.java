@@ -16,16 +16,19 @@ import selaras.access.Role;
 import selaras.access.rules.NameKind;
 import selaras.access.rules.Right;
 import selaras.async.Futures;
+import selaras.content.QueueOption;
 import selaras.queue.DefineOutcome;
 import selaras.queue.LeaseCommand;
 import selaras.queue.LeaseOutcome;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueCatalog;
+import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.WorkQueue;
 import selaras.queue.pace.CancelOutcome;
 import selaras.queue.pace.QueueControls;
 import selaras.queue.policy.PacePolicy;
+import selaras.queue.policy.QueuePolicy;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
@@ -45,6 +48,7 @@ public class QueueControlsResource {
   @Inject private QueueControls controls;
   @Inject private WorkQueue queues;
   @Inject private QueueRequests requests;
+  @Inject private DefinitionRequests definitions;
   @Inject private QueueLimits limits;
   @Inject private QueueCatalog catalog;
 
@@ -54,11 +58,11 @@ public class QueueControlsResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.OPERATOR)
   @RequiresRight(to = Right.MANAGE, on = NameKind.QUEUE)
-  @Reads(body = PaceJson.MEMBERS)
+  @Reads(options = Reads.Options.PACE)
   public JsonAnswer pace(Body body) {
     String queue = body.call().name();
-    PacePolicy pace = PaceJson.read(body);
-    requests.check(pace, catalog.latest(queue).orElse(limits.defaults()).partitions());
+    PacePolicy pace = definitions.pace(body);
+    definitions.check(pace, catalog.latest(queue).orElse(limits.defaults()).partitions());
     if (catalog.create(body.call().owner(), queue, limits.defaults())
         instanceof DefineOutcome.OverLimit over) {
       throw Problem.tooMany(over.limit());
@@ -66,7 +70,8 @@ public class QueueControlsResource {
     if (!catalog.change(queue, it -> it.withPolicy(it.policy().withPace(pace)))) {
       throw new QueueBusyException("the queue is being deleted");
     }
-    return PaceJson.write(QueueAnswers.success(queue), pace);
+    QueueDefinition paced = limits.defaults().withPolicy(QueuePolicy.PLAIN.withPace(pace));
+    return QueueAdminAnswers.options(queue, paced, QueueOption.ofPace());
   }
 
   @POST

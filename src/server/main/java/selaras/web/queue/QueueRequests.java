@@ -4,36 +4,26 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import selaras.access.rules.NameKind;
-import selaras.access.rules.Right;
 import selaras.content.Content;
 import selaras.queue.Consume;
 import selaras.queue.LeaseCommand;
 import selaras.queue.MessageId;
 import selaras.queue.MessageTerms;
 import selaras.queue.NewMessage;
-import selaras.queue.Ordering;
 import selaras.queue.PeekedPage.Cursor;
 import selaras.queue.Produce;
-import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.Receipt;
 import selaras.queue.TraceContext;
 import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.consumer.Subscriber;
-import selaras.queue.pace.QueueControls;
 import selaras.queue.policy.ConsumerName;
-import selaras.queue.policy.PacePolicy;
-import selaras.queue.policy.QueuePolicy;
 import selaras.queue.property.MessageSize;
 import selaras.queue.transaction.Transactions;
 import selaras.selector.Selector;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 import selaras.web.http.Attachments;
 import selaras.web.http.Body;
 import selaras.web.http.LargeMessages;
@@ -51,14 +41,6 @@ class QueueRequests {
 
   /** The same for a message that goes to a queue, and so may be a job. */
   static final String MESSAGE_OR_JOB = MESSAGE + " job_id";
-
-  /** The members that {@link #definition} reads. */
-  static final String DEFINITION =
-      "partitions ordering max_deliveries visibility_ms depth_max in_flight_max message_max_bytes"
-          + " dedup_window_ms retention_ms dead_letter_queue "
-          + PolicyJson.MEMBERS
-          + " "
-          + JobMembers.POLICY;
 
   /** The parameters that {@link #consume} and {@link #wait} read. */
   static final String CONSUME =
@@ -81,9 +63,7 @@ class QueueRequests {
   @Inject private ConsumerLimits consumers;
   @Inject private RequestLimits api;
   @Inject private LargeMessages largeMessages;
-  @Inject private QueueControls controls;
   @Inject private JobMembers jobs;
-  @Inject private UpgradeGate gate;
 
   static Produce produce(List<NewMessage> messages, Body body) {
     return new Produce(messages, body.requestId(), body.fence(), body.call().owner());
@@ -326,52 +306,6 @@ class QueueRequests {
         jobs.checkpoint(body, receipt),
         body.flag("untried"),
         requestId);
-  }
-
-  QueueDefinition definition(String queue, Body body) {
-    Optional<String> deadLetterQueue = body.optionalName("dead_letter_queue");
-    if (deadLetterQueue.filter(queue::equals).isPresent()) {
-      throw Problem.badMember("dead_letter_queue", "must be another queue");
-    }
-    deadLetterQueue.ifPresent(target -> body.call().require(Right.SEND, NameKind.QUEUE, target));
-    QueueDefinition other = limits.defaults();
-    String ordering = body.choice("ordering", "fifo", "key");
-    int partitions = body.count("partitions", other.partitions(), limits.partitionsMax());
-    return new QueueDefinition(
-        partitions,
-        Ordering.valueOf(ordering.toUpperCase(Locale.ROOT)),
-        body.count("max_deliveries", other.maxDeliveries(), UNLIMITED),
-        visibility(body).orElse(other.visibility()),
-        body.count("depth_max", other.depthMax(), UNLIMITED),
-        body.count("in_flight_max", other.inFlightMax(), UNLIMITED),
-        body.count(
-            "message_max_bytes",
-            other.messageBytes(),
-            Math.max(api.valueBytes(), LargeMessages.MAX_BYTES)),
-        body.time("dedup_window_ms", limits.visibilityMax()).orElse(other.dedupWindow()),
-        body.timeOrZero("retention_ms", MAX_RETENTION),
-        deadLetterQueue,
-        Map.of(),
-        policy(body, partitions));
-  }
-
-  private QueuePolicy policy(Body body, int partitions) {
-    QueuePolicy policy = PolicyJson.read(body, limits).withJobs(jobs.policy(body));
-    if (policy.hasSingleConsumer() && partitions > 1) {
-      throw Problem.badMember("single_active_consumer", "needs a queue with one partition");
-    }
-    if (policy.timeLimit().isSet()) {
-      gate.require(UpgradeLevel.RELEASE_0_8, "time limits");
-    }
-    check(policy.pace(), partitions);
-    return policy;
-  }
-
-  /** Refuses a pace that the cluster cannot keep for a queue with so many partitions. */
-  void check(PacePolicy pace, int partitions) {
-    if (pace.rate().isPresent() && partitions > 1 && !controls.canPartitionsShareRate()) {
-      throw Problem.badMember("rate", "needs a queue with one partition in a Redis Cluster");
-    }
   }
 
   static MessageId messageId(Members request, String member) {

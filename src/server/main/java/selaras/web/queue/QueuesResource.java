@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import selaras.access.Role;
+import selaras.content.QueueOption;
 import selaras.queue.BlockingCallLimit;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueCatalog;
@@ -72,6 +73,23 @@ public class QueuesResource {
   @ChecksRights
   public JsonAnswer limits(@Context Call call) {
     return lists.run(() -> LimitAnswers.survey(backlogs.survey().of(call.rights()::seesQueue)));
+  }
+
+  /** Describes the options of a queue definition, so that a user interface can display them. */
+  @GET
+  @Path("options")
+  @RequiresRole(Role.READER)
+  @ChecksRights
+  public JsonAnswer options(@Context Call call) {
+    return JsonAnswer.success()
+        .with("options", QueueOption.all().stream().map(QueuesResource::describe).toList());
+  }
+
+  private static JsonAnswer describe(QueueOption option) {
+    return new JsonAnswer()
+        .with("name", option.field())
+        .with("kind", option.kind().name().toLowerCase(Locale.ROOT))
+        .with("label", option.label());
   }
 
   /** Returns the names of a page. A search ignores the case of letters. */

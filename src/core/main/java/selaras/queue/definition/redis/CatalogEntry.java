@@ -3,23 +3,18 @@ package selaras.queue.definition.redis;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import selaras.content.QueueOption;
 import selaras.queue.Ordering;
 import selaras.queue.QueueDefinition;
+import selaras.queue.definition.OptionValues;
 import selaras.queue.policy.JobPolicy;
-import selaras.queue.policy.PacePolicy;
-import selaras.queue.policy.QueuePolicy;
-import selaras.queue.policy.Rate;
-import selaras.queue.policy.RetryPolicy;
-import selaras.queue.policy.TimeLimit;
 
 /**
  * A queue definition as the catalog stores it: words separated by spaces, beginning with the
@@ -32,128 +27,61 @@ import selaras.queue.policy.TimeLimit;
  */
 public record CatalogEntry(QueueDefinition definition, boolean deleting) {
   private static final String DELETING = "deleting ";
-  private static final String RETENTION = "retention=";
-  private static final String DEAD_LETTERS = "dead=";
-  private static final String RETRY = "retry=";
-  private static final String GROUPS = "groups=";
-  private static final String SINGLE = "single=";
-  private static final String BYTES = "bytes=";
-  private static final String RATE = "rate=";
-  private static final String KEY_RATE = "key_rate=";
-  private static final String KEY_IN_FLIGHT = "key_in_flight=";
-  private static final String TURNS = "turns=";
-  private static final String JOBS = "jobs=";
-  private static final String TIME_LIMIT = "time_limit=";
   private static final String PROPERTY = ".";
 
   /** Marks a job retention that the user has set to the default value. 0.7 ignores it. */
   private static final String PROMISED = ",promised";
 
-  /** The number of words that every definition has. */
-  private static final int PLAIN_WORDS = 8;
+  private static final long DEFAULT_JOB_MILLIS = JobPolicy.DEFAULT.retention().toMillis();
+
+  private static final List<QueueOption> POSITIONAL =
+      QueueOption.all().stream().filter(it -> it.storageKey().isEmpty()).toList();
+
+  /** The values of options that share a key are separated by commas. */
+  private static final Map<String, List<QueueOption>> BY_KEY =
+      QueueOption.all().stream()
+          .skip(POSITIONAL.size())
+          .collect(
+              Collectors.groupingBy(
+                  QueueOption::storageKey, LinkedHashMap::new, Collectors.toList()));
 
   /** Returns the entry. It has the retry policy only if that is not the one of the defaults. */
   public static String text(QueueDefinition definition, QueueDefinition defaults) {
-    List<String> words = new ArrayList<>();
-    words.add(plainText(definition));
-    if (!definition.retention().isZero()) {
-      words.add(RETENTION + definition.retention().toMillis());
-    }
-    definition.deadLetterQueue().ifPresent(name -> words.add(DEAD_LETTERS + encode(name)));
-    addPolicy(words, definition.policy(), defaults.policy().retry());
-    addPace(words, definition.policy().pace());
+    OptionValues values = storedValues(definition, defaults);
+    List<String> words = new ArrayList<>(write(POSITIONAL, values));
+    JobPolicy jobs = definition.policy().jobs();
+    boolean isMarked = jobs.isPromised() && jobs.retention().toMillis() == DEFAULT_JOB_MILLIS;
+    BY_KEY.forEach(
+        (key, options) -> {
+          if (options.stream().anyMatch(values::isOn)) {
+            String mark =
+                isMarked && options.contains(QueueOption.JOB_RETENTION_MS) ? PROMISED : "";
+            words.add(key + "=" + String.join(",", write(options, values)) + mark);
+          }
+        });
     new TreeMap<>(definition.properties())
         .forEach((name, value) -> words.add(PROPERTY + encode(name) + "=" + encode(value)));
     return String.join(" ", words);
   }
 
-  private static void addPolicy(List<String> words, QueuePolicy policy, RetryPolicy byDefault) {
-    RetryPolicy retry = policy.retry();
-    if (!retry.equals(byDefault)) {
-      words.add(
-          RETRY
-              + retry.immediate()
-              + ","
-              + retry.first().toMillis()
-              + ","
-              + retry.factor()
-              + ","
-              + retry.longest().toMillis()
-              + ","
-              + retry.jitterPercent());
+  /** Options that share a key are stored together or not at all. */
+  private static OptionValues storedValues(QueueDefinition definition, QueueDefinition defaults) {
+    OptionValues values = OptionValues.of(definition);
+    if (definition.policy().retry().equals(defaults.policy().retry())) {
+      BY_KEY.get(QueueOption.RETRY_DELAY_MS.storageKey()).forEach(it -> values.set(it, null));
     }
-    if (policy.keepsGroups()) {
-      words.add(GROUPS + 1);
+    JobPolicy jobs = definition.policy().jobs();
+    if (!jobs.equals(JobPolicy.DEFAULT)) {
+      values.set(QueueOption.JOB_RETENTION_MS, jobs.retention().toMillis());
+      values.set(QueueOption.RESULT_MAX_BYTES, jobs.resultBytes());
     }
-    if (policy.hasSingleConsumer()) {
-      words.add(SINGLE + 1);
-    }
-    if (policy.bytesMax() > 0) {
-      words.add(BYTES + policy.bytesMax());
-    }
-    if (policy.timeLimit().isSet()) {
-      words.add(TIME_LIMIT + policy.timeLimit().millis());
-    }
-    if (!policy.jobs().equals(JobPolicy.DEFAULT)) {
-      JobPolicy jobs = policy.jobs();
-      boolean isImplied = jobs.equals(new JobPolicy(jobs.retention(), jobs.resultBytes()));
-      words.add(
-          JOBS
-              + jobs.retention().toMillis()
-              + ","
-              + jobs.resultBytes()
-              + (isImplied ? "" : PROMISED));
-    }
+    return values;
   }
 
-  private static void addPace(List<String> words, PacePolicy pace) {
-    pace.rate().ifPresent(it -> words.add(RATE + it.text(",")));
-    pace.keyRate().ifPresent(it -> words.add(KEY_RATE + it.text(",")));
-    if (pace.keyInFlightMax() > 0) {
-      words.add(KEY_IN_FLIGHT + pace.keyInFlightMax());
-    }
-    if (pace.keysTakeTurns()) {
-      words.add(TURNS + 1);
-    }
-  }
-
-  private static QueuePolicy policy(List<String> words, RetryPolicy byDefault) {
-    return new QueuePolicy(
-        first(words, RETRY).map(CatalogEntry::retry).orElse(byDefault),
-        first(words, GROUPS).isPresent(),
-        first(words, SINGLE).isPresent(),
-        first(words, BYTES).map(Long::parseLong).orElse(0L),
-        new PacePolicy(
-            first(words, RATE).map(CatalogEntry::rate),
-            first(words, KEY_RATE).map(CatalogEntry::rate),
-            first(words, KEY_IN_FLIGHT).map(Integer::parseInt).orElse(0),
-            first(words, TURNS).isPresent()),
-        first(words, JOBS).map(CatalogEntry::jobs).orElse(JobPolicy.DEFAULT),
-        new TimeLimit(first(words, TIME_LIMIT).map(Long::parseLong).orElse(0L)));
-  }
-
-  private static JobPolicy jobs(String text) {
-    String[] numbers = text.split(",");
-    var stored =
-        new JobPolicy(Duration.ofMillis(Long.parseLong(numbers[0])), Integer.parseInt(numbers[1]));
-    return text.endsWith(PROMISED)
-        ? new JobPolicy(stored.retention(), stored.resultBytes(), true)
-        : stored;
-  }
-
-  private static Rate rate(String text) {
-    long[] numbers = Stream.of(text.split(",")).mapToLong(Long::parseLong).toArray();
-    return new Rate((int) numbers[0], Duration.ofMillis(numbers[1]), (int) numbers[2]);
-  }
-
-  private static RetryPolicy retry(String text) {
-    long[] numbers = Stream.of(text.split(",")).mapToLong(Long::parseLong).toArray();
-    return new RetryPolicy(
-        (int) numbers[0],
-        Duration.ofMillis(numbers[1]),
-        (int) numbers[2],
-        Duration.ofMillis(numbers[3]),
-        (int) numbers[4]);
+  private static List<String> write(List<QueueOption> options, OptionValues values) {
+    return options.stream()
+        .map(it -> it.kind() == QueueOption.Kind.FLAG ? "1" : encode(values.text(it).orElseThrow()))
+        .toList();
   }
 
   /** Returns whether this is the entry of a queue that was created by its first message. */
@@ -169,18 +97,6 @@ public record CatalogEntry(QueueDefinition definition, boolean deleting) {
     return URLDecoder.decode(text, StandardCharsets.UTF_8);
   }
 
-  private static String plainText(QueueDefinition definition) {
-    return String.join(
-        " ",
-        placement(definition),
-        Integer.toString(definition.maxDeliveries()),
-        Long.toString(definition.visibility().toMillis()),
-        Integer.toString(definition.depthMax()),
-        Integer.toString(definition.inFlightMax()),
-        Integer.toString(definition.messageBytes()),
-        Long.toString(definition.dedupWindow().toMillis()));
-  }
-
   /** Returns the entry of a queue that was created by its first message. */
   public static String placement(QueueDefinition definition) {
     return definition.partitions() + " " + definition.ordering().name().toLowerCase(Locale.ROOT);
@@ -189,42 +105,44 @@ public record CatalogEntry(QueueDefinition definition, boolean deleting) {
   public static CatalogEntry parse(String text, QueueDefinition defaults) {
     boolean deleting = text.startsWith(DELETING);
     List<String> words = List.of((deleting ? text.substring(DELETING.length()) : text).split(" "));
-    int partitions = Integer.parseInt(words.get(0));
-    Ordering ordering = Ordering.valueOf(words.get(1).toUpperCase(Locale.ROOT));
-    QueueDefinition definition =
-        words.size() == 2
-            ? defaults.placed(partitions, ordering)
-            : new QueueDefinition(
-                partitions,
-                ordering,
-                Integer.parseInt(words.get(2)),
-                Duration.ofMillis(Long.parseLong(words.get(3))),
-                Integer.parseInt(words.get(4)),
-                Integer.parseInt(words.get(5)),
-                Integer.parseInt(words.get(6)),
-                Duration.ofMillis(Long.parseLong(words.get(7))),
-                Duration.ofMillis(first(words, RETENTION).map(Long::parseLong).orElse(0L)),
-                first(words, DEAD_LETTERS).map(CatalogEntry::decode),
-                properties(words),
-                policy(words, defaults.policy().retry()));
-    return new CatalogEntry(definition, deleting);
+    if (words.size() == 2) {
+      Ordering ordering = Ordering.valueOf(words.get(1).toUpperCase(Locale.ROOT));
+      return new CatalogEntry(defaults.placed(Integer.parseInt(words.get(0)), ordering), deleting);
+    }
+    return new CatalogEntry(
+        valuesOf(words).toDefinition(defaults).withProperties(properties(words)), deleting);
   }
 
-  private static Optional<String> first(List<String> words, String prefix) {
-    return more(words, prefix).findFirst();
+  private static OptionValues valuesOf(List<String> words) {
+    var values = new OptionValues();
+    read(POSITIONAL, words, values);
+    for (String word : words.subList(POSITIONAL.size(), words.size())) {
+      List<String> parts = List.of(word.split("[=,]", -1));
+      read(BY_KEY.getOrDefault(parts.get(0), List.of()), parts.subList(1, parts.size()), values);
+    }
+    if (values.number(QueueOption.JOB_RETENTION_MS, 0) == DEFAULT_JOB_MILLIS
+        && words.stream().noneMatch(word -> word.endsWith(PROMISED))) {
+      values.set(QueueOption.JOB_RETENTION_MS, null);
+    }
+    return values;
   }
 
-  /** Returns the rest of each additional word that begins with the prefix. */
-  private static Stream<String> more(List<String> words, String prefix) {
-    return words.stream()
-        .skip(PLAIN_WORDS)
-        .filter(word -> word.startsWith(prefix))
-        .map(word -> word.substring(prefix.length()));
+  private static void read(List<QueueOption> options, List<String> texts, OptionValues into) {
+    for (int i = 0; i < options.size(); i++) {
+      into.set(
+          options.get(i),
+          switch (options.get(i).kind()) {
+            case FLAG -> true;
+            case CHOICE, QUEUE -> decode(texts.get(i));
+            default -> Long.parseLong(texts.get(i));
+          });
+    }
   }
 
   private static Map<String, String> properties(List<String> words) {
-    return more(words, PROPERTY)
-        .map(word -> word.split("=", 2))
+    return words.stream()
+        .filter(word -> word.startsWith(PROPERTY))
+        .map(word -> word.substring(PROPERTY.length()).split("=", 2))
         .collect(Collectors.toMap(parts -> decode(parts[0]), parts -> decode(parts[1])));
   }
 }
