@@ -20,13 +20,14 @@ WORKDIR /build
 COPY pom.xml .
 COPY --from=poms /src src
 RUN mkdir -p src/server/main/resources/META-INF \
- && mvn -q -B -Dquick -pl :selaras -am package
+ && mvn -q -B -Dquick -pl :selaras,:selaras-cli -am package
 COPY README.md CHANGELOG.md ./
 COPY docs docs
 COPY payara payara
 COPY docker/prometheus/alerts.yml docker/prometheus/
 COPY src src
-RUN mvn -q -B -Dquick -Drelease.skip=false -pl :selaras -am package \
+RUN mvn -q -B -Dquick -pl :selaras,:selaras-cli -am package \
+ && bash payara/release/assemble.sh image \
  && mv target/release/selaras-* /selaras
 
 FROM ${JRE_IMAGE}

@@ -26,6 +26,7 @@
     <module>launcher</module>
     <module>server</module>
     <module>localnode</module>
+    <module>release</module>
   </modules>
 
   <properties>
@@ -61,6 +62,8 @@
     <skipServers>true</skipServers>
     <!-- target/selaras-VERSION.tar.gz -->
     <release.skip>false</release.skip>
+    <!-- the archive contains the published POMs; a build without it needs them only to install or deploy -->
+    <flatten.phase>package</flatten.phase>
     <maven.javadoc.skip>false</maven.javadoc.skip>
 
     <!-- versions that several modules need; all others stand where they are used -->
@@ -431,7 +434,7 @@
         <executions>
           <execution>
             <id>flatten</id>
-            <phase>verify</phase>
+            <phase>${flatten.phase}</phase>
             <goals>
               <goal>flatten</goal>
             </goals>
@@ -453,6 +456,19 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
         <release.skip>true</release.skip>
+        <flatten.phase>verify</flatten.phase>
+      </properties>
+    </profile>
+    <profile>
+      <id>archive</id>
+      <activation>
+        <property>
+          <name>release.skip</name>
+          <value>false</value>
+        </property>
+      </activation>
+      <properties>
+        <flatten.phase>package</flatten.phase>
       </properties>
     </profile>
     <profile>

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# assemble.sh VERSION: puts a release together from what the build has made. target/selaras-VERSION.tar.gz has what
-# is in target/release.
+# assemble.sh VERSION: copies what a node needs from the build into target/release/selaras-VERSION.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 say() { printf '%s\n' "$*"; }
@@ -58,10 +57,7 @@ cp -Rp $server "$release/server"
 unpack_application
 copy_scripts
 copy_clients
+mkdir "$release/server/redis" && cp target/run/redis-server-*64 "$release/server/redis/" # for selaras dev
 cp target/selaras-cli.jar "$release/bin/"
 cp payara/release/licenses.txt "$release/licenses/README.txt"
 "$JAVA" payara/release/Licenses.java "$release/licenses" $payara "$release/server/libraries"
-# fast compression, since nearly all of it is compressed already
-owner=(--owner=root:0 --group=root:0)
-if tar --version | grep -q bsdtar; then owner=(--uid 0 --gid 0); fi
-tar -C target/release "${owner[@]}" -cf - "selaras-$version" | gzip -1 >"target/selaras-$version.tar.gz"

@@ -78,6 +78,20 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- only for the build order -->
+    <dependency>
+      <groupId>selaras</groupId>
+      <artifactId>selaras-release</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>

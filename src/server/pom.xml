@@ -292,28 +292,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- target/selaras-VERSION.tar.gz: all that a node needs but Java and Redis -->
-            <id>release</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${release.skip}</skip>
-              <executable>bash</executable>
-              <arguments>
-                <argument>payara/release/assemble.sh</argument>
-                <argument>${project.version}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-source-plugin</artifactId>
       </plugin>
       <!-- a second name of selaras:selaras-connector, which applications use -->

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import selaras.testing.Directories;
@@ -17,31 +18,33 @@ import selaras.testing.Processes;
  */
 public final class ReaderHome {
   private static final Duration TIMEOUT = Duration.ofMinutes(12);
-  private static final String VERSION = System.getProperty("selaras.version");
-  private static final Map<String, String> MODULES_BY_ARTIFACT =
-      Map.of(
-          "selaras-client", "client-jar",
-          "selaras-jms", "jms",
-          "selaras-connector", "connector",
-          "selaras-spring-boot-starter", "spring",
-          "selaras-testing", "localnode");
+  private static final Path PUBLISHED = Path.of("target", "release", ReleaseArchive.NAME, "maven");
 
   private final Path repository;
   private final Path checkout;
 
   public ReaderHome(String name) throws IOException {
+    this(name, Modules.filesIn(PUBLISHED));
+  }
+
+  private ReaderHome(String name, List<Path> installed) throws IOException {
     Path home = Directories.own(name);
     Directories.delete(home);
     checkout = Files.createDirectories(home.resolve("selaras"));
     repository = Files.createDirectory(home.resolve("repository"));
     Files.createDirectory(home.resolve(".mvn")); // hides the options of this project from Maven
     linkOtherLibraries();
-    for (Map.Entry<String, String> module : MODULES_BY_ARTIFACT.entrySet()) {
-      String artifact = module.getKey();
-      install(artifact, "jar", Path.of("target", artifact + ".jar"));
-      install(artifact, "pom", Path.of("src", module.getValue(), "target", ".flattened-pom.xml"));
+    for (Path file : installed) {
+      copy(file, repository.resolve(PUBLISHED.relativize(file)));
     }
-    install("selaras-connector", "rar", Path.of("target", "selaras.rar"));
+  }
+
+  /** Returns the folder of a reader who has only the release, unpacked in {@code release}. */
+  public static ReaderHome withRelease(String name) throws IOException, InterruptedException {
+    var reader = new ReaderHome(name, List.of());
+    ReleaseArchive.copyInto(reader.checkout);
+    reader.run("mkdir release && tar xzf selaras-*.tar.gz -C release --strip-components 1");
+    return reader;
   }
 
   private void linkOtherLibraries() throws IOException {
@@ -50,11 +53,6 @@ public final class ReaderHome {
         Files.createSymbolicLink(repository.resolve(group.getFileName()), group.toAbsolutePath());
       }
     }
-  }
-
-  private void install(String artifact, String type, Path file) throws IOException {
-    String name = artifact + "-" + VERSION + "." + type;
-    copy(file, repository.resolve(Path.of("selaras", artifact, VERSION, name)));
   }
 
   private static void copy(Path from, Path to) throws IOException {

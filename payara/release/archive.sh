@@ -1,0 +1,40 @@
+#!/usr/bin/env bash
+# archive.sh VERSION: builds target/selaras-VERSION.tar.gz, with the node of assemble.sh and the Java libraries.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+version=$1
+release=target/release/selaras-$version
+
+checksum() {
+  if command -v sha1sum >/dev/null; then sha1sum; else shasum; fi | cut -d ' ' -f 1
+}
+
+# publish FILE ARTIFACT SUFFIX: adds a file to the release's Maven repository
+publish() {
+  local directory=$release/maven/selaras/$2/$version
+  mkdir -p "$directory"
+  cp "$1" "$directory/$2-$version$3"
+  checksum <"$1" >"$directory/$2-$version$3.sha1"
+}
+
+# publish_library MODULE ARTIFACT
+publish_library() {
+  publish "src/$1/target/.flattened-pom.xml" "$2" .pom
+  publish "target/$2.jar" "$2" .jar
+  publish "target/$2-sources.jar" "$2" -sources.jar
+}
+
+bash payara/release/assemble.sh "$version"
+publish_library client-jar selaras-client
+publish_library jms selaras-jms
+publish_library connector selaras-connector
+publish_library spring selaras-spring-boot-starter
+publish_library localnode selaras-testing
+publish target/selaras.rar selaras-connector .rar
+mkdir -p "$release/clients"
+cp target/selaras.rar target/selaras-client.jar target/selaras-jms.jar "$release/clients/"
+
+# fast compression, since nearly all of it is compressed already
+owner=(--owner=root:0 --group=root:0)
+if tar --version | grep -q bsdtar; then owner=(--uid 0 --gid 0); fi
+tar -C target/release "${owner[@]}" -cf - "selaras-$version" | gzip -1 >"target/selaras-$version.tar.gz"
