@@ -1,6 +1,7 @@
 /** The schedules, page by page, with their next and last times. They can be paused, run and deleted. */
 
 import { call, segment } from './api.js';
+import { addressOfJob } from './view.js';
 import { attempt } from './journal.js';
 import { action, cell, row, rowHead, updateChildren } from './rows.js';
 import { confirm } from './confirm.js';
@@ -43,7 +44,7 @@ function createRow({ schedule }) {
     cell('When', { className: 'line when' }),
     cell('Sends to', { className: 'line to' }),
     cell('Next', { className: 'next' }),
-    cell('Last', { className: 'last' }),
+    cell('Last', {}, el('span', { className: 'last' }), ' ', el('a', { className: 'last-job', hidden: true })),
     cell('Sent', { className: 'figure sent' }),
     cell('', { className: 'actions' },
       toggle,
@@ -55,17 +56,27 @@ function updateRow(line, schedule) {
   const put = (name, text) => write(line.querySelector(`.${name}`), text);
   const late = schedule.late_ms > LATE_MILLIS && `late by ${duration(schedule.late_ms)}`;
   const trouble = [late, schedule.error].filter(Boolean).join(': ');
-  put('why', [trouble, schedule.warning].filter(Boolean).join('; '));
+  put('why', [trouble, schedule.warning, schedule.last_job?.error].filter(Boolean).join('; '));
   put('when', schedule.cron ? `${schedule.cron} (${schedule.zone})` : `every ${time(schedule.every_ms)}`);
   put('to', schedule.queue ?? `topic ${schedule.topic}`);
   put('next', schedule.paused ? 'paused' : date(schedule.next_at));
   put('last', date(schedule.last_at));
+  showLastJob(line.querySelector('.last-job'), schedule.last_job);
   put('sent', number(schedule.sent));
   const toggle = line.querySelector('.toggle');
   const verb = schedule.paused ? 'Resume' : 'Pause';
   write(toggle, verb);
   toggle.dataset.verb = verb;
   toggle.setAttribute('aria-label', `${verb} ${schedule.schedule}`);
+}
+
+function showLastJob(link, job) {
+  link.hidden = !job;
+  if (job) {
+    write(link, job.state);
+    link.href = addressOfJob(job.queue, job.job_id);
+    link.title = `Job ${job.job_id}`;
+  }
 }
 
 async function change(schedule, verb) {
@@ -79,8 +90,8 @@ async function change(schedule, verb) {
 async function run(schedule) {
   if (await confirm({ title: `Run ${schedule} now?`, text: 'It sends its message once more.', verb: 'Run', harmless: true })) {
     await attempt(`Run of ${schedule}`, async () => {
-      const { message_id: id } = await call('POST', `/schedule/run/${segment(schedule)}`, {});
-      return `Message ${id} sent by ${schedule}`;
+      const { message_id: id, job_id: jobId } = await call('POST', `/schedule/run/${segment(schedule)}`, {});
+      return jobId ? `Job ${jobId} started by ${schedule}` : `Message ${id} sent by ${schedule}`;
     });
     refresh();
   }

@@ -15,6 +15,7 @@ import selaras.queue.property.PropertyType;
  * @param message the message of each time, without a delay, a name or a deduplication id
  * @param missed what becomes of times that are late by more than {@code missedAfter}
  * @param skipsWhileOpen whether a time is skipped while the latest message is still in its queue
+ * @param startsJobs whether each message is a job
  */
 public record ScheduleDefinition(
     Timing timing,
@@ -22,7 +23,7 @@ public record ScheduleDefinition(
     NewMessage message,
     Missed missed,
     Duration missedAfter,
-    boolean skipsWhileOpen) {
+    boolean skipsWhileOpen, boolean startsJobs) {
   public static final Duration DEFAULT_MISSED_AFTER = Duration.ofMinutes(1);
 
   /** The limit of a message with its properties, since lists show all of them. */
@@ -63,6 +64,6 @@ public record ScheduleDefinition(
   boolean continuesIn(ScheduleDefinition other) {
     return timing.equals(other.timing)
         && destination.equals(other.destination)
-        && message.key().equals(other.message.key());
+&& startsJobs == other.startsJobs && message.key().equals(other.message.key());
   }
 }

@@ -1,5 +1,10 @@
 package selaras.schedule;
 
+import selaras.job.Jobs;
+import selaras.job.JobName;
+import selaras.job.Job;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
@@ -20,4 +25,10 @@ public interface ScheduleOutlet {
 
   /** Lets a queue forget which times a schedule has sent to it, once no call can be under way. */
   void forget(String queue, String anyRequestId);
+
+  /** Returns a job, or empty if its record has expired. */
+  CompletableFuture<Optional<Job>> readJob(JobName name);
+
+  /** Returns how long a queue keeps the record of a finished job. Blocks. */
+  Duration jobRetention(String queue);
 }

@@ -1,5 +1,6 @@
 package selaras.schedule;
 
+import java.util.Optional;
 import java.time.Duration;
 import java.util.UUID;
 import selaras.access.Owner;
@@ -29,8 +30,9 @@ public record ScheduleState(
    * @param lastAt the time of the latest message, or 0
    * @param lastMessageId the id of that message, or an empty text
    * @param skippedAt the latest time that gave no message, or the first of several in a row; or 0
+   * @param lastJob null unless the latest message was a job. 0.7 nodes compare the stored JSON, so it must be absent then
    */
-  public record History(long sent, long lastAt, String lastMessageId, long skippedAt) {}
+  public record History(long sent, long lastAt, String lastMessageId, long skippedAt, LastJob lastJob) {}
 
   /**
    * Why the latest attempt to send has failed.
@@ -44,7 +46,7 @@ public record ScheduleState(
   static ScheduleState fresh() {
     String series = UUID.randomUUID().toString();
     return new ScheduleState(
-        series, "", 0, false, Timetable.NEVER, Refusal.NONE, new History(0, 0, "", 0));
+        series, "", 0, false, Timetable.NEVER, Refusal.NONE, new History(0, 0, "", 0, null));
   }
 
   /** Returns why the latest message was refused, or an empty text. */
@@ -84,7 +86,7 @@ public record ScheduleState(
 
   /** Forgets which times have been sent, so that earlier ones can be. */
   ScheduleState inNewSeries() {
-    History rest = new History(history.sent, 0, history.lastMessageId, 0);
+    History rest = new History(history.sent, 0, history.lastMessageId, 0, history.lastJob);
     return new ScheduleState(fresh().series, principal, revision, isPaused, next, refusal, rest);
   }
 
@@ -103,14 +105,31 @@ public record ScheduleState(
         .withSkipped(next);
   }
 
-  ScheduleState withSent(long time, String messageId) {
+  ScheduleState withSent(long time, String messageId, Optional<LastJob> job) {
     return messageId.equals(history.lastMessageId)
         ? this
-        : with(Refusal.NONE, new History(history.sent + 1, time, messageId, history.skippedAt));
+        : with(Refusal.NONE, new History(history.sent + 1, time, messageId, history.skippedAt, job.orElse(null)));
   }
 
   ScheduleState withSkipped(long time) {
-    return with(refusal, new History(history.sent, history.lastAt, history.lastMessageId, time));
+    return with(refusal, new History(history.sent, history.lastAt, history.lastMessageId, time, history.lastJob));
+  }
+
+  public Optional<LastJob> lastJob() {
+    return Optional.ofNullable(history.lastJob);
+  }
+
+  Optional<LastJob> openJob() {
+    return lastJob().filter(LastJob::isOpen);
+  }
+
+  ScheduleState withLastJob(LastJob job) {
+    return with(refusal, new History(history.sent, history.lastAt, history.lastMessageId, history.skippedAt, job));
+  }
+
+  /** Returns the next occurrence, or the time to check an open job if that is earlier. */
+  long dueAt(long jobCheck) {
+    return openJob().isPresent() && (next == Timetable.NEVER || jobCheck < next) ? jobCheck : next;
   }
 
   private ScheduleState with(Refusal its, History other) {

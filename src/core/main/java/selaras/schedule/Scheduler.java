@@ -1,5 +1,6 @@
 package selaras.schedule;
 
+import java.util.Optional;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ public final class Scheduler implements AutoCloseable {
 
   private static final Duration AFTER_FAILURE = Duration.ofMillis(200);
   private static final Duration AFTER_REFUSAL = Duration.ofSeconds(1);
+  private static final Duration MAX_BETWEEN_JOB_CHECKS = Duration.ofSeconds(30);
   private static final Duration STEP_IN_AFTER = Duration.ofSeconds(2);
 
   private final ScheduleStore store;
@@ -113,8 +115,28 @@ public final class Scheduler implements AutoCloseable {
   }
 
   private CompletableFuture<ScheduleStore.Advance> advance(Schedule schedule) {
+    long next = schedule.state().next();
+    if (next == Timetable.NEVER || next > schedule.readAt()) {
+      return Futures.begun(() -> checkJob(schedule)).exceptionally(failure -> moved(schedule, schedule.state()));
+    }
     return Futures.begun(() -> sendOrSkip(schedule))
-        .exceptionally(failure -> refused(schedule, describe(Futures.causeOf(failure))));
+        .exceptionally(failure -> refused(schedule, describe(Futures.causeOf(failure))))
+        .thenCompose(this::withPreviousJob);
+  }
+
+  /** Follows an open job, often enough to copy its outcome before its record expires. */
+  private CompletableFuture<ScheduleStore.Advance> checkJob(Schedule schedule) {
+    Duration retention = schedule.state().openJob().map(it -> outlet.jobRetention(it.queue())).orElse(Duration.ZERO);
+    long again = schedule.readAt() + Math.min(retention.toMillis() / 3, MAX_BETWEEN_JOB_CHECKS.toMillis());
+    return schedules.withCurrentJob(schedule)
+        .thenApply(it -> new ScheduleStore.Advance(schedule, it.state(), it.state().dueAt(again)));
+  }
+
+  /** A schedule whose runs are refused is always due, but must still follow its latest job. */
+  private CompletableFuture<ScheduleStore.Advance> withPreviousJob(ScheduleStore.Advance advance) {
+    return advance.to().error().isEmpty() ? CompletableFuture.completedFuture(advance)
+        : schedules.withCurrentJob(advance.from().with(advance.to()))
+            .thenApply(it -> new ScheduleStore.Advance(advance.from(), it.state(), advance.dueAt()));
   }
 
   private CompletableFuture<ScheduleStore.Advance> sendOrSkip(Schedule schedule) {
@@ -127,14 +149,17 @@ public final class Scheduler implements AutoCloseable {
     if (isHeldUp(schedule)) {
       return CompletableFuture.completedFuture(moved(schedule, onward.withSkipped(due.time())));
     }
-    Produce command = schedule.produce(due.time(), schedule.state().requestId(due.time()));
+Optional<LastJob> job = schedule.newJob(ScheduledJobIds.ofOccurrence(schedule, due.time()));
+    Produce command = schedule.produce(due.time(), schedule.state().requestId(due.time()), job);
     return outlet
         .sendOnce(schedule.definition().destination().queue(), command)
         .thenApply(
             outcome ->
-                outcome instanceof ProduceOutcome.Produced it
-                    ? moved(schedule, onward.withSent(due.time(), it.messageId()))
-                    : refused(schedule, describe(outcome)))
+                switch (outcome) {
+case ProduceOutcome.Produced it -> moved(schedule, onward.withSent(due.time(), it.messageId(), job));
+case ProduceOutcome.Duplicate it -> moved(schedule, onward.withSent(due.time(), it.messageId(), job));
+default -> refused(schedule, describe(outcome));
+})
         .exceptionallyCompose(
             failure ->
                 Futures.causeOf(failure) instanceof RequestSupersededException
@@ -151,7 +176,7 @@ public final class Scheduler implements AutoCloseable {
 
   /** A schedule that is still behind goes after the others that are due, so that none starves. */
   private static ScheduleStore.Advance moved(Schedule schedule, ScheduleState state) {
-    long next = state.next();
+    long next = schedule.with(state).dueAt();
     return new ScheduleStore.Advance(
         schedule, state, next == Timetable.NEVER ? next : Math.max(next, schedule.readAt()));
   }
@@ -186,7 +211,7 @@ public final class Scheduler implements AutoCloseable {
         sent.addAndGet(after.sent() - before.sent());
         skipped.addAndGet(after.skippedAt() == before.skippedAt() ? 0 : 1);
       } else if (after.sent() > before.sent()) {
-        schedules.noteSent(schedule, after.lastAt(), after.lastMessageId());
+        schedules.noteSent(schedule, after.lastAt(), after.lastMessageId(), advances.get(i).to().lastJob());
       }
     }
   }

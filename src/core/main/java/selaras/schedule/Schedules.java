@@ -1,5 +1,7 @@
 package selaras.schedule;
 
+import selaras.async.Futures;
+import java.util.concurrent.CompletableFuture;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
@@ -44,6 +46,9 @@ public final class Schedules {
 
     record OverLimit(LimitReached limit) implements Declaration {}
   }
+
+  /** The result of a manual run, with the id of its job if the schedule starts jobs. */
+  public record ManualRun(ProduceOutcome outcome, Optional<String> jobId) {}
 
   public Schedules(
       ScheduleStore store, ScheduleOutlet outlet, Timetables timetables, MemoryPolicy memory) {
@@ -138,6 +143,25 @@ public final class Schedules {
     return store.page(after, max).schedules();
   }
 
+  /** Returns the schedules with the current status of their latest jobs. Stores nothing. */
+  public List<Schedule> withCurrentJobs(List<Schedule> all) {
+    return Futures.await(Futures.all(all.stream().map(this::withCurrentJob).toList()));
+  }
+
+  /** Keeps the stored status if the job cannot be read now. */
+  CompletableFuture<Schedule> withCurrentJob(Schedule schedule) {
+    Optional<LastJob> open = schedule.state().openJob();
+    if (open.isEmpty()) {
+      return CompletableFuture.completedFuture(schedule);
+    }
+    return Futures.begun(() -> outlet.readJob(open.get().name()))
+        .thenApply(job -> schedule.with(schedule.state().withLastJob(open.get().updatedFrom(job))))
+        .exceptionally(failure -> {
+              LOG.log(Level.DEBUG, "cannot read the latest job of " + schedule.name(), failure);
+              return schedule;
+            });
+  }
+
   /** Returns by how much each schedule is late. */
   public Map<String, Duration> lateness() {
     return store.lateness();
@@ -162,32 +186,33 @@ public final class Schedules {
    * @param requestId the same id sends no second message
    * @return empty if there is no such schedule
    */
-  public Optional<ProduceOutcome> runNow(String name, Optional<String> requestId) {
+  public Optional<ManualRun> runNow(String name, Optional<String> requestId) {
     return get(name).map(it -> runNow(it, requestId.orElseGet(() -> UUID.randomUUID().toString())));
   }
 
-  private ProduceOutcome runNow(Schedule schedule, String requestId) {
+  private ManualRun runNow(Schedule schedule, String requestId) {
     long now = schedule.readAt();
+Optional<LastJob> job = schedule.newJob(ScheduledJobIds.ofManualRun(schedule, requestId));
     ProduceOutcome outcome =
-        outlet.send(schedule.definition().destination().queue(), schedule.produce(now, requestId));
+        outlet.send(schedule.definition().destination().queue(), schedule.produce(now, requestId, job));
     if (outcome instanceof ProduceOutcome.Produced it) {
       try {
-        noteSent(schedule, now, it.messageId());
+        noteSent(schedule, now, it.messageId(), job);
       } catch (QueueBusyException | StoreUnavailableException e) {
         throw new StoreUnavailableException(e.getMessage(), true, e);
       }
     }
-    return outcome;
+    return new ManualRun(outcome, job.map(LastJob::id));
   }
 
   /** Records a message, unless the schedule has been replaced or has recorded a later one. */
-  void noteSent(Schedule sender, long time, String messageId) {
+  void noteSent(Schedule sender, long time, String messageId, Optional<LastJob> job) {
     change(
         sender.name(),
         it ->
             it.state().series().equals(sender.state().series())
                     && it.state().history().lastAt() <= time
-                ? it.state().withSent(time, messageId)
+                ? it.state().withSent(time, messageId, job)
                 : it.state());
   }
 
@@ -198,7 +223,7 @@ public final class Schedules {
       if (after.equals(before.map(Schedule::state))) {
         return before;
       }
-      var advance = new ScheduleStore.Advance(before.get(), after.get(), after.get().next());
+      var advance = new ScheduleStore.Advance(before.get(), after.get(), before.get().with(after.get()).dueAt());
       if (store.advance(List.of(advance)).getFirst()) {
         return Optional.of(before.get().with(after.get()));
       }

@@ -3,7 +3,8 @@
 --   NAMES        sorted set of the names, all with score 0 and so in lexicographic order
 --   DEFINITIONS  hash: name -> what was declared
 --   STATES       hash: name -> how far the schedule has come
---   DUE          sorted set: name, scored by the ms when a node has to look at it; missing while it is paused
+--   DUE          sorted set: name, scored by the ms when a node has to look at it; missing while it is paused and
+--                has no open job
 --   CREATORS     hash: name -> principal, of schedules that were created by a caller with a name
 local schedules = {}
 

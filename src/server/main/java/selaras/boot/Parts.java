@@ -365,7 +365,7 @@ final class Parts {
       new RedisScheduleStore(store, Capacity.ofCluster("schedules", settings.schedulesMax, share));
 
   private final ScheduleOutlet scheduleOutlet =
-      new RedisScheduleOutlet(workQueue, partitionCalls, queueControls);
+      new RedisScheduleOutlet(workQueue, partitionCalls, queueControls, jobs);
 
   @Produces @Singleton
   final Schedules schedules = new Schedules(scheduleStore, scheduleOutlet, timetables, memory);

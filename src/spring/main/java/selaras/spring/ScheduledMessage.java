@@ -47,4 +47,7 @@ public @interface ScheduledMessage {
 
   /** Whether a time is skipped while the latest message is still in the queue. */
   boolean skipWhileOpen() default false;
+
+  /** Whether each run is a job, whose result is the method's return value. Requires 0.8 nodes. */
+  boolean job() default false;
 }

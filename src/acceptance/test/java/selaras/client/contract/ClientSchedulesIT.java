@@ -1,5 +1,7 @@
 package selaras.client.contract;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.ZoneId;
@@ -46,6 +48,27 @@ final class ClientSchedulesIT {
 
       schedules.delete(name);
       assertThat(schedules.get(name)).isEmpty();
+    }
+  }
+
+  @Test
+  void scheduledJob_hasAResult_andItsScheduleShowsTheOutcome() {
+    String name = "reports/" + UUID.randomUUID();
+    ScheduleSpec jobs = ScheduleSpec.cron("0 0 29 2 *", ZoneId.of("UTC")).withMessage(6).asJob();
+    try (Selaras selaras = Selaras.connect(TestCluster.shared().addresses(), Options.defaults())) {
+      ManagedSchedules schedules = selaras.schedules();
+      assertThatThrownBy(() -> schedules.declare(name, jobs.toTopic(name))).hasMessageContaining("a topic has no jobs");
+      assertThatThrownBy(() -> schedules.declare(name, jobs.toQueue(name).withKey("k".repeat(250)))).hasMessageContaining("shorten them");
+      schedules.declare(name, schedules.declare(name, jobs.toQueue(name)).spec());
+      selaras.work(name, 1, Integer.class, (number, job) -> number * 7);
+
+      String id = schedules.runNow(name);
+
+      assertThat(selaras.job(name, id).result(Integer.class, Duration.ofSeconds(30))).isEqualTo(42);
+      ScheduleStatus.LastRun last = schedules.get(name).orElseThrow().lastJob().orElseThrow();
+      assertThat(last.id()).isEqualTo(id);
+      assertThat(last.state()).isEqualTo("succeeded");
+      schedules.delete(name);
     }
   }
 }

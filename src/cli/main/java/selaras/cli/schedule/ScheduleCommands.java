@@ -56,7 +56,7 @@ public final class ScheduleCommands {
             .column("TOPIC", "topic")
             .column("NEXT", schedule -> time(schedule, "next_at"))
             .column("LAST", schedule -> time(schedule, "last_at"))
-            .column("STATE", ScheduleCommands::state);
+            .column("STATE", ScheduleCommands::state).column("LAST JOB", ScheduleCommands::lastJobState);
     String after = "";
     while (true) {
       List<JsonObject> page =
@@ -78,6 +78,7 @@ public final class ScheduleCommands {
       Stream.of("next_at", "last_at", "skipped_at")
           .filter(schedule::has)
           .forEach(member -> schedule.addProperty(member, time(schedule, member)));
+flattenLastJob(schedule);
     }
     TextTable.writeMembers(terminal, schedule);
   }
@@ -98,7 +99,7 @@ public final class ScheduleCommands {
         ClusterCalls.successful(
             cluster.attempt(
                 id -> ApiCall.post(path("run/", name).with("request_id", id), new JsonObject())));
-    terminal.result(answer, ("sent " + JsonFields.text(answer, "message_id")).strip());
+    terminal.result(answer, answer.has("job_id") ? "submitted " + JsonFields.text(answer, "job_id") : ("sent " + JsonFields.text(answer, "message_id")).strip());
   }
 
   @Command(description = "Deletes a schedule. Its messages stay.")
@@ -136,6 +137,17 @@ public final class ScheduleCommands {
     return schedule.has("cron")
         ? JsonFields.text(schedule, "cron") + " " + JsonFields.text(schedule, "zone")
         : "every " + JsonFields.readable(schedule, "every_ms");
+  }
+
+  private static String lastJobState(JsonObject schedule) {
+    return schedule.get("last_job") instanceof JsonObject job ? JsonFields.text(job, "state") : "";
+  }
+
+  private static void flattenLastJob(JsonObject schedule) {
+    if (schedule.remove("last_job") instanceof JsonObject job) {
+      schedule.add("last_job", job.get("job_id"));
+      Stream.of("state", "reason", "error").filter(job::has).forEach(field -> schedule.add("last_job_" + field, job.get(field)));
+    }
   }
 
   private static String state(JsonObject schedule) {

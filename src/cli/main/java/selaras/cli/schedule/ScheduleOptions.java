@@ -48,6 +48,9 @@ final class ScheduleOptions {
       description = "Skips a run while the previous message is still in the queue.")
   boolean skipsWhileOpen;
 
+  @Option(names = "--job", description = "Makes each run a job, with a state and a result.")
+  boolean startsJobs;
+
   @Mixin final ContentOptions content = new ContentOptions();
 
   /** Returns the definition as the API takes it. */
@@ -76,6 +79,9 @@ final class ScheduleOptions {
             missedAfter,
             "skip_while_open",
             skipsWhileOpen);
+if (startsJobs) {
+definition.addProperty("job", true);
+}
     definition.asMap().putAll(content.entry(message, "the message").asMap());
     return definition;
   }

@@ -101,6 +101,11 @@ public record ScheduleSpec(
     return with("skip_while_open", skips);
   }
 
+  /** Makes each run a job, with a state and a result. Requires a queue, and 0.8 nodes. */
+  public ScheduleSpec asJob() {
+    return with("job", true);
+  }
+
   private ScheduleSpec with(String member, Object value) {
     Map<String, Object> changed = new HashMap<>(members);
     changed.put(member, value);

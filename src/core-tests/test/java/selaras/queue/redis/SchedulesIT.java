@@ -1,5 +1,10 @@
 package selaras.queue.redis;
 
+import selaras.queue.LeaseCommand;
+import selaras.schedule.Timetable;
+import selaras.schedule.LastJob;
+import selaras.job.redis.RedisJobs;
+import selaras.job.redis.FormerQueues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -57,7 +62,8 @@ class SchedulesIT extends QueueOnOneNode {
     store =
         new RedisScheduleStore(
             queues.store, Capacity.ofCluster("schedules", 4, new PrincipalShare(50)));
-    outlet = new RedisScheduleOutlet(queues.work, queues.calls, queues.controls);
+var jobs = new RedisJobs(queues.catalog, queues.calls, new FormerQueues(queues.store, queues.catalog, queues.work));
+    outlet = new RedisScheduleOutlet(queues.work, queues.calls, queues.controls, jobs);
     schedules = new Schedules(store, outlet, new CronTimetables(), MemoryPolicy.unlimited());
     schedules.list("", 10).forEach(it -> schedules.delete(it.name()));
   }
@@ -69,7 +75,11 @@ class SchedulesIT extends QueueOnOneNode {
         Sent.with(body, "", 7, DAY),
         missed,
         DAY,
-        skipsWhileOpen);
+        skipsWhileOpen, false);
+  }
+
+  private ScheduleDefinition dailyJob(String key) {
+    return new ScheduleDefinition(new Timing.Every(DAY), new Destination(orders, false), Sent.with("1", key, 7, DAY), Missed.ALL, DAY, false, true);
   }
 
   private Schedule declare(ScheduleDefinition definition) {
@@ -143,7 +153,7 @@ class SchedulesIT extends QueueOnOneNode {
     assertThat(message.properties())
         .containsEntry("selaras_schedule", MessageProperty.string("daily"));
     assertThat(current().state().history())
-        .isEqualTo(new ScheduleState.History(1, before.state().next(), message.id(), 0));
+        .isEqualTo(new ScheduleState.History(1, before.state().next(), message.id(), 0, null));
   }
 
   /** The latest of the five times is less than a day late, and so is not missed. */
@@ -213,7 +223,7 @@ class SchedulesIT extends QueueOnOneNode {
   @Test
   void skipWhileOpen_skipsUntilTheLatestMessageIsSettled() {
     declare(daily("1", Missed.ALL, true));
-    ProduceOutcome first = schedules.runNow("daily", Optional.of("r")).orElseThrow();
+    Schedules.ManualRun first = schedules.runNow("daily", Optional.of("r")).orElseThrow();
     assertThat(schedules.runNow("daily", Optional.of("r"))).contains(first);
     Delivery open = queues.take(orders);
 
@@ -321,5 +331,42 @@ class SchedulesIT extends QueueOnOneNode {
             .toList();
     assertThat(outcomes).containsExactly("", "", "ann", "", "", "", "all");
     assertThat(schedules.list("1", 2)).extracting(Schedule::name).containsExactly("2", "4");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', daily@", "a}b, {a}b}daily@"})
+  void eachRun_startsOneJob_evenIfItIsRepeated(String key, String prefix) {
+    queues.define(orders, Sent.roomy(4, Ordering.FIFO));
+    declare(dailyJob(key));
+    fallBehind(3);
+    ScheduleStore dying = beforeAdvance(() -> { throw new IllegalStateException("killed"); });
+    assertThatThrownBy(() -> catchUp(dying)).hasMessage("killed");
+    catchUp(store);
+    Schedules.ManualRun manual = schedules.runNow("daily", Optional.of("r")).orElseThrow();
+
+    assertThat(schedules.runNow("daily", Optional.of("r"))).contains(manual);
+    assertThat(current().definition()).isEqualTo(dailyJob(key));
+    assertThat(current().state().lastJob().map(LastJob::id)).isEqualTo(manual.jobId());
+    assertThat(queues.consume(orders, 10, Sent.HOUR)).map(it -> it.message().terms().jobId().orElseThrow())
+        .hasSize(4).doesNotHaveDuplicates().allMatch(id -> id.startsWith(prefix));
+  }
+
+  @Test
+  void outcomeOfTheLastJob_isStoredInTheSchedule_evenWhileItIsPaused() {
+    declare(dailyJob(""));
+    fallBehind(1);
+    catchUp(store);
+    schedules.pause("daily");
+    String receipt = queues.take(orders).receipt().toString();
+    assertThat(schedules.withCurrentJobs(List.of(current())).getFirst().state().lastJob()).map(LastJob::state).contains("running");
+    queues.queue.settle(orders, new LeaseCommand.Reject(receipt, "no <data>", Optional.empty()));
+
+    Eventually.holds("the outcome is copied", Duration.ofSeconds(30), () -> {
+          catchUp(store);
+          return current().state().lastJob().orElseThrow().state().equals("failed");
+        });
+    assertThat(current().state().lastJob()).map(LastJob::error).contains("no <data>");
+    assertThat(current().state().history().sent()).isOne();
+    assertThat(store.due(Duration.ZERO, 1).firstDue()).isEqualTo(Timetable.NEVER);
   }
 }

@@ -1,5 +1,7 @@
 package selaras.store.redis;
 
+import selaras.job.redis.RedisJobs;
+import selaras.job.redis.FormerQueues;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -115,7 +117,8 @@ final class RedisBackedNode implements AutoCloseable {
     controls = new RedisQueueControls(store.scripts(), catalog, calls);
     var declared =
         new RedisScheduleStore(store, Capacity.ofCluster("schedules", 10, PrincipalShare.WHOLE));
-    var outlet = new RedisScheduleOutlet(work, calls, controls);
+var jobs = new RedisJobs(catalog, calls, new FormerQueues(store, catalog, work));
+    var outlet = new RedisScheduleOutlet(work, calls, controls, jobs);
     schedules = new Schedules(declared, outlet, new CronTimetables(), MemoryPolicy.unlimited());
     scheduler = new Scheduler(declared, outlet, new CronTimetables(), schedules);
     mirror = new RedisMirror(self, store, "selaras:locks");

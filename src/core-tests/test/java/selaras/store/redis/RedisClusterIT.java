@@ -158,7 +158,7 @@ class RedisClusterIT {
               message,
               ScheduleDefinition.Missed.ALL,
               FAILOVER,
-              true);
+              true, false);
       one.schedules.declare(Owner.NOBODY, queue, definition, Optional.empty());
     }
 

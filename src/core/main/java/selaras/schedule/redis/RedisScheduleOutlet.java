@@ -1,5 +1,9 @@
 package selaras.schedule.redis;
 
+import selaras.job.Jobs;
+import selaras.job.JobName;
+import selaras.job.Job;
+import java.util.Optional;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +17,7 @@ import selaras.queue.redis.PartitionCalls;
 import selaras.schedule.ScheduleOutlet;
 
 /** Sends the messages of schedules on the path of all other messages. Thread-safe. */
-public record RedisScheduleOutlet(WorkQueue work, PartitionCalls calls, QueueControls controls)
+public record RedisScheduleOutlet(WorkQueue work, PartitionCalls calls, QueueControls controls, Jobs jobs)
     implements ScheduleOutlet {
   /** Longer than a cluster may stop between storing a message and recording that. */
   private static final Duration POSITION_KEPT = Duration.ofDays(30);
@@ -39,5 +43,15 @@ public record RedisScheduleOutlet(WorkQueue work, PartitionCalls calls, QueueCon
   @Override
   public void forget(String queue, String anyRequestId) {
     calls.forgetSeries(queue, anyRequestId, LATE_CALLS);
+  }
+
+  @Override
+  public CompletableFuture<Optional<Job>> readJob(JobName name) {
+    return jobs.read(name, false);
+  }
+
+  @Override
+  public Duration jobRetention(String queue) {
+    return calls.withQueueBlocking(queue, it -> it.definition().policy().jobs().retention());
   }
 }

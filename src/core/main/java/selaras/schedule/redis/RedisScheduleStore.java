@@ -34,7 +34,7 @@ public final class RedisScheduleStore implements ScheduleStore {
 
   private static final String PREFIX = "selaras:q:{schedules}:";
 
-  /** The key that exists while a schedule is not paused. */
+  /** The key that exists while a schedule is not paused, or has an open job. */
   private static final String RUNNING = PREFIX + "due";
 
   private static final Gson GSON = new Gson();
@@ -88,7 +88,7 @@ public final class RedisScheduleStore implements ScheduleStore {
             .data("definition", GSON.toJson(StoredDefinition.of(after.definition())))
             .data("expected", before.map(GSON::toJson).orElse(""))
             .data("new", GSON.toJson(after.state()))
-            .data("due", after.state().next());
+            .data("due", after.dueAt());
     Object reply = scripts.retryAndWait(Capacities.within(capacity, creator, call));
     return Capacities.limitIn(reply, capacity, creator)
         .<Written>map(Written.OverLimit::new)

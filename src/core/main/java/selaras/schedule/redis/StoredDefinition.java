@@ -18,6 +18,7 @@ import selaras.schedule.Timing;
  *
  * @param cron null for an interval, like the zone
  * @param key null for none
+ * @param startsJobs null unless it is true, which keeps the format of 0.7
  */
 record StoredDefinition(
     String cron,
@@ -32,7 +33,7 @@ record StoredDefinition(
     List<StoredProperty> properties,
     String missed,
     long missedAfterMs,
-    boolean skipsWhileOpen) {
+    boolean skipsWhileOpen, Boolean startsJobs) {
   record StoredProperty(String name, String type, String text, String label) {
     static StoredProperty of(Map.Entry<String, MessageProperty> named) {
       MessageProperty it = named.getValue();
@@ -60,7 +61,7 @@ record StoredDefinition(
         message.properties().entrySet().stream().map(StoredProperty::of).toList(),
         definition.missed().name(),
         definition.missedAfter().toMillis(),
-        definition.skipsWhileOpen());
+        definition.skipsWhileOpen(), definition.startsJobs() ? true : null);
   }
 
   ScheduleDefinition definition() {
@@ -76,6 +77,6 @@ record StoredDefinition(
             .withTerms(MessageTerms.of(priority, Duration.ofMillis(ttlMs))),
         ScheduleDefinition.Missed.valueOf(missed),
         Duration.ofMillis(missedAfterMs),
-        skipsWhileOpen);
+skipsWhileOpen, startsJobs != null);
   }
 }

@@ -1,5 +1,11 @@
 package selaras.web.schedule;
 
+import selaras.schedule.ScheduledJobIds;
+import selaras.schedule.LastJob;
+import selaras.store.UpgradeLevel;
+import selaras.store.UpgradeGate;
+import selaras.web.http.RequestLimits;
+import selaras.web.http.NameChecks;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.DateTimeException;
@@ -31,13 +37,15 @@ import selaras.web.queue.MessageTemplates;
 class ScheduleJson {
   /** The members that {@link #definition} reads. */
   static final String MEMBERS =
-      "cron zone every_ms queue topic missed missed_after_ms skip_while_open "
+      "cron zone every_ms queue topic missed missed_after_ms skip_while_open job "
           + MessageTemplates.MEMBERS;
 
   private static final Duration MAX_MISSED_AFTER = Duration.ofDays(366);
 
   @Inject private MessageTemplates messages;
   @Inject private Timetables timetables;
+@Inject private RequestLimits limits;
+@Inject private UpgradeGate gate;
 
   ScheduleDefinition definition(Body body) {
     ScheduleDefinition.Destination destination = destination(body);
@@ -54,7 +62,21 @@ class ScheduleJson {
         ScheduleDefinition.Missed.valueOf(missed.toUpperCase(Locale.ROOT)),
         time(body, "missed_after_ms", MAX_MISSED_AFTER)
             .orElse(ScheduleDefinition.DEFAULT_MISSED_AFTER),
-        skipsWhileOpen);
+        skipsWhileOpen, startsJobs(body, destination));
+  }
+
+  private boolean startsJobs(Body body, ScheduleDefinition.Destination destination) {
+    if (!body.flag("job")) {
+      return false;
+    } else if (destination.isTopic()) {
+      throw Problem.badMember("job", "needs a queue; a topic has no jobs");
+    }
+    int excess = ScheduledJobIds.maxLength(body.call().name(), body.optionalName("key")) - limits.nameChars();
+    if (excess > 0) {
+      throw Problem.badMember("job", "job ids contain the schedule's name and key; shorten them by " + excess + " characters");
+    }
+    gate.require(UpgradeLevel.RELEASE_0_8, "scheduled jobs");
+    return true;
   }
 
   /** Throws a 403 unless the caller could send there itself. */
@@ -125,6 +147,19 @@ class ScheduleJson {
     return message;
   }
 
+  /** Adds a schedule, and its latest job if the caller may look at that job's queue. */
+  JsonAnswer write(JsonAnswer answer, Schedule schedule, NameChecks rights) {
+    return write(answer, schedule).with("last_job", schedule.state().lastJob()
+        .filter(it -> rights.may(Right.LOOK, NameKind.QUEUE, it.queue())).map(ScheduleJson::describe).orElse(null));
+  }
+
+  private static JsonAnswer describe(LastJob job) {
+    return new JsonAnswer().with("queue", job.queue()).with("job_id", job.id()).with("state", job.state())
+        .with("reason", job.reason().isEmpty() ? null : job.reason())
+        .with("error", job.error().isEmpty() ? null : job.error())
+        .withPositive("ended_at", job.endedAt());
+  }
+
   /** Adds all that was declared, under the same names, and then the state. */
   JsonAnswer write(JsonAnswer answer, Schedule schedule) {
     answer.with("schedule", schedule.name());
@@ -153,6 +188,7 @@ class ScheduleJson {
         .with("missed", definition.missed().name().toLowerCase(Locale.ROOT))
         .with("missed_after_ms", definition.missedAfter().toMillis())
         .with("skip_while_open", definition.skipsWhileOpen())
+.withFlag("job", definition.startsJobs())
         .with("warning", timetables.warning(definition.timing()).orElse(null));
   }
 }

@@ -1,5 +1,6 @@
 package selaras.web.schedule;
 
+import java.util.List;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -50,7 +51,7 @@ public class ScheduleResource {
     return switch (schedules.declare(body.call().owner(), name, json.definition(body), isPaused)) {
       case Schedules.Declaration.Declared it ->
           Response.status(it.isNew() ? 201 : 200)
-              .entity(json.write(JsonAnswer.success(), it.schedule()))
+              .entity(described(body.call(), Optional.of(it.schedule())))
               .build();
       case Schedules.Declaration.OverLimit it -> throw Problem.tooMany(it.limit());
     };
@@ -72,7 +73,7 @@ public class ScheduleResource {
   @RequiresRole(Role.READER)
   @RequiresRight(to = Right.LOOK, on = NameKind.SCHEDULE)
   public JsonAnswer get(@Context Call call) {
-    return described(schedules.get(call.name()));
+    return described(call, schedules.get(call.name()));
   }
 
   /** Deletes a schedule. It succeeds also if there is none, so that it can be repeated. */
@@ -90,7 +91,7 @@ public class ScheduleResource {
   @RequiresRole(Role.OPERATOR)
   @RequiresRight(to = Right.MANAGE, on = NameKind.SCHEDULE)
   public JsonAnswer pause(@Context Call call) {
-    return described(schedules.pause(call.name()));
+    return described(call, schedules.pause(call.name()));
   }
 
   @POST
@@ -98,7 +99,7 @@ public class ScheduleResource {
   @RequiresRole(Role.OPERATOR)
   @RequiresRight(to = Right.MANAGE, on = NameKind.SCHEDULE)
   public JsonAnswer resume(@Context Call call) {
-    return described(schedules.resume(sendingName(call)));
+    return described(call, schedules.resume(sendingName(call)));
   }
 
   /** Sends the message of a schedule now. */
@@ -109,9 +110,8 @@ public class ScheduleResource {
   @Reads(query = "request_id")
   public JsonAnswer run(@Context Call call) {
     String name = sendingName(call);
-    return MessageTemplates.sent(
-        JsonAnswer.success().with("schedule", name),
-        schedules.runNow(name, call.query().requestId()).orElseThrow(ScheduleResource::noSchedule));
+Schedules.ManualRun run = schedules.runNow(name, call.query().requestId()).orElseThrow(ScheduleResource::noSchedule);
+return MessageTemplates.sent(JsonAnswer.success().with("schedule", name), run.outcome()).with("job_id", run.jobId().orElse(null));
   }
 
   /** Returns the name of a schedule that is to send. Somebody else may have declared where to. */
@@ -124,8 +124,9 @@ public class ScheduleResource {
     return call.name();
   }
 
-  private JsonAnswer described(Optional<Schedule> schedule) {
-    return json.write(JsonAnswer.success(), schedule.orElseThrow(ScheduleResource::noSchedule));
+  private JsonAnswer described(Call call, Optional<Schedule> schedule) {
+List<Schedule> found = List.of(schedule.orElseThrow(ScheduleResource::noSchedule));
+return json.write(JsonAnswer.success(), schedules.withCurrentJobs(found).getFirst(), call.rights());
   }
 
   private static Problem noSchedule() {

@@ -44,15 +44,15 @@ public class SchedulesResource {
   }
 
   private List<JsonAnswer> page(NameChecks rights, String after, int max) {
-    return rights
+List<Schedule> page = rights
         .page(
             schedules::list,
             it -> rights.sees(NameKind.SCHEDULE, it.name()),
             Schedule::name,
             after,
-            max)
-        .stream()
-        .map(it -> json.write(new JsonAnswer(), it))
+max);
+return schedules.withCurrentJobs(page).stream()
+        .map(it -> json.write(new JsonAnswer(), it, rights))
         .toList();
   }
 }
