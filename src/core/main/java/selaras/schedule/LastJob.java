@@ -7,13 +7,15 @@ import selaras.job.JobState;
 
 /**
  * A schedule's copy of its latest job's status. It outlives the job's record, which has usually
- * expired by the next run of a weekly schedule. Its JSON is stored, so the component names must stay.
+ * expired by the next run of a weekly schedule. Its JSON is stored, so the component names must
+ * stay.
  *
  * @param state a job state, or {@code unknown} if the record expired before any node saw it end
  * @param error the beginning of the latest error
  * @param endedAt 0 until the job has ended
  */
-public record LastJob(String queue, String id, String state, String reason, String error, long endedAt) {
+public record LastJob(
+    String queue, String id, String state, String reason, String error, long endedAt) {
   private static final String UNKNOWN = "unknown";
   private static final int MAX_ERROR_CHARS = 300;
 
@@ -30,7 +32,15 @@ public record LastJob(String queue, String id, String state, String reason, Stri
   }
 
   LastJob updatedFrom(Optional<Job> job) {
-    return job.map(it -> new LastJob(queue, id, it.state().word(), it.status().reason(), truncated(it.status().error()), it.times().ended()))
+    return job.map(
+            it ->
+                new LastJob(
+                    queue,
+                    id,
+                    it.state().word(),
+                    it.status().reason(),
+                    truncated(it.status().error()),
+                    it.times().ended()))
         .orElse(new LastJob(queue, id, UNKNOWN, "", "", 0));
   }
 

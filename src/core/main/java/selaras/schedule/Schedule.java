@@ -1,9 +1,9 @@
 package selaras.schedule;
 
-import selaras.queue.NewMessage;
 import java.util.List;
 import java.util.Optional;
 import selaras.access.Owner;
+import selaras.queue.NewMessage;
 import selaras.queue.Produce;
 
 /**
@@ -17,7 +17,7 @@ public record Schedule(
 
   /** Returns the command that produces the message of a time. */
   Produce produce(long time, String requestId, Optional<LastJob> job) {
-NewMessage message = definition.messageAt(name, time);
+    NewMessage message = definition.messageAt(name, time);
     return new Produce(
         List.of(message.withTerms(message.terms().asJob(job.map(LastJob::id)))),
         Optional.of(requestId),
@@ -27,7 +27,9 @@ NewMessage message = definition.messageAt(name, time);
 
   /** Returns the job that a run starts, or empty if the schedule sends plain messages. */
   Optional<LastJob> newJob(String id) {
-    return definition.startsJobs() ? Optional.of(LastJob.submitted(definition.destination().name(), id)) : Optional.empty();
+    return definition.startsJobs()
+        ? Optional.of(LastJob.submitted(definition.destination().name(), id))
+        : Optional.empty();
   }
 
   /** Returns when a node has to look at the schedule again, or {@link Timetable#NEVER}. */

@@ -23,7 +23,8 @@ public record ScheduleDefinition(
     NewMessage message,
     Missed missed,
     Duration missedAfter,
-    boolean skipsWhileOpen, boolean startsJobs) {
+    boolean skipsWhileOpen,
+    boolean startsJobs) {
   public static final Duration DEFAULT_MISSED_AFTER = Duration.ofMinutes(1);
 
   /** The limit of a message with its properties, since lists show all of them. */
@@ -64,6 +65,7 @@ public record ScheduleDefinition(
   boolean continuesIn(ScheduleDefinition other) {
     return timing.equals(other.timing)
         && destination.equals(other.destination)
-&& startsJobs == other.startsJobs && message.key().equals(other.message.key());
+        && startsJobs == other.startsJobs
+        && message.key().equals(other.message.key());
   }
 }

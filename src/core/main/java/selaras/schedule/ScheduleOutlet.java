@@ -1,11 +1,10 @@
 package selaras.schedule;
 
-import selaras.job.Jobs;
-import selaras.job.JobName;
-import selaras.job.Job;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import selaras.job.Job;
+import selaras.job.JobName;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 

@@ -1,7 +1,7 @@
 package selaras.schedule;
 
-import java.util.Optional;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import selaras.access.Owner;
 
@@ -30,9 +30,11 @@ public record ScheduleState(
    * @param lastAt the time of the latest message, or 0
    * @param lastMessageId the id of that message, or an empty text
    * @param skippedAt the latest time that gave no message, or the first of several in a row; or 0
-   * @param lastJob null unless the latest message was a job. 0.7 nodes compare the stored JSON, so it must be absent then
+   * @param lastJob null unless the latest message was a job. 0.7 nodes compare the stored JSON, so
+   *     it must be absent then
    */
-  public record History(long sent, long lastAt, String lastMessageId, long skippedAt, LastJob lastJob) {}
+  public record History(
+      long sent, long lastAt, String lastMessageId, long skippedAt, LastJob lastJob) {}
 
   /**
    * Why the latest attempt to send has failed.
@@ -108,11 +110,15 @@ public record ScheduleState(
   ScheduleState withSent(long time, String messageId, Optional<LastJob> job) {
     return messageId.equals(history.lastMessageId)
         ? this
-        : with(Refusal.NONE, new History(history.sent + 1, time, messageId, history.skippedAt, job.orElse(null)));
+        : with(
+            Refusal.NONE,
+            new History(history.sent + 1, time, messageId, history.skippedAt, job.orElse(null)));
   }
 
   ScheduleState withSkipped(long time) {
-    return with(refusal, new History(history.sent, history.lastAt, history.lastMessageId, time, history.lastJob));
+    return with(
+        refusal,
+        new History(history.sent, history.lastAt, history.lastMessageId, time, history.lastJob));
   }
 
   public Optional<LastJob> lastJob() {
@@ -124,7 +130,9 @@ public record ScheduleState(
   }
 
   ScheduleState withLastJob(LastJob job) {
-    return with(refusal, new History(history.sent, history.lastAt, history.lastMessageId, history.skippedAt, job));
+    return with(
+        refusal,
+        new History(history.sent, history.lastAt, history.lastMessageId, history.skippedAt, job));
   }
 
   /** Returns the next occurrence, or the time to check an open job if that is earlier. */

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Names the jobs of schedules, as in {@code nightly@2026-07-01T02:30:00Z-3fa85f64-5717}. Every retry
- * of a run gets the same id, and therefore the same partition. The suffix cannot be guessed, so no
- * other sender can take the id first.
+ * Names the jobs of schedules, as in {@code nightly@2026-07-01T02:30:00Z-3fa85f64-5717}. Every
+ * retry of a run gets the same id, and therefore the same partition. The suffix cannot be guessed,
+ * so no other sender can take the id first.
  */
 public final class ScheduledJobIds {
   private static final int SUFFIX_CHARS = 13;
@@ -35,7 +35,11 @@ public final class ScheduledJobIds {
   }
 
   private static String id(Schedule schedule, String label, String run) {
-    return id(schedule.name(), schedule.definition().message().key(), label, schedule.state().series() + run);
+    return id(
+        schedule.name(),
+        schedule.definition().message().key(),
+        label,
+        schedule.state().series() + run);
   }
 
   /** The key selects the partition, and ends at the id's last closing brace. */

@@ -1,11 +1,11 @@
 package selaras.schedule;
 
-import java.util.Optional;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -117,7 +117,8 @@ public final class Scheduler implements AutoCloseable {
   private CompletableFuture<ScheduleStore.Advance> advance(Schedule schedule) {
     long next = schedule.state().next();
     if (next == Timetable.NEVER || next > schedule.readAt()) {
-      return Futures.begun(() -> checkJob(schedule)).exceptionally(failure -> moved(schedule, schedule.state()));
+      return Futures.begun(() -> checkJob(schedule))
+          .exceptionally(failure -> moved(schedule, schedule.state()));
     }
     return Futures.begun(() -> sendOrSkip(schedule))
         .exceptionally(failure -> refused(schedule, describe(Futures.causeOf(failure))))
@@ -126,17 +127,23 @@ public final class Scheduler implements AutoCloseable {
 
   /** Follows an open job, often enough to copy its outcome before its record expires. */
   private CompletableFuture<ScheduleStore.Advance> checkJob(Schedule schedule) {
-    Duration retention = schedule.state().openJob().map(it -> outlet.jobRetention(it.queue())).orElse(Duration.ZERO);
-    long again = schedule.readAt() + Math.min(retention.toMillis() / 3, MAX_BETWEEN_JOB_CHECKS.toMillis());
-    return schedules.withCurrentJob(schedule)
+    Duration retention =
+        schedule.state().openJob().map(it -> outlet.jobRetention(it.queue())).orElse(Duration.ZERO);
+    long again =
+        schedule.readAt() + Math.min(retention.toMillis() / 3, MAX_BETWEEN_JOB_CHECKS.toMillis());
+    return schedules
+        .withCurrentJob(schedule)
         .thenApply(it -> new ScheduleStore.Advance(schedule, it.state(), it.state().dueAt(again)));
   }
 
   /** A schedule whose runs are refused is always due, but must still follow its latest job. */
   private CompletableFuture<ScheduleStore.Advance> withPreviousJob(ScheduleStore.Advance advance) {
-    return advance.to().error().isEmpty() ? CompletableFuture.completedFuture(advance)
-        : schedules.withCurrentJob(advance.from().with(advance.to()))
-            .thenApply(it -> new ScheduleStore.Advance(advance.from(), it.state(), advance.dueAt()));
+    return advance.to().error().isEmpty()
+        ? CompletableFuture.completedFuture(advance)
+        : schedules
+            .withCurrentJob(advance.from().with(advance.to()))
+            .thenApply(
+                it -> new ScheduleStore.Advance(advance.from(), it.state(), advance.dueAt()));
   }
 
   private CompletableFuture<ScheduleStore.Advance> sendOrSkip(Schedule schedule) {
@@ -149,17 +156,19 @@ public final class Scheduler implements AutoCloseable {
     if (isHeldUp(schedule)) {
       return CompletableFuture.completedFuture(moved(schedule, onward.withSkipped(due.time())));
     }
-Optional<LastJob> job = schedule.newJob(ScheduledJobIds.ofOccurrence(schedule, due.time()));
+    Optional<LastJob> job = schedule.newJob(ScheduledJobIds.ofOccurrence(schedule, due.time()));
     Produce command = schedule.produce(due.time(), schedule.state().requestId(due.time()), job);
     return outlet
         .sendOnce(schedule.definition().destination().queue(), command)
         .thenApply(
             outcome ->
                 switch (outcome) {
-case ProduceOutcome.Produced it -> moved(schedule, onward.withSent(due.time(), it.messageId(), job));
-case ProduceOutcome.Duplicate it -> moved(schedule, onward.withSent(due.time(), it.messageId(), job));
-default -> refused(schedule, describe(outcome));
-})
+                  case ProduceOutcome.Produced it ->
+                      moved(schedule, onward.withSent(due.time(), it.messageId(), job));
+                  case ProduceOutcome.Duplicate it ->
+                      moved(schedule, onward.withSent(due.time(), it.messageId(), job));
+                  default -> refused(schedule, describe(outcome));
+                })
         .exceptionallyCompose(
             failure ->
                 Futures.causeOf(failure) instanceof RequestSupersededException
@@ -211,7 +220,8 @@ default -> refused(schedule, describe(outcome));
         sent.addAndGet(after.sent() - before.sent());
         skipped.addAndGet(after.skippedAt() == before.skippedAt() ? 0 : 1);
       } else if (after.sent() > before.sent()) {
-        schedules.noteSent(schedule, after.lastAt(), after.lastMessageId(), advances.get(i).to().lastJob());
+        schedules.noteSent(
+            schedule, after.lastAt(), after.lastMessageId(), advances.get(i).to().lastJob());
       }
     }
   }

@@ -1,16 +1,16 @@
 package selaras.schedule;
 
-import selaras.async.Futures;
-import java.util.concurrent.CompletableFuture;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import selaras.access.LimitReached;
 import selaras.access.Owner;
+import selaras.async.Futures;
 import selaras.memory.Account;
 import selaras.memory.MemoryPolicy;
 import selaras.memory.MemoryRefusal;
@@ -156,7 +156,8 @@ public final class Schedules {
     }
     return Futures.begun(() -> outlet.readJob(open.get().name()))
         .thenApply(job -> schedule.with(schedule.state().withLastJob(open.get().updatedFrom(job))))
-        .exceptionally(failure -> {
+        .exceptionally(
+            failure -> {
               LOG.log(Level.DEBUG, "cannot read the latest job of " + schedule.name(), failure);
               return schedule;
             });
@@ -192,9 +193,10 @@ public final class Schedules {
 
   private ManualRun runNow(Schedule schedule, String requestId) {
     long now = schedule.readAt();
-Optional<LastJob> job = schedule.newJob(ScheduledJobIds.ofManualRun(schedule, requestId));
+    Optional<LastJob> job = schedule.newJob(ScheduledJobIds.ofManualRun(schedule, requestId));
     ProduceOutcome outcome =
-        outlet.send(schedule.definition().destination().queue(), schedule.produce(now, requestId, job));
+        outlet.send(
+            schedule.definition().destination().queue(), schedule.produce(now, requestId, job));
     if (outcome instanceof ProduceOutcome.Produced it) {
       try {
         noteSent(schedule, now, it.messageId(), job);
@@ -223,7 +225,9 @@ Optional<LastJob> job = schedule.newJob(ScheduledJobIds.ofManualRun(schedule, re
       if (after.equals(before.map(Schedule::state))) {
         return before;
       }
-      var advance = new ScheduleStore.Advance(before.get(), after.get(), before.get().with(after.get()).dueAt());
+      var advance =
+          new ScheduleStore.Advance(
+              before.get(), after.get(), before.get().with(after.get()).dueAt());
       if (store.advance(List.of(advance)).getFirst()) {
         return Optional.of(before.get().with(after.get()));
       }

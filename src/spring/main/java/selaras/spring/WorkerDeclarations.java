@@ -82,7 +82,7 @@ final class WorkerDeclarations {
     return Optional.of(
         new NamedSchedule(
             name.isEmpty() ? queue : name,
-(given.job() ? times.asJob() : times)
+            (given.job() ? times.asJob() : times)
                 .toQueue(queue)
                 .withMessage(new ScheduleSpec.JsonText(text(given.message())))
                 .withMissed(given.missed())

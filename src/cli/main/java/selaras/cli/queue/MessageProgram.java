@@ -32,6 +32,9 @@ final class MessageProgram {
   /** How much of the end of the program's standard error is kept with a message that failed. */
   private static final int ERROR_CHARS = 500;
 
+  /** How much of it is kept as the stack trace of a job. */
+  private static final int TRACE_CHARS = 4_000;
+
   /** How long to wait for the rest of that text, which a child of the program may keep open. */
   private static final long ERROR_MILLIS = 1_000;
 
@@ -154,6 +157,11 @@ final class MessageProgram {
     environment.put("SELARAS_MESSAGE_ID", message.id());
     environment.put("SELARAS_MESSAGE_KEY", message.key().orElse("").replace('\0', ' '));
     environment.put("SELARAS_JOB_ID", message.jobId().orElse(""));
+    environment.put("SELARAS_RECEIPT", message.receipt());
+    environment.put("SELARAS_LEASE_MS", Long.toString(message.lease().length().toMillis()));
+    environment.put(
+        "SELARAS_CHECKPOINT",
+        message.checkpoint().map(ValueFormat::text).orElse("").replace('\0', ' '));
     environment.put("SELARAS_DELIVERIES", Integer.toString(message.deliveries()));
     environment.put("SELARAS_PRIORITY", Integer.toString(message.priority()));
     JsonObject shown = new JsonObject();
@@ -180,8 +188,14 @@ final class MessageProgram {
         run.timeLimitError()
             .orElse(program.hasExpired() ? "the lease was lost" : "exit status " + status);
     terminal.note("warning: " + message + " failed: " + outcome);
-    message.fail(errors.isEmpty() ? outcome : outcome + ": " + errors);
+    message.noteStackTrace(tail(errors, TRACE_CHARS));
+    message.fail(errors.isEmpty() ? outcome : outcome + ": " + tail(errors, ERROR_CHARS));
     return false;
+  }
+
+  private static String tail(String text, int maxChars) {
+    String end = text.substring(Math.max(0, text.length() - maxChars));
+    return !end.isEmpty() && Character.isLowSurrogate(end.charAt(0)) ? end.substring(1) : end;
   }
 
   private static Thread start(Runnable task) {
@@ -205,7 +219,7 @@ final class MessageProgram {
       for (int length = errors.read(bytes); length >= 0; length = errors.read(bytes)) {
         terminal.copyToError(bytes, length);
         end.append(new String(bytes, 0, length, UTF_8));
-        end.delete(0, Math.max(0, end.length() - ERROR_CHARS));
+        end.delete(0, Math.max(0, end.length() - TRACE_CHARS));
       }
     } catch (IOException e) {
       // the program has ended

@@ -56,7 +56,8 @@ public final class ScheduleCommands {
             .column("TOPIC", "topic")
             .column("NEXT", schedule -> time(schedule, "next_at"))
             .column("LAST", schedule -> time(schedule, "last_at"))
-            .column("STATE", ScheduleCommands::state).column("LAST JOB", ScheduleCommands::lastJobState);
+            .column("STATE", ScheduleCommands::state)
+            .column("LAST JOB", ScheduleCommands::lastJobState);
     String after = "";
     while (true) {
       List<JsonObject> page =
@@ -78,7 +79,7 @@ public final class ScheduleCommands {
       Stream.of("next_at", "last_at", "skipped_at")
           .filter(schedule::has)
           .forEach(member -> schedule.addProperty(member, time(schedule, member)));
-flattenLastJob(schedule);
+      flattenLastJob(schedule);
     }
     TextTable.writeMembers(terminal, schedule);
   }
@@ -99,7 +100,11 @@ flattenLastJob(schedule);
         ClusterCalls.successful(
             cluster.attempt(
                 id -> ApiCall.post(path("run/", name).with("request_id", id), new JsonObject())));
-    terminal.result(answer, answer.has("job_id") ? "submitted " + JsonFields.text(answer, "job_id") : ("sent " + JsonFields.text(answer, "message_id")).strip());
+    terminal.result(
+        answer,
+        answer.has("job_id")
+            ? "submitted " + JsonFields.text(answer, "job_id")
+            : ("sent " + JsonFields.text(answer, "message_id")).strip());
   }
 
   @Command(description = "Deletes a schedule. Its messages stay.")
@@ -146,7 +151,9 @@ flattenLastJob(schedule);
   private static void flattenLastJob(JsonObject schedule) {
     if (schedule.remove("last_job") instanceof JsonObject job) {
       schedule.add("last_job", job.get("job_id"));
-      Stream.of("state", "reason", "error").filter(job::has).forEach(field -> schedule.add("last_job_" + field, job.get(field)));
+      Stream.of("state", "reason", "error")
+          .filter(job::has)
+          .forEach(field -> schedule.add("last_job_" + field, job.get(field)));
     }
   }
 

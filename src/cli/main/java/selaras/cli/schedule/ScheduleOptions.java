@@ -79,9 +79,9 @@ final class ScheduleOptions {
             missedAfter,
             "skip_while_open",
             skipsWhileOpen);
-if (startsJobs) {
-definition.addProperty("job", true);
-}
+    if (startsJobs) {
+      definition.addProperty("job", true);
+    }
     definition.asMap().putAll(content.entry(message, "the message").asMap());
     return definition;
   }

@@ -27,4 +27,13 @@ final class FailureTextTest {
     assertThat(FailureText.of(outer)).contains("outer", "inner");
     assertThat(FailureText.ofRootCause(outer)).contains("inner");
   }
+
+  @Test
+  void stackTrace_isBounded_andKeepsTheFramesOfTheRootCause() {
+    Throwable failure = new IllegalStateException("x".repeat(10_000), new Error("root"));
+
+    assertThat(FailureText.stackTraceOf(failure))
+        .hasSizeLessThan(4_000)
+        .contains("\nCaused by: java.lang.Error: root\n\tat " + getClass().getName());
+  }
 }

@@ -48,6 +48,7 @@ public final class MessageLease extends QueuedMessage {
   private volatile JsonElement result = JsonNull.INSTANCE;
   private volatile String resultFailure;
   private volatile String handlerError;
+  private volatile String stackTrace = "";
   private volatile boolean isStarted;
   private volatile boolean isExcused;
   private volatile boolean isBeingExtended = true;
@@ -107,6 +108,22 @@ public final class MessageLease extends QueuedMessage {
   /** Records why the handler has failed, as the error of a later rollback, recovery or close. */
   public void noteError(String error) {
     handlerError = error;
+  }
+
+  /** Records the handler's exception, whose stack trace is stored with a job's failed attempt. */
+  public void noteFailure(Throwable failure) {
+    if (jobId().isPresent()) {
+      noteStackTrace(FailureText.stackTraceOf(failure));
+    }
+  }
+
+  /** Does the same for a stack trace that is already text. */
+  public void noteStackTrace(String text) {
+    stackTrace = text;
+  }
+
+  public String receipt() {
+    return receipt;
   }
 
   /** Makes a later {@linkplain #fail failure} cost no attempt. */
@@ -360,6 +377,12 @@ public final class MessageLease extends QueuedMessage {
     String cause = Objects.requireNonNullElse(handlerError, error);
     if (!cause.isEmpty()) {
       body.addProperty("error", FailureText.truncated(cause));
+    }
+    if (jobId().isPresent()) { // 0.7 nodes ignore both fields
+      body.addProperty("worker", ProcessName.OWN);
+      if (!stackTrace.isEmpty()) {
+        body.addProperty("stack_trace", stackTrace);
+      }
     }
     return body;
   }

@@ -73,6 +73,7 @@ public final class Worker implements Recipient {
       handler.handle(message, run);
     } catch (Throwable e) {
       failure = e;
+      message.noteFailure(e);
     }
     run.end();
     if (message.settled().isDone()) {

@@ -91,14 +91,15 @@ public final class ManagedSchedules {
   }
 
   /**
-   * Sends the message of a schedule now, and returns its id, or the job's id if the schedule starts jobs. The times stay as they are.
+   * Sends the message of a schedule now, and returns its id, or the job's id if the schedule starts
+   * jobs. The times stay as they are.
    *
    * @throws RefusedException if there is no such schedule, or its queue is full
    */
   public String runNow(String name) {
     ApiCall call = ApiCall.post(path("run/", name)).withRequestId();
     Answer sent = calls.apply(call);
-return sent.string(sent.body().has("job_id") ? "job_id" : "message_id");
+    return sent.string(sent.body().has("job_id") ? "job_id" : "message_id");
   }
 
   /** Deletes a schedule, if it exists. Its messages stay. */

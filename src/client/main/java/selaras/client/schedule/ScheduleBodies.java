@@ -31,7 +31,8 @@ final class ScheduleBodies {
           "ttl_ms",
           "missed",
           "missed_after_ms",
-          "skip_while_open", "job");
+          "skip_while_open",
+          "job");
 
   private static final Gson STRICT = new GsonBuilder().setStrictness(Strictness.STRICT).create();
 
@@ -68,11 +69,18 @@ final class ScheduleBodies {
         time(json, "last_at"),
         json.get("sent").getAsLong(),
         Duration.ofMillis(json.get("late_ms").getAsLong()),
-        text(json, "error"), Optional.ofNullable(json.getAsJsonObject("last_job")).map(ScheduleBodies::lastRun));
+        text(json, "error"),
+        Optional.ofNullable(json.getAsJsonObject("last_job")).map(ScheduleBodies::lastRun));
   }
 
   private static ScheduleStatus.LastRun lastRun(JsonObject job) {
-    return new ScheduleStatus.LastRun(job.get("queue").getAsString(), job.get("job_id").getAsString(), job.get("state").getAsString(), text(job, "reason"), text(job, "error"), time(job, "ended_at"));
+    return new ScheduleStatus.LastRun(
+        job.get("queue").getAsString(),
+        job.get("job_id").getAsString(),
+        job.get("state").getAsString(),
+        text(job, "reason"),
+        text(job, "error"),
+        time(job, "ended_at"));
   }
 
   private static Optional<String> text(JsonObject json, String field) {

@@ -1,10 +1,5 @@
 package selaras.queue.redis;
 
-import selaras.queue.LeaseCommand;
-import selaras.schedule.Timetable;
-import selaras.schedule.LastJob;
-import selaras.job.redis.RedisJobs;
-import selaras.job.redis.FormerQueues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,13 +18,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import selaras.access.Capacity;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
+import selaras.job.redis.FormerQueues;
+import selaras.job.redis.RedisJobs;
 import selaras.memory.MemoryPolicy;
 import selaras.queue.Delivery;
+import selaras.queue.LeaseCommand;
 import selaras.queue.Message;
 import selaras.queue.Ordering;
-import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueDefinition;
 import selaras.queue.property.MessageProperty;
+import selaras.schedule.LastJob;
 import selaras.schedule.Schedule;
 import selaras.schedule.ScheduleDefinition;
 import selaras.schedule.ScheduleDefinition.Destination;
@@ -39,6 +37,7 @@ import selaras.schedule.ScheduleState;
 import selaras.schedule.ScheduleStore;
 import selaras.schedule.Scheduler;
 import selaras.schedule.Schedules;
+import selaras.schedule.Timetable;
 import selaras.schedule.Timing;
 import selaras.schedule.cron.CronTimetables;
 import selaras.schedule.redis.RedisScheduleOutlet;
@@ -62,7 +61,11 @@ class SchedulesIT extends QueueOnOneNode {
     store =
         new RedisScheduleStore(
             queues.store, Capacity.ofCluster("schedules", 4, new PrincipalShare(50)));
-var jobs = new RedisJobs(queues.catalog, queues.calls, new FormerQueues(queues.store, queues.catalog, queues.work));
+    var jobs =
+        new RedisJobs(
+            queues.catalog,
+            queues.calls,
+            new FormerQueues(queues.store, queues.catalog, queues.work));
     outlet = new RedisScheduleOutlet(queues.work, queues.calls, queues.controls, jobs);
     schedules = new Schedules(store, outlet, new CronTimetables(), MemoryPolicy.unlimited());
     schedules.list("", 10).forEach(it -> schedules.delete(it.name()));
@@ -75,11 +78,19 @@ var jobs = new RedisJobs(queues.catalog, queues.calls, new FormerQueues(queues.s
         Sent.with(body, "", 7, DAY),
         missed,
         DAY,
-        skipsWhileOpen, false);
+        skipsWhileOpen,
+        false);
   }
 
   private ScheduleDefinition dailyJob(String key) {
-    return new ScheduleDefinition(new Timing.Every(DAY), new Destination(orders, false), Sent.with("1", key, 7, DAY), Missed.ALL, DAY, false, true);
+    return new ScheduleDefinition(
+        new Timing.Every(DAY),
+        new Destination(orders, false),
+        Sent.with("1", key, 7, DAY),
+        Missed.ALL,
+        DAY,
+        false,
+        true);
   }
 
   private Schedule declare(ScheduleDefinition definition) {
@@ -339,7 +350,11 @@ var jobs = new RedisJobs(queues.catalog, queues.calls, new FormerQueues(queues.s
     queues.define(orders, Sent.roomy(4, Ordering.FIFO));
     declare(dailyJob(key));
     fallBehind(3);
-    ScheduleStore dying = beforeAdvance(() -> { throw new IllegalStateException("killed"); });
+    ScheduleStore dying =
+        beforeAdvance(
+            () -> {
+              throw new IllegalStateException("killed");
+            });
     assertThatThrownBy(() -> catchUp(dying)).hasMessage("killed");
     catchUp(store);
     Schedules.ManualRun manual = schedules.runNow("daily", Optional.of("r")).orElseThrow();
@@ -347,8 +362,11 @@ var jobs = new RedisJobs(queues.catalog, queues.calls, new FormerQueues(queues.s
     assertThat(schedules.runNow("daily", Optional.of("r"))).contains(manual);
     assertThat(current().definition()).isEqualTo(dailyJob(key));
     assertThat(current().state().lastJob().map(LastJob::id)).isEqualTo(manual.jobId());
-    assertThat(queues.consume(orders, 10, Sent.HOUR)).map(it -> it.message().terms().jobId().orElseThrow())
-        .hasSize(4).doesNotHaveDuplicates().allMatch(id -> id.startsWith(prefix));
+    assertThat(queues.consume(orders, 10, Sent.HOUR))
+        .map(it -> it.message().terms().jobId().orElseThrow())
+        .hasSize(4)
+        .doesNotHaveDuplicates()
+        .allMatch(id -> id.startsWith(prefix));
   }
 
   @Test
@@ -358,10 +376,15 @@ var jobs = new RedisJobs(queues.catalog, queues.calls, new FormerQueues(queues.s
     catchUp(store);
     schedules.pause("daily");
     String receipt = queues.take(orders).receipt().toString();
-    assertThat(schedules.withCurrentJobs(List.of(current())).getFirst().state().lastJob()).map(LastJob::state).contains("running");
+    assertThat(schedules.withCurrentJobs(List.of(current())).getFirst().state().lastJob())
+        .map(LastJob::state)
+        .contains("running");
     queues.queue.settle(orders, new LeaseCommand.Reject(receipt, "no <data>", Optional.empty()));
 
-    Eventually.holds("the outcome is copied", Duration.ofSeconds(30), () -> {
+    Eventually.holds(
+        "the outcome is copied",
+        Duration.ofSeconds(30),
+        () -> {
           catchUp(store);
           return current().state().lastJob().orElseThrow().state().equals("failed");
         });

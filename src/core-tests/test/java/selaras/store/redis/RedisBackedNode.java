@@ -1,7 +1,5 @@
 package selaras.store.redis;
 
-import selaras.job.redis.RedisJobs;
-import selaras.job.redis.FormerQueues;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +22,8 @@ import selaras.cache.redis.ChannelSettings;
 import selaras.cache.redis.InvalidationListener;
 import selaras.cache.redis.RedisOrigin;
 import selaras.cluster.NodeId;
+import selaras.job.redis.FormerQueues;
+import selaras.job.redis.RedisJobs;
 import selaras.lock.redis.RedisMirror;
 import selaras.memory.MemoryPolicy;
 import selaras.queue.Consume;
@@ -117,7 +117,7 @@ final class RedisBackedNode implements AutoCloseable {
     controls = new RedisQueueControls(store.scripts(), catalog, calls);
     var declared =
         new RedisScheduleStore(store, Capacity.ofCluster("schedules", 10, PrincipalShare.WHOLE));
-var jobs = new RedisJobs(catalog, calls, new FormerQueues(store, catalog, work));
+    var jobs = new RedisJobs(catalog, calls, new FormerQueues(store, catalog, work));
     var outlet = new RedisScheduleOutlet(work, calls, controls, jobs);
     schedules = new Schedules(declared, outlet, new CronTimetables(), MemoryPolicy.unlimited());
     scheduler = new Scheduler(declared, outlet, new CronTimetables(), schedules);

@@ -158,7 +158,8 @@ class RedisClusterIT {
               message,
               ScheduleDefinition.Missed.ALL,
               FAILOVER,
-              true, false);
+              true,
+              false);
       one.schedules.declare(Owner.NOBODY, queue, definition, Optional.empty());
     }
 

@@ -1,13 +1,13 @@
 package selaras.schedule.redis;
 
-import selaras.job.Jobs;
-import selaras.job.JobName;
-import selaras.job.Job;
-import java.util.Optional;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import selaras.async.Futures;
+import selaras.job.Job;
+import selaras.job.JobName;
+import selaras.job.Jobs;
 import selaras.queue.MessageId;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
@@ -17,7 +17,8 @@ import selaras.queue.redis.PartitionCalls;
 import selaras.schedule.ScheduleOutlet;
 
 /** Sends the messages of schedules on the path of all other messages. Thread-safe. */
-public record RedisScheduleOutlet(WorkQueue work, PartitionCalls calls, QueueControls controls, Jobs jobs)
+public record RedisScheduleOutlet(
+    WorkQueue work, PartitionCalls calls, QueueControls controls, Jobs jobs)
     implements ScheduleOutlet {
   /** Longer than a cluster may stop between storing a message and recording that. */
   private static final Duration POSITION_KEPT = Duration.ofDays(30);

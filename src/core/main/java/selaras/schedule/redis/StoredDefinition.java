@@ -33,7 +33,8 @@ record StoredDefinition(
     List<StoredProperty> properties,
     String missed,
     long missedAfterMs,
-    boolean skipsWhileOpen, Boolean startsJobs) {
+    boolean skipsWhileOpen,
+    Boolean startsJobs) {
   record StoredProperty(String name, String type, String text, String label) {
     static StoredProperty of(Map.Entry<String, MessageProperty> named) {
       MessageProperty it = named.getValue();
@@ -61,7 +62,8 @@ record StoredDefinition(
         message.properties().entrySet().stream().map(StoredProperty::of).toList(),
         definition.missed().name(),
         definition.missedAfter().toMillis(),
-        definition.skipsWhileOpen(), definition.startsJobs() ? true : null);
+        definition.skipsWhileOpen(),
+        definition.startsJobs() ? true : null);
   }
 
   ScheduleDefinition definition() {
@@ -77,6 +79,7 @@ record StoredDefinition(
             .withTerms(MessageTerms.of(priority, Duration.ofMillis(ttlMs))),
         ScheduleDefinition.Missed.valueOf(missed),
         Duration.ofMillis(missedAfterMs),
-skipsWhileOpen, startsJobs != null);
+        skipsWhileOpen,
+        startsJobs != null);
   }
 }

@@ -65,6 +65,7 @@ public final class PolledListener {
       listener.run();
     } catch (JMSException | RuntimeException | Error e) {
       message.noteError(run.timeLimitError().orElseGet(() -> FailureText.of(e)));
+      message.noteFailure(e);
       throw e;
     } finally {
       run.end();

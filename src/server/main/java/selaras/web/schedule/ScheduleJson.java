@@ -1,11 +1,5 @@
 package selaras.web.schedule;
 
-import selaras.schedule.ScheduledJobIds;
-import selaras.schedule.LastJob;
-import selaras.store.UpgradeLevel;
-import selaras.store.UpgradeGate;
-import selaras.web.http.RequestLimits;
-import selaras.web.http.NameChecks;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.DateTimeException;
@@ -19,17 +13,23 @@ import selaras.access.rules.NameKind;
 import selaras.access.rules.Right;
 import selaras.queue.NewMessage;
 import selaras.queue.property.MessageProperty;
+import selaras.schedule.LastJob;
 import selaras.schedule.Schedule;
 import selaras.schedule.ScheduleDefinition;
 import selaras.schedule.ScheduleState;
+import selaras.schedule.ScheduledJobIds;
 import selaras.schedule.Timetables;
 import selaras.schedule.Timing;
+import selaras.store.UpgradeGate;
+import selaras.store.UpgradeLevel;
 import selaras.temporary.TemporaryName;
 import selaras.temporary.TemporaryRefusedException;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
+import selaras.web.http.NameChecks;
 import selaras.web.http.Problem;
+import selaras.web.http.RequestLimits;
 import selaras.web.queue.MessageTemplates;
 
 /** Reads the definitions of schedules from requests, and describes schedules. Thread-safe. */
@@ -44,8 +44,8 @@ class ScheduleJson {
 
   @Inject private MessageTemplates messages;
   @Inject private Timetables timetables;
-@Inject private RequestLimits limits;
-@Inject private UpgradeGate gate;
+  @Inject private RequestLimits limits;
+  @Inject private UpgradeGate gate;
 
   ScheduleDefinition definition(Body body) {
     ScheduleDefinition.Destination destination = destination(body);
@@ -62,7 +62,8 @@ class ScheduleJson {
         ScheduleDefinition.Missed.valueOf(missed.toUpperCase(Locale.ROOT)),
         time(body, "missed_after_ms", MAX_MISSED_AFTER)
             .orElse(ScheduleDefinition.DEFAULT_MISSED_AFTER),
-        skipsWhileOpen, startsJobs(body, destination));
+        skipsWhileOpen,
+        startsJobs(body, destination));
   }
 
   private boolean startsJobs(Body body, ScheduleDefinition.Destination destination) {
@@ -71,9 +72,13 @@ class ScheduleJson {
     } else if (destination.isTopic()) {
       throw Problem.badMember("job", "needs a queue; a topic has no jobs");
     }
-    int excess = ScheduledJobIds.maxLength(body.call().name(), body.optionalName("key")) - limits.nameChars();
+    int excess =
+        ScheduledJobIds.maxLength(body.call().name(), body.optionalName("key"))
+            - limits.nameChars();
     if (excess > 0) {
-      throw Problem.badMember("job", "job ids contain the schedule's name and key; shorten them by " + excess + " characters");
+      throw Problem.badMember(
+          "job",
+          "job ids contain the schedule's name and key; shorten them by " + excess + " characters");
     }
     gate.require(UpgradeLevel.RELEASE_0_8, "scheduled jobs");
     return true;
@@ -149,12 +154,22 @@ class ScheduleJson {
 
   /** Adds a schedule, and its latest job if the caller may look at that job's queue. */
   JsonAnswer write(JsonAnswer answer, Schedule schedule, NameChecks rights) {
-    return write(answer, schedule).with("last_job", schedule.state().lastJob()
-        .filter(it -> rights.may(Right.LOOK, NameKind.QUEUE, it.queue())).map(ScheduleJson::describe).orElse(null));
+    return write(answer, schedule)
+        .with(
+            "last_job",
+            schedule
+                .state()
+                .lastJob()
+                .filter(it -> rights.may(Right.LOOK, NameKind.QUEUE, it.queue()))
+                .map(ScheduleJson::describe)
+                .orElse(null));
   }
 
   private static JsonAnswer describe(LastJob job) {
-    return new JsonAnswer().with("queue", job.queue()).with("job_id", job.id()).with("state", job.state())
+    return new JsonAnswer()
+        .with("queue", job.queue())
+        .with("job_id", job.id())
+        .with("state", job.state())
         .with("reason", job.reason().isEmpty() ? null : job.reason())
         .with("error", job.error().isEmpty() ? null : job.error())
         .withPositive("ended_at", job.endedAt());
@@ -188,7 +203,7 @@ class ScheduleJson {
         .with("missed", definition.missed().name().toLowerCase(Locale.ROOT))
         .with("missed_after_ms", definition.missedAfter().toMillis())
         .with("skip_while_open", definition.skipsWhileOpen())
-.withFlag("job", definition.startsJobs())
+        .withFlag("job", definition.startsJobs())
         .with("warning", timetables.warning(definition.timing()).orElse(null));
   }
 }

@@ -1,6 +1,5 @@
 package selaras.web.schedule;
 
-import java.util.List;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -13,6 +12,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Optional;
 import selaras.access.Role;
 import selaras.access.rules.NameKind;
@@ -110,8 +110,10 @@ public class ScheduleResource {
   @Reads(query = "request_id")
   public JsonAnswer run(@Context Call call) {
     String name = sendingName(call);
-Schedules.ManualRun run = schedules.runNow(name, call.query().requestId()).orElseThrow(ScheduleResource::noSchedule);
-return MessageTemplates.sent(JsonAnswer.success().with("schedule", name), run.outcome()).with("job_id", run.jobId().orElse(null));
+    Schedules.ManualRun run =
+        schedules.runNow(name, call.query().requestId()).orElseThrow(ScheduleResource::noSchedule);
+    return MessageTemplates.sent(JsonAnswer.success().with("schedule", name), run.outcome())
+        .with("job_id", run.jobId().orElse(null));
   }
 
   /** Returns the name of a schedule that is to send. Somebody else may have declared where to. */
@@ -125,8 +127,9 @@ return MessageTemplates.sent(JsonAnswer.success().with("schedule", name), run.ou
   }
 
   private JsonAnswer described(Call call, Optional<Schedule> schedule) {
-List<Schedule> found = List.of(schedule.orElseThrow(ScheduleResource::noSchedule));
-return json.write(JsonAnswer.success(), schedules.withCurrentJobs(found).getFirst(), call.rights());
+    List<Schedule> found = List.of(schedule.orElseThrow(ScheduleResource::noSchedule));
+    return json.write(
+        JsonAnswer.success(), schedules.withCurrentJobs(found).getFirst(), call.rights());
   }
 
   private static Problem noSchedule() {

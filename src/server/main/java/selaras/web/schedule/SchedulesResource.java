@@ -44,14 +44,14 @@ public class SchedulesResource {
   }
 
   private List<JsonAnswer> page(NameChecks rights, String after, int max) {
-List<Schedule> page = rights
-        .page(
+    List<Schedule> page =
+        rights.page(
             schedules::list,
             it -> rights.sees(NameKind.SCHEDULE, it.name()),
             Schedule::name,
             after,
-max);
-return schedules.withCurrentJobs(page).stream()
+            max);
+    return schedules.withCurrentJobs(page).stream()
         .map(it -> json.write(new JsonAnswer(), it, rights))
         .toList();
   }
