@@ -4252,6 +4252,7 @@ components:
         missed: {type: string, enum: [once, all, skip], default: once, description: "whether consecutive missed runs send one message, one each, or none"}
         missed_after_ms: {type: integer, format: int64, minimum: 1000, default: 60000, description: how late a run must be to count as missed}
         skip_while_open: {type: boolean, default: false, description: whether a run is skipped while the latest message is still in its queue}
+        job: {type: boolean, default: false, description: whether each run is a job; needs a queue}
         paused: {type: boolean, description: "missing to leave the schedule paused or running, as it is"}
     Schedule:
       type: object
@@ -4273,10 +4274,22 @@ components:
         missed: {type: string, enum: [once, all, skip]}
         missed_after_ms: {type: integer, format: int64}
         skip_while_open: {type: boolean}
+        job: {type: boolean, enum: [true]}
         paused: {type: boolean}
         next_at: {type: integer, format: int64, description: omitted while it is paused}
         last_at: {type: integer, format: int64, description: the time of the latest message}
         last_message_id: {type: string}
+        last_job:
+          type: object
+          description: "the job of the latest run, even after its record has expired. Requires the look permission on its queue"
+          required: [queue, job_id, state]
+          properties:
+            queue: {type: string}
+            job_id: {type: string}
+            state: {type: string, enum: [waiting, running, succeeded, failed, cancelled, expired, unknown]}
+            reason: {$ref: "#/components/schemas/JobReason"}
+            error: {type: string, description: the first 300 characters}
+            ended_at: {type: integer, format: int64}
         skipped_at: {type: integer, format: int64, description: "the latest run that sent no message, or the first of several in a row"}
         sent: {type: integer, format: int64, description: the number of its messages}
         late_ms: {type: integer, format: int64, description: for how long the next run has been due or messages have been refused}
@@ -4290,6 +4303,7 @@ components:
         schedule: {type: string}
         removed: {type: boolean}
         message_id: {type: string}
+        job_id: {type: string, description: the job that a manual run has started}
     Schedules:
       type: object
       required: [success, schedules]

@@ -1,9 +1,9 @@
 package selaras.client.contract;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -57,8 +57,10 @@ final class ClientSchedulesIT {
     ScheduleSpec jobs = ScheduleSpec.cron("0 0 29 2 *", ZoneId.of("UTC")).withMessage(6).asJob();
     try (Selaras selaras = Selaras.connect(TestCluster.shared().addresses(), Options.defaults())) {
       ManagedSchedules schedules = selaras.schedules();
-      assertThatThrownBy(() -> schedules.declare(name, jobs.toTopic(name))).hasMessageContaining("a topic has no jobs");
-      assertThatThrownBy(() -> schedules.declare(name, jobs.toQueue(name).withKey("k".repeat(250)))).hasMessageContaining("shorten them");
+      assertThatThrownBy(() -> schedules.declare(name, jobs.toTopic(name)))
+          .hasMessageContaining("a topic has no jobs");
+      assertThatThrownBy(() -> schedules.declare(name, jobs.toQueue(name).withKey("k".repeat(250))))
+          .hasMessageContaining("shorten them");
       schedules.declare(name, schedules.declare(name, jobs.toQueue(name)).spec());
       selaras.work(name, 1, Integer.class, (number, job) -> number * 7);
 

@@ -182,7 +182,7 @@ final class SessionParts {
   private void failed(MessageLease message, Destination from, Throwable why, boolean isAutomatic) {
     Level level = isAutomatic && why instanceof HoldException ? Level.DEBUG : Level.WARNING;
     LOG.log(level, "the listener of " + from + " has failed with " + message, why);
-message.noteFailure(why);
+    message.noteFailure(why);
     if (isAutomatic) {
       acknowledgements.failed(message, why);
     } else {
