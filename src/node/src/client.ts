@@ -2,7 +2,8 @@ import { readFileSync } from "node:fs";
 import { Cache, type FenceOption } from "./cache";
 import { Consumer } from "./consumer";
 import type { QueueDefinition, ScheduleDefinition } from "./definitions";
-import { Job, type JobName, Jobs, pathOf } from "./jobs";
+import { type JobFilter, listJobs, rerunAll, type RerunSummary } from "./history";
+import { Job, type JobName, Jobs, type JobStatus, pathOf } from "./jobs";
 import {
   type Join,
   type JoinOptions,
@@ -26,7 +27,9 @@ import {
   type MessageOptions,
   type Outgoing,
   type OutgoingJob,
+  type ResumableMessage,
 } from "./messages";
+import { type ScheduleStatus, scheduleStatusOf } from "./schedules";
 import { type Endpoint, Node } from "./node";
 import { Pending } from "./pending";
 import { Sender } from "./sender";
@@ -37,7 +40,6 @@ import {
   type BatchHandler,
   type BatchWorkerOptions,
   graceOf,
-  type JobHandler,
   POLL_MAX,
   type StopOptions,
   type Work,
@@ -178,6 +180,16 @@ export class Selaras {
     return new Job(this.#jobs, { queue, id });
   }
 
+  /** Lists jobs without their results, newest first. By default, these are the finished jobs of all queues. */
+  jobs(filter: JobFilter & { queue?: string } = {}): AsyncGenerator<JobStatus<never>> {
+    return listJobs(this.#jobs, filter);
+  }
+
+  /** Reruns the failed jobs of a queue that match the filter and have not been rerun yet. */
+  async rerunAll(queue: string, filter: JobFilter = {}): Promise<RerunSummary> {
+    return rerunAll(this.#jobs, queue, filter);
+  }
+
   /**
    * Creates a join whose parts the function adds, and seals it at the end. An error cancels the join, unless it has a
    * `joinId`: then it stays open for a retry.
@@ -233,6 +245,11 @@ export class Selaras {
     await this.call("PUT", `/schedule/${segment(schedule)}`, body);
   }
 
+  /** Rejects with a ProblemError of status 404 if there is no such schedule. */
+  async scheduleStatus(schedule: string): Promise<ScheduleStatus> {
+    return scheduleStatusOf(await this.call("GET", `/schedule/${segment(schedule)}`));
+  }
+
   /** Makes any call of the HTTP API, with fail-over and a request id. */
   async call<T = Record<string, unknown>>(
     method: string,
@@ -248,10 +265,14 @@ export class Selaras {
   }
 
   /** Starts a worker. A fulfilled promise acknowledges the message, and its value is the result of a job. */
-  worker<T = unknown>(queue: string, handler: JobHandler<T>, options: WorkerOptions = {}): Worker<T> {
+  worker<T = unknown>(
+    queue: string,
+    handler: (message: ResumableMessage<T>) => unknown,
+    options: WorkerOptions = {},
+  ): Worker<T> {
     checkOptions(options, ...WORKER_OPTIONS);
     if (typeof handler !== "function") throw new TypeError("the handler must be a function");
-    const first: BatchHandler = (messages) => handler(messages[0] as JobMessage<T>);
+    const first: BatchHandler = (messages) => handler(messages[0] as ResumableMessage<T>);
     return this.#startWorker(queue, { handler: first, size: 1, takesLists: false }, options);
   }
 

@@ -2,12 +2,12 @@ import { randomUUID } from "node:crypto";
 import { setMaxListeners } from "node:events";
 import { performance } from "node:perf_hooks";
 import { CancelRequestedError, isRefusal, SelarasError, UnavailableError } from "./errors";
-import type { Nack } from "./failures";
+import { type Nack, stackTraceOf } from "./failures";
 import { Taken } from "./handling";
 import { stringify } from "./json";
 import { Lease } from "./lease";
 import type { Delivery } from "./messages";
-import { Progress } from "./progress";
+import { Checkpoints, Progress } from "./progress";
 import { type Outcome, SHARED_MAX_BYTES, SharedCalls } from "./shared";
 import { backoff, now, sleep } from "./time";
 import type { Call, Transport } from "./transport";
@@ -61,12 +61,12 @@ export class Consumer {
   constructor(
     readonly transport: Transport,
     readonly queue: string,
-    name: string,
+    private readonly worker: string,
     private readonly leaseMs: number,
     private readonly selector: string | undefined,
   ) {
     this.segment = segment(queue);
-    this.name = `${name}#${randomUUID()}`;
+    this.name = `${worker}#${randomUUID()}`;
     setMaxListeners(0, this.abandoned);
     this.acks = new SharedCalls<Ack>(transport, {
       alone: (ack) => this.ackAlone(ack),
@@ -131,7 +131,8 @@ export class Consumer {
       }
     };
     const lease = new Lease(this.transport, what, extendJob, this.leaseMs, sent, JOB_BEAT_MS);
-    return new Taken(this.queue, delivery, lease, progress);
+    const checkpoints = new Checkpoints(delivery.checkpoint, (json) => this.saveCheckpoint(receipt, json));
+    return new Taken(this.queue, delivery, lease, progress, checkpoints);
   }
 
   /** Restarts the queue's time limit for messages that had to wait, or else ends their leases. Returns the time. */
@@ -176,10 +177,12 @@ export class Consumer {
   }
 
   async nack(taken: Taken, nack: Nack, stopping: AbortSignal): Promise<void> {
-    const { receipt } = taken.delivery;
+    const { receipt, job_id: jobId } = taken.delivery;
+    const attempt = jobId !== undefined &&
+      taken.failed && { worker: this.worker, stack_trace: stackTraceOf(taken.failed.reason) };
     if (taken.progress?.hasNews) await this.reportLast(taken, stopping);
     const send = () =>
-      this.transport.send(this.settlement("nack", { receipt, ...nack })).catch((failure: unknown) => {
+      this.transport.send(this.settlement("nack", { receipt, ...nack, ...attempt })).catch((failure: unknown) => {
         // After a loss, which is logged, the server may have ended the attempt first.
         if (!(taken.lease.loss && isRefusal(failure, 409))) throw failure;
       });
@@ -206,6 +209,13 @@ export class Consumer {
       const body = withJson({ receipt, visibility_ms: this.leaseMs }, "progress", json);
       return this.transport.send<Outcome>(this.call("extend", body, timeoutMs, this.abandoned));
     });
+  }
+
+  /** The request id keeps a delayed retry from overwriting a later checkpoint. */
+  private async saveCheckpoint(receipt: string, json: string): Promise<void> {
+    const body = withJson({ receipt, visibility_ms: this.leaseMs }, "checkpoint", json);
+    const answer = await this.transport.send<Outcome>(this.settlement("extend", body));
+    if (!answer.checkpoint_saved) throw new SelarasError("checkpoints require Selaras 0.8 on all nodes");
   }
 
   private async reportLast({ delivery, lease, progress }: Taken, stopping: AbortSignal): Promise<void> {

@@ -44,5 +44,7 @@ export interface ScheduleDefinition extends Pick<MessageOptions, "key" | "priori
   missed?: "once" | "all" | "skip";
   missedAfterMs?: number;
   skipWhileOpen?: boolean;
+  /** Makes each run a job, with a state and a result. */
+  job?: boolean;
   paused?: boolean;
 }

@@ -4,6 +4,8 @@ import { CancelRequestedError, QueueFullError, Reject, Retry, SelarasError, Unav
 
 const TEXT_MAX_CHARS = 1000;
 const CAUSES_MAX = 6;
+const TRACE_MAX_CHARS = 4000;
+const TRACE_HEAD_MAX_CHARS = 300;
 
 /** The members of a nack. */
 export interface Nack {
@@ -53,6 +55,20 @@ function textOf(failure: unknown): string {
   });
   // The way through UTF-8 mends a character that is cut in two.
   return Buffer.from(text).toString() || "the handler has failed";
+}
+
+/** Returns a stack trace of the size that a node keeps, in which each cause has an equal part. */
+export function stackTraceOf(failure: unknown): string {
+  const text = safely(() => {
+    const all = withCauses(failure);
+    return all.map((it) => stackOf(it).slice(0, TRACE_MAX_CHARS / all.length)).join("\nCaused by: ");
+  });
+  return Buffer.from(text).toString();
+}
+
+function stackOf(failure: unknown): string {
+  const frames = (isError(failure) && failure.stack?.match(/^ +at .*/gm)) || [];
+  return [lineOf(failure).slice(0, TRACE_HEAD_MAX_CHARS), ...frames].join("\n");
 }
 
 function withCauses(failure: unknown): unknown[] {

@@ -4,7 +4,7 @@ import { Reject } from "./errors";
 import { payload, stringify } from "./json";
 import type { Lease } from "./lease";
 import { type BatchMessage, type Delivery, messageOf } from "./messages";
-import type { Progress } from "./progress";
+import { NO_CHECKPOINTS, type Progress } from "./progress";
 
 const MISSING = "a batch handler must return one result for each message, or nothing";
 const AMBIGUOUS =
@@ -23,9 +23,17 @@ export class Taken {
     readonly delivery: Delivery,
     readonly lease: Lease,
     readonly progress?: Progress,
+    checkpoints = NO_CHECKPOINTS,
   ) {
     const fail = (reason: unknown) => (this.failed ??= { reason });
-    this.message = messageOf(queue, delivery, lease, fail, progress ? (value) => progress.note(value) : ignore);
+    this.message = messageOf(
+      queue,
+      delivery,
+      lease,
+      fail,
+      progress ? (value) => progress.note(value) : ignore,
+      checkpoints,
+    );
   }
 
   /** Another delivery would return the same, so a result that cannot be stored ends its job. */

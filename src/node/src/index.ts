@@ -19,6 +19,7 @@ export {
   UnavailableError,
 } from "./errors";
 export type { Problem } from "./errors";
+export type { JobFilter, RerunSummary } from "./history";
 export type { Job, JobName, JobState, JobStatus, WaitOptions } from "./jobs";
 export type { Join, JoinOptions, JoinSource, JoinWork, Part, PartsOptions } from "./joins";
 export type { DisposableLock, Lock, LockOptions } from "./lock";
@@ -32,7 +33,9 @@ export type {
   Outgoing,
   OutgoingJob,
   PropertyValue,
+  ResumableMessage,
 } from "./messages";
+export type { ScheduledJob, ScheduleStatus } from "./schedules";
 export type { Fence, Logger } from "./values";
 export type {
   BatchHandler,

@@ -34,6 +34,10 @@ export interface JobStatus<R = unknown> {
   readonly createdAt: Date;
   readonly startedAt?: Date;
   readonly endedAt?: Date;
+  /** The id of the previous run. */
+  readonly rerunOf?: string;
+  /** The id of the next run. */
+  readonly rerunAs?: string;
 }
 
 export interface WaitOptions {
@@ -57,6 +61,8 @@ export interface JobRecord extends Pick<JobStatus, "queue" | "state" | "reason" 
   created_at: number;
   started_at?: number;
   ended_at?: number;
+  rerun_of?: string;
+  rerun_as?: string;
   join?: { sealed: boolean };
   part_of?: { queue: string; job_id: string }[];
 }
@@ -109,6 +115,21 @@ export class Job<R = unknown> implements JobName {
   async cancel(): Promise<JobState> {
     await this.stored();
     return (await this.#jobs.ask({ method: "POST", path: `${pathOf("job", this)}/cancel` })).state;
+  }
+
+  /** Runs a failed job again as a new job, or repairs a join. Repeating the call returns the same rerun. */
+  rerun(): Promise<Job<R>> {
+    return this.#otherRun("POST", "/rerun");
+  }
+
+  /** Looks up the newest rerun of this job. Without one, that is the job itself. */
+  latest(): Promise<Job<R>> {
+    return this.#otherRun("GET", "?latest=true");
+  }
+
+  async #otherRun(method: string, rest: string): Promise<Job<R>> {
+    await this.stored();
+    return this.#jobs.stored(this.queue, await this.#jobs.ask<Outcome>({ method, path: pathOf("job", this) + rest }));
   }
 
   /** @internal */
@@ -221,7 +242,7 @@ export class Jobs {
     }
   }
 
-  private stored<R>(queue: string, { job_id: id, duplicate }: Outcome): Job<R> {
+  stored<R>(queue: string, { job_id: id, duplicate }: Outcome): Job<R> {
     if (typeof id === "string") return new Job(this, { queue, id }, duplicate === true);
     throw new SelarasError("a node older than release 0.7 has stored a plain message, and no job", undefined, true);
   }
@@ -249,9 +270,14 @@ function withId(options: JobOptions): JobOptions {
   return { ...options, jobId: options.jobId ?? placed(options, randomUUID()) };
 }
 
-function statusOf<R>(record: JobRecord): JobStatus<R> {
+/** @internal */
+export function dateOf(time: number | undefined): Date | undefined {
+  return time === undefined ? undefined : new Date(time);
+}
+
+/** @internal */
+export function statusOf<R>(record: JobRecord): JobStatus<R> {
   const { queue, job_id: id, state, reason, progress, error, deliveries } = record;
-  const dateOf = (time: number | undefined) => (time === undefined ? undefined : new Date(time));
   return {
     queue,
     id,
@@ -266,6 +292,8 @@ function statusOf<R>(record: JobRecord): JobStatus<R> {
     createdAt: new Date(record.created_at),
     startedAt: dateOf(record.started_at),
     endedAt: dateOf(record.ended_at),
+    rerunOf: record.rerun_of,
+    rerunAs: record.rerun_as,
   };
 }
 

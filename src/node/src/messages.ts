@@ -79,8 +79,19 @@ export interface JobMessage<T = unknown> extends Message<T> {
   readonly progress: (value: unknown) => void;
 }
 
+/** A job that can continue where an earlier attempt stopped. Workers pass this type to their handlers. */
+export interface ResumableMessage<T = unknown> extends JobMessage<T> {
+  /** The latest checkpoint of this or an earlier attempt. */
+  readonly lastCheckpoint?: unknown;
+  /**
+   * Saves up to 1 KiB of JSON for the job's next attempt, and resolves once the cluster has stored it. Rejects with a
+   * ProblemError of status 409 if this attempt has lost the job. Does nothing for a plain message.
+   */
+  readonly checkpoint: (value: unknown) => Promise<void>;
+}
+
 /** A message in the list that the handler of a batch worker gets. */
-export interface BatchMessage<T = unknown> extends JobMessage<T> {
+export interface BatchMessage<T = unknown> extends ResumableMessage<T> {
   /** Lets this message fail as if the handler had thrown the error, while the others of its list may succeed. */
   readonly fail: (error: unknown) => void;
 }
@@ -91,6 +102,7 @@ export interface Delivery extends Pick<Message, "deliveries" | "key" | "name" | 
   message_id: string;
   receipt: string;
   job_id?: string;
+  checkpoint?: unknown;
   priority?: number;
   expires_at?: number;
   properties?: Record<string, string | number | bigint | boolean | TypedProperty>;
@@ -103,6 +115,7 @@ export function messageOf(
   lease: Pick<Message, "signal">,
   fail: BatchMessage["fail"],
   progress: JobMessage["progress"],
+  checkpoints: { last: unknown; save: ResumableMessage["checkpoint"] },
 ): BatchMessage {
   const { message: body, message_id: id, deliveries, key, name, priority = 4, traceparent, tracestate } = delivery;
   const expiresAt = delivery.expires_at === undefined ? undefined : new Date(delivery.expires_at);
@@ -123,6 +136,10 @@ export function messageOf(
     join: joinIn(properties),
     progress,
     fail,
+    checkpoint: checkpoints.save,
+    get lastCheckpoint() {
+      return checkpoints.last;
+    },
     get signal() {
       return lease.signal;
     },

@@ -1,5 +1,5 @@
 import { isRefusal } from "./errors";
-import { payload, stringify } from "./json";
+import { parse, payload, stringify } from "./json";
 
 const MAX_BYTES = 1024;
 
@@ -15,7 +15,7 @@ export class Progress {
   }
 
   note(value: unknown): void {
-    this.latest = progressJson(value);
+    this.latest = smallJson("progress", value);
   }
 
   async report<T>(send: (json: string) => Promise<T>): Promise<T> {
@@ -35,10 +35,30 @@ export class Progress {
   }
 }
 
-export function progressJson(value: unknown): string {
+/** The checkpoints of one delivery of a job. They are stored in order, even if the handler does not await each. */
+export class Checkpoints {
+  private previous: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    public last: unknown,
+    private readonly store: (json: string) => unknown,
+  ) {}
+
+  readonly save = async (value: unknown): Promise<void> => {
+    const json = smallJson("checkpoint", value);
+    const stored = this.previous.then(() => this.store(json));
+    this.previous = stored.catch(() => {});
+    await stored;
+    this.last = parse(json);
+  };
+}
+
+export const NO_CHECKPOINTS: Pick<Checkpoints, "last" | "save"> = { last: undefined, save: () => Promise.resolve() };
+
+export function smallJson(kind: "progress" | "checkpoint", value: unknown): string {
   const json = stringify(payload(value));
   if (value === null || Buffer.byteLength(json) > MAX_BYTES) {
-    throw new RangeError(`a progress must be a value of at most ${MAX_BYTES} bytes as JSON, and not null`);
+    throw new RangeError(`a ${kind} must be a value of at most ${MAX_BYTES} bytes as JSON, and not null`);
   }
   return json;
 }

@@ -1,17 +1,18 @@
 // What a unit test of a handler needs instead of a cluster.
 import { randomUUID } from "node:crypto";
 import { Selaras } from "./client";
+import type { JobName } from "./jobs";
 import { parse, stringify } from "./json";
 import {
   type BatchMessage,
   decodeProperties,
   type Delivery,
-  type JobMessage,
   type JobOptions,
   type MessageOptions,
+  type ResumableMessage,
 } from "./messages";
 import type { Endpoint, Request, Response } from "./node";
-import { progressJson } from "./progress";
+import { Checkpoints, NO_CHECKPOINTS, smallJson } from "./progress";
 import { checkOptions } from "./values";
 
 /** A message for a handler. */
@@ -20,13 +21,29 @@ export interface TestMessage<T = unknown> extends BatchMessage<T> {
   readonly failure?: unknown;
   /** Each progress of a job. */
   readonly reported: unknown[];
+  /** Each checkpoint that the handler has saved. */
+  readonly checkpoints: unknown[];
 }
 
 /** Makes a message whose body has been through JSON, as a real one has. Give it a signal to test a loss or a cancellation. */
-export function makeMessage<T>(body: T, members: Partial<Omit<JobMessage, "body" | "progress">> = {}): TestMessage<T> {
-  const optional = ["key", "name", "expiresAt", "traceparent", "tracestate", "jobId", "join"] as const;
+export function makeMessage<T>(
+  body: T,
+  members: Partial<Omit<ResumableMessage, "body" | "progress" | "checkpoint">> = {},
+): TestMessage<T> {
+  const optional = [
+    "key",
+    "name",
+    "expiresAt",
+    "traceparent",
+    "tracestate",
+    "jobId",
+    "join",
+    "lastCheckpoint",
+  ] as const;
   checkOptions(members, "id", "queue", "deliveries", "priority", "properties", "signal", ...optional);
   const defaults = { id: randomUUID(), queue: "test", deliveries: 1, priority: 4, properties: {} };
+  const checkpoints: unknown[] = [];
+  const saved = new Checkpoints(members.lastCheckpoint, (json) => checkpoints.push(parse(json)));
   const message = {
     ...defaults,
     signal: new AbortController().signal,
@@ -35,7 +52,12 @@ export function makeMessage<T>(body: T, members: Partial<Omit<JobMessage, "body"
     failure: undefined as unknown,
     reported: [] as unknown[],
     progress(this: void, value: unknown): void {
-      if (members.jobId !== undefined) message.reported.push(parse(progressJson(value)));
+      if (members.jobId !== undefined) message.reported.push(parse(smallJson("progress", value)));
+    },
+    checkpoints,
+    checkpoint: (members.jobId === undefined ? NO_CHECKPOINTS : saved).save,
+    get lastCheckpoint() {
+      return saved.last;
     },
     fail: (error: unknown) => void (message.failure ??= error),
   };
@@ -59,13 +81,15 @@ export class FakeSelaras extends Selaras {
   readonly sent: Sent[];
   /** The resources of all locks that were acquired. */
   readonly locked: string[];
+  /** The jobs that were rerun. */
+  readonly reruns: JobName[];
   /** The values of the cache. A test may fill it beforehand. */
   readonly cached: Map<string, unknown>;
 
   constructor() {
     const node = new RecordingNode();
     super({ token: "none" }, node);
-    ({ sent: this.sent, locked: this.locked, cached: this.cached } = node);
+    ({ sent: this.sent, locked: this.locked, cached: this.cached, reruns: this.reruns } = node);
   }
 
   override worker(): never {
@@ -83,6 +107,7 @@ class RecordingNode implements Endpoint {
   readonly address = "FakeSelaras";
   readonly sent: Sent[] = [];
   readonly locked: string[] = [];
+  readonly reruns: JobName[] = [];
   readonly cached = new Map<string, unknown>();
   private readonly joins = new Map<string, Members>();
   private readonly versions = new Map<string, number>();
@@ -107,6 +132,7 @@ class RecordingNode implements Endpoint {
     if (path === "/cache") return this.write(body);
     if (route === "GET cache" || route === "DELETE cache") return this.read(second, method === "DELETE");
     if (kind === "join" && method !== "GET") return this.changeJoin(second, third, verb, body);
+    if (route === "POST job" && verb === "rerun") return this.rerun(second, third);
     if (route === "POST job") return { state: "cancelled" };
     if (route === "GET job") {
       const record = { queue: second, job_id: third, state: "waiting", deliveries: 0, created_at: 0 };
@@ -114,6 +140,12 @@ class RecordingNode implements Endpoint {
     }
     if (method === "PUT" || method === "PATCH" || path === "/unlock" || path === "/lock/renew") return {};
     throw new TypeError(`FakeSelaras does not know ${method} ${path}; use a real node`);
+  }
+
+  private rerun(queue: string, id: string): Members {
+    const duplicate = this.reruns.some((it) => it.queue === queue && it.id === id);
+    if (!duplicate) this.reruns.push({ queue, id });
+    return { job_id: `${id}~rerun`, duplicate };
   }
 
   private changeJoin(queue: string, id: string, verb: string, body: Members): Members {

@@ -41,9 +41,9 @@ export function segment(name: string): string {
   return encodeURIComponent(name);
 }
 
-export function query(parameters: Record<string, string | number | bigint>): string {
+export function query(parameters: Record<string, string | number | bigint | undefined>): string {
   return Object.entries(parameters)
-    .map(([name, value]) => `${name}=${encodeURIComponent(value.toString())}`)
+    .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${encodeURIComponent(value.toString())}`))
     .join("&");
 }
 

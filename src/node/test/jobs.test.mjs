@@ -270,3 +270,47 @@ test("close waits for sends, submits and joins that nobody awaits", async (t) =>
     assert.ok(isStored, `${begin}`);
   }
 });
+
+test("a checkpoint needs a confirmation, and a failure has a bounded trace", async (t) => {
+  const polled = { messages: [delivery(1, { job_id: "j", checkpoint: 0 })] };
+  const extend = ({ checkpoint }) => ({ success: true, checkpoint_saved: checkpoint === 1 });
+  const { client, bodies } = await standIn(t, { [CONSUME]: [polled, EMPTY], [EXTEND]: [extend] });
+  client.worker("q", async (message) => {
+    await message.checkpoint(message.lastCheckpoint + 1);
+    const cause = await message.checkpoint(message.lastCheckpoint + 1).catch((failure) => failure);
+    throw new Error("x".repeat(100_000), { cause });
+  });
+  await eventually(() => bodies(NACK).length);
+  assert.deepEqual(
+    bodies(EXTEND).flatMap((it) => it.checkpoint ?? []),
+    [1, 2],
+  );
+  const [{ worker, stack_trace: trace }] = bodies(NACK);
+  assert.match(worker, /@/);
+  assert.match(trace, /jobs\.test\.mjs.*Caused by: .*require Selaras 0\.8/s);
+  assert.ok(trace.length < 4096);
+});
+
+test("listing and rerunning follow the cursor past empty pages", async (t) => {
+  const page = { queue: "q", rerun: 2, already_rerun: 1, skipped: 1, errors: [{ job_id: "a", detail: "gone" }] };
+  const { client } = await standIn(t, {
+    "/job-list": [{ jobs: [], next: "c" }, { jobs: [record("failed", { rerun_as: "k" })] }],
+    "/jobs/q/rerun": [{ ...page, next: "c" }, page],
+  });
+  assert.equal((await client.jobs({ state: "failed" }).next()).value.rerunAs, "k");
+  assert.deepEqual(await client.rerunAll("q"), {
+    rerun: 4,
+    alreadyRerun: 2,
+    skipped: 2,
+    errors: new Map([["a", "gone"]]),
+  });
+  await assert.rejects(client.rerunAll("q", { since: 5 }), /must be a Date/);
+});
+
+test("fakes record checkpoints and reruns", async () => {
+  const [selaras, message] = [new FakeSelaras(), makeMessage(0, { jobId: "j", lastCheckpoint: 4 })];
+  await message.checkpoint(message.lastCheckpoint + 1);
+  await selaras.job("q", "j").rerun();
+  assert.deepEqual(message.checkpoints, [5]);
+  assert.deepEqual(selaras.reruns, [{ queue: "q", id: "j" }]);
+});

@@ -19,10 +19,12 @@ from ._errors import (
     UnavailableError,
 )
 from ._failures import Reject, Retry
+from ._history import RerunSummary
 from ._jobs import Job, JobState, JobStatus
 from ._joins import Join, Part
 from ._lock import Lock
 from ._messages import JoinOutcome, Message, Outgoing
+from ._schedules import ScheduledJob, ScheduleStatus
 from ._values import Fence
 from ._worker import Worker
 
@@ -55,7 +57,10 @@ __all__ = [
     "ProblemError",
     "QueueFullError",
     "Reject",
+    "RerunSummary",
     "Retry",
+    "ScheduleStatus",
+    "ScheduledJob",
     "Selaras",
     "SelarasError",
     "StaleFenceError",

@@ -21,11 +21,13 @@ from ._client import TICK_SECONDS, ClientOptions, Selaras, stop_signals
 from ._definitions import QueueDefinition, ScheduleDefinition
 from ._errors import LockLostError
 from ._handling import Run
-from ._jobs import NamedJob
+from ._history import JobFilter, RerunSummary, list_pages
+from ._jobs import JobStatus, NamedJob
 from ._joins import JoinOptions, Pages, Part, Which, create, prepare_after, reopen, require_complete
 from ._lease import Leased
 from ._lock import HeldLock, Lock, LockOptions
 from ._messages import JobOptions, Message, MessageOptions, Outgoing
+from ._schedules import ScheduleStatus
 from ._sender import Send, reply_to, stored_in, unless_caller_has_gone
 from ._values import Duration, Fence, seconds
 from ._worker import Worker, WorkerOptions
@@ -178,6 +180,15 @@ class AsyncSelaras:
     def job(self, queue: str, job_id: str) -> AsyncJob:
         return AsyncJob(self._client.job(queue, job_id), self._calls)
 
+    async def jobs(self, queue: str | None = None, **where: Unpack[JobFilter]) -> AsyncIterator[JobStatus]:
+        pages = list_pages(self._client._transport, queue, where)
+        while (page := await self._make(lambda: next(pages, None))) is not None:
+            for job in page:
+                yield job
+
+    async def rerun_all(self, queue: str, **where: Unpack[JobFilter]) -> RerunSummary:
+        return await self._make(lambda: self._client.rerun_all(queue, **where), queue)
+
     def join(self, **options: Unpack[JoinOptions]) -> AbstractAsyncContextManager[AsyncJoin]:
         return filling(self._jobs, self._calls, lambda: create(self._jobs, **options), is_own=True)
 
@@ -238,6 +249,9 @@ class AsyncSelaras:
 
     async def declare_schedule(self, schedule: str, /, **definition: Unpack[ScheduleDefinition]) -> None:
         await self._make(lambda: self._client.declare_schedule(schedule, **definition))
+
+    async def schedule_status(self, schedule: str) -> ScheduleStatus:
+        return await self._make(lambda: self._client.schedule_status(schedule))
 
     async def call(
         self, method: str, path: str, body: dict[str, Any] | None = None, *, wait: Duration = 0

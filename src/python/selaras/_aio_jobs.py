@@ -47,6 +47,12 @@ class AsyncJob(NamedJob):
     async def cancel(self) -> JobState:
         return await self._calls.make(self._job.cancel)
 
+    async def rerun(self) -> AsyncJob:
+        return AsyncJob(await self._calls.make(self._job.rerun), self._calls)
+
+    async def latest(self) -> AsyncJob:
+        return AsyncJob(await self._calls.make(self._job.latest), self._calls)
+
 
 class AsyncJoin(AsyncJob):
     """Has the methods of Join."""

@@ -20,12 +20,14 @@ from ._cache import Cache
 from ._consumer import Consumer
 from ._definitions import QueueDefinition, ScheduleDefinition
 from ._handling import Handlers, HandlerThreads
-from ._jobs import Job, Jobs, NamedJob, path_of
+from ._history import JobFilter, RerunSummary, list_pages, rerun_all
+from ._jobs import Job, Jobs, JobStatus, NamedJob, path_of
 from ._joins import Join, JoinOptions, Pages, Part, Which, create, filling, prepare_after, reopen, require_complete
 from ._lease import LEASE_MIN_SECONDS
 from ._lock import Lock, LockBlock, LockOptions, acquire, process_name
 from ._messages import JobOptions, Message, MessageOptions, Outgoing, encode_properties
 from ._node import Node
+from ._schedules import ScheduleStatus, schedule_status_of
 from ._sender import Send, Sender, reply_to, unless_caller_has_gone
 from ._threads import now, side_by_side
 from ._transport import Call, Transport
@@ -128,6 +130,14 @@ class Selaras:
         path_of("job", job)  # refuses an empty name
         return job
 
+    def jobs(self, queue: str | None = None, **where: Unpack[JobFilter]) -> Iterator[JobStatus]:
+        """Lists jobs without their results, newest first. By default, these are the finished jobs of all queues."""
+        return (job for page in list_pages(self._transport, queue, where) for job in page)
+
+    def rerun_all(self, queue: str, **where: Unpack[JobFilter]) -> RerunSummary:
+        """Reruns the failed jobs of a queue that match the filter and have not been rerun yet."""
+        return rerun_all(self._transport, queue, where)
+
     @contextmanager
     def join(self, **options: Unpack[JoinOptions]) -> Iterator[Join]:
         """Creates a join that takes parts in a with block, and seals it at the end.
@@ -185,6 +195,10 @@ class Selaras:
         """Creates or replaces a schedule. The same definition again changes nothing."""
         properties = given(properties=encode_properties(definition.get("properties")))
         self.call("PUT", f"/schedule/{segment(schedule)}", {**definition, **properties})
+
+    def schedule_status(self, schedule: str) -> ScheduleStatus:
+        """Raises a ProblemError with status 404 if there is no such schedule."""
+        return schedule_status_of(self.call("GET", f"/schedule/{segment(schedule)}"))
 
     def call(self, method: str, path: str, body: dict[str, Any] | None = None, *, wait: Duration = 0) -> dict[str, Any]:
         """Makes any call of the HTTP API, with fail-over and a request id. Give its wait_ms as `wait` too."""

@@ -28,6 +28,7 @@ class Consumer:
     def __init__(self, transport: Transport, queue: str, name: str, lease: float, selector: str | None) -> None:
         self._transport = transport
         self._segment = segment(queue)
+        self._worker = name
         self._name = f"{name}#{uuid.uuid4()}"
         self._visibility = {"visibility_ms": millis("lease", lease)}
         self._selector = selector
@@ -61,7 +62,13 @@ class Consumer:
 
     def message_of(self, delivery: dict[str, Any], sent: float, fail: Fail) -> Message:
         lease = Lease(f"the message {delivery['message_id']} of {self.queue!r}", self.lease, sent)
-        return Message(lease, self.queue, delivery, fail)
+        return Message(lease, self.queue, delivery, fail, self._save_checkpoint)
+
+    def _save_checkpoint(self, message: Message, checkpoint: bytes) -> None:
+        """The request id keeps a delayed retry from overwriting a later checkpoint."""
+        body = _with({"receipt": message._receipt, **self._visibility}, b"checkpoint", checkpoint)
+        if not self._transport.send(replace(self._call("extend", body), needs_id=True)).get("checkpoint_saved"):
+            raise SelarasError("checkpoints require Selaras 0.8 on all nodes")
 
     def extend(
         self,
@@ -108,7 +115,10 @@ class Consumer:
         self._settle("ack", messages, {"brief": True} if len(messages) > 1 else {}, stopping, cancel, on_end)
 
     def nack(self, message: Message, stopping: Flag, cancel: Flag) -> None:
-        self._settle("nack", [message], message._nack or {}, stopping, cancel)
+        fields = message._nack or {}
+        if message.job_id is not None and "error" in fields:
+            fields = fields | {"worker": self._worker}
+        self._settle("nack", [message], fields, stopping, cancel)
 
     def heartbeat(self, cancel: Flag) -> None:
         with suppress(SelarasError, Cancelled):

@@ -52,4 +52,5 @@ class ScheduleDefinition(TypedDict, total=False):
     missed: Literal["once", "all", "skip"]
     missed_after_ms: int
     skip_while_open: bool
+    job: bool
     paused: bool

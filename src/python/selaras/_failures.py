@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import traceback
 from contextlib import suppress
 from typing import Any
 
@@ -11,6 +12,8 @@ from ._values import Duration, millis
 
 _TEXT_MAX_CHARS = 1000
 _CAUSES_MAX = 6
+_TRACE_MAX_CHARS = 4000
+_TRACE_ENTRY_MAX_CHARS = 500
 
 
 class Reject(Exception):
@@ -38,6 +41,19 @@ def nack_of(failure: BaseException, is_aborted: bool) -> dict[str, Any]:
     if is_aborted or isinstance(cause, UnavailableError | QueueFullError | CancelRequestedError):
         return {**error, "excused": True}
     return error
+
+
+def stack_trace_of(failure: BaseException) -> str:
+    """Keeps both ends of a long traceback: the root cause comes first, and the final exception last."""
+    try:
+        entries = traceback.format_exception(failure, limit=-20)
+    except Exception:
+        entries = [_line(failure)]
+    text = "\n".join(entry[:_TRACE_ENTRY_MAX_CHARS].removesuffix("\n") for entry in entries)
+    if len(text) > _TRACE_MAX_CHARS:
+        half = _TRACE_MAX_CHARS // 2
+        text = f"{text[:half]}\n...\n{text[-half:]}"
+    return text.encode(errors="replace").decode()
 
 
 def overdue(nack: dict[str, Any], cause: str) -> dict[str, Any]:

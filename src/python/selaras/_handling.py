@@ -10,7 +10,7 @@ from collections.abc import Callable
 from queue import SimpleQueue
 from typing import Any, Protocol
 
-from ._failures import log_failure, nack_of, overdue
+from ._failures import log_failure, nack_of, overdue, stack_trace_of
 from ._messages import Message
 from ._results import keep_result, keep_results
 from ._threads import Flag, now, spawn
@@ -85,6 +85,8 @@ class Run:
         if not self._has_ended and (failed := [message for message in messages if message._nack is None]):
             log_failure(failure, failed[0].queue, [message.id for message in failed])
             nack = self._nack(nack_of(failure, is_shutdown or self._aborting.is_set()))
+            if any(message.job_id is not None for message in failed):
+                nack["stack_trace"] = stack_trace_of(failure)
             for message in failed:
                 message._nack = nack
 

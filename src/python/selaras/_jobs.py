@@ -47,6 +47,10 @@ class JobStatus:
     created_at_ms: int
     started_at_ms: int | None
     ended_at_ms: int | None
+    rerun_of: str | None = None
+    """The id of the previous run."""
+    rerun_as: str | None = None
+    """The id of the next run."""
 
     @property
     def ended(self) -> bool:
@@ -93,7 +97,7 @@ class Job(NamedJob):
 
     def status(self) -> JobStatus:
         """Raises a ProblemError with the status 404 if the job is unknown, or its record has ended."""
-        return _status_of(self._ask("GET"))
+        return status_of(self._ask("GET"))
 
     def wait(self, timeout: Duration = WAIT_SECONDS) -> JobStatus:
         """Returns the status when the job has ended in any way. Raises JobTimeoutError, after which the job goes on."""
@@ -110,6 +114,14 @@ class Job(NamedJob):
         """Ends a waiting job, or asks the handler of a running one to stop. Returns the state afterwards."""
         state: JobState = self._ask("POST", "/cancel")["state"]
         return state
+
+    def rerun(self) -> Job:
+        """Runs a failed job again as a new job, or repairs a join. Repeating the call returns the same rerun."""
+        return self._jobs.stored(self.queue, self._ask("POST", "/rerun"))
+
+    def latest(self) -> Job:
+        """Looks up the newest rerun of this job. Without one, that is the job itself."""
+        return self._jobs.stored(self.queue, self._ask("GET", "?latest=true"))
 
     def _ask(self, method: str, rest: str = "") -> dict[str, Any]:
         self._await_storing()
@@ -163,7 +175,7 @@ class Wait:
         call = Call("GET", path, wait=wait, needs_id=False, once=wait > 0)
         transport = self._jobs.transport
         try:
-            status = _status_of(transport.send(call, min(transport.timeout, _ANSWER_SECONDS), self._ended))
+            status = status_of(transport.send(call, min(transport.timeout, _ANSWER_SECONDS), self._ended))
         except SelarasError as failure:
             if not wait or not may_pass(failure):
                 raise
@@ -225,7 +237,7 @@ def _with_id(message: Outgoing) -> Outgoing:
     return message if message.job_id is not None else replace(message, job_id=placed(message, uuid.uuid4().hex))
 
 
-def _status_of(answer: dict[str, Any]) -> JobStatus:
+def status_of(answer: dict[str, Any]) -> JobStatus:
     return JobStatus(
         answer["queue"],
         answer["job_id"],
@@ -239,6 +251,8 @@ def _status_of(answer: dict[str, Any]) -> JobStatus:
         answer["created_at"],
         answer.get("started_at"),
         answer.get("ended_at"),
+        answer.get("rerun_of"),
+        answer.get("rerun_as"),
     )
 
 

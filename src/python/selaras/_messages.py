@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import asyncio
 import base64
+import json
 import threading
 from collections.abc import Callable, Mapping
 from dataclasses import KW_ONLY, dataclass, fields
@@ -10,12 +12,14 @@ from decimal import Decimal
 from functools import partial
 from typing import Any, Literal, TypedDict
 
+from ._aio_calls import in_thread
 from ._errors import CancelRequestedError
 from ._lease import Lease, Leased
 from ._threads import Flag, call_listener_pooled
 from ._values import Duration, to_json
 
 Fail = Callable[[BaseException, list["Message"]], None]
+Save = Callable[["Message", bytes], None]
 
 _PROGRESS_MAX_BYTES = 1024
 
@@ -75,7 +79,7 @@ class JoinOutcome:
 class Message(Leased):
     """One delivery of a message. Its lease is extended while the handler runs."""
 
-    def __init__(self, lease: Lease, queue: str, delivery: dict[str, Any], fail: Fail) -> None:
+    def __init__(self, lease: Lease, queue: str, delivery: dict[str, Any], fail: Fail, save: Save) -> None:
         super().__init__(lease)
         self._receipt: str = delivery["receipt"]
         self._fail = fail
@@ -98,6 +102,10 @@ class Message(Leased):
         self._reported: bytes | None = None
         """The latest progress that a node has confirmed."""
         self._result: bytes | None = None
+        self._save = save
+        self._saving = None if self.job_id is None else threading.Lock()
+        self.last_checkpoint: Any = delivery.get("checkpoint")
+        """The latest checkpoint of this or an earlier attempt, or None."""
 
     @property
     def join(self) -> JoinOutcome | None:
@@ -126,12 +134,27 @@ class Message(Leased):
 
     def progress(self, value: Any) -> None:
         """Notes up to 1 KB of JSON, which is sent within a second. It never waits, and does nothing without a job."""
-        if self.job_id is None:
-            return
-        text = to_json(value)
-        if value is None or len(text) > _PROGRESS_MAX_BYTES:
-            raise ValueError(f"a progress must be a value of at most {_PROGRESS_MAX_BYTES} bytes as JSON, and not None")
-        self._progress = text
+        if self.job_id is not None:
+            self._progress = _small_json("progress", value)
+
+    def checkpoint(self, value: Any) -> None:
+        """Saves up to 1 KiB of JSON for the job's next attempt, and blocks until the cluster has stored it.
+
+        Raises a ProblemError with status 409 if this attempt has lost the job. Does nothing for a plain message.
+        """
+        if self.job_id is not None:
+            self._store_checkpoint(_small_json("checkpoint", value))
+
+    async def checkpoint_async(self, value: Any) -> None:
+        """Like checkpoint, for asyncio. The save continues if the task is cancelled."""
+        if self.job_id is not None:
+            await asyncio.shield(in_thread(partial(self._store_checkpoint, _small_json("checkpoint", value))))
+
+    def _store_checkpoint(self, text: bytes) -> None:
+        assert self._saving
+        with self._saving:
+            self._save(self, text)
+            self.last_checkpoint = json.loads(text)
 
     def _has_news(self) -> bool:
         return self._progress is not self._reported
@@ -152,6 +175,13 @@ class Message(Leased):
 
     def __repr__(self) -> str:
         return f"<Message {self.id} of {self.queue!r}, delivery {self.deliveries}>"
+
+
+def _small_json(kind: str, value: Any) -> bytes:
+    text = to_json(value)
+    if value is None or len(text) > _PROGRESS_MAX_BYTES:
+        raise ValueError(f"a {kind} must be a value of at most {_PROGRESS_MAX_BYTES} bytes as JSON, and not None")
+    return text
 
 
 def encode_properties(properties: Mapping[str, Any] | None) -> dict[str, Any] | None:

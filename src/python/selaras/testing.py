@@ -40,13 +40,17 @@ class FakeMessage(Message):
         priority: int = 4,
         properties: Mapping[str, Any] | None = None,
         job_id: str | None = None,
+        last_checkpoint: Any = None,
     ) -> None:
         delivery = {"message": body, "message_id": id or uuid.uuid4().hex, "receipt": "", "deliveries": deliveries}
         delivery |= given(
             key=key, name=name, priority=priority, job_id=job_id, properties=encode_properties(properties)
         )
+        delivery |= given(checkpoint=last_checkpoint)
         lease = Lease(f"the message {delivery['message_id']}", math.inf, now())
-        super().__init__(lease, queue, json.loads(to_json(delivery)), self._note)
+        super().__init__(lease, queue, json.loads(to_json(delivery)), self._note, self._record)
+        self.checkpoints: list[Any] = []
+        """Each checkpoint that the handler has saved."""
         self.failure: BaseException | None = None
         """What the handler has given to fail()."""
         self.reported: list[Any] = []
@@ -75,6 +79,9 @@ class FakeMessage(Message):
     def lose(self) -> None:
         """Lets the lease be lost."""
         self._lease.lose("the test has ended its lease")
+
+    def _record(self, message: Message, checkpoint: bytes) -> None:
+        self.checkpoints.append(json.loads(checkpoint))
 
     def _note(self, failure: BaseException, messages: list[Message]) -> None:
         self.failure = self.failure or failure
@@ -111,6 +118,8 @@ class FakeSelaras(Selaras):
         """The messages, in the order of their calls."""
         self.locked = node.locked
         """The resources of all locks that were acquired."""
+        self.reruns = node.reruns
+        """The queue and id of each job that was rerun."""
         self.cached = node.cached
         """The values of the cache. A test may fill it beforehand."""
 
@@ -124,7 +133,7 @@ class AsyncFakeSelaras(AsyncSelaras):
     def __init__(self) -> None:
         fake = FakeSelaras()
         self._use(fake)
-        self.sent, self.locked, self.cached = fake.sent, fake.locked, fake.cached
+        self.sent, self.locked, self.cached, self.reruns = fake.sent, fake.locked, fake.cached, fake.reruns
 
 
 class _RecordingNode(Node):
@@ -135,6 +144,7 @@ class _RecordingNode(Node):
         self._joins: dict[tuple[str, str], dict[str, Any]] = {}
         self.sent: list[Sent] = []
         self.locked: list[str] = []
+        self.reruns: list[tuple[str, str]] = []
         self.cached: dict[str, Any] = {}
 
     def ask(
@@ -174,6 +184,10 @@ class _RecordingNode(Node):
                 return self._store(last, queue, None) if "message" in last else {}
             case ["POST", "job", _, _, "cancel"]:
                 return {"state": "cancelled"}
+            case ["POST", "job", queue, job, "rerun"]:
+                duplicate = (queue, job) in self.reruns
+                self.reruns += [] if duplicate else [(queue, job)]
+                return {"job_id": f"{job}~rerun", "duplicate": duplicate}
             case ["GET", "job", queue, job]:
                 record = {"queue": queue, "job_id": job, "state": "waiting", "deliveries": 0, "created_at": 0}
                 return record | {"part_of": [{"queue": queue, "job_id": "join"}]}

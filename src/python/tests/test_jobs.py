@@ -323,3 +323,41 @@ def test_wait_does_not_queue_behind_a_backlog_of_others(node, async_client, monk
     asyncio.run(short_wait())
     asyncio.run(newcomer())
     end.set()
+
+
+def test_checkpoint_needs_a_confirmation_and_a_failure_has_a_bounded_trace(node, client):
+    def handle(message):
+        message.checkpoint(message.last_checkpoint + 1)
+        try:
+            message.checkpoint(message.last_checkpoint + 1)
+        except SelarasError as failure:
+            raise RuntimeError("x" * 100_000) from failure
+
+    node.on(CONSUME, {"messages": [delivery(1) | {"job_id": "j", "checkpoint": 0}]}, EMPTY)
+    node.on(EXTEND, lambda body: {"success": True, "checkpoint_saved": body.get("checkpoint") == 1})
+    client.worker("q", handle)
+    eventually(lambda: node.bodies(NACK))
+    assert [body["checkpoint"] for body in node.bodies(EXTEND) if "checkpoint" in body] == [1, 2]
+    nack = node.bodies(NACK)[0]
+    assert "require Selaras 0.8" in nack["error"]
+    assert "@" in nack["worker"]
+    assert "in handle" in nack["stack_trace"]
+    assert len(nack["stack_trace"]) < 4096
+
+
+def test_listing_and_rerunning_follow_the_cursor_past_empty_pages(node, client):
+    page = {"queue": "q", "rerun": 2, "already_rerun": 1, "skipped": 1, "errors": [{"job_id": "a", "detail": "gone"}]}
+    node.on("/job-list", {"jobs": [], "next": "c"}, {"jobs": [record("failed", rerun_as="k")]})
+    node.on("/jobs/q/rerun", page | {"next": "c"}, page)
+    assert [job.rerun_as for job in client.jobs("q", state="failed")] == ["k"]
+    assert vars(client.rerun_all("q")) == {"rerun": 4, "already_rerun": 2, "skipped": 2, "errors": {"a": "gone"}}
+    with pytest.raises(TypeError, match="datetime"):
+        client.rerun_all("q", since=5)
+
+
+def test_fakes_record_checkpoints_and_reruns():
+    selaras, message = FakeSelaras(), FakeMessage(0, job_id="j", last_checkpoint=4)
+    asyncio.run(message.checkpoint_async(message.last_checkpoint + 1))
+    assert message.checkpoints == [5]
+    assert [selaras.job("q", "j").rerun().duplicate for _ in range(2)] == [False, True]
+    assert selaras.reruns == [("q", "j")]

@@ -41,6 +41,8 @@ function worker({ queue, forwardTo, reply, ...options }) {
     if (forwardTo) await client.send(forwardTo, body, { properties });
     if (reply) await client.reply({ properties }, reply);
     work.progress?.forEach(message.progress);
+    if (message.lastCheckpoint !== undefined) return message.lastCheckpoint;
+    if (work.checkpoint) await message.checkpoint(work.checkpoint);
     if (work.parts) await client.joinOf(message, (its) => addParts(its, work.parts));
     await doWork(work, signal, { message: body, deliveries, key, priority, join });
     if (work.results) return listOf(client.results(message));
@@ -101,6 +103,11 @@ const commands = {
   status: (job) => jobOf(job).status(),
   result: ({ timeoutMs, ...job }) => jobOf(job).result({ timeoutMs }),
   cancel: (job) => jobOf(job).cancel(),
+  rerun: (job) => jobOf(job).rerun().then(handleOf),
+  latest: (job) => jobOf(job).latest().then(handleOf),
+  jobs: async (filter) => (await listOf(client.jobs(filter))).map((it) => it.id),
+  rerun_all: async ({ queue, ...filter }) => (await client.rerunAll(queue, filter)).rerun,
+  last_job: async ({ name }) => (await client.scheduleStatus(name)).lastJob,
   join,
   after: ({ jobs, options }) => client.after(jobs.map(camel).map(jobOf), camel(options)).then(handleOf),
   parts: async ({ state, ...job }) =>

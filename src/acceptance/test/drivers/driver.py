@@ -93,6 +93,10 @@ def worker(queue, forward_to=None, reply=None, **options):
         work = work_of(message)
         for progress in work.get("progress", []):
             message.progress(progress)
+        if message.last_checkpoint is not None:
+            return message.last_checkpoint
+        if "checkpoint" in work:
+            await result_of((message.checkpoint_async if WITH_TASKS else message.checkpoint)(work["checkpoint"]))
         if "parts" in work:
             async with entered(client.join_of(message)) as join:
                 await add_parts(join, work["parts"])
@@ -159,6 +163,26 @@ async def status(queue, job_id):
     return vars(await result_of(client.job(queue, job_id).status()))
 
 
+async def rerun(queue, job_id):
+    return handle_of(await result_of(client.job(queue, job_id).rerun()))
+
+
+async def latest(queue, job_id):
+    return handle_of(await result_of(client.job(queue, job_id).latest()))
+
+
+async def jobs(**where):
+    return [job.id for job in await list_of(client.jobs(**where))]
+
+
+async def rerun_all(**where):
+    return (await result_of(client.rerun_all(**where))).rerun
+
+
+async def last_job(name):
+    return vars((await result_of(client.schedule_status(name))).last_job)
+
+
 async def add_parts(join, parts):
     for part in parts:
         if "message" in part:
@@ -205,6 +229,11 @@ COMMANDS = {
     "status": status,
     "result": lambda queue, job_id, **options: client.job(queue, job_id).result(**options),
     "cancel": lambda queue, job_id: client.job(queue, job_id).cancel(),
+    "rerun": rerun,
+    "latest": latest,
+    "jobs": jobs,
+    "rerun_all": rerun_all,
+    "last_job": last_job,
     "join": join,
     "after": after,
     "parts": parts,

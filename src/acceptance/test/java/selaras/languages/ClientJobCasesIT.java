@@ -71,6 +71,70 @@ final class ClientJobCasesIT extends ClientCases {
   }
 
   @Test
+  void scheduledJob_resumesFromItsCheckpoint_andKeepsItsFailedAttempt() throws Exception {
+    each(
+        driver -> {
+          String work = "{work:{checkpoint:{row:'é'},fail:'killed'}}";
+          driver.run(
+              "declare_schedule",
+              "name:'$',definition:{cron:'0 0 29 2 *',queue:'$',job:true,message:" + work + "}");
+          String id = post(driver, "/schedule/run/$", "").ok().string("job_id");
+
+          driver.run("worker", "queue:'$'");
+
+          assertThat(driver.run("result", "queue:'$',job_id:'" + id + "'"))
+              .isEqualTo(json("{row:'é'}"));
+          assertThat(driver.run("last_job", "name:'$'").getAsJsonObject().get("state"))
+              .isEqualTo(json("succeeded"));
+          var attempt =
+              api.get(1, "/job/" + driver.name + "/" + id + "/details")
+                  .ok()
+                  .json()
+                  .getJsonArray("attempts")
+                  .getJsonObject(0);
+          assertThat(attempt.getString("worker")).startsWith("driver@");
+          assertThat(attempt.getString("stack_trace")).contains("killed", "driver.");
+          api.send("DELETE", 1, "/schedule/" + driver.name, "application/json", "").ok();
+        });
+  }
+
+  @Test
+  void failedJobs_areListedAndRerun_andTheirJoinIsRepaired() throws Exception {
+    each(
+        driver -> {
+          String job = "to:'$',options:{job_id:'%1$s'},message:{work:{result:'%1$s'}}";
+          driver.run("submit", job.formatted("a"));
+          driver.run("submit", job.formatted("b"));
+          JsonElement last =
+              driver.run(
+                  "join",
+                  "options:{then:'$',join_id:'all',only_on_success:true,message:{work:{results:true}}},parts:[{"
+                      + job.formatted("c")
+                      + "}]");
+          for (String error : List.of("no ink & toner", "no paper", "no paper")) {
+            String receipt = api.get(1, "/queue/consume/" + driver.name).ok().string("receipt");
+            post(
+                    driver,
+                    "/queue/nack/$",
+                    "dead:true,receipt:'" + receipt + "',error:'" + error + "'")
+                .ok();
+          }
+          failure(driver, last);
+          assertThat(driver.run("jobs", "queue:'$',state:['failed','expired'],error:'INK & t'"))
+              .isEqualTo(json("[a]"));
+          driver.run("worker", "queue:'$'");
+
+          assertThat(result(driver, driver.run("rerun", "queue:'$',job_id:'a'")))
+              .isEqualTo(json("a"));
+          assertThat(driver.run("rerun_all", "queue:'$',id_prefix:'b'")).isEqualTo(json("1"));
+          assertThat(result(driver, driver.run("latest", "queue:'$',job_id:'b'")))
+              .isEqualTo(json("b"));
+          driver.run("rerun", "queue:'$',job_id:'all'");
+          assertThat(result(driver, driver.run("latest", job(last)))).isEqualTo(json("[c]"));
+        });
+  }
+
+  @Test
   void job_withoutSuccess_saysWhy() throws Exception {
     each(
         driver -> {
