@@ -9,6 +9,12 @@ public final class JobIds {
   /** Begins the random part of the id of a message that is a job. */
   public static final String MARK = "j";
 
+  /** Comes before the number that ends the id of a rerun. */
+  public static final String RERUN_MARK = "~rerun-";
+
+  /** The most characters that the id of a rerun adds to the id of the first run. */
+  public static final int RERUN_CHARS = 24;
+
   private JobIds() {}
 
   /** Returns the text that selects the partition of a job. */

@@ -15,8 +15,10 @@ import selaras.access.Sha256;
  *
  * @param partition the partition from which the message comes
  * @param messageId its id there
+ * @param jobHead if the message returns to rerun its job: the sender and message in that job's
+ *     record, or empty if the record has expired
  */
-public record MessageOrigin(Partition partition, String messageId) {
+public record MessageOrigin(Partition partition, String messageId, String jobHead) {
   /** Separates the random digits, which are hexadecimal, from the mark. */
   private static final char MARK = 'q';
 

@@ -69,6 +69,25 @@ public record NewMessage(
         content, key, delay, dedupId, origin, dedupAcrossKeys, trace, properties, others);
   }
 
+  /** Returns this moving message as the rerun of a job, for which the store chooses a new id. */
+  public NewMessage rerunning(String jobId, String jobHead) {
+    var from = origin.map(it -> new MessageOrigin(it.partition(), it.messageId(), jobHead));
+    return new NewMessage(
+        content,
+        key,
+        delay,
+        dedupId,
+        from,
+        dedupAcrossKeys,
+        trace,
+        properties,
+        terms.asJob(Optional.of(jobId)));
+  }
+
+  public boolean isRerun() {
+    return origin.isPresent() && terms.jobId().isPresent();
+  }
+
   /** Returns the size of the JSON text and the properties in UTF-8. */
   public int bytes() {
     return MessageSize.bytes(content, properties);
@@ -90,7 +109,7 @@ public record NewMessage(
         message.key(),
         Duration.ZERO,
         Optional.empty(),
-        Optional.of(new MessageOrigin(from, message.id())),
+        Optional.of(new MessageOrigin(from, message.id(), "")),
         false,
         message.trace(),
         message.properties(),

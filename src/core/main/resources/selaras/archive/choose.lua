@@ -38,6 +38,10 @@ local function add_join(join)
   end
   plan.runs[join.id] = run
   if run.last == join.last_place then
+    local blueprint = require('join/repairs').blueprint(p, join)
+    if blueprint then
+      add_item('blueprint:' .. join.id, blueprint)
+    end
     add_item('join:' .. join.id,
       cjson.encode({progress = joins.describe(join), lastPlace = join.last_place, runs = join.runs or ''}))
   end

@@ -2,6 +2,8 @@
 --   owner        the fingerprint of the sender, if it has one
 --   link         that of the join of which the jobs are parts, if any; and may_read (job/jobs)
 --   link_until   the ms after which that join may have given them up
+--   heads        of each message that returns from a dead-letter queue: = and the head of its job (rerun/reruns).
+--                '' for the others; missing if there is none
 local jobs = require 'job/jobs'
 local message = require 'queue/message'
 local records = require 'job/records'
@@ -11,7 +13,7 @@ local reuse = require 'job/reuse'
 -- not be stored, and whether that is lasting. The second takes the place and the id of a message that was appended. The
 -- third stores the records, and has to be called before the messages are stored, since one may replace another.
 return function(p, args)
-  local ids, by_id, new = {}, {}, {}
+  local ids, by_id, new, reruns = {}, {}, {}, {}
   for i, extras in ipairs(args.extras) do
     ids[i] = message.job_id(extras) or ''
   end
@@ -31,6 +33,10 @@ return function(p, args)
     local job = by_id[ids[i]]
     if args.link and p.now > tonumber(args.link_until) then
       return 'late', false
+    elseif args.heads and args.heads[i] ~= '' then
+      reruns[i] = require('rerun/reruns').prepare(p, args.randoms[i], args.extras[i], string.sub(args.heads[i], 2))
+      args.extras[i] = reruns[i] and reruns[i].extras or args.extras[i]
+      return not reruns[i] and 'duplicate 0-0', true
     elseif not job or reuse.is_allowed(p, job, args) then
       return nil
     elseif job.page then -- the node reads the id of its message there, and uses join/link to make it a part
@@ -41,7 +47,9 @@ return function(p, args)
   end
 
   local function add(i, message_id)
-    if ids[i] ~= '' then
+    if reruns[i] then
+      new[#new + 1] = require('rerun/reruns').start(p, reruns[i], message_id, args.link)
+    elseif ids[i] ~= '' then
       reuse.free_id(p, ids[i], by_id[ids[i]])
       new[#new + 1] = records.new(p, ids[i], message_id, args.owner, args.link)
       by_id[ids[i]] = new[#new]

@@ -10,11 +10,9 @@
 --         the job with this id to tell
 local jobs = require 'job/jobs'
 local joins = require 'join/joins'
-local records = require 'job/records'
 local reuse = require 'job/reuse'
 
 local p = require('queue/partition').open(args)
-local JOIN_BYTES = 900
 
 local function find(id)
   return jobs.find(p, id) or require('archive/catalog').find_job(p, id)
@@ -37,19 +35,9 @@ return require('store/answers').once(args, function()
     reuse.free_id(p, job_id, twin_of_message)
   end
   local join = {
-    id = args.id, created = p.now, deadline = p.now + args.deadline_ms, fail_fast = args.fail_fast,
-    only_on_success = args.only_on_success, by_key = args.by_key, delay_ms = args.delay_ms, quiet_ms = args.quiet_ms,
-    job = job_id, changed = p.now, entered = p.now, parts = 0, succeeded = 0, failed = 0, cancelled = 0, expired = 0,
-    dropped = 0, last_place = 0, visited = 0, bytes = 0
+    id = args.id, job = job_id, deadline = p.now + args.deadline_ms, fail_fast = args.fail_fast,
+    only_on_success = args.only_on_success, by_key = args.by_key, delay_ms = args.delay_ms, quiet_ms = args.quiet_ms
   }
-  local texts = args.content and cmsgpack.pack(args.random, args.extras, args.content)
-  if texts then
-    redis.call('HSET', p.JOIN_TEXTS, join.id, texts)
-  end
-  records.save(p, {
-    records.new(p, join.id, 'join', args.owner), job_id and records.new(p, job_id, 'held:' .. join.id, args.owner)
-  })
-  require('join/parts').add_bytes(p, join, JOIN_BYTES + 5 * #join.id + #(texts or ''))
-  joins.settle(p, join, args)
+  joins.create(p, join, args.content and cmsgpack.pack(args.random, args.extras, args.content), args)
   return 'created'
 end)

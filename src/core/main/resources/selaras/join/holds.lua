@@ -27,11 +27,11 @@ local function may_run_elsewhere(p, join, quota)
   return join.moved_at > tonumber(deleted_at or 0) and ((quota or 0) == 0 or tonumber(bytes) < quota / 2)
 end
 
--- Returns whether a finished join still has parts to cancel, or its message is queued, running or a dead letter.
+-- Returns whether a finished join still has parts to cancel or to copy, or its message is queued, running or dead.
 -- quota  that of the partition, if the caller knows it
 function holds.is_needed(p, join, quota)
   local seq, random = step_of(join)
-  return redis.call('ZSCORE', p.JOIN_VISITS, join.id)
+  return redis.call('ZSCORE', p.JOIN_VISITS, join.id) or require('join/repairs').is_being_copied(p, join)
     or seq and (texts.has_id(p, seq, random) or texts.has_id(p, seq, random, true)) or may_run_elsewhere(p, join, quota)
 end
 

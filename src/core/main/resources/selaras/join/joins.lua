@@ -1,6 +1,7 @@
 -- The joins of a partition. A join is a job (job/records) with a set of parts (join/parts) and perhaps a message.
 --   JOINS        hash: id -> the join, for as long as its record lives
---   JOIN_TEXTS   hash: id -> the random part of the id, the extras and the content of its message, until it has ended
+--   JOIN_TEXTS   hash: id -> the random part of the id, the extras and the content of its message, until it has ended.
+--                One that has not succeeded keeps them for a repair
 --   JOINS_OPEN   sorted set of those that have not ended, scored by the ms of their latest change
 --   JOINS_DUE    the same, scored by the ms when the sweep has to look at them
 --   JOIN_VISITS  sorted set, scored by the ms from which a node has to visit their open parts (join/visit)
@@ -15,6 +16,7 @@
 --   cancels      whether its open parts are to be cancelled
 --   visited, again, paused_until   see join/visited
 --   has_ended    whether it has its outcome, which waits for room for its message; message is then the id of that
+--   repair, deadline_ms   see join/repairs; the second is the time that its reruns get
 --   bytes        its part of join_bytes
 --   fixed        its part of fixed_join_bytes: what cannot move to pages now. Missing while history is not paged
 --
@@ -132,8 +134,10 @@ local function end_with_message(p, join, limits)
     held.value = error_of_last_step
   end
   records.close(p, ending)
-  redis.call('HDEL', p.JOIN_TEXTS, join.id)
-  parts.add_bytes(p, join, -text_bytes)
+  if join.verdict == 'succeeded' or not (join.is_sealed and limits and limits.is_upgraded) then
+    redis.call('HDEL', p.JOIN_TEXTS, join.id)
+    parts.add_bytes(p, join, -text_bytes)
+  end
   join.has_ended = true
 end
 
@@ -145,7 +149,9 @@ local function schedule(p, join)
     redis.call('ZADD', p.JOINS_OPEN, integer(join.changed), join.id)
     redis.call('ZADD', p.JOINS_DUE, join.verdict and p.now_text or integer(join.deadline), join.id)
   end
-  if (join.cancels or join.is_sealed and not join.verdict) and join.visited < join.last_place
+  if join.repair then
+    redis.call('ZADD', p.JOIN_VISITS, integer(join.paused_until or p.now), join.id)
+  elseif (join.cancels or join.is_sealed and not join.verdict) and join.visited < join.last_place
     and parts.count_open(join) > 0 then
     local time = join.cancels and (join.paused_until or p.now) or join.changed + join.quiet_ms
     redis.call('ZADD', p.JOIN_VISITS, integer(time), join.id)
@@ -160,11 +166,31 @@ function joins.settle(p, join, limits)
     cancel_parts(p, join)
   end
   if join.verdict and not join.has_ended then
+    join.repair = nil
     end_with_message(p, join, limits)
   end
   schedule(p, join)
   join.fixed = join.fixed or limits and limits.pages_history and 0
   joins.save(p, join)
+end
+
+-- Stores a new join, given its id, job, deadline and options.
+-- texts   the value for JOIN_TEXTS, if it has a message
+-- limits  also has its owner
+function joins.create(p, join, texts, limits)
+  local JOIN_BYTES = 900
+  join.created, join.changed, join.entered = p.now, p.now, p.now
+  join.parts, join.succeeded, join.failed, join.cancelled, join.expired = 0, 0, 0, 0, 0
+  join.dropped, join.last_place, join.visited, join.bytes = 0, 0, 0, 0
+  if texts then
+    redis.call('HSET', p.JOIN_TEXTS, join.id, texts)
+  end
+  records.save(p, {
+    records.new(p, join.id, 'join', limits.owner),
+    join.job and records.new(p, join.job, 'held:' .. join.id, limits.owner)
+  })
+  parts.add_bytes(p, join, JOIN_BYTES + 5 * #join.id + #(texts or ''))
+  joins.settle(p, join, limits)
 end
 
 -- Cancels a join that has not ended. That overrides a verdict whose message still waits for space in the queue.
@@ -207,6 +233,7 @@ end
 function joins.hand_over(p, join)
   set_fixed(p, join, 0)
   redis.call('HDEL', p.JOINS, join.id)
+  redis.call('HDEL', p.JOIN_TEXTS, join.id)
   redis.call('ZREM', p.JOIN_VISITS, join.id)
   return parts.remove_all(p, join)
 end

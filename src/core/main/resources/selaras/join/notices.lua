@@ -1,7 +1,8 @@
 -- Removes the notices that a node has carried to their joins, and gives it its next work in this partition.
 -- Returns a list with the field and the value of some notices (job/records); and a list that is empty unless parts of a
 --         join are to be visited. It then has the id of the join; the values created, entered, visited and cancels of
---         join/visited; 1 if parts without a job may be given up; and the name and the place of each part
+--         join/visited; 1 if parts without a job may be given up; and the name and the place of each part. A third
+--         list is empty unless a repair has a next step (join/repairs)
 local joins = require 'join/joins'
 local records = require 'job/records'
 
@@ -28,9 +29,10 @@ local id = joins.next_to_visit(p)
 local join = id and joins.get(p, id)
 return {
   notices,
-  join and {
+  join and not join.repair and {
     id, join.created, join.entered, join.visited, join.cancels and 1 or 0,
     p.now >= join.entered + join.quiet_ms and 1 or 0,
     unpack(require('join/parts').open_after(p, join, join.visited, VISITS_MAX))
-  } or {}
+  } or {},
+  join and join.repair and require('join/repairs').next_step(p, join) or {}
 }

@@ -92,6 +92,23 @@ function parts.withdraw(p, join, name)
   end
 end
 
+-- Gives the place of an open part to its rerun, unless that is a part already. The old name stays known.
+function parts.replace(p, join, name, successor)
+  local open = key(p, join, 'open')
+  local place = name ~= successor and redis.call('ZSCORE', open, name)
+  if not place then
+    return
+  end
+  redis.call('ZREM', open, name)
+  if redis.call('HSETNX', key(p, join, 'known'), successor, '1') == 1 then
+    redis.call('ZADD', open, place, successor)
+    parts.add_bytes(p, join, IN_HASH + 2 * #successor - #name)
+  else
+    join.parts = join.parts - 1
+    parts.add_bytes(p, join, -(IN_SORTED_SET + #name))
+  end
+end
+
 local function add_copy_bytes(p, join, bytes)
   if bytes == 0 then
     return
@@ -118,13 +135,24 @@ local function offer_to_pager(p, join, copies)
   add_copy_bytes(p, join, bytes)
 end
 
-function parts.has_long(outcomes)
+local function has_long(outcomes)
   for _, outcome in ipairs(outcomes) do
     if #outcome > LONG then
       return true
     end
   end
   return false
+end
+
+-- Returns the room for parts.finish, and whether these outcomes have to wait. Without pages, long results beyond the
+-- quota are dropped. With pages, they wait for the pager instead.
+function parts.room_for(p, join, outcomes, limits)
+  -- A node that has just started may not know yet that history is paged, but the join does.
+  local is_paged = limits.pages_history or join.fixed
+  local used = redis.call('HGET', p.COUNTS, is_paged and 'copy_bytes' or 'join_bytes') or 0
+  local is_limited = limits.least_share > 0 and (limits.counts_texts or limits.disks_full or not limits.pages_history)
+  local room = is_limited and limits.least_share - used or math.huge
+  return not is_paged and room, is_paged and room <= 0 and has_long(outcomes)
 end
 
 -- Copies the outcomes of those parts that are open. Returns the names of these.

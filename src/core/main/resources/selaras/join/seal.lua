@@ -5,7 +5,7 @@ local joins = require 'join/joins'
 
 local p = require('queue/partition').open(args)
 local join = joins.get(p, args.id)
-if join and not join.is_sealed and not join.verdict then
+if join and not join.is_sealed and not join.verdict and not join.repair then
   join.is_sealed, join.changed = true, p.now
   joins.settle(p, join, args)
 end

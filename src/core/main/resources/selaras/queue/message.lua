@@ -87,6 +87,12 @@ function message.without_job(random, extras)
   return string.sub(random, 2), string.sub(extras, 1, first - 1) .. string.sub(extras, last + 1)
 end
 
+-- Returns the extras of a job with another id.
+function message.with_job(extras, id)
+  local _, first, last = job_in(extras)
+  return string.sub(extras, 1, first) .. id .. string.sub(extras, last)
+end
+
 function message.is_in_group(extras)
   return extras and string.find(extras, 'JMSXGroupID', 1, true)
 end

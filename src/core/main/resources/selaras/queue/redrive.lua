@@ -3,8 +3,11 @@
 --   last         the last sequence when the first run began, so that none comes twice; missing in the first run
 --   texts_max    the size of the texts in Redis at which no more come from pages; missing for no limit
 --   seqs, packed, extras  texts that the node has read from pages, and held_texts which (pages/admission)
+--   is_upgraded  whether jobs are rerun; and link, the join of which the reruns are parts
+--   ids, heads   archived jobs that the node has read (rerun/heads)
 -- Returns the last sequence when the first run began, then the new id of each message. If the first dead letter is
---         paged, it may instead return 'no memory'; or 'read' and those whose texts it needs (pages.locate)
+--         paged, it may instead return 'no memory'; or 'read' and those whose texts it needs (pages.locate). Or
+--         'jobs' and the ids of those whose heads it needs; or 'again' if it has only removed letters already rerun
 local texts = require 'queue/texts'
 
 local p = require('queue/partition').open(args)
@@ -32,6 +35,20 @@ local function obstacle(seqs)
   return 'read ' .. pages.locate(p, seqs, args.bytes_max, pages.LETTER)
 end
 
+local heads = {}
+for i, id in ipairs(args.ids) do
+  heads[id] = args.heads[i]
+end
+
+local function unread_jobs(letters)
+  local ids = {}
+  for _, letter in ipairs(args.is_upgraded and letters or {}) do
+    local id = require('queue/message').job_id(letter.real_extras or letter.extras or '')
+    ids[#ids + 1] = id and not heads[id] and require('archive/catalog').find_job(p, id) and id or nil
+  end
+  return ids
+end
+
 return require('store/answers').once(args, function()
   local last = args.last or redis.call('HGET', p.COUNTS, 'sequence') or '0'
   local from, to, letters, bytes = args.seq or '-inf', args.seq or last, {}, 0
@@ -48,5 +65,13 @@ return require('store/answers').once(args, function()
       letters[#letters + 1], bytes = letter, bytes + #(letter.real_packed or letter.packed)
     end
   end
-  return {last, unpack(require('queue/states').revive(p, letters, args.by_key))}
+  local unread = unread_jobs(letters)
+  if unread[1] then
+    return {'jobs', unpack(unread)}, true
+  end
+  local ids = require('queue/states').revive(p, letters, args.by_key, args.is_upgraded and heads, args.link)
+  if letters[1] and not ids[1] then
+    return {'again'}, true
+  end
+  return {last, unpack(ids)}
 end, cmsgpack.pack, cmsgpack.unpack)

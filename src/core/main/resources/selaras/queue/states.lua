@@ -809,19 +809,31 @@ function states.remove_letters(p, letters)
 end
 
 -- dead -> new. Each letter becomes a message at the end of the partition, produced now and never delivered. It keeps
--- its priority, but not its time to live, which may have ended long ago. It is no job, since that has its outcome.
--- Returns the new ids.
+-- its priority, but not its time to live, which may have ended long ago. The letter of a job becomes its rerun, or is
+-- only removed if it has one already. Returns the new ids.
 -- letters  see texts.letter. A paged one also has the texts of its page, in real_packed and real_extras
-function states.revive(p, letters, by_key)
+-- heads    by job id, see reruns.prepare; nil during an upgrade from 0.7, when jobs return as plain messages
+-- link     see reruns.start
+function states.revive(p, letters, by_key, heads, link)
   local append, finish = require('queue/append')(p, {depth_max = math.huge, bytes_max = 0, by_key = by_key})
-  local ids = {}
-  for i, letter in ipairs(letters) do
+  local reruns, ids, jobs = require 'rerun/reruns', {}, {}
+  for _, letter in ipairs(letters) do
     local packed, extras = letter.real_packed or letter.packed, letter.real_extras or letter.extras
     extras = message.without_expiry(message.without_name(extras or ''))
     local random, content = string.match(packed, '^([^:]+):[^:]+:(.*)$')
-    random, extras = message.without_job(random, extras)
-    ids[i] = append(random, extras, content, p.now)
-    require('join/holds').follow_redrive(p, extras, letter.seq, ids[i])
+    local job_id = heads and message.job_id(extras)
+    local rerun = job_id and reruns.prepare(p, random, extras, heads[job_id] or '')
+    if not job_id then
+      random, extras = message.without_job(random, extras)
+    end
+    if rerun or not job_id then
+      ids[#ids + 1] = append(random, rerun and rerun.extras or extras, content, p.now)
+      jobs[#jobs + 1] = rerun and reruns.start(p, rerun, ids[#ids], link) or nil
+      require('join/holds').follow_redrive(p, extras, letter.seq, ids[#ids])
+    end
+  end
+  if jobs[1] then
+    require('job/records').save(p, jobs)
   end
   finish()
   states.remove_letters(p, letters)

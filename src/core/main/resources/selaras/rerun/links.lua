@@ -66,7 +66,7 @@ end
 function links.add(p, id, rerun_id, random)
   local entry = read(p, id)
   local first = first_run(p, entry)
-  entry.next, entry.random, entry.moved, entry.since = rerun_id, random, nil, entry.since or p.now
+  entry.next, entry.random, entry.since = rerun_id, random, entry.since or p.now
   write(p, entry)
   write(p, {id = rerun_id, size = 0, previous = id, first = first.id ~= id and first.id or nil, since = entry.since})
   if first ~= entry then
@@ -82,7 +82,7 @@ end
 -- Notes where the dead letter of a job has gone, unless the entries already take a quarter of the quota.
 function links.note_move(p, id, moved, quota)
   local entry, size = read(p, id), OVERHEAD + #id + #moved
-  if not entry.next and links.has_record(p, id) and (quota == 0 or redis.call('HLEN', p.RERUNS) * size < quota / 4) then
+  if links.has_record(p, id) and (quota == 0 or redis.call('HLEN', p.RERUNS) * size < quota / 4) then
     entry.moved = moved
     write(p, entry)
   end

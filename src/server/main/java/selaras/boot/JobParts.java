@@ -9,6 +9,7 @@ import selaras.join.NoticeCarrier;
 import selaras.join.redis.RedisJoins;
 import selaras.join.redis.RedisNotices;
 import selaras.queue.redis.PartitionCalls;
+import selaras.rerun.redis.RedisReruns;
 
 /** The parts of this node for jobs and joins. They are made after those of the queues. */
 final class JobParts {
@@ -16,6 +17,7 @@ final class JobParts {
 
   final RedisJobs jobs;
   final RedisJoins joins;
+  final RedisReruns reruns;
   final JobWaits waits;
   final FormerQueues former;
   private final Parts parts;
@@ -30,7 +32,9 @@ final class JobParts {
     Capacity waiters =
         Capacity.ofNode("waiters", parts.consumerLimits.waitersOfNode(), parts.share);
     waits = new JobWaits(jobs, waiters, READ_AGAIN, parts.callbacks);
-    carrier = new NoticeCarrier(new RedisNotices(calls)::carry);
+    reruns =
+        new RedisReruns(jobs, joins, calls, parts.workQueue, parts.queueAdmin, parts.queueControls);
+    carrier = new NoticeCarrier(new RedisNotices(calls, joins, reruns)::carry);
   }
 
   /** To be called before the notifications of the queues are started. */

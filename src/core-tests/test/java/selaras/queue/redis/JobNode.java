@@ -36,6 +36,7 @@ import selaras.queue.pace.QueueControls;
 import selaras.queue.paging.LostPages;
 import selaras.queue.policy.JobPolicy;
 import selaras.queue.transaction.Transactions;
+import selaras.rerun.redis.RedisReruns;
 import selaras.store.redis.RedisSettings;
 import selaras.testing.neighbour.RealRedis;
 
@@ -57,6 +58,7 @@ public final class JobNode implements AutoCloseable {
   public final RedisJobs jobs;
   public final RedisJoins joins;
   public final RedisNotices notices;
+  public final RedisReruns reruns;
   private final RedisQueues parts;
 
   /**
@@ -79,7 +81,8 @@ public final class JobNode implements AutoCloseable {
     former = new FormerQueues(parts.store, parts.catalog, parts.work);
     jobs = new RedisJobs(catalog, calls, former);
     joins = new RedisJoins(catalog, parts.work, calls, jobs, quiet);
-    notices = new RedisNotices(calls);
+    reruns = new RedisReruns(jobs, joins, calls, work, admin, controls);
+    notices = new RedisNotices(calls, joins, reruns);
   }
 
   public static JobNode on(RealRedis redis, MemoryPolicy memory, Duration quiet) {
@@ -191,6 +194,10 @@ public final class JobNode implements AutoCloseable {
     names.forEach(TestPages.FILES::remove);
     new LostPages(pages.catalog, pages, () -> names, catalog::partitionsOf, Runnable::run, HOUR)
         .giveUp(queue, LostPages.Cursor.START);
+  }
+
+  public int redriveToOrigins(String queue) {
+    return parts.moves.redriveToOrigins(queue);
   }
 
   public void moveDeadLetters(String queue) {

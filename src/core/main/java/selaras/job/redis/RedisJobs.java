@@ -97,13 +97,21 @@ public final class RedisJobs implements Jobs {
    * Returns the newest run of a job, which may be the job itself. Its own record may have expired.
    */
   public CompletableFuture<JobName> latestRun(JobName name) {
-    return find(name, (context, partition) -> links(partition, name).thenApply(Optional::of))
-        .thenApply(
-            links ->
-                links
-                    .filter(RerunLinks::hasNext)
-                    .map(it -> new JobName(name.queue(), it.latest()))
-                    .orElse(name));
+    return links(name)
+        .thenApply(it -> it.hasNext() ? new JobName(name.queue(), it.latest()) : name);
+  }
+
+  /** Returns the links of a job without reading its record. */
+  public CompletableFuture<RerunLinks> links(JobName name) {
+    ScriptCall call = READ_LINKS.call().data("ids", List.of(storedName(name.id())));
+    return find(
+            name,
+            (context, partition) ->
+                context
+                    .begin(partition, call)
+                    .thenApply(
+                        reply -> Optional.of(StoredJobs.links(((List<?>) reply).getFirst()))))
+        .thenApply(it -> it.orElse(RerunLinks.NONE));
   }
 
   /** Returns what {@code jobs.describe} did while the job was in Redis, or an empty list. */

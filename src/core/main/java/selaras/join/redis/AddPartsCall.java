@@ -41,7 +41,7 @@ import selaras.store.redis.ScriptCall;
  */
 final class AddPartsCall {
   private static final LuaScript ENTER = LuaScript.load("join/enter");
-  private static final LuaScript LINK = LuaScript.load("join/link").alsoWhenFull();
+  static final LuaScript LINK = LuaScript.load("join/link").alsoWhenFull();
   private static final LuaScript WITHDRAW = LuaScript.load("join/withdraw").alsoWhenFull();
 
   /** About what an entered part takes in Redis. */

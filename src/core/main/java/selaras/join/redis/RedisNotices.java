@@ -11,6 +11,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import selaras.async.Futures;
 import selaras.join.CopyPacer;
+import selaras.join.Joins;
+import selaras.join.PartReruns;
 import selaras.queue.Partition;
 import selaras.queue.paging.ArchivePage;
 import selaras.queue.redis.PartitionCalls;
@@ -47,6 +49,8 @@ public final class RedisNotices {
 
   private final PartitionCalls calls;
   private final CopyPacer pacer;
+  private final Joins joins;
+  private final PartReruns reruns;
 
   /**
    * @param field that of its hash, which names the join and the job
@@ -61,15 +65,21 @@ public final class RedisNotices {
   /**
    * What a partition has to be done next.
    *
-   * @param visit as {@code notices.lua} returns it
+   * @param visit as {@code notices.lua} returns it; and likewise {@code repair}
    */
-  record Work(Partition partition, List<Notice> notices, List<?> visit) {
+  record Work(Partition partition, List<Notice> notices, List<?> visit, List<?> repair) {
     boolean isEmpty() {
-      return notices.isEmpty() && visit.isEmpty();
+      return notices.isEmpty() && hasOnlyNotices();
+    }
+
+    boolean hasOnlyNotices() {
+      return visit.isEmpty() && repair.isEmpty();
     }
   }
 
-  public RedisNotices(PartitionCalls calls) {
+  public RedisNotices(PartitionCalls calls, Joins joins, PartReruns reruns) {
+    this.joins = joins;
+    this.reruns = reruns;
     this.calls = calls;
     this.pacer = new CopyPacer(calls.memory(), it -> (Long) calls.run(it, COPIED));
   }
@@ -82,13 +92,14 @@ public final class RedisNotices {
       try {
         deliver(work, carried);
         visit(work);
+        repair(work);
       } catch (RuntimeException e) {
         next(partition, carried); // a join that cannot be reached must not hold back the others
         throw e;
       }
-      if (carried.isEmpty() && work.visit.isEmpty()) {
+      if (carried.isEmpty() && work.hasOnlyNotices()) {
         return; // the joins wait for pages, and the next sweep tries again
-      } else if (carried.size() < MANY && work.visit.isEmpty()) {
+      } else if (carried.size() < MANY && work.hasOnlyNotices()) {
         LockSupport.parkNanos(GATHERING.toNanos());
       }
       work = next(partition, carried);
@@ -103,7 +114,7 @@ public final class RedisNotices {
     for (int i = 0; i < words.size(); i += 2) {
       notices.add(new Notice((String) words.get(i), (String) words.get(i + 1)));
     }
-    return new Work(partition, notices, (List<?>) reply.get(1));
+    return new Work(partition, notices, (List<?>) reply.get(1), (List<?>) reply.get(2));
   }
 
   /**
@@ -179,6 +190,13 @@ public final class RedisNotices {
         .job(notice.jobId())
         .map(it -> it.head().state() + ":" + it.reason() + ":" + it.value())
         .orElse("cancelled:lost:");
+  }
+
+  /** Takes the next step of a join that is being repaired, if there is one. */
+  void repair(Work work) {
+    if (!work.repair.isEmpty()) {
+      new RepairStep(calls, work.partition, work.repair).run(joins, pacer, reruns);
+    }
   }
 
   /** Looks for the jobs of some open parts, cancels them if the join says so, and reports back. */

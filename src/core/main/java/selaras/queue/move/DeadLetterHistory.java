@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import selaras.queue.DeadLetter;
+import selaras.queue.JobIds;
 import selaras.queue.Message;
 import selaras.queue.MessageOrigin;
 import selaras.queue.NewMessage;
@@ -82,5 +83,13 @@ public final class DeadLetterHistory {
   public static Optional<String> originOf(Message message) {
     return Optional.ofNullable(message.properties().get(ORIGIN))
         .flatMap(origin -> MessageOrigin.queueOf(message.id(), List.of(origin.text())));
+  }
+
+  /** Returns the id that a moved dead letter had as a job of this queue, if it was one. */
+  public static Optional<String> jobIn(String queue, Message message) {
+    return MessageOrigin.queueOf(message.id(), List.of(queue))
+        .filter(any -> MessageOrigin.randomOf(message.id()).startsWith(JobIds.MARK))
+        .map(any -> message.properties().get(JOB_ID))
+        .map(MessageProperty::text);
   }
 }

@@ -17,6 +17,7 @@ import selaras.page.PagedText;
  * <pre>
  * job:ID                  the record of a finished job or join
  * join:ID                 the rest of that join, as JSON ({@code archive/choose.lua})
+ * blueprint:ID            its options and message, if it can be repaired ({@code join/repairs.lua})
  * part:PLACE:CREATED:ID   a part of the join with this id and creation time ({@code join/parts.lua})
  * </pre>
  *
@@ -53,6 +54,10 @@ public final class ArchivePage {
 
   public Optional<String> join(String id) {
     return text("join:" + id);
+  }
+
+  public Optional<String> blueprint(String id) {
+    return text("blueprint:" + id);
   }
 
   public Optional<String> part(String joinId, long joinCreated, long place) {

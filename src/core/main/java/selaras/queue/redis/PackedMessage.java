@@ -192,6 +192,9 @@ final class PackedMessage {
    * Returns the random part of an id. Unless the message has moved, each call draws another one.
    */
   static String random(NewMessage message) {
+    if (message.isRerun()) {
+      return MessageOrigin.randomOf(message.origin().orElseThrow().messageId());
+    }
     return message.terms().jobId().isPresent()
         ? JobIds.MARK + RequestId.unique()
         : message.origin().map(MessageOrigin::random).orElseGet(RequestId::unique);

@@ -14,6 +14,7 @@ import selaras.async.Futures;
 import selaras.memory.MemoryPolicy;
 import selaras.queue.DefineOutcome;
 import selaras.queue.HiddenQueue;
+import selaras.queue.MessageId;
 import selaras.queue.NewMessage;
 import selaras.queue.Partition;
 import selaras.queue.Produce;
@@ -118,6 +119,41 @@ public final class PartitionCalls {
   /** Reads a page of job history, given its name in the reply of a script. */
   public CompletableFuture<ArchivePage> archivePage(String name) {
     return ArchivePage.read(partitions.paged().texts(), name);
+  }
+
+  /** Returns {@code <owner> <message>} from the record of a job, or an empty text. */
+  public String jobHead(Partition partition, String id) {
+    return partitions.jobHeads(partition, List.of(storedName(id))).get(storedName(id));
+  }
+
+  /**
+   * Reruns the job of a dead letter. Returns false if the letter is gone.
+   *
+   * @param link the join of which the rerun is a part, or empty
+   */
+  public boolean rerunDeadLetter(String queue, MessageId letter, String link) {
+    return withQueueBlocking(
+        queue,
+        it ->
+            !new RedriveCall(
+                    it.scripts(),
+                    queue,
+                    it.definition(),
+                    RequestId.of(Optional.empty(), limits),
+                    limits,
+                    catalog)
+                .one(letter, link)
+                .isEmpty());
+  }
+
+  /** Keeps the parts of a join whose last step has this id and is about to move. */
+  public void keepJoin(Partition partition, String joinId, MessageId step) {
+    run(
+        partition,
+        QueueScripts.NOTE_MOVED
+            .call()
+            .data("ids", List.of(storedName(joinId)))
+            .data("seqs", List.of(step.sequence())));
   }
 
   /** Returns the refusal of a part, given the word of a script. */

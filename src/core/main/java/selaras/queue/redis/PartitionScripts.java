@@ -14,6 +14,7 @@ import selaras.input.NumberedId;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
 import selaras.queue.definition.redis.VersionCheck;
+import selaras.queue.move.redis.JobHeads;
 import selaras.queue.paging.PagedTexts;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RedisScripts;
@@ -96,6 +97,11 @@ public final class PartitionScripts {
     return limited(
         partition.queue(),
         () -> version.run(PartitionKeys.add(partition, call), scripts::runWithRetries));
+  }
+
+  /** See {@link JobHeads#read}. */
+  Map<String, String> jobHeads(Partition partition, List<String> ids) {
+    return JobHeads.read(ids, call -> runAndWait(partition, call), paged().texts());
   }
 
   PagedReplies paged() {

@@ -317,6 +317,9 @@ final class ProduceCall {
             .combinable();
     if (anyHas(indexes, it -> it.terms().jobId().isPresent())) {
       call = withJobs(call);
+      if (anyHas(indexes, NewMessage::isRerun)) {
+        call = call.data("heads", indexes, i -> headOf(message(i)));
+      }
     }
     boolean hasDedupIds = anyHas(indexes, it -> it.dedupId().isPresent());
     if (hasDedupIds && definition.dedupWindow().toMillis() > 0) {
@@ -333,6 +336,10 @@ final class ProduceCall {
   private ScriptCall withJobs(ScriptCall call) {
     ScriptCall jobs = call.with("has_jobs", true).with("owner", command.owner().fingerprint());
     return command.join().map(link -> PartitionCalls.linked(jobs, link)).orElse(jobs);
+  }
+
+  private static String headOf(NewMessage message) {
+    return message.isRerun() ? "=" + message.origin().orElseThrow().jobHead() : "";
   }
 
   private boolean anyHas(List<Integer> indexes, Predicate<NewMessage> feature) {

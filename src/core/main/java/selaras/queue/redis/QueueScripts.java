@@ -46,6 +46,7 @@ final class QueueScripts {
   static final LuaScript REMOVE = LuaScript.load("queue/remove").alsoWhenFull();
   static final LuaScript DELETE_LETTERS = LuaScript.load("queue/delete-letters").alsoWhenFull();
   static final LuaScript NOTE_MOVED = LuaScript.load("join/note-moved").alsoWhenFull();
+  static final LuaScript NOTE_COPIES = LuaScript.load("rerun/note-copies").alsoWhenFull();
   static final LuaScript REDRIVE = LuaScript.load("queue/redrive").alsoWhenFull();
   static final LuaScript DEFINITION = LuaScript.load("queue/definition").expendable();
   static final LuaScript UNUSED = LuaScript.load("queue/unused").alsoWhenFull().expendable();

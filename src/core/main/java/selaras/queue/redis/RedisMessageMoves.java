@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +21,11 @@ import java.util.stream.Collectors;
 import selaras.async.Futures;
 import selaras.async.RepeatedTask;
 import selaras.queue.Consume;
+import selaras.queue.DeadLetter;
 import selaras.queue.Delivery;
+import selaras.queue.JobIds;
 import selaras.queue.LeaseCommand;
+import selaras.queue.Message;
 import selaras.queue.MessageId;
 import selaras.queue.MessageOrigin;
 import selaras.queue.NewMessage;
@@ -128,15 +132,44 @@ public final class RedisMessageMoves implements MoveTasks {
       return 0;
     }
     long began = System.nanoTime();
-    List<NewMessage> letters =
+    List<DeadLetter> letters =
         RedisQueueAdmin.deadLetters(source.scripts(), from, "0", AT_ONCE, limits.batchBytes())
             .rows()
             .stream()
-            .map(row -> DeadLetterHistory.moved(row.deadLetter(), from))
+            .map(Described.Row::deadLetter)
             .toList();
-    return letters.isEmpty() || isLate(began)
-        ? 0
-        : move(letters, target.get(), stored -> remove(from, stored));
+    if (letters.isEmpty() || isLate(began)) {
+      return 0;
+    }
+    return move(
+        letters.stream().map(it -> DeadLetterHistory.moved(it, from)).toList(),
+        target.get(),
+        newIds -> {
+          noteCopies(source, from, letters, newIds);
+          remove(from, newIds.keySet());
+        });
+  }
+
+  /** Lets failed jobs find their input in the dead-letter queue. */
+  private void noteCopies(
+      PartitionContext source,
+      Partition from,
+      List<DeadLetter> letters,
+      Map<String, String> newIds) {
+    List<Message> jobs =
+        letters.stream()
+            .map(DeadLetter::message)
+            .filter(it -> it.terms().jobId().isPresent() && newIds.containsKey(it.id()))
+            .toList();
+    if (!jobs.isEmpty() && catalog.checkUpgraded()) {
+      String target = PackedMessage.storedName(source.definition().deadLetterQueue().orElseThrow());
+      partitions.runAndWait(
+          from,
+          source
+              .forStoring(QueueScripts.NOTE_COPIES.call())
+              .data("ids", jobs, it -> PackedMessage.storedName(it.terms().jobId().orElseThrow()))
+              .data("copies", jobs, it -> target + ":" + newIds.get(it.id())));
+    }
   }
 
   /**
@@ -147,17 +180,18 @@ public final class RedisMessageMoves implements MoveTasks {
     return System.nanoTime() - began > limits.rememberFor().dividedBy(2).toNanos();
   }
 
-  private void remove(Partition from, List<MessageOrigin> letters) {
-    var ids = letters.stream().map(it -> MessageId.parse(it.messageId()).orElseThrow()).toList();
+  private void remove(Partition from, Set<String> letters) {
+    var ids = letters.stream().map(it -> MessageId.parse(it).orElseThrow()).toList();
     partitions.runAndWait(from, QueueScripts.deleteLetters(ids));
   }
 
   /**
    * Moves messages to another queue, except those that it refuses, and returns their number.
    *
-   * @param removal removes the messages from their source that the target has stored
+   * @param removal removes the messages from their source that the target has stored, given their
+   *     new ids by their former ones
    */
-  private int move(List<NewMessage> all, String target, Consumer<List<MessageOrigin>> removal) {
+  private int move(List<NewMessage> all, String target, Consumer<Map<String, String>> removal) {
     List<NewMessage> messages = firstThatFit(all);
     if (messages.isEmpty()) {
       return 0;
@@ -165,14 +199,15 @@ public final class RedisMessageMoves implements MoveTasks {
     Produce command = new Produce(messages, Optional.empty(), Optional.empty());
     List<ProduceOutcome> outcomes =
         Futures.await(queues.produce(target, command, RequestId.ofMoves()));
-    List<MessageOrigin> stored = new ArrayList<>();
+    Map<String, String> stored = new LinkedHashMap<>();
     Map<Partition, List<String>> answers = new HashMap<>();
     for (int i = 0; i < outcomes.size(); i++) {
-      if (outcomes.get(i) instanceof ProduceOutcome.Produced it) {
+      Optional<String> newId = storedAs(outcomes.get(i));
+      if (newId.isPresent()) {
         MessageOrigin origin = messages.get(i).origin().orElseThrow();
         var partition =
-            new Partition(target, MessageId.parse(it.messageId()).orElseThrow().partition());
-        stored.add(origin);
+            new Partition(target, MessageId.parse(newId.get()).orElseThrow().partition());
+        stored.put(origin.messageId(), newId.get());
         answers
             .computeIfAbsent(partition, any -> new ArrayList<>())
             .add(PartitionKeys.answer(partition, ProduceCall.VERB, RequestId.ofMove(origin)));
@@ -180,13 +215,24 @@ public final class RedisMessageMoves implements MoveTasks {
     }
     if (!stored.isEmpty()) {
       keepJoinsOf(
-          messages.stream().filter(it -> stored.contains(it.origin().orElseThrow())).toList());
+          messages.stream()
+              .filter(it -> stored.containsKey(it.origin().orElseThrow().messageId()))
+              .toList());
       removal.accept(stored);
     }
     for (List<String> keys : answers.values()) {
       store.scripts().retryAndWait(QueueScripts.forget(keys, limits.rememberFor()));
     }
     return stored.size();
+  }
+
+  /** A duplicate is the leftover dead letter of a job that has already been rerun. */
+  private static Optional<String> storedAs(ProduceOutcome outcome) {
+    return switch (outcome) {
+      case ProduceOutcome.Produced it -> Optional.of(it.messageId());
+      case ProduceOutcome.Duplicate it -> Optional.of(it.messageId());
+      default -> Optional.empty();
+    };
   }
 
   /** Tells the joins whose last steps are among moved messages, so that they keep their parts. */
@@ -369,17 +415,18 @@ public final class RedisMessageMoves implements MoveTasks {
    */
   private int redrive(
       String source, String target, List<Delivery> deliveries, Set<String> staying) {
+    QueueDefinition definition = catalog.latest(target).orElse(limits.defaults());
     List<NewMessage> messages = new ArrayList<>();
     Map<String, String> receipts = new HashMap<>();
     for (Delivery delivery : deliveries) {
-      messages.add(redriven(source, delivery));
+      messages.add(redriven(source, delivery, target, definition));
       receipts.put(delivery.message().id(), delivery.receipt().toString());
     }
     return move(
-        messages,
+        withJobHeads(messages, target, definition),
         target,
         stored -> {
-          List<String> done = stored.stream().map(it -> receipts.get(it.messageId())).toList();
+          List<String> done = stored.keySet().stream().map(receipts::get).toList();
           done.forEach(staying::remove);
           var moved = done.stream().collect(Collectors.toMap(it -> it, it -> WorkQueue.MOVED));
           Futures.await(queues.ackAll(source, done, moved, Optional.empty()));
@@ -427,21 +474,50 @@ public final class RedisMessageMoves implements MoveTasks {
     Map<String, Optional<QueueDefinition>> definitions = new HashMap<>();
     Map<Partition, List<Delivery>> byOrigin = new HashMap<>();
     for (Delivery delivery : deliveries) {
-      String routingKey = redriven(source, delivery).routingKey("");
       DeadLetterHistory.originOf(delivery.message())
           .flatMap(
               origin ->
                   definitions
                       .computeIfAbsent(origin, catalog::latest)
-                      .map(it -> it.partitionFor(origin, routingKey)))
+                      .map(
+                          it ->
+                              it.partitionFor(
+                                  origin, redriven(source, delivery, origin, it).routingKey(""))))
           .ifPresent(it -> byOrigin.computeIfAbsent(it, any -> new ArrayList<>()).add(delivery));
     }
     return byOrigin;
   }
 
-  private static NewMessage redriven(String source, Delivery delivery) {
+  /** A job that returns to its own queue is rerun, unless its id no longer fits the partitions. */
+  private NewMessage redriven(
+      String source, Delivery delivery, String target, QueueDefinition definition) {
     var from = new Partition(source, delivery.receipt().messageId().partition());
-    return DeadLetterHistory.redriven(delivery.message(), from);
+    NewMessage plain = DeadLetterHistory.redriven(delivery.message(), from);
+    return DeadLetterHistory.jobIn(target, delivery.message())
+        .filter(id -> definition.partitions() == 1 || JobIds.isPlacedWith(plain, id))
+        .filter(any -> catalog.checkUpgraded())
+        .map(id -> plain.rerunning(id, ""))
+        .orElse(plain);
+  }
+
+  private List<NewMessage> withJobHeads(
+      List<NewMessage> messages, String target, QueueDefinition definition) {
+    Map<String, String> heads = new HashMap<>();
+    messages.stream()
+        .flatMap(it -> it.terms().jobId().stream())
+        .collect(
+            Collectors.groupingBy(
+                id -> definition.partitionFor(target, JobIds.routingKey(id)),
+                Collectors.mapping(PackedMessage::storedName, Collectors.toList())))
+        .forEach((home, ids) -> heads.putAll(partitions.jobHeads(home, ids)));
+    return messages.stream()
+        .map(
+            it ->
+                it.terms()
+                    .jobId()
+                    .map(id -> it.rerunning(id, heads.get(PackedMessage.storedName(id))))
+                    .orElse(it))
+        .toList();
   }
 
   private static List<String> receiptsOf(List<Delivery> deliveries) {

@@ -96,13 +96,8 @@ public final class RedisQueueAdmin implements QueueAdmin {
         .map(
             it ->
                 new RedriveCall(
-                    partitions,
-                    queue,
-                    it,
-                    RequestId.of(requestId, limits),
-                    limits,
-                    catalog.memory()))
-        .map(call -> only.map(call::one).orElseGet(call::all))
+                    partitions, queue, it, RequestId.of(requestId, limits), limits, catalog))
+        .map(call -> only.map(id -> call.one(id, "")).orElseGet(call::all))
         .orElse(List.of());
   }
 

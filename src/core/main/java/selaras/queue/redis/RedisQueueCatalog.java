@@ -186,6 +186,11 @@ public final class RedisQueueCatalog implements QueueCatalog {
     return gate.wasOpen(UpgradeLevel.RELEASE_0_8);
   }
 
+  /** Does the same, but asks the store if that is not known yet. */
+  boolean checkUpgraded() {
+    return gate.isOpen(UpgradeLevel.RELEASE_0_8);
+  }
+
   PartitionScripts partitionScripts() {
     return partitions;
   }

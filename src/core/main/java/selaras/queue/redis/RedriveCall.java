@@ -2,7 +2,9 @@ package selaras.queue.redis;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import selaras.async.Futures;
 import selaras.memory.MemoryPolicy;
@@ -38,6 +40,7 @@ final class RedriveCall {
   private final RequestId request;
   private final QueueLimits limits;
   private final MemoryPolicy memory;
+  private final boolean rerunsJobs;
   private final List<String> sent = new ArrayList<>();
   private Duration waitLeft = MAX_WAIT_FOR_ROOM;
 
@@ -47,19 +50,27 @@ final class RedriveCall {
       QueueDefinition definition,
       RequestId request,
       QueueLimits limits,
-      MemoryPolicy memory) {
+      RedisQueueCatalog catalog) {
     this.scripts = scripts;
     this.queue = queue;
     this.definition = definition;
     this.request = request;
     this.limits = limits;
-    this.memory = memory;
+    this.memory = catalog.memory();
+    this.rerunsJobs = catalog.checkUpgraded();
   }
 
-  /** Returns the new id, or none if there is no such dead letter. */
-  List<String> one(MessageId id) {
+  /**
+   * Returns the new id, or none if there is no such dead letter.
+   *
+   * @param link the join of which the rerun of a job is a part, or empty
+   */
+  List<String> one(MessageId id, String link) {
     var which = QueueScripts.REDRIVE.call().with("seq", id.sequence()).with("random", id.random());
-    run(new Partition(queue, id.partition()), which.with("max", 1), request.id());
+    run(
+        new Partition(queue, id.partition()),
+        which.with("max", 1).with("link", link),
+        request.id());
     return result();
   }
 
@@ -100,9 +111,11 @@ final class RedriveCall {
     ScriptCall call =
         which
             .with("by_key", definition.ordering() == Ordering.KEY)
+            .with("is_upgraded", rerunsJobs)
             .rememberedIn(
                 PartitionKeys.answer(partition, "redrive", answerId), limits.rememberFor());
     List<PageSlice> wanted = List.of();
+    Map<String, String> heads = new HashMap<>();
     for (int reads = 0; reads < MAX_READS; ) {
       List<PageTexts> held = read(wanted);
       long bytes = textsOf(held).stream().mapToLong(PagedText::bytes).sum();
@@ -112,11 +125,20 @@ final class RedriveCall {
       memory.noteStored(bytes);
       ScriptCall whole =
           PagedReplies.withTexts(PagedReplies.withHeld(limited(call), held), textsOf(held));
-      List<?> words = (List<?>) scripts.runAndWait(partition, whole);
+      List<String> ids = List.copyOf(heads.keySet());
+      List<?> words =
+          (List<?>)
+              scripts.runAndWait(partition, whole.data("ids", ids).data("heads", ids, heads::get));
       String first = (String) words.getFirst();
       if (first.startsWith("read ")) {
         wanted = PageSlice.parseAll(first.substring("read ".length()));
         reads++;
+      } else if (first.equals("jobs")) {
+        heads.putAll(
+            scripts.jobHeads(partition, words.stream().skip(1).map(String.class::cast).toList()));
+        reads++;
+      } else if (first.equals("again")) {
+        reads = 0;
       } else if (!first.equals("no memory")) {
         words.stream().skip(1).forEach(word -> sent.add(partition.index() + "-" + word));
         return first;

@@ -1,0 +1,26 @@
+package selaras.rerun;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import selaras.job.Job;
+import selaras.job.JobName;
+
+/**
+ * Reruns jobs and repairs joins. Thread-safe. A call blocks unless it returns a future, and is safe
+ * to repeat.
+ */
+public interface Reruns {
+  /**
+   * Starts the one rerun of a job, or the repair of a join, which continues in the background.
+   *
+   * @param mayRerunIn the queues in which the caller may rerun the parts of a join
+   */
+  RerunOutcome rerun(Job job, Predicate<String> mayRerunIn);
+
+  /** Does the same for several jobs of a queue. Those with the same key are rerun in list order. */
+  List<RerunOutcome> rerunAll(List<Job> jobs, Predicate<String> mayRerunIn);
+
+  /** Returns the newest run of a job, which may be the job itself. */
+  CompletableFuture<JobName> latestRun(JobName job);
+}

@@ -1,0 +1,2 @@
+/** Reruns on Redis. */
+package selaras.rerun.redis;

@@ -1,0 +1,52 @@
+-- Starts the repair of the unsuccessful join with an id, as a new join (join/repairs). It has the limits of
+-- queue/append, and these arguments:
+--   owner      that of the failed join
+--   queues     JSON: the queues in which parts may be rerun
+--   blueprint  from the page of the failed join, once the node has read that
+-- Returns {'started'}, {'duplicate'}, {'input gone'}, {'full'}, or {'archived', the name of that page}
+local joins = require 'join/joins'
+local links = require 'rerun/links'
+local records = require 'job/records'
+local reruns = require 'rerun/reruns'
+
+local p = require('queue/partition').open(args)
+
+local function has_space(source)
+  local PART_BYTES = 230
+  local used = redis.call('HGET', p.COUNTS, args.pages_history and 'fixed_join_bytes' or 'join_bytes') or 0
+  local needed = args.pages_history and source.parts * PART_BYTES or source.bytes
+  return (args.least_share == 0 or used + needed <= args.least_share)
+    and not require('pages/memory').is_filled_by_jobs(p, args)
+end
+
+if links.get(p, args.id).next then
+  return {'duplicate'}
+end
+local failed = joins.get(p, args.id)
+local blueprint = failed and require('join/repairs').blueprint(p, failed) or not failed and args.blueprint
+if not blueprint then
+  local page = not failed and joins.reply_if_absent(p, args.id)[1] or nil
+  return {page and 'archived' or 'input gone', page}
+end
+local json, random, extras, content = string.match(blueprint, '^([^\n]*)\n([^:]*):([^:]*):(.*)$')
+local source = cjson.decode(json)
+if not has_space(source) then
+  return {'full'}
+end
+
+local LEAST_TIME_MS = 86400000 -- for the repair itself; the real deadline starts after it
+local join = {
+  id = reruns.new_id(p, args.id), deadline = p.now + math.max(source.deadline_ms, LEAST_TIME_MS), by_key = args.by_key,
+  fail_fast = source.fail_fast, only_on_success = source.only_on_success, delay_ms = source.delay_ms,
+  quiet_ms = source.quiet_ms, deadline_ms = source.deadline_ms, repair = {of = args.id, queues = args.queues, after = 0}
+}
+links.add(p, args.id, join.id)
+if source.job then
+  local former = links.latest(p, source.job)
+  join.job = reruns.new_id(p, former)
+  extras = require('queue/message').with_job(extras, join.job)
+  links.add(p, former, join.job, random)
+end
+joins.create(p, join, content ~= '' and cmsgpack.pack(random, extras, content), args)
+records.call_carrier(p)
+return {'started'}
