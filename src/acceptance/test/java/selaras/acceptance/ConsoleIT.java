@@ -297,7 +297,8 @@ final class ConsoleIT extends OnConsole {
   @Test
   void schedule_isShown_paused_run_andDeleted() {
     String name = fresh("nightly" + "w".repeat(150));
-    String definition = "{\"cron\":\"30 2 1 1 *\",\"queue\":\"" + name + "\",\"message\":1}";
+    String definition =
+        "{\"cron\":\"30 2 1 1 *\",\"job\":true,\"queue\":\"" + name + "\",\"message\":1}";
     api.send("PUT", here, "/schedule/" + name, "application/json", definition).ok();
     String row = "#schedules [data-key='" + name + "'] ";
 
@@ -309,6 +310,8 @@ final class ConsoleIT extends OnConsole {
     browser.await(row + "button", "Run now").click();
     browser.await("#confirm-yes", "Run").click();
     browser.await(row + ".sent", "1");
+    browser.await(row + ".last-job", "waiting");
+    browser.picture("scheduled-job");
     browser.await(row + "button", "Delete").click();
     browser.await("#confirm-yes", "Delete").click();
     browser.await("#journal", "Schedule " + name + " deleted");

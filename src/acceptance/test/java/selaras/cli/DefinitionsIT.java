@@ -58,6 +58,7 @@ final class DefinitionsIT {
           properties:
             share: 2.0
           missed: skip
+          job: true
       """;
 
   @TempDir static Path directory;

@@ -89,4 +89,16 @@ final class PaceCommandsIT {
     output("schedule delete NAME --yes");
     run("schedule delete NAME --yes").failure(3);
   }
+
+  @Test
+  void scheduledJob_showsHowItsLastRunEnded() {
+    output("schedule declare NAME --queue NAME --cron @yearly --job");
+    String id = output("schedule run NAME").strip().replace("submitted ", "");
+    cli.run("job", "cancel", name, id).ok();
+
+    assertThat(output("schedule list")).contains("on time cancelled");
+    assertThat(output("schedule show NAME"))
+        .contains("last_job " + id, "last_job_reason requested");
+    output("schedule delete NAME --yes");
+  }
 }

@@ -116,8 +116,9 @@ public final class Scheduler implements AutoCloseable {
 
   private CompletableFuture<ScheduleStore.Advance> advance(Schedule schedule) {
     long next = schedule.state().next();
-    if (next == Timetable.NEVER || next > schedule.readAt()) {
-      return Futures.begun(() -> checkJob(schedule))
+    Optional<LastJob> job = schedule.state().openJob();
+    if (job.isPresent() && (next == Timetable.NEVER || next > schedule.readAt())) {
+      return Futures.begun(() -> checkJob(schedule, job.get()))
           .exceptionally(failure -> moved(schedule, schedule.state()));
     }
     return Futures.begun(() -> sendOrSkip(schedule))
@@ -126,9 +127,8 @@ public final class Scheduler implements AutoCloseable {
   }
 
   /** Follows an open job, often enough to copy its outcome before its record expires. */
-  private CompletableFuture<ScheduleStore.Advance> checkJob(Schedule schedule) {
-    Duration retention =
-        schedule.state().openJob().map(it -> outlet.jobRetention(it.queue())).orElse(Duration.ZERO);
+  private CompletableFuture<ScheduleStore.Advance> checkJob(Schedule schedule, LastJob job) {
+    Duration retention = outlet.jobRetention(job.queue());
     long again =
         schedule.readAt() + Math.min(retention.toMillis() / 3, MAX_BETWEEN_JOB_CHECKS.toMillis());
     return schedules

@@ -39,6 +39,12 @@ final class WorkerDeclarationsTest {
     void send(String mail) {}
   }
 
+  static class JobMailer {
+    @QueueWorker(queue = "mails")
+    @ScheduledMessage(cron = "@daily", job = true)
+    void send(String mail) {}
+  }
+
   static class WithoutWorker {
     @Paced(rate = "1/s")
     void send() {}
@@ -83,6 +89,10 @@ final class WorkerDeclarationsTest {
     both.run(context -> assertThat(context).hasNotFailed());
     for (var differing :
         List.of(
+            application
+                .withBean(Mailer.class)
+                .withBean(JobMailer.class)
+                .withPropertyValues("cron=@daily"),
             both.withPropertyValues("rate=2/h"),
             both.withPropertyValues("cron=@daily", "second=@hourly"))) {
       differing.run(
