@@ -1,4 +1,4 @@
-// What a unit test of a handler needs instead of a cluster.
+// Fakes for unit tests, and a real node for integration tests.
 import { randomUUID } from "node:crypto";
 import { Selaras } from "./client";
 import type { JobName } from "./jobs";
@@ -14,6 +14,8 @@ import {
 import type { Endpoint, Request, Response } from "./node";
 import { Checkpoints, NO_CHECKPOINTS, smallJson } from "./progress";
 import { checkOptions } from "./values";
+
+export { type LocalNode, type LocalNodeOptions, startNode } from "./local-node";
 
 /** A message for a handler. */
 export interface TestMessage<T = unknown> extends BatchMessage<T> {

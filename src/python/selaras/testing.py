@@ -1,4 +1,4 @@
-"""What a unit test of a handler needs instead of a cluster."""
+"""Fakes for unit tests, and a real node for integration tests."""
 
 from __future__ import annotations
 
@@ -14,13 +14,14 @@ from urllib.parse import unquote
 from ._aio import AsyncSelaras
 from ._client import Selaras
 from ._lease import Lease
+from ._local_node import LocalNode
 from ._messages import Message, decode_properties, encode_properties
 from ._node import Node, Response
 from ._threads import Flag, now
 from ._transport import Transport
 from ._values import given, to_json
 
-__all__ = ["AsyncFakeSelaras", "FakeMessage", "FakeSelaras", "Sent"]
+__all__ = ["AsyncFakeSelaras", "FakeMessage", "FakeSelaras", "LocalNode", "Sent"]
 
 _DONE = {"success": True}
 
