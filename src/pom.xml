@@ -201,9 +201,18 @@
           <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
+            <fork>true</fork>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
               <arg>-Werror</arg>
+              <!-- javac runs too briefly for the second compiler to pay off. So does Maven: see .mvn/jvm.config. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
+              <!-- these save a fifth of its processor time -->
+              <arg>-J-Xmn400m</arg>
+              <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
+              <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+              <arg>-J-XX:+UseTransparentHugePages</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -492,22 +501,6 @@
       </properties>
       <build>
         <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <fork>true</fork>
-              <compilerArgs combine.children="append">
-                <!-- javac runs too briefly for the second compiler to pay off. So does Maven: see .mvn/jvm.config. -->
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-                <!-- these save a fifth of its processor time -->
-                <arg>-J-Xmn400m</arg>
-                <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
-                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-                <arg>-J-XX:+UseTransparentHugePages</arg>
-              </compilerArgs>
-            </configuration>
-          </plugin>
           <plugin>
             <artifactId>maven-failsafe-plugin</artifactId>
           </plugin>

@@ -37,20 +37,6 @@
       <version>${project.version}</version>
       <scope>runtime</scope>
     </dependency>
-    <!-- not in the WAR, but built before it: the release and payara/cluster.sh need the command line -->
-    <dependency>
-      <groupId>selaras</groupId>
-      <artifactId>selaras-cli</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-core</artifactId>
@@ -222,6 +208,7 @@
         <version>3.5.1</version>
         <configuration>
           <outputDirectory>${finished}</outputDirectory>
+          <recompressZippedFiles>false</recompressZippedFiles>
           <warSourceDirectory>main/webapp</warSourceDirectory>
           <webResources>
             <resource>
@@ -285,7 +272,7 @@
                           to="${project.build.directory}/unscanned/WEB-INF__lib__*_jar/unscanned"/>
                 </touch>
                 <zip destfile="${finished}/selaras.war" update="true" basedir="${project.build.directory}/unscanned"
-                     modificationtime="01/01/2026 12:00 AM"/>
+                     keepcompression="true" modificationtime="01/01/2026 12:00 AM"/>
               </target>
             </configuration>
           </execution>
