@@ -13,7 +13,9 @@ usage() {
 usage: payara/cluster.sh <command>
   up [COUNT]   build if needed, start Redis and the nodes, end when all are ready. A new cluster has
                three nodes, or COUNT: one alone is enough for development
-  install      the first steps of up: build, unpack the server, create the class archive
+  build        build the server and the command line, if their sources have changed
+  install      build, unpack the server and create the class archive, which up does in the background
+  dev [OPTION...]                           run selaras dev: one temporary node in the foreground
   status       node, pid, role, term, commit index and memory of each node
   stop N       stop node N cleanly          kill N    kill -9 node N
   pause N      suspend node N (SIGSTOP)     resume N  let it continue (SIGCONT)
@@ -34,6 +36,7 @@ environment variables (default); those of up, restart and rolling-restart are sa
 an empty value removes a saved one
   SELARAS_HOME (.cluster)  HTTP_PORT (8001)  RAFT_PORT (9001)  REDIS_PORT (6379): ports of node-1, Redis
   UP_SECONDS   seconds a start may take (180)
+  SELARAS_RECORD  no: never create the class archive in the background
   JAVA_OPTS    more JVM options      JAVA_HOME  a JDK >= 21; else the newest one found
   REDIS_URI    a Redis >= 7.0 to use instead of starting one; or REDIS_CLUSTER_NODES, or
                REDIS_SENTINEL_NODES with REDIS_SENTINEL_MASTER: host:port,host:port,...
@@ -55,11 +58,13 @@ fail() { say "error: $*" >&2; exit 1; }
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 ROOT=${HERE%/*}
 . "$HERE/node/java.sh"
+. "$HERE/node/bundled-redis.sh"
 . "$HERE/node/redis-settings.sh"
 . "$HERE/node/redis-files.sh"
 . "$HERE/cluster/settings.sh"
 . "$HERE/cluster/processes.sh"
 . "$HERE/cluster/http.sh"
+. "$HERE/cluster/build.sh"
 . "$HERE/cluster/app.sh"
 . "$HERE/cluster/redis.sh"
 . "$HERE/cluster/failover.sh"
@@ -78,11 +83,22 @@ prepare() {
   warn_of_unknown_settings
   check_failover
   find_java
-  build
+  build_for_nodes
   for n in $NODES; do is_running "node-$n" || require_node_ports "$n"; done
 }
 
+build() {
+  find_java
+  build_with_cli
+}
+
+dev() { # OPTION...
+  { build; install_app; } >&2
+  with_app "$(deployable)" exec bash "$HERE/selaras.sh" dev "$@"
+}
+
 install() {
+  build
   prepare
   install_app
   create_class_archive
@@ -90,7 +106,8 @@ install() {
 
 up() {
   local n
-  install
+  prepare
+  install_app
   start_redis
   SAVE_SETTINGS=yes
   save_nodes "$NODES"
@@ -123,7 +140,7 @@ EOF
 status() {
   local n all reports=''
   all=$(sorted "$NODES $(running_nodes)")
-  if any_node_runs; then reports=$(cli "$all" status --json --timeout 2s 2>/dev/null) || true; fi
+  if any_node_runs && has_cli; then reports=$(cli "$all" status --json --timeout 2s 2>/dev/null) || true; fi
   print_row NODE PID ROLE TERM COMMIT_INDEX MEMORY
   for n in $all; do print_node "$n" "$reports"; done
   [ -n "$CONFIGURED_REDIS" ] || print_redis
@@ -260,7 +277,8 @@ initialize() {
 
 case ${1:-} in
   up) initialize; choose_nodes "${2:-}" ;;
-  install | status | restart | rolling-restart | down | clean | redis) initialize ;;
+  build) ;;
+  dev | install | status | restart | rolling-restart | down | clean | redis) initialize ;;
   start | stop | kill | pause | resume | logs | remove) initialize; require_node "$1" "${2:-}" ;;
   add) initialize; case ${2:-} in [1-9]) ;; *) fail 'add needs the number of a node, 1 to 9' ;; esac ;;
   backup | restore) initialize; [ -n "${2:-}" ] || fail "$1 needs a file" ;;
@@ -268,6 +286,7 @@ case ${1:-} in
   *) usage >&2; exit 2 ;;
 esac
 case $1 in
+  dev) dev "${@:2}" ;;
   stop) stop_process "node-$2" ;;
   kill) kill_now "node-$2" ;;
   pause) signal "node-$2" STOP ;;

@@ -12,12 +12,13 @@ Commands for the node on this machine:
   run        run a node until SIGTERM or ^C (the default), and its Redis if redis.own.config.file is set
   check      check the settings and the files that they name, and start nothing
   ready      succeed if the node with these settings is ready: for health checks. "ready locks" ignores Redis
-  prepare    create the class archive now, and not at the first start
+  prepare    create the class archive now, instead of in the background after the first start
 Settings come from conf/selaras.conf, and from the environment, which wins: CACHE_CAPACITY for cache.capacity.
 environment variables (default)
   SELARAS_CONF   another file of settings
   SELARAS_DATA   the directory of the node's state (data/ beside bin/)
   LOG_FORMAT     text (default), or json: each line of the log is a JSON object
+  SELARAS_RECORD no: never create the class archive in the background
   JAVA_OPTS      more JVM options      JAVA_HOME  a JDK or JRE >= 21; else the newest one found
 EOF
 }
@@ -32,6 +33,8 @@ HERE=$HOME_DIR/payara           # also in a checkout, where this file itself is 
 . "$HERE/node/settings.sh"
 . "$HERE/node/server.sh"
 . "$HERE/node/class-archive.sh"
+. "$HERE/node/recording.sh"
+. "$HERE/node/bundled-redis.sh"
 . "$HERE/node/redis.sh"
 . "$HERE/node/redis-settings.sh"
 . "$HERE/node/redis-files.sh"
@@ -61,6 +64,7 @@ prepare() {
   find_java
   prepare_data
   choose_class_archive
+  [ -e "$CLASS_ARCHIVE" ] || record_now
 }
 
 check() {
@@ -81,11 +85,21 @@ run() { # ARGUMENT...: more arguments of the server
 
 run_node() { # ARGUMENT...
   choose_class_archive
+  [ -e "$CLASS_ARCHIVE" ] || [ "${SELARAS_RECORD:-}" = no ] || record_after_start
   run_server "$@"
+}
+
+dev() { # OPTION...
+  if is_checkout && [ ! -d "$SERVER" ]; then exec bash "$HERE/cluster.sh" dev "$@"; fi
+  SELARAS_DEV_REDIS=$(scratch_redis) || fail 'no Redis is bundled for this platform; install Redis 7 or later'
+  export SELARAS_DEV_REDIS SELARAS_DEV_PARENT=$PPID
+  [ -w "$SERVER" ] || export SELARAS_RECORD=no  # the archive would be deleted with the node
+  run_cli dev "$@"
 }
 
 case ${1:-run} in
   run) load_settings; run "${@:2}" ;;
+  dev) dev "${@:2}" ;;
   ready) load_settings; ready "${2:-}" ;;
   check | prepare) load_settings; "$1" ;;
   -h | --help | help) (run_cli --help) || true; usage ;;

@@ -46,7 +46,7 @@ second() { # COMMAND...: a function of Selaras, for a second cluster, whose port
 
 # A cluster of the checkout RELEASE, on the second ports. Its state stays there, since the class archive takes a minute.
 release() { SELARAS_HOME=$RELEASE/target/measured "$RELEASE/payara/cluster.sh" "$@" >&2; }
-release_up() { second release up; }
+release_up() { second release install && second release up; }
 release_down() { [ -z "${RELEASE:-}" ] || second release clean; }
 release_url() { second selaras_url "$1"; }
 

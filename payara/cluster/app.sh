@@ -4,29 +4,6 @@
 
 PREVIOUS_WAR=''         # the build that the other nodes still run, until a node serves with the new one
 
-# Builds the server and the command line if a source is newer than the WAR. Tests and linters are left to mvn verify.
-build() {
-  local war=$ROOT/target/selaras.war
-  [ "${SELARAS_BUILD:-}" != no ] || return 0
-  if [ -e "$war" ] && [ -e "$ROOT/target/selaras-cli.jar" ] && [ -e "$ROOT/target/run/payara-micro.jar" ] &&
-    [ -e "$(bundled_redis)" ] &&
-    [ -z "$(find "$ROOT/pom.xml" "$ROOT/src/pom.xml" \
-      "$ROOT"/src/{selector,link,client,jms,cli,core,launcher,server}/{pom.xml,main} -newer "$war" -type f | head -1)" ]; then
-    return 0
-  fi
-  command -v mvn >/dev/null || fail "target/selaras.war has to be built: install Maven >= 3.8"
-  say 'building (the first time downloads the libraries)'
-  command -v java >/dev/null || export JAVA_HOME=${JAVA%/bin/java}
-  (cd "$ROOT" && mvn -q -B -Dquick -pl :selaras -am package) || fail 'the build failed, see above'
-}
-
-bundled_redis() {
-  local os arch
-  os=$(uname -s | tr '[:upper:]' '[:lower:]')
-  case $(uname -m) in x86_64) arch=amd64 ;; arm64 | aarch64) arch=arm64 ;; *) arch=$(uname -m) ;; esac
-  find "$ROOT/target/run" -name "redis-server-*-$os-$arch" 2>/dev/null | head -1
-}
-
 require_app() { [ -e "$APP/selaras.war" ] || fail 'nothing is installed yet; start with: payara/cluster.sh up'; }
 
 # install_app [one-by-one]: copies a new build to APP. While nodes run, only a rolling restart may do so.
@@ -45,7 +22,7 @@ install_app() {
     PREVIOUS_WAR=$APP/selaras.war.before
   fi
   has_payara "$checksum" || unpack_payara "$payara" "$checksum"
-  redis=$(bundled_redis)
+  redis=$(bundled_redis "$ROOT/target/run")
   if [ -n "$redis" ]; then replace "$redis" "$APP/redis-server"; fi
   replace "$war" "$APP/selaras.war"
   any_node_runs || remove_old_wars
@@ -113,6 +90,12 @@ with_app() {
 create_class_archive() {
   with_app "$(deployable)" env "SELARAS_DATA=$STATE/preparing" bash "$HERE/selaras.sh" prepare || true
   rm -rf "$STATE/preparing"
+}
+
+# Waits briefly for a background recording to clean up after its node has stopped.
+await_recording_end() {
+  local tries=30
+  while [ -e "$APP/recording" ] && ((tries-- > 0)); do sleep 0.1; done
 }
 
 # Removes the unpacked WARs that no node runs any more, with their libraries and class archives.

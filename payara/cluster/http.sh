@@ -37,6 +37,5 @@ json_field() { grep -o "\"$1\" *: *[^,}]*" <<<"$2" | head -1 | sed 's/^[^:]*: */
 cli() {
   local n urls=''
   for n in $1; do urls=$urls,$(node_url "$n"); done
-  if [ ! -e "$ROOT/target/selaras-cli.jar" ]; then find_java && build >&2; fi
   SELARAS_NODES=${urls#,} bash "$HERE/selaras.sh" "${@:2}"
 }

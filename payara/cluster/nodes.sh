@@ -46,4 +46,5 @@ stop_nodes() {
     say "$n   did not stop in time; killed"
     kill_now "$n"
   done
+  await_recording_end
 }

@@ -4,6 +4,8 @@
 CLI_JAR=$HOME_DIR/bin/selaras-cli.jar
 [ -e "$CLI_JAR" ] || CLI_JAR=$HOME_DIR/target/selaras-cli.jar   # in a checkout
 
+is_checkout() { [ -e "$HERE/cluster.sh" ]; }
+
 # local_settings: prints the settings that say how to reach the node on this machine, as options of Java. The others,
 # with their secrets, must not get into the environment of a command that runs under a lock.
 local_settings() (
@@ -20,7 +22,7 @@ local_settings() (
 # needs_local_settings ARGUMENT...: not if the caller names the nodes, and not if the settings are what is checked
 needs_local_settings() {
   local word
-  case $1 in token) return 0 ;; init | config | completion | --help | --version) return 1 ;; esac
+  case $1 in token) return 0 ;; dev | init | config | completion | --help | --version) return 1 ;; esac
   for word in "$@"; do
     case $word in --) break ;; --nodes | --nodes=*) return 1 ;; esac
   done
@@ -32,6 +34,7 @@ run_cli() {
   local line settings='' home=${JAVA_HOME:-}
   local options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -XX:+DisplayVMOutputToStderr -Xss1m
     -Xlog:disable -Xlog:all=warning:stderr "-Dselaras.local.SCRIPT=$SELF")
+  if [ ! -e "$CLI_JAR" ] && is_checkout; then bash "$HERE/cluster.sh" build </dev/null >&2 || exit; fi
   [ -e "$CLI_JAR" ] || fail "the command line is not built; run: mvn -Dquick -pl :selaras-cli -am package"
   # only the second compiler uses the processor's instructions for TLS and SHA-256
   case $1 in backup | bridge) options+=(-XX:TieredStopAtLevel=4 -Xmn16m) ;; esac

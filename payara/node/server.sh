@@ -75,6 +75,7 @@ run_server() {
   write_logging >"$DATA/server/logging.properties"
   write_preboot >"$DATA/server/preboot.asadmin"
   choose_server_options
+  [ -z "${SELARAS_DEV:-}" ] || SERVER_OPTIONS+=("@$HERE/dev.options")
   for option in ${JAVA_OPTS:-}; do SERVER_OPTIONS+=("$option"); done
   export NODE_PORT RAFT_DIR=${RAFT_DIR:-$DATA/raft} PAGES_DIR=${PAGES_DIR:-$DATA/pages}
   unset SELARAS_TOKEN                           # the token of an operator, which no node needs

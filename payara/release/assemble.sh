@@ -59,5 +59,6 @@ copy_scripts
 copy_clients
 mkdir "$release/server/redis" && cp target/run/redis-server-*64 "$release/server/redis/" # for selaras dev
 cp target/selaras-cli.jar "$release/bin/"
+cp payara/release/redis-license.txt "$release/licenses/redis.txt"
 cp payara/release/licenses.txt "$release/licenses/README.txt"
 "$JAVA" payara/release/Licenses.java "$release/licenses" $payara "$release/server/libraries"

@@ -43,6 +43,13 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- the jar contains its package selaras.devnode -->
+    <dependency>
+      <groupId>selaras</groupId>
+      <artifactId>selaras-cli</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- the jar contains it -->
     <dependency>
       <groupId>selaras</groupId>
@@ -67,6 +74,10 @@
             <configuration>
               <outputDirectory>${project.build.outputDirectory}/selaras/localnode</outputDirectory>
               <resources>
+                <resource>
+                  <directory>${root}/src/cli/target/classes/selaras/devnode</directory>
+                  <targetPath>../devnode</targetPath>
+                </resource>
                 <resource>
                   <directory>${finished}</directory>
                   <includes>

@@ -33,6 +33,7 @@ import selaras.cli.connection.LocalSettings;
 import selaras.cli.connection.Remedies;
 import selaras.cli.definitions.ApplyCommand;
 import selaras.cli.definitions.ExportCommand;
+import selaras.cli.dev.DevCommand;
 import selaras.cli.init.InitCommand;
 import selaras.cli.job.JobCommands;
 import selaras.cli.job.JoinCommands;
@@ -117,6 +118,7 @@ public final class SelarasCommand {
     all.put("export", () -> new ExportCommand(terminal, connection));
     all.put("apply", () -> new ApplyCommand(terminal, connection, cluster));
     all.put("bridge", () -> new BridgeCommand(terminal, cluster));
+    all.put("dev", () -> new DevCommand(terminal, connection, local));
     all.put("init", () -> new InitCommand(terminal));
     all.put("status", () -> new StatusCommand(terminal, connection));
     all.put("events", () -> new EventsCommand(terminal, cluster));

@@ -1,18 +1,11 @@
 package selaras.localnode;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import selaras.client.Options;
 import selaras.client.Selaras;
+import selaras.devnode.DevNode;
 
 /**
  * A node with a Redis of its own on free ports of this machine, for integration tests:
@@ -29,25 +22,12 @@ import selaras.client.Selaras;
  * ends.
  */
 public final class LocalNode implements AutoCloseable {
-  private static final Duration LONGEST_START = Duration.ofMinutes(3);
-  private static final Duration PAUSE = Duration.ofMillis(100);
   private static final int NEEDED_JAVA = 21;
 
-  /** The server logs this, for example if a setting is invalid, and then runs without the node. */
-  private static final String FAILED_DEPLOYMENT = "Exception while loading the app";
+  private final DevNode node;
 
-  private final NodeFiles files = new NodeFiles();
-  private final int port;
-  private final WatchedProcess redis;
-  private final WatchedProcess node;
-
-  private LocalNode(Path java, Map<String, String> settings) {
-    List<Integer> ports = FreePorts.some(3);
-    port = ports.get(0);
-    redis = new WatchedProcess(files.home(), "redis.log", redisCommand(ports.get(2)));
-    node =
-        new WatchedProcess(
-            files.home(), "node.log", nodeCommand(java, ports.get(1), ports.get(2), settings));
+  private LocalNode(DevNode node) {
+    this.node = node;
   }
 
   /** Starts a node and blocks until it is ready. */
@@ -62,14 +42,9 @@ public final class LocalNode implements AutoCloseable {
    *     lock.lease.default_ms}
    */
   public static LocalNode start(Map<String, String> settings) {
-    LocalNode node = new LocalNode(java(), settings);
-    try {
-      node.awaitReady();
-      return node;
-    } catch (RuntimeException | Error e) {
-      node.close();
-      throw e;
-    }
+    var programs = new ClassPathPrograms(java(), settings);
+    return new LocalNode(
+        DevNode.start(programs, DevNode.ANY_PORT, Optional.empty(), DevNode.START_TIMEOUT));
   }
 
   /**
@@ -87,75 +62,9 @@ public final class LocalNode implements AutoCloseable {
     return Path.of(other.orElse(System.getProperty("java.home")), "bin", "java");
   }
 
-  private List<String> redisCommand(int redisPort) {
-    String server = files.redisServer().toString();
-    return List.of(server, "--port", "" + redisPort, "--bind", "127.0.0.1", "--save", "");
-  }
-
-  private List<String> nodeCommand(
-      Path java, int raftPort, int redisPort, Map<String, String> settings) {
-    Path home = files.home();
-    List<String> command = new ArrayList<>(List.of(java.toString(), "@payara/jvm.options"));
-    command.add("-XX:TieredStopAtLevel=1");
-    command.add("-Djava.io.tmpdir=" + home);
-    command.add("-Dnode.id=node-1");
-    command.add("-Dnode.port=" + port);
-    command.add("-Dcluster.nodes=node-1=127.0.0.1:" + port + ":" + raftPort);
-    command.add("-Draft.dir=" + home.resolve("raft"));
-    command.add("-Dredis.uri=redis://127.0.0.1:" + redisPort);
-    settings.forEach((key, value) -> command.add("-D" + key + "=" + value));
-    command.addAll(List.of("-jar", files.server().toString(), "--port", "" + port));
-    command.addAll(List.of("--logproperties", "payara/logging.properties"));
-    command.addAll(List.of("--prebootcommandfile", "payara/preboot.asadmin"));
-    command.addAll(List.of("--postdeploycommandfile", "payara/postdeploy.asadmin"));
-    command.addAll(List.of("--deploy", "selaras.war", "--contextroot", "/"));
-    return command;
-  }
-
-  private void awaitReady() {
-    HttpClient http = HttpClient.newHttpClient();
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(address() + "/health/ready"))
-            .timeout(Duration.ofSeconds(5))
-            .build();
-    long end = System.nanoTime() + LONGEST_START.toNanos();
-    while (!isReady(http, request)) {
-      node.causeOfFailure(FAILED_DEPLOYMENT)
-          .ifPresent(
-              cause -> {
-                throw new IllegalStateException("the node did not start: " + cause);
-              });
-      if (!node.isAlive() || !redis.isAlive() || System.nanoTime() > end) {
-        throw new IllegalStateException(
-            "the node did not start:\n" + node.endOfLog() + "\n" + redis.endOfLog());
-      }
-      sleep();
-    }
-  }
-
-  private static void sleep() {
-    try {
-      Thread.sleep(PAUSE.toMillis());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while the node started", e);
-    }
-  }
-
-  private static boolean isReady(HttpClient http, HttpRequest request) {
-    try {
-      return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
-    } catch (IOException notYet) {
-      return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while the node started", e);
-    }
-  }
-
   /** Returns the base address of the API, like {@code http://127.0.0.1:12345}. */
   public String address() {
-    return "http://127.0.0.1:" + port;
+    return node.address();
   }
 
   /** Returns a new client of this node. */
@@ -172,7 +81,5 @@ public final class LocalNode implements AutoCloseable {
   @Override
   public void close() {
     node.close();
-    redis.close();
-    files.close();
   }
 }

@@ -22,12 +22,12 @@ import selaras.cli.terminal.Terminal;
     footer =
         "%nIf each node has its own Redis, that must be the master or a replica, with a vote."
             + "%nEach node must have a copy of each page."
-            + "%nIt waits for three minutes at most, or for --timeout. A first start can take longer.")
+            + "%nIt waits for three minutes at most, or for --timeout.")
 public final class WaitReadyCommand implements Runnable {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration PAUSE = Duration.ofMillis(250);
   private static final String FIRST_START =
-      "A node opens its ports at the end of its start, and its first start takes a few minutes.";
+      "A node opens its ports at the end of its start, and its first start can take a minute.";
 
   private final Terminal terminal;
   private final ConnectionOptions connection;

@@ -33,9 +33,8 @@ final class Trial {
     String root = quoted(out);
     return List.of(
         "This cluster is for a trial: it survives the loss of a node, but not that of the machine.",
-        "Start it as any user. The first start takes a few minutes:",
+        "Start it as any user. The first start takes about a minute:",
         "  export SELARAS_CONF=%s/%s/selaras.conf".formatted(root, machines.get(0).name()),
-        "  selaras prepare",
         "  for n in %s; do SELARAS_CONF=%s/$n/selaras.conf selaras run >$n.log 2>&1 & done"
             .formatted(names, root),
         "  selaras wait-ready",

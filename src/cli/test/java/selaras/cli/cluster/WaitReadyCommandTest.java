@@ -74,10 +74,10 @@ final class WaitReadyCommandTest {
     node.close();
     assertThatThrownBy(new WaitReadyCommand(terminal, connection)::run)
         .hasMessageStartingWith("not ready after 2s: " + address + " does not listen yet")
-        .hasMessageContainingAll("first start takes a few minutes", "--timeout");
+        .hasMessageContainingAll("first start can take a minute", "--timeout");
     assertThat(notes.toString(UTF_8))
         .startsWith("Waiting up to 2s for nodes to start.")
-        .containsOnlyOnce("first start takes a few minutes");
+        .containsOnlyOnce("first start can take a minute");
   }
 
   private void hasPagesOnDisk() {

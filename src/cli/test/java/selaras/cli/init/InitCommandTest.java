@@ -151,7 +151,7 @@ final class InitCommandTest {
       assertThat(node.resolve("install.sh")).doesNotExist();
     }
     assertThat(said)
-        .contains("but not that of the machine", "takes a few minutes")
+        .contains("but not that of the machine", "takes about a minute")
         .contains("export SELARAS_CONF='" + out + "'/node-1/selaras.conf")
         .contains("https://localhost:8443,https://localhost:8444,https://localhost:8445")
         .doesNotContain("install.sh");

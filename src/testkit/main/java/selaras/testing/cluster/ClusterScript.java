@@ -75,6 +75,7 @@ final class ClusterScript {
     List.of("REDIS_URI", "CLUSTER_NODES", "NODE_ID", "NODE_PORT").forEach(environment::remove);
     environment.put("SELARAS_HOME", home.toString());
     environment.put("SELARAS_BUILD", "no");
+    environment.put("SELARAS_RECORD", "no");
     environment.put("UP_SECONDS", "" + (TIMEOUT.toSeconds() - 60));
     environment.put("JAVA_HOME", System.getProperty("java.home"));
     environment.put("JAVA_OPTS", String.join(" ", Processes.jvmOptions()));

@@ -51,6 +51,7 @@ public final class ServerProcess {
     return Map.of(
         "SELARAS_SERVER", "" + SharedServer.app(),
         "SELARAS_LIBRARIES", SharedServer.libraries(),
+        "SELARAS_RECORD", "no",
         "JAVA_HOME", System.getProperty("java.home"),
         "JAVA_OPTS", String.join(" ", Processes.jvmOptions()));
   }

@@ -25,7 +25,11 @@ public final class SharedServer {
 
   /** Installs the shared server before the tests, so that no test has to. */
   public static void main(String[] none) {
+    boolean wasInstalled = Files.exists(APP);
     app();
+    if (wasInstalled) {
+      install(); // the archive may have been recorded by another JDK
+    }
   }
 
   /**

@@ -1,4 +1,4 @@
-package selaras.localnode;
+package selaras.devnode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 /**
  * A process that ends with this JVM, even if the JVM is killed. A shell starts the process and
  * reads its own standard input. The operating system closes this input when the JVM has ended, and
- * the shell then kills the process.
+ * the shell then kills the process. The shell ignores the signals that a terminal sends to the
+ * whole process group, so that it is still there to do so.
  */
 final class WatchedProcess implements AutoCloseable {
   private static final String WATCH =
@@ -20,6 +21,7 @@ final class WatchedProcess implements AutoCloseable {
       exec 3<&0
       "$@" </dev/null 3<&- &
       child=$!
+      trap '' INT HUP
       { cat <&3 >/dev/null; trap '' TERM; kill -9 $child; rm -rf "$HOME_OF_NODE"; } 2>/dev/null &
       wait $child
       kill $!
@@ -37,15 +39,15 @@ final class WatchedProcess implements AutoCloseable {
    * @param home the directory in which the process runs and writes its log; deleted by {@link
    *     #close}, or when the JVM ends
    */
-  WatchedProcess(Path home, String logName, List<String> command) {
+  WatchedProcess(Path home, String logName, ProcessBuilder builder) {
     log = home.resolve(logName);
     List<String> line =
-        Stream.concat(Stream.of("sh", "-c", WATCH, "sh"), command.stream()).toList();
-    ProcessBuilder builder =
-        new ProcessBuilder(line)
-            .directory(home.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile());
+        Stream.concat(Stream.of("sh", "-c", WATCH, "sh"), builder.command().stream()).toList();
+    builder
+        .command(line)
+        .directory(home.toFile())
+        .redirectErrorStream(true)
+        .redirectOutput(log.toFile());
     builder.environment().put("HOME_OF_NODE", home.toString());
     try {
       shell = builder.start();
@@ -97,6 +99,7 @@ final class WatchedProcess implements AutoCloseable {
 
   @Override
   public void close() {
+    boolean wasInterrupted = Thread.interrupted();
     try {
       shell.getOutputStream().close();
       if (!shell.waitFor(LONGEST_END_SECONDS, TimeUnit.SECONDS)) {
@@ -105,7 +108,11 @@ final class WatchedProcess implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      wasInterrupted = true;
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 }

@@ -1,27 +1,30 @@
 package selaras.localnode;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Map;
+import selaras.devnode.NodePrograms;
 
 /**
- * The files that a node needs, in a temporary directory that is deleted with the node. They are
- * copied from the class path.
+ * Takes the server, the WAR and Redis from the class path.
+ *
+ * @param java the Java executable for the node
+ * @param settings the user's settings
  */
-final class NodeFiles implements AutoCloseable {
+record ClassPathPrograms(Path java, Map<String, String> settings) implements NodePrograms {
   private static final List<String> OWN =
       List.of(
           "selaras.war",
           "payara/jvm.options",
+          "payara/dev.options",
           "payara/compiler.json",
           "payara/logging.properties",
           "payara/preboot.asadmin",
@@ -30,22 +33,32 @@ final class NodeFiles implements AutoCloseable {
   /** A class of Payara Micro, used to find its archive. */
   private static final String SERVER = "fish/payara/micro/PayaraMicro.class";
 
-  private final Path home;
+  @Override
+  public Path redis(Path home) throws IOException {
+    Path program = home.resolve("redis-server");
+    copy(found(redisName()), program);
+    if (!program.toFile().setExecutable(true)) {
+      throw new IllegalStateException(program + " cannot be made executable");
+    }
+    return program;
+  }
 
-  NodeFiles() {
-    try {
-      home = Files.createTempDirectory("selaras-node-");
-      Files.createDirectory(home.resolve("payara"));
-      for (String name : OWN) {
-        copy(found("selaras/localnode/" + name), home.resolve(name));
-      }
-      copy(found(redisName()), redisServer());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  @Override
+  public ProcessBuilder node(Path home, Map<String, String> wiring) throws IOException {
+    Files.createDirectory(home.resolve("payara"));
+    for (String name : OWN) {
+      copy(found("selaras/localnode/" + name), home.resolve(name));
     }
-    if (!redisServer().toFile().setExecutable(true)) {
-      throw new IllegalStateException(redisServer() + " cannot be made executable");
-    }
+    List<String> command = new ArrayList<>(List.of(java.toString(), "-Djava.io.tmpdir=" + home));
+    command.addAll(List.of("@payara/jvm.options", "@payara/dev.options"));
+    wiring.forEach((key, value) -> command.add("-D" + key + "=" + value));
+    settings.forEach((key, value) -> command.add("-D" + key + "=" + value));
+    command.addAll(List.of("-jar", server().toString(), "--port", wiring.get("node.port")));
+    command.addAll(List.of("--logproperties", "payara/logging.properties"));
+    command.addAll(List.of("--prebootcommandfile", "payara/preboot.asadmin"));
+    command.addAll(List.of("--postdeploycommandfile", "payara/postdeploy.asadmin"));
+    command.addAll(List.of("--deploy", "selaras.war", "--contextroot", "/"));
+    return new ProcessBuilder(command);
   }
 
   private static void copy(URL from, Path to) throws IOException {
@@ -55,7 +68,7 @@ final class NodeFiles implements AutoCloseable {
   }
 
   private static URL found(String name) {
-    URL resource = NodeFiles.class.getClassLoader().getResource(name);
+    URL resource = ClassPathPrograms.class.getClassLoader().getResource(name);
     if (resource == null) {
       throw new IllegalStateException(
           name + " is not on the class path; selaras-testing brings it as a dependency");
@@ -76,40 +89,13 @@ final class NodeFiles implements AutoCloseable {
         + (processor.equals("aarch64") ? "-arm64" : "-amd64");
   }
 
-  Path home() {
-    return home;
-  }
-
-  Path redisServer() {
-    return home.resolve("redis-server");
-  }
-
   /**
    * Returns the archive of Payara Micro, which is not copied but used from its place on the class
    * path.
    */
-  Path server() {
+  private static Path server() {
     String inside = found(SERVER).toString();
     String archive = inside.substring("jar:".length(), inside.indexOf("!/"));
     return Path.of(URI.create(archive));
-  }
-
-  /**
-   * Deletes the directory. The shells of the processes may delete it at the same time, so a missing
-   * file is no failure.
-   */
-  @Override
-  public void close() {
-    delete(home.toFile());
-  }
-
-  private static void delete(File file) {
-    File[] inside = file.listFiles();
-    if (inside != null) {
-      Stream.of(inside).forEach(NodeFiles::delete);
-    }
-    if (!file.delete() && file.exists()) {
-      file.deleteOnExit();
-    }
   }
 }

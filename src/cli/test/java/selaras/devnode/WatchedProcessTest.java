@@ -1,4 +1,4 @@
-package selaras.localnode;
+package selaras.devnode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +27,7 @@ final class WatchedProcessTest {
     private Program() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-      new WatchedProcess(Path.of(arguments[0]), LOG, COMMAND);
+      new WatchedProcess(Path.of(arguments[0]), LOG, new ProcessBuilder(COMMAND));
       Thread.sleep(600_000);
     }
   }
@@ -49,7 +49,7 @@ final class WatchedProcessTest {
   @Test
   void close_processEnds() throws IOException {
     Path home = Files.createDirectory(directory.resolve("home"));
-    WatchedProcess process = new WatchedProcess(home, LOG, COMMAND);
+    WatchedProcess process = new WatchedProcess(home, LOG, new ProcessBuilder(COMMAND));
     ProcessHandle started = started(home);
     assertThat(process.isAlive()).isTrue();
     process.close();
@@ -60,7 +60,8 @@ final class WatchedProcessTest {
   @Test
   void processEnds_isToldWithItsLog() throws IOException {
     Path home = Files.createDirectory(directory.resolve("home"));
-    WatchedProcess process = new WatchedProcess(home, LOG, List.of("sh", "-c", "echo no!"));
+    WatchedProcess process =
+        new WatchedProcess(home, LOG, new ProcessBuilder("sh", "-c", "echo no!"));
     Eventually.holds("ended", () -> !process.isAlive());
     assertThat(process.endOfLog()).isEqualTo("no!");
     process.close();
@@ -70,7 +71,7 @@ final class WatchedProcessTest {
   void causeOfFailure_isTheLastOfTheFirstException() throws IOException {
     Path home = Files.createDirectory(directory.resolve("home"));
     String log = "No!\\nCaused by: a\\n\\tat x\\nCaused by: b\\n\\tat y\\n\\nCaused by: c";
-    WatchedProcess process = new WatchedProcess(home, LOG, List.of("printf", log));
+    WatchedProcess process = new WatchedProcess(home, LOG, new ProcessBuilder("printf", log));
     Eventually.holds("ended", () -> !process.isAlive());
     assertThat(process.causeOfFailure("No!")).contains("b");
     assertThat(process.causeOfFailure("Yes!")).isEmpty();
