@@ -54,6 +54,8 @@ final class HistoryUpgradeIT {
     }
 
     assertThat(oldestHistory()).isEqualTo(before);
+    assertThat(api.get(1, "/job-list?queue=work&id_prefix=j").ok().json().getJsonArray("jobs"))
+        .hasSize(1);
     for (int id = 0; id < jobs; id++) {
       submit(jobs + id).ok();
       finish(jobs + id);

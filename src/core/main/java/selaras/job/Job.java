@@ -44,8 +44,35 @@ public record Job(
    */
   public record Run(String messageId, int deliveries, String progress, boolean isCancelRequested) {}
 
-  /** The times in milliseconds since 1970 by the clock of the store, or 0 for not yet. */
-  public record Times(long created, long started, long ended) {}
+  /**
+   * The times in milliseconds since 1970 by the clock of the store, or 0 for not yet.
+   *
+   * @param lastStarted when the last attempt of a finished job began, if it had several
+   */
+  public record Times(long created, long started, long lastStarted, long ended) {
+    public Times(long created, long started, long ended) {
+      this(created, started, 0, ended);
+    }
+
+    /** Returns the milliseconds until the first delivery, including any delay. */
+    public Optional<Long> waited() {
+      return between(created, started);
+    }
+
+    /** Returns the milliseconds from the start of the last attempt to the end of the job. */
+    public Optional<Long> ran() {
+      return between(Math.max(started, lastStarted), ended);
+    }
+
+    private static Optional<Long> between(long from, long to) {
+      return from == 0 || to == 0 ? Optional.empty() : Optional.of(Math.max(0, to - from));
+    }
+  }
+
+  public Job withoutResult() {
+    var brief = new JobStatus(state(), status.reason(), status.error());
+    return new Job(name, brief, run, times, sender, partOf, join, links);
+  }
 
   public JobState state() {
     return status.state();

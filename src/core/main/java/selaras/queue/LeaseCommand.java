@@ -2,6 +2,7 @@ package selaras.queue;
 
 import java.time.Duration;
 import java.util.Optional;
+import selaras.queue.policy.FailureReport;
 
 /**
  * A command of a consumer for a message that is leased to it. The text of the receipt identifies
@@ -24,8 +25,18 @@ public sealed interface LeaseCommand {
    * delay, or without one as the retry policy says. The error says why, and is empty if the
    * consumer gave none.
    */
-  record Nack(String receipt, Optional<Duration> delay, String error, Optional<String> requestId)
+  record Nack(
+      String receipt,
+      Optional<Duration> delay,
+      String error,
+      FailureReport report,
+      Optional<String> requestId)
       implements LeaseCommand {
+    public Nack(
+        String receipt, Optional<Duration> delay, String error, Optional<String> requestId) {
+      this(receipt, delay, error, FailureReport.NONE, requestId);
+    }
+
     public Nack(String receipt, Duration delay, Optional<String> requestId) {
       this(receipt, Optional.of(delay), "", requestId);
     }
@@ -35,10 +46,20 @@ public sealed interface LeaseCommand {
    * The return of a message whose work has failed for a reason that is not its fault. It is
    * redelivered at once, and this delivery brings it no closer to being a dead letter.
    */
-  record Excuse(String receipt, String error, Optional<String> requestId) implements LeaseCommand {}
+  record Excuse(String receipt, String error, FailureReport report, Optional<String> requestId)
+      implements LeaseCommand {
+    public Excuse(String receipt, String error, Optional<String> requestId) {
+      this(receipt, error, FailureReport.NONE, requestId);
+    }
+  }
 
   /** A rejection: the work can never be done, and the message becomes a dead letter. */
-  record Reject(String receipt, String error, Optional<String> requestId) implements LeaseCommand {}
+  record Reject(String receipt, String error, FailureReport report, Optional<String> requestId)
+      implements LeaseCommand {
+    public Reject(String receipt, String error, Optional<String> requestId) {
+      this(receipt, error, FailureReport.NONE, requestId);
+    }
+  }
 
   /**
    * A lease extension: the work takes longer, and the lease ends after the given time from now. An

@@ -40,6 +40,7 @@ end
 -- Returns a list: the id, state, reason, value and progress; the message, the owner and the links; the ms when it was
 -- created, started and ended, each perhaps 0; its deliveries; 1 if it is to be cancelled; joins.describe of a join;
 -- and links.describe.
+-- The list ends with the ms when its last attempt began, if it has finished after several, or else 0.
 function jobs.describe(p, job)
   local seq, state, reason, is_marked = records.sequence(job), job.state, job.reason, false
   local started, deliveries, value, progress = job.started, job.deliveries, job.value, job.progress
@@ -55,7 +56,8 @@ function jobs.describe(p, job)
   return {
     job.id, state, reason or '', value or '', progress or '', job.message, job.owner, job.links or '', job.created,
     deliveries ~= 0 and started or 0, job.ended or 0, deliveries or 0, is_marked and 1 or 0,
-    join and require('join/joins').describe(join) or {}, require('rerun/links').describe(p, job.id)
+    join and require('join/joins').describe(join) or {}, require('rerun/links').describe(p, job.id),
+    tonumber(job.more and job.more.last_started or 0)
   }
 end
 

@@ -37,10 +37,11 @@ local function end_some(p, seqs, cause, acks, are_batched)
   for i, job in ipairs(records.get_all(p, ids)) do
     if job then
       local ack = acks and acks[its[i]] or no_ack
-      local deliveries, first = string.match(metas and metas[i] or '', '^(%d+):%w*:(%d+)')
+      local deliveries, first, last = string.match(metas and metas[i] or '', '^(%d+):%w*:(%d+):(%d+)')
       set_outcome(job, ack.result == 'moved' and 'moved' or cause)
       job.deliveries = tonumber(deliveries or 0) + ((are_batched or cause == 'taken') and 1 or 0)
       job.started = job.deliveries > 0 and tonumber(first or ack.delivered or p.now) or nil
+      job.last_started = job.deliveries > 1 and (cause == 'taken' and p.now_text or last) or nil
       job.progress = reports and select(2, running.unpack(reports[i])) or nil
       job.value = job.state == 'succeeded' and ack.result
         or job.state ~= 'succeeded' and deliveries and require('queue/texts').error(p, its[i]) or nil

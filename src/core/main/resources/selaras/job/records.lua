@@ -12,6 +12,7 @@
 --   result_bytes  the part of it that ended records and notices take
 --   join_bytes    the part that joins take
 --   fixed_join_bytes, copy_bytes  parts of join_bytes; see join/joins and join/parts
+--   jobs_<outcome>  how many jobs have ended with that outcome
 --   deleted_at    the ms when the queue was deleted, which its records outlast
 --
 -- A job is a table with its id, and these fields of its record:
@@ -23,39 +24,52 @@
 --   is_awaited  whether a caller has asked to be told of its end
 --   created, started, ended, deliveries, reason, progress
 --   value       its result if it has succeeded, and else its latest error
+--   more        nil, or a table of the strings that few jobs have: attempts (job/attempts); last_started, the ms of the
+--               last of several deliveries; and joins, the links of a finished part that did not succeed at once
 local call_with_all = require 'store/call-with-all'
+local finished = require 'job/finished'
 local integer = require 'store/integer'
 
 local records = {}
 local OPEN_OVERHEAD, ENDED_OVERHEAD, NOTICE_OVERHEAD = 170, 100, 80
 local OLDEST = 2000 -- how many entries at the head of JOBS_ENDED are considered for a page
-local COUNTERS = {'job_bytes', 'result_bytes', 'join_bytes', 'fixed_join_bytes', 'copy_bytes', 'archive_bytes'}
+local COUNTERS = {
+  'job_bytes', 'result_bytes', 'join_bytes', 'fixed_join_bytes', 'copy_bytes', 'archive_bytes', 'attempt_bytes'
+}
 
 local function pack(job)
   local stored = cmsgpack.pack(job.state, job.message, job.owner, job.created, job.links, job.is_awaited, job.started,
     job.ended, job.deliveries, job.reason, job.progress, job.value)
-    .. (job.adopted_by and cmsgpack.pack(job.adopted_by) or '')
+    .. (job.more and cmsgpack.pack(job.adopted_by, job.more) or job.adopted_by and cmsgpack.pack(job.adopted_by) or '')
   job.size = (job.state == 'open' and OPEN_OVERHEAD or ENDED_OVERHEAD) + 2 * #job.id + #stored
   return stored
 end
 
 local function unpack_job(id, stored)
   local state, message, owner, created, links, is_awaited, started, ended, deliveries, reason, progress, value,
-    adopted_by = cmsgpack.unpack(stored)
+    adopted_by, more = cmsgpack.unpack(stored)
   return {
     id = id, state = state, message = message, owner = owner, created = created, links = links, is_awaited = is_awaited,
     started = started, ended = ended, deliveries = deliveries, reason = reason, progress = progress, value = value,
-    adopted_by = adopted_by, size = (state == 'open' and OPEN_OVERHEAD or ENDED_OVERHEAD) + 2 * #id + #stored
+    adopted_by = adopted_by, more = more,
+    size = (state == 'open' and OPEN_OVERHEAD or ENDED_OVERHEAD) + 2 * #id + #stored
   }
 end
 
--- Adds to job_bytes, and to one of its parts if that is named.
-function records.count(p, all, part, of_part)
-  local GROWTH_STEP, added = 500000, of_part or all
-  redis.call('HINCRBY', p.COUNTS, 'job_bytes', integer(all))
-  if part and redis.call('HINCRBY', p.COUNTS, part, integer(added)) % GROWTH_STEP < added then
-    redis.call('PUBLISH', 'selaras:q:grown', string.match(p.prefix, '{(.+)}')) -- wakes the pager
+local function wake_pager_if_grown(p, bytes, added)
+  local GROWTH_STEP = 500000
+  if bytes % GROWTH_STEP < added then
+    redis.call('PUBLISH', 'selaras:q:grown', string.match(p.prefix, '{(.+)}'))
   end
+end
+
+-- Adds to job_bytes, and to one of its parts if that is named. Returns job_bytes.
+function records.count(p, all, part, of_part)
+  local total, added = redis.call('HINCRBY', p.COUNTS, 'job_bytes', integer(all)), of_part or all
+  if part then
+    wake_pager_if_grown(p, redis.call('HINCRBY', p.COUNTS, part, integer(added)), added)
+  end
+  return total
 end
 
 -- Returns the sequence of the message of a job, or nil if it has none.
@@ -84,7 +98,7 @@ function records.new(p, id, message, owner, links)
   }
 end
 
--- Stores open jobs that are new or have changed.
+-- Stores open jobs that are new or have changed. Returns whether they are the first records of the partition.
 function records.save(p, jobs)
   local all, by_sequence, added = {}, {}, 0
   for i, job in ipairs(jobs) do
@@ -98,7 +112,7 @@ function records.save(p, jobs)
   end
   call_with_all('HSET', p.JOBS, all)
   call_with_all('HSET', p.JOB_OF, by_sequence)
-  records.count(p, added)
+  return records.count(p, added) == added
 end
 
 -- Wakes the node that carries the notices of this partition, and visits the parts of its joins.
@@ -189,10 +203,34 @@ function records.remove_notices(p, fields)
   end
 end
 
+-- Completes the record of a job that did not succeed at once, and counts it unless it has succeeded.
+local function note_trouble(p, job)
+  local last_started = (job.deliveries or 0) > 1 and job.last_started or nil
+  if job.links or last_started then
+    job.more = job.more or {}
+    job.more.joins, job.more.last_started = job.links, last_started
+  end
+  if job.state ~= 'succeeded' and job.reason ~= 'queue_deleted' then
+    redis.call('HINCRBY', p.COUNTS, 'jobs_' .. job.state, '1')
+  end
+end
+
 -- Writes the outcomes of open jobs, whose state the caller has set. Nothing else ends a job.
 function records.close(p, jobs)
+  if not jobs[1] then
+    return
+  end
   local all, ended, notices, freed, added = {}, {}, {}, 0, 0
+  local is_indexed, job_bytes, result_bytes, succeeded =
+    unpack(redis.call('HMGET', p.COUNTS, 'indexed_after', 'job_bytes', 'result_bytes', 'jobs_succeeded'))
   for i, job in ipairs(jobs) do
+    succeeded = (succeeded or 0) + (job.state == 'succeeded' and 1 or 0)
+    if is_indexed and (job.state ~= 'succeeded' or (job.deliveries or 0) > 1) then
+      note_trouble(p, job)
+    end
+    if job.more and job.more.attempts then
+      redis.call('HINCRBY', p.COUNTS, 'attempt_bytes', integer(-#job.more.attempts))
+    end
     if job.is_awaited then
       redis.call('PUBLISH', 'selaras:q:job-ended', job.id .. ':' .. string.match(p.prefix, '{(.+)}'))
     end
@@ -203,13 +241,15 @@ function records.close(p, jobs)
       .. (job.message == 'join' and 'j' or integer(job.size)) .. ':' .. job.id
     added = added + job.size
   end
-  if jobs[1] then
-    call_with_all('HSET', p.JOBS, all)
-    call_with_all('RPUSH', p.JOBS_ENDED, ended)
-    store_notices(p, notices)
-    freed = freed + require('job/checkpoints').remove(p, jobs)
-    records.count(p, added - freed, 'result_bytes', added)
-  end
+  call_with_all('HSET', p.JOBS, all)
+  call_with_all('RPUSH', p.JOBS_ENDED, ended)
+  store_notices(p, notices)
+  freed = freed + require('job/checkpoints').remove(p, jobs)
+  added = added + (is_indexed and finished.add_to_index(p, jobs) or 0)
+  result_bytes = (result_bytes or 0) + added
+  redis.call('HSET', p.COUNTS, 'job_bytes', integer((job_bytes or 0) + added - freed),
+    'result_bytes', integer(result_bytes), unpack(is_indexed and {'jobs_succeeded', integer(succeeded)} or {}))
+  wake_pager_if_grown(p, result_bytes, added)
 end
 
 local function void(p)
@@ -232,7 +272,7 @@ function records.discard(p, job)
   end_citations(p, job)
   redis.call('HDEL', p.JOBS, job.id)
   redis.call('HINCRBY', void(p), job.id, 1)
-  records.count(p, -job.size, 'result_bytes')
+  records.count(p, -job.size - finished.remove_from_index(p, {job.id}), 'result_bytes')
 end
 
 local function remove_void_mark(p, id)
@@ -315,7 +355,7 @@ end
 -- Removes ended records of this total size, whose entries have left JOBS_ENDED.
 function records.delete(p, ids, size)
   call_with_all('HDEL', p.JOBS, ids)
-  records.count(p, 0 - size, 'result_bytes')
+  records.count(p, 0 - size - finished.remove_from_index(p, ids), 'result_bytes')
 end
 
 -- Removes some records that have ended before a time. Returns how many it has looked at, or 0 if no work is left.
@@ -357,6 +397,10 @@ end
 
 function records.drop_counts(p)
   redis.call('HDEL', p.COUNTS, 'deleted_at', 'promised', 'archive_kept', unpack(COUNTERS)) -- 0.7 writes promised
+  redis.call('HDEL', p.COUNTS, 'indexed_after', 'attempt_limits')
+  if redis.call('HEXISTS', p.COUNTS, 'sequence') == 0 then -- the totals last as long as the queue
+    redis.call('HDEL', p.COUNTS, 'jobs_succeeded', 'jobs_failed', 'jobs_cancelled', 'jobs_expired')
+  end
 end
 
 -- Returns the fields that COUNTS has to keep when the queue is deleted, each followed by its value.
@@ -364,6 +408,10 @@ function records.counts_after_deletion(p)
   local values, kept = redis.call('HMGET', p.COUNTS, unpack(COUNTERS)), {'deleted_at', p.now_text}
   for i, name in ipairs(COUNTERS) do
     kept[#kept + 1], kept[#kept + 2] = name, values[i] or '0'
+  end
+  local indexed_after = redis.call('HGET', p.COUNTS, 'indexed_after')
+  if indexed_after then
+    kept[#kept + 1], kept[#kept + 2] = 'indexed_after', indexed_after
   end
   return values[1] and kept or {}
 end

@@ -57,8 +57,8 @@ return function(p, args)
   end
 
   local function save()
-    if new[1] then
-      records.save(p, new)
+    if new[1] and records.save(p, new) then
+      require('job/finished').start_index(p, args)
     end
   end
 

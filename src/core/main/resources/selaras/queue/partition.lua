@@ -47,9 +47,9 @@ local ENDINGS = {
   BACKLOG = 'lanes:backlog',
   -- pages/pages
   PAGES = 'pages', PAGE_INDEX = 'pages:index', PAGE_OUT = 'pages:out', PAGES_THIN = 'pages:thin',
-  -- job/records, job/running and job/outcomes
+  -- job/records, job/running, job/outcomes and job/finished
   JOBS = 'jobs', JOB_OF = 'jobs:open', JOBS_ENDED = 'jobs:ended', NOTICES = 'jobs:notices', RUNNING = 'jobs:running',
-  PURGES = 'jobs:purges',
+  PURGES = 'jobs:purges', JOBS_INDEX = 'jobs:index',
   -- join/joins, join/holds and join/parts
   JOINS = 'joins', JOIN_TEXTS = 'joins:texts', JOINS_OPEN = 'joins:all-open', JOINS_DUE = 'joins:due',
   JOIN_VISITS = 'joins:visits', JOINS_HELD = 'joins:held', JOINS_COPIES = 'joins:copies',

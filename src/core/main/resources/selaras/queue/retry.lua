@@ -22,9 +22,13 @@ local function release_or_bury(p, seq, max_deliveries, meta)
 end
 
 -- Ends a lease that its consumer has not settled. The cause becomes the error of this attempt.
-function retry.end_lease(p, seq, max_deliveries, cause)
+-- meta  that of the lease, if the caller has read it
+function retry.end_lease(p, seq, max_deliveries, cause, meta)
+  meta = meta or leases.meta(p, seq)
+  local is_last = retry.is_exhausted(p, seq, meta, max_deliveries)
+  require('job/attempts').record_failure(p, seq, meta, {error = cause}, is_last)
   require('queue/texts').put_error(p, seq, cause)
-  release_or_bury(p, seq, max_deliveries, leases.meta(p, seq))
+  release_or_bury(p, seq, max_deliveries, meta)
 end
 
 -- Ends a lease whose time is over. After the time limit its receipt is void, so an interrupted handler cannot succeed.
@@ -34,7 +38,7 @@ function retry.expire_lease(p, args, seq, max_deliveries)
   if timeout then
     states.set_token(p, seq, meta, '')
   end
-  retry.end_lease(p, seq, max_deliveries, timeout or retry.LEASE_EXPIRED)
+  retry.end_lease(p, seq, max_deliveries, timeout or retry.LEASE_EXPIRED, meta)
 end
 
 -- Ends at most so many leases whose time is over, and as many delays. A lease lasts its full length, so it has ended

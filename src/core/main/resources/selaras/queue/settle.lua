@@ -70,20 +70,27 @@ local function needs_error(seq)
 end
 
 -- A handler that stops because its job is cancelled has not failed, and needs no reason.
-local function record_error(seq, reported, is_retry)
-  if reported ~= '' then
-    texts.put_error(p, seq, reported)
-  elseif not is_retry or needs_error(seq) then
-    texts.put_error(p, seq, require('job/running').get(p, seq) and '' or 'the consumer gave no reason')
+local function record_error(seq, meta, call, is_retry, is_last)
+  local reported = args.errors[call]
+  if reported == '' and is_retry and not needs_error(seq) then
+    return
+  end
+  local text = reported == '' and not require('job/running').get(p, seq) and 'the consumer gave no reason' or reported
+  texts.put_error(p, seq, text)
+  if text ~= '' then
+    local failure = args.workers and {worker = args.workers[call], stack_trace = args.stack_traces[call]} or {}
+    failure.error = text
+    require('job/attempts').record_failure(p, seq, meta, failure, is_last)
   end
 end
 
 local function report_failure(seq, meta, call)
   states.set_token(p, seq, meta, '', args.action == 'excuse')
   local failures = args.action == 'fail' and retry.failures(p, seq, meta)
-  record_error(seq, args.errors[call], failures and failures < args.max_deliveries)
+  local is_last = args.action == 'reject' or failures and failures >= args.max_deliveries
+  record_error(seq, meta, call, failures and not is_last, is_last)
   local delay_ms = failures and delay_after(failures, call) or 0
-  if args.action == 'reject' or failures and failures >= args.max_deliveries then
+  if is_last then
     states.bury(p, seq, meta, failures and 'max_deliveries' or 'rejected')
   elseif delay_ms > 0 then
     states.delay(p, seq, p.now + delay_ms)

@@ -3,6 +3,10 @@ package selaras.boot;
 import java.time.Duration;
 import selaras.access.Capacity;
 import selaras.job.JobWaits;
+import selaras.job.listing.JobDetails;
+import selaras.job.listing.JobListing;
+import selaras.job.listing.redis.RedisJobDetails;
+import selaras.job.listing.redis.RedisJobListing;
 import selaras.job.redis.FormerQueues;
 import selaras.job.redis.RedisJobs;
 import selaras.join.NoticeCarrier;
@@ -18,6 +22,8 @@ final class JobParts {
   final RedisJobs jobs;
   final RedisJoins joins;
   final RedisReruns reruns;
+  final JobListing listing;
+  final JobDetails.Reader details;
   final JobWaits waits;
   final FormerQueues former;
   private final Parts parts;
@@ -27,6 +33,8 @@ final class JobParts {
     this.parts = parts;
     former = new FormerQueues(parts.store, parts.queueCatalog, parts.workQueue);
     jobs = new RedisJobs(parts.queueCatalog, calls, former);
+    listing = new RedisJobListing(parts.queueCatalog, calls, jobs, JobListing.SEARCH_TIME);
+    details = new RedisJobDetails(jobs, calls, parts.recentConsumers);
     joins =
         new RedisJoins(parts.queueCatalog, parts.workQueue, calls, jobs, RedisJoins.USUAL_QUIET);
     Capacity waiters =

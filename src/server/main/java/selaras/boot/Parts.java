@@ -42,6 +42,8 @@ import selaras.history.QueueHistory;
 import selaras.history.redis.RedisHistoryStore;
 import selaras.job.JobWaits;
 import selaras.job.Jobs;
+import selaras.job.listing.JobDetails;
+import selaras.job.listing.JobListing;
 import selaras.join.Joins;
 import selaras.lifecycle.NodeState;
 import selaras.lock.EventLog;
@@ -89,6 +91,7 @@ import selaras.queue.redis.RedisTransactions;
 import selaras.queue.redis.RedisWorkQueue;
 import selaras.queue.redis.TopicQueues;
 import selaras.queue.transaction.TransactionKeeper;
+import selaras.rerun.Reruns;
 import selaras.schedule.ScheduleOutlet;
 import selaras.schedule.ScheduleStore;
 import selaras.schedule.Scheduler;
@@ -344,6 +347,9 @@ final class Parts {
 
   final JobParts jobParts = new JobParts(this, partitionCalls);
   @Produces @Singleton final Jobs jobs = jobParts.jobs;
+  @Produces @Singleton final Reruns reruns = jobParts.reruns;
+  @Produces @Singleton final JobListing jobListing = jobParts.listing;
+  @Produces @Singleton final JobDetails.Reader jobDetails = jobParts.details;
   @Produces @Singleton final JobWaits jobWaits = jobParts.waits;
   @Produces @Singleton final Joins joins = jobParts.joins;
 

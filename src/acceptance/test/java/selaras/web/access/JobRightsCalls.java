@@ -38,6 +38,33 @@ abstract class JobRightsCalls {
   }
 
   @Test
+  void listingsAndDetails_showOnlyQueuesThatTheCallerMayLookAt() {
+    Api gil = node.limit("gil", "look at queue job-seen", "send queue job-unseen");
+    call(operator, "PUT", "/queue/job-seen", "{'dead_letter_queue':'job-dead'}").ok();
+    for (String queue : List.of("job-seen", "job-unseen")) {
+      submit(operator, queue, "a");
+      String receipt = operator.get(1, "/queue/consume/" + queue).ok().string("receipt");
+      call(operator, "POST", "/queue/nack/" + queue, "{'dead':true,'receipt':'" + receipt + "'}")
+          .ok();
+    }
+
+    for (String path : List.of("/job-list", "/job-list/errors")) {
+      assertThat(gil.get(1, path).ok().text()).contains("job-seen").doesNotContain("job-unseen");
+      assertThat(operator.get(1, path).ok().text()).contains("job-seen", "job-unseen");
+    }
+    String details = "/job/job-seen/a/details";
+    Eventually.holds(
+        "the input is in the dead-letter queue",
+        () -> operator.get(1, details).ok().text().contains("job-dead"));
+    assertThat(gil.get(1, details).ok().string("input_missing")).isEqualTo("forbidden");
+    Eventually.holds(
+        "the metrics have the failure",
+        () -> gil.get(1, "/metrics").text().contains("jobs_failed_total{queue=\"job-seen\"} 1.0"));
+    assertThat(gil.get(1, "/metrics").text())
+        .contains("jobs_run_seconds{percentile=\"99\",queue=\"job-seen\"}");
+  }
+
+  @Test
   void sender_readsItsOwnJobsAndJoins_andNotThoseOfAnother() {
     Api ann = node.limit("ann", "send queue job-shared");
     Api ben = node.limit("ben", "send queue job-shared");

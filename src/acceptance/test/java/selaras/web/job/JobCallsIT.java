@@ -109,6 +109,34 @@ final class JobCallsIT {
   }
 
   @Test
+  void failedJob_isListedGroupedAndExplained() {
+    post(ACK, "{'receipt':" + running("good") + ",'result':7}").ok();
+    post("/queue/nack/$", "{'receipt':" + running("bad") + ",'delay_ms':0}").ok();
+    String report = "'error':'no row 17','stack_trace':'at <main>','worker':'app:1','dead':true";
+    post("/queue/nack/$", "{'receipt':" + lease() + "," + report + "}").ok();
+
+    Answer first = get(2, "/job-list?queue=$&max=1");
+    assertThat(each(first, "jobs", "job_id")).containsExactly("'bad'");
+    Answer second = get(3, "/job-list?queue=$&max=1&after=" + first.string("next")).ok();
+    assertThat(second.text())
+        .contains("good", "waited_ms", "ran_ms")
+        .doesNotContain("next", "result");
+    assertThat(each(get(2, "/job-list/errors?queue=$&error=No+Row"), "groups", "count"))
+        .containsExactly("1");
+    Answer details = get(2, "/job/$/bad/details");
+    assertThat(each(details, "attempts", "stack_trace")).containsExactly("'at <main>'", "null");
+    assertThat(each(details, "attempts", "worker")).startsWith("'app:1'").doesNotContain("null");
+    assertThat(details.json().getValue("/input/message")).hasToString("1");
+    assertThat(get(2, "/job/$/good/details").ok().string("input_missing")).isEqualTo("gone");
+    assertThat(List.of("succeeded", "failed", "sampled"))
+        .map(get(3, "/jobs/$/stats").ok()::number)
+        .containsExactly(1L, 1L, 2L);
+    refused(get(1, "/job-list?state=failed,dead"), "state", "cancelled");
+    refused(get(1, "/job-list?after=1.a.b"), "after", "format");
+    refused(get(1, "/job-list?since=9&until=8"), "until", "9");
+  }
+
+  @Test
   void cancel_endsAWaitingJob_andMarksARunningOne() {
     String receipts = "{'receipts':[" + running("marked") + "," + running("other") + "]}";
     post(PRODUCE, "{'message':1,'job_id':'waiting'}").ok();

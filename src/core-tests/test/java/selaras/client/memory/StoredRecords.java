@@ -21,6 +21,7 @@ final class StoredRecords {
       Pattern.compile("(?:!\\d,\\d*!)?(?:=[^;]+;)?#([^;]+);");
   private static final int OPEN_OVERHEAD = 170;
   private static final int ENDED_OVERHEAD = 100;
+  private static final int INDEX_ENTRY = 100;
   private static final long CHECKPOINT_OVERHEAD = 60;
 
   /**
@@ -106,12 +107,15 @@ final class StoredRecords {
       listed.add(words[2]);
     }
     partition.require(sorted(listed).equals(ids(false)), "each ended record is listed once");
+    Set<String> indexed = partition.key("jobs:index").keySet();
+    partition.require(ids(false).containsAll(indexed), "the index has only finished jobs");
+    long results = bytes(false) + (long) INDEX_ENTRY * indexed.size();
     Map<String, String> counts = partition.key("counts");
     partition.require(
         number(counts.get("job_bytes")) - number(counts.get("archive_bytes"))
-            == bytes(true) + bytes(false) + checkpointBytes(),
+            == bytes(true) + results + checkpointBytes(),
         "records are counted");
-    partition.require(number(counts.get("result_bytes")) == bytes(false), "results are counted");
+    partition.require(number(counts.get("result_bytes")) == results, "results are counted");
   }
 
   private long checkpointBytes() {

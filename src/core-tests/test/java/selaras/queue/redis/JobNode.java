@@ -30,6 +30,8 @@ import selaras.queue.QueueCatalog;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.WorkQueue;
+import selaras.queue.consumer.RecentConsumers;
+import selaras.queue.consumer.redis.RedisRecentConsumers;
 import selaras.queue.inspection.MessageInspector;
 import selaras.queue.inspection.redis.RedisMessageInspector;
 import selaras.queue.pace.QueueControls;
@@ -56,6 +58,7 @@ public final class JobNode implements AutoCloseable {
   public final TestPages pages;
   public final FormerQueues former;
   public final RedisJobs jobs;
+  public final RecentConsumers consumers;
   public final RedisJoins joins;
   public final RedisNotices notices;
   public final RedisReruns reruns;
@@ -82,6 +85,7 @@ public final class JobNode implements AutoCloseable {
     jobs = new RedisJobs(catalog, calls, former);
     joins = new RedisJoins(catalog, parts.work, calls, jobs, quiet);
     reruns = new RedisReruns(jobs, joins, calls, work, admin, controls);
+    consumers = new RedisRecentConsumers(parts.store, System::nanoTime);
     notices = new RedisNotices(calls, joins, reruns);
   }
 

@@ -114,6 +114,11 @@ public final class RedisJobs implements Jobs {
         .thenApply(it -> it.orElse(RerunLinks.NONE));
   }
 
+  /** Returns the job with an escaped id in a page, as a listing shows it. */
+  public static Optional<Job> withoutResult(Partition partition, ArchivePage page, String id) {
+    return StoredJobs.parse(partition, description(page, id)).map(Job::withoutResult);
+  }
+
   /** Returns what {@code jobs.describe} did while the job was in Redis, or an empty list. */
   private static List<?> description(ArchivePage page, String id) {
     List<Object> join = ArchivedJoin.in(page, id).map(ArchivedJoin::progress).orElse(List.of());
@@ -135,7 +140,8 @@ public final class RedisJobs implements Jobs {
                     it.head().deliveries(),
                     0L,
                     join,
-                    List.of()))
+                    List.of(),
+                    Long.parseLong(it.more().getOrDefault("last_started", "0"))))
         .orElse(List.of());
   }
 

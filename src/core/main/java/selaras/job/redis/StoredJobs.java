@@ -35,6 +35,11 @@ public final class StoredJobs {
         nameOf(stored.substring(stored.lastIndexOf(':') + 1)));
   }
 
+  /** Returns the joins in the links of a job. */
+  public static List<JobName> namesIn(String links) {
+    return Stream.of(links.split(";")).filter(it -> !it.isEmpty()).map(StoredJobs::nameIn).toList();
+  }
+
   private static Job job(Partition partition, List<?> it) {
     List<?> ofJoin = (List<?>) it.get(13);
     Optional<JoinProgress> join = ofJoin.isEmpty() ? Optional.empty() : Optional.of(join(ofJoin));
@@ -53,12 +58,9 @@ public final class StoredJobs {
             (int) number(it, 11),
             text(it, 4),
             number(it, 12) == 1),
-        new Job.Times(number(it, 8), number(it, 9), number(it, 10)),
+        new Job.Times(number(it, 8), number(it, 9), number(it, 15), number(it, 10)),
         text(it, 6),
-        Stream.of(text(it, 7).split(";"))
-            .filter(link -> !link.isEmpty())
-            .map(StoredJobs::nameIn)
-            .toList(),
+        namesIn(text(it, 7)),
         join,
         links(it.get(14)));
   }

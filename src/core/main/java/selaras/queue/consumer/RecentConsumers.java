@@ -3,8 +3,10 @@ package selaras.queue.consumer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.zip.CRC32;
 import selaras.queue.policy.ConsumerName;
@@ -67,4 +69,13 @@ public interface RecentConsumers {
    * @param holders the marks of those that are wanted even if they have been silent for hours
    */
   List<Sighting> of(String queue, Set<String> holders);
+
+  /** Returns the labels of consumers by their marks, including these marks if they are known. */
+  default Map<String, String> labels(String queue, Set<String> marks) {
+    Map<String, String> labels = new HashMap<>(Map.of(Identity.WEBHOOK_MARK, "the webhook"));
+    if (!marks.isEmpty()) {
+      of(queue, marks).forEach(it -> labels.put(it.consumer().mark(), it.consumer().label()));
+    }
+    return labels;
+  }
 }

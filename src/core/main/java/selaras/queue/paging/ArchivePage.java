@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import selaras.page.PageName;
 import selaras.page.PagedText;
 
@@ -50,6 +52,15 @@ public final class ArchivePage {
 
   public Optional<ArchivedJob> job(String id) {
     return Optional.ofNullable(items.get(keyOfJob(id))).map(ArchivedJob::of);
+  }
+
+  /** Returns the ids with a prefix whose records pass a test, without decoding any result. */
+  public Stream<String> jobIds(String prefix, Predicate<ArchivedJob.Head> test) {
+    String start = keyOfJob(prefix);
+    return items.entrySet().stream()
+        .filter(
+            it -> it.getKey().startsWith(start) && test.test(ArchivedJob.Head.of(it.getValue())))
+        .map(it -> it.getKey().substring(keyOfJob("").length()));
   }
 
   public Optional<String> join(String id) {

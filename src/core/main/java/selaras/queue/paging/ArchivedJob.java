@@ -3,13 +3,17 @@ package selaras.queue.paging;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * The record of a finished job, as {@code job/records.lua} packs it. Missing fields are empty or 0.
  *
  * @param value its result, or else its latest error
+ * @param more the fields that few jobs have
  */
-public record ArchivedJob(Head head, String reason, String progress, String value) {
+public record ArchivedJob(
+    Head head, String reason, String progress, String value, Map<String, String> more) {
   /**
    * The short fields, which can be read without decoding the result.
    *
@@ -40,7 +44,19 @@ public record ArchivedJob(Head head, String reason, String progress, String valu
 
   static ArchivedJob of(byte[] packed) {
     ByteBuffer in = ByteBuffer.wrap(packed);
-    return new ArchivedJob(Head.read(in), text(in), text(in), text(in));
+    return new ArchivedJob(Head.read(in), text(in), text(in), text(in), more(in));
+  }
+
+  private static Map<String, String> more(ByteBuffer in) {
+    if (!in.hasRemaining()) {
+      return Map.of();
+    }
+    next(in); // the join that has adopted it, which only an open job has
+    Map<String, String> fields = new HashMap<>();
+    for (int left = in.get() & 0x0f; left > 0; left--) { // a map of at most 15 fields
+      fields.put(text(in), text(in));
+    }
+    return fields;
   }
 
   private static String text(ByteBuffer in) {

@@ -18,6 +18,7 @@ import selaras.queue.QueueLimits;
 import selaras.queue.Receipt;
 import selaras.queue.WorkQueue;
 import selaras.queue.paging.ResultBackpressure;
+import selaras.queue.policy.FailureReport;
 import selaras.queue.policy.ResultLimitLoweredException;
 import selaras.queue.policy.RetryPolicy;
 import selaras.store.redis.RememberedAnswers;
@@ -119,15 +120,14 @@ final class SettleCalls {
     return switch (command) {
       case LeaseCommand.Ack ack -> throw new IllegalArgumentException("acknowledged together");
       case LeaseCommand.Nack it ->
-          delayed(call, it.delay().map(RetryPolicy::fixed).orElse(definition.policy().retry()))
-              .with("action", "fail")
-              .data("errors", List.of(it.error()));
-      case LeaseCommand.Reject it ->
-          call.with("action", "reject").data("errors", List.of(it.error()));
-      case LeaseCommand.Excuse it ->
-          call.with("action", "excuse").data("errors", List.of(it.error()));
+          delayed(
+                  failed(call, it.error(), it.report()),
+                  it.delay().map(RetryPolicy::fixed).orElse(definition.policy().retry()))
+              .with("action", "fail");
+      case LeaseCommand.Reject it -> failed(call, it.error(), it.report()).with("action", "reject");
+      case LeaseCommand.Excuse it -> failed(call, it.error(), it.report()).with("action", "excuse");
       case LeaseCommand.Extend it ->
-          withJson(withJson(call, "progresses", it.progress()), "checkpoints", it.checkpoint())
+          withJobState(call, it)
               .with("action", "extend")
               .with("is_untried", it.isUntried())
               .data(
@@ -138,8 +138,21 @@ final class SettleCalls {
     };
   }
 
-  private static ScriptCall withJson(ScriptCall call, String name, String json) {
-    return json.isEmpty() ? call : call.data(name, List.of(json));
+  private static ScriptCall withJobState(ScriptCall call, LeaseCommand.Extend it) {
+    ScriptCall withProgress =
+        it.progress().isEmpty() ? call : call.data("progresses", List.of(it.progress()));
+    return it.checkpoint().isEmpty()
+        ? withProgress
+        : withProgress.data("checkpoints", List.of(it.checkpoint()));
+  }
+
+  private static ScriptCall failed(ScriptCall call, String error, FailureReport report) {
+    ScriptCall withError = call.data("errors", List.of(error));
+    return report.equals(FailureReport.NONE)
+        ? withError
+        : withError
+            .data("workers", List.of(report.worker()))
+            .data("stack_traces", List.of(report.stackTrace()));
   }
 
   /** Adds a policy, with its jitter drawn. */

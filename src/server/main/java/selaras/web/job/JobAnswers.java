@@ -33,11 +33,7 @@ final class JobAnswers {
     }
     job.join()
         .ifPresent(join -> answer.with("progress", counts(join.counts())).with("join", join(join)));
-    List<JsonAnswer> joins =
-        job.partOf().stream()
-            .filter(it -> rights.sees(NameKind.QUEUE, it.queue()))
-            .map(it -> named(new JsonAnswer(), it))
-            .toList();
+
     return answer
         .with("message_id", orNull(job.run().messageId()))
         .with("deliveries", job.run().deliveries())
@@ -47,7 +43,24 @@ final class JobAnswers {
         .with("rerun_of", orNull(job.links().previous()))
         .with("rerun_as", orNull(job.links().next()))
         .with("latest_run", orNull(job.links().latest()))
-        .with("part_of", joins.isEmpty() ? null : joins);
+        .with("part_of", visibleJoins(job.partOf(), rights));
+  }
+
+  /** Describes a job for an operator, with how long it has waited and run. */
+  static JsonAnswer timed(JsonAnswer answer, Job job, NameChecks rights) {
+    return whole(answer, job, rights)
+        .with("waited_ms", job.times().waited().orElse(null))
+        .with("ran_ms", job.times().ran().orElse(null));
+  }
+
+  /** Returns those of the joins that the caller may see, or null if there are none. */
+  static List<JsonAnswer> visibleJoins(List<JobName> all, NameChecks rights) {
+    List<JsonAnswer> joins =
+        all.stream()
+            .filter(it -> rights.sees(NameKind.QUEUE, it.queue()))
+            .map(it -> named(new JsonAnswer(), it))
+            .toList();
+    return joins.isEmpty() ? null : joins;
   }
 
   private static JsonAnswer withValue(JsonAnswer answer, JobStatus status) {
@@ -80,7 +93,7 @@ final class JobAnswers {
         .orElseGet(() -> answer.with("state", "open"));
   }
 
-  private static String orNull(String text) {
+  static String orNull(String text) {
     return text.isEmpty() ? null : text;
   }
 }

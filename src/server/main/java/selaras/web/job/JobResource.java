@@ -36,6 +36,7 @@ import selaras.web.http.RequiresRole;
 @Produces(MediaType.APPLICATION_JSON)
 public class JobResource {
   @Inject private Jobs jobs;
+  @Inject private JobExplanations explanations;
   @Inject private JobWaits waits;
   @Inject private ConsumerLimits limits;
   @Inject private LargeResponses largeResponses;
@@ -91,6 +92,17 @@ public class JobResource {
   private static Job found(Optional<Job> job) {
     return job.orElseThrow(
         () -> Problem.notFound("no such job; a record ends job_retention_ms after its job"));
+  }
+
+  /** Shows a job with its input and its failed attempts. */
+  @GET
+  @Path("/{queue}/{job_id}/details")
+  @RequiresRole(Role.READER)
+  @ChecksRights
+  public CompletionStage<JsonAnswer> details(@Context Call call) {
+    JobName name = JobRights.require(Right.LOOK, call, "job_id");
+    return largeResponses.ofList(
+        () -> explanations.details(found(Futures.await(jobs.read(name, false))), call.rights()));
   }
 
   @POST

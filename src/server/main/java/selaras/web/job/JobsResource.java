@@ -27,6 +27,7 @@ import selaras.web.http.RequiresRole;
 @Produces(MediaType.APPLICATION_JSON)
 public class JobsResource {
   @Inject private Jobs jobs;
+  @Inject private JobExplanations explanations;
   @Inject private QueueLimits limits;
   @Inject private LargeResponses largeResponses;
 
@@ -39,6 +40,16 @@ public class JobsResource {
   @ChecksRights
   public JsonAnswer check() {
     return JsonAnswer.success();
+  }
+
+  /** Shows the totals by outcome, and how long the latest jobs have waited and run. */
+  @GET
+  @Path("/{queue}/stats")
+  @RequiresRole(Role.READER)
+  @RequiresRight(to = Right.LOOK, on = NameKind.QUEUE)
+  public CompletionStage<JsonAnswer> statistics(@Context Call call) {
+    String queue = call.name();
+    return largeResponses.ofList(() -> explanations.statistics(queue));
   }
 
   /** Lists the jobs of a queue that run. */

@@ -49,6 +49,7 @@ public class MetricRegistry {
       LimitMetrics limits,
       MemoryMetrics memory,
       ScheduleMetrics schedules,
+      JobMetrics jobs,
       JoinMetrics joins,
       NodeState state) {
     var metrics = new MetricSet<>(registry, state, "selaras_", () -> state);
@@ -61,6 +62,7 @@ public class MetricRegistry {
     limits.describe(metrics);
     memory.describe(metrics);
     schedules.describe(metrics);
+    jobs.describe(metrics);
     joins.describe(metrics);
     Info.builder()
         .name("selaras_build_info")

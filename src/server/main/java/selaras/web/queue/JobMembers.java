@@ -92,7 +92,7 @@ public class JobMembers {
     return json;
   }
 
-  private static boolean isJob(String receipt) {
+  static boolean isJob(String receipt) {
     return Receipt.parse(receipt).filter(it -> JobIds.isJob(it.messageId())).isPresent();
   }
 

@@ -11,7 +11,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,6 @@ import selaras.queue.PeekedPage;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueStats;
 import selaras.queue.consumer.RecentConsumers;
-import selaras.queue.consumer.RecentConsumers.Identity;
 import selaras.queue.inspection.InspectedMessage;
 import selaras.queue.inspection.MessageInspector;
 import selaras.queue.inspection.MessageInspector.Outcome;
@@ -143,23 +141,20 @@ public class MessagesResource {
   }
 
   private JsonAnswer answer(String queue, Page page) {
-    Map<String, String> names = new HashMap<>(Map.of(Identity.WEBHOOK_MARK, "the webhook"));
+
     Set<String> marks =
         page.messages().stream()
             .map(InspectedMessage::holderMark)
             .filter(mark -> !mark.isEmpty())
             .collect(Collectors.toSet());
-    if (!marks.isEmpty()) {
-      consumers
-          .of(queue, marks)
-          .forEach(it -> names.put(it.consumer().mark(), it.consumer().label()));
-    }
+    Map<String, String> names = consumers.labels(queue, marks);
     return QueueAnswers.success(queue)
         .with("messages", page.messages().stream().map(it -> describe(it, names)).toList())
         .with("cursor", page.next().orElse(null));
   }
 
-  private static JsonAnswer describe(InspectedMessage message, Map<String, String> names) {
+  /** Describes a message, given the labels of consumers by their marks. */
+  public static JsonAnswer describe(InspectedMessage message, Map<String, String> names) {
     return QueueAdminAnswers.peeked(message.content())
         .with("state", message.state().word())
         .with("holder", names.get(message.holderMark()))

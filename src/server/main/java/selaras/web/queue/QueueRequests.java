@@ -21,6 +21,7 @@ import selaras.queue.TraceContext;
 import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.consumer.Subscriber;
 import selaras.queue.policy.ConsumerName;
+import selaras.queue.policy.FailureReport;
 import selaras.queue.property.MessageSize;
 import selaras.queue.transaction.Transactions;
 import selaras.selector.Selector;
@@ -258,12 +259,19 @@ class QueueRequests {
     if (body.flag("untried")) {
       return new LeaseCommand.HandBack(receipt, requestId);
     } else if (body.flag("excused")) {
-      return new LeaseCommand.Excuse(receipt, error(body), requestId);
+      return new LeaseCommand.Excuse(receipt, error(body), report(body, receipt), requestId);
     }
     Optional<Duration> delay = body.has("delay_ms") ? Optional.of(delay(body)) : Optional.empty();
     return dead
-        ? new LeaseCommand.Reject(receipt, error(body), requestId)
-        : new LeaseCommand.Nack(receipt, delay, error(body), requestId);
+        ? new LeaseCommand.Reject(receipt, error(body), report(body, receipt), requestId)
+        : new LeaseCommand.Nack(receipt, delay, error(body), report(body, receipt), requestId);
+  }
+
+  /** Reads the details of a failure, which only a job keeps. */
+  private static FailureReport report(Body body, String receipt) {
+    String worker = body.optionalText("worker", any -> true).orElse("");
+    String stackTrace = body.optionalText("stack_trace", any -> true).orElse("");
+    return JobMembers.isJob(receipt) ? new FailureReport(worker, stackTrace) : FailureReport.NONE;
   }
 
   /** Reads why a message has failed. A long text is cut, since a refusal would keep the lease. */

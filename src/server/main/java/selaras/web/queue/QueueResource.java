@@ -282,7 +282,8 @@ public class QueueResource {
   @RequiresRight(to = Right.CONSUME, on = NameKind.QUEUE)
   @Reads(
       body =
-          "receipt receipts delay_ms dead error untried excused poll_id except consumer takeover request_id")
+          "receipt receipts delay_ms dead error stack_trace worker untried excused"
+              + " poll_id except consumer takeover request_id")
   public CompletionStage<JsonAnswer> nack(Body body) {
     String queue = body.call().name();
     if (body.has("receipt") || body.has("receipts") || !body.has("poll_id")) {

@@ -1,0 +1,41 @@
+package selaras.job.listing;
+
+import java.util.Locale;
+import java.util.Set;
+import selaras.job.Job;
+import selaras.job.JobState;
+
+/**
+ * Selects jobs. An empty text matches every job.
+ *
+ * @param since with {@code until}, the inclusive range of the {@linkplain JobCursor#time time}
+ * @param errorText a part of the error, in any case
+ * @param errorGroup see {@link ErrorGroup#keyOf}
+ */
+public record JobFilter(
+    Set<JobState> states,
+    long since,
+    long until,
+    String idPrefix,
+    String errorText,
+    String errorGroup) {
+  public JobFilter {
+    states = Set.copyOf(states);
+    errorText = errorText.toLowerCase(Locale.ROOT);
+  }
+
+  public static JobFilter of(JobState... states) {
+    return new JobFilter(Set.of(states), 0, Long.MAX_VALUE, "", "", "");
+  }
+
+  public boolean matches(Job job) {
+    long time = JobCursor.of(job).time();
+    return states.contains(job.state())
+        && since <= time
+        && time <= until
+        && job.name().id().startsWith(idPrefix)
+        && (errorText.isEmpty()
+            || ErrorGroup.errorOf(job).toLowerCase(Locale.ROOT).contains(errorText))
+        && (errorGroup.isEmpty() || errorGroup.equals(ErrorGroup.keyOf(ErrorGroup.errorOf(job))));
+  }
+}

@@ -1,0 +1,18 @@
+package selaras.job.listing;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import selaras.job.JobState;
+
+/** Searches the jobs of queues. Thread-safe; every call blocks. */
+public interface JobListing {
+  /** How long a request searches before it returns what it has, with a cursor. */
+  Duration SEARCH_TIME = Duration.ofSeconds(1);
+
+  /** Returns the next jobs that match a filter, newest first. */
+  JobPage list(List<String> queues, JobFilter filter, JobCursor after, int max);
+
+  /** Returns how many jobs of a queue have ever ended with each outcome. */
+  Map<JobState, Long> totals(String queue);
+}

@@ -1,0 +1,69 @@
+package selaras.job.listing.redis;
+
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import selaras.job.JobState;
+import selaras.job.listing.JobCursor;
+import selaras.job.listing.JobFilter;
+import selaras.job.listing.JobListing;
+import selaras.job.listing.JobMerge;
+import selaras.job.listing.JobPage;
+import selaras.job.listing.JobSource;
+import selaras.job.redis.RedisJobs;
+import selaras.queue.Partition;
+import selaras.queue.QueueCatalog;
+import selaras.queue.redis.PartitionCalls;
+
+/** Lists jobs by merging what the partitions of their queues have in Redis and in pages. */
+public final class RedisJobListing implements JobListing {
+  private final QueueCatalog catalog;
+  private final PartitionCalls calls;
+  private final RedisJobs jobs;
+  private final Duration searchTime;
+
+  public RedisJobListing(
+      QueueCatalog catalog, PartitionCalls calls, RedisJobs jobs, Duration searchTime) {
+    this.catalog = catalog;
+    this.calls = calls;
+    this.jobs = jobs;
+    this.searchTime = searchTime;
+  }
+
+  @Override
+  public JobPage list(List<String> queues, JobFilter filter, JobCursor after, int max) {
+    JobMerge merge = new JobMerge(filter, after, max);
+    List<JobSource> sources =
+        partitionsOf(queues).stream()
+            .map(it -> new ListingScope(calls, it, filter, merge.newest()))
+            .map(it -> new ResidentSources(it, new ArchiveSources(it, jobs)).all())
+            .toList();
+    return merge.run(sources, searchTime);
+  }
+
+  private List<Partition> partitionsOf(List<String> queues) {
+    if (queues.size() == 1) {
+      return catalog.partitionsOf(queues.getFirst());
+    }
+    catalog.refresh();
+    return queues.stream()
+        .flatMap(
+            queue ->
+                catalog.definition(queue).stream().flatMap(it -> it.partitionsOf(queue).stream()))
+        .toList();
+  }
+
+  @Override
+  public Map<JobState, Long> totals(String queue) {
+    Map<JobState, Long> sums = new EnumMap<>(JobState.class);
+    Stream.of(JobState.values()).filter(JobState::hasEnded).forEach(it -> sums.put(it, 0L));
+    for (Partition partition : catalog.partitionsOf(queue)) {
+      JobOverview.read(calls, partition)
+          .totals()
+          .forEach((state, count) -> sums.merge(state, count, Long::sum));
+    }
+    return sums;
+  }
+}
