@@ -4010,6 +4010,7 @@ components:
         in_flight: {type: integer, format: int64}
         delayed: {type: integer, format: int64}
         waiting: {type: integer, format: int64, description: messages behind another one of their key}
+        demand: {type: integer, format: int64, description: "for autoscalers: the leased messages, plus those that ordering, pauses and limits allow to be delivered now; only from /queue/stats"}
         dead: {type: integer, format: int64}
         oldest_age_ms: {type: integer, format: int64, description: "the longest wait of a ready message, since it was produced or its latest delay has ended"}
         produced: {type: integer, format: int64}

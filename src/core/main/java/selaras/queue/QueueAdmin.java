@@ -19,6 +19,12 @@ public interface QueueAdmin {
   QueueStats stats(Partition partition);
 
   /**
+   * Returns how many handlers a queue could keep busy: its leased messages, plus those that its
+   * ordering, pauses and limits allow to be delivered now.
+   */
+  long demand(String queue);
+
+  /**
    * Returns messages that are ready, at most {@code max}, partition after partition and in the
    * order of their delivery.
    */

@@ -9,6 +9,11 @@ function limits.stopped_until(p)
   return tonumber(redis.call('HGET', p.COUNTS, 'stopped') or 0)
 end
 
+-- All partitions use the bucket of the first one. A queue with several gets no rate where Redis has hash slots.
+function limits.bucket_key(p)
+  return (string.gsub(p.PERMITS, '/%d+}:permits$', '/0}:permits'))
+end
+
 -- Returns a table with allowed, the number of deliveries; lanes, what pace/take-by-lanes returns; and close, a function
 -- that takes the number of deliveries that were made.
 -- args                see queue/consume
@@ -24,8 +29,7 @@ function limits.begin_delivery(p, args, stopped, has_lanes)
     redis.call('HDEL', p.COUNTS, 'stopped')
   end
 
-  -- All partitions use the bucket of the first one. A queue with several gets no rate where Redis has hash slots.
-  local bucket_key = string.gsub(p.PERMITS, '/%d+}:permits$', '/0}:permits')
+  local bucket_key = limits.bucket_key(p)
   local permits = rate and rates.permits(p, rate, redis.call('GET', bucket_key))
   local pace = {allowed = rate and math.max(0, math.floor(permits)) or math.huge}
   pace.lanes = (args.key_limits or has_lanes) and require('pace/take-by-lanes')(p, args.key_limits or '')

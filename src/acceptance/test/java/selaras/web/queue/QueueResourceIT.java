@@ -236,6 +236,7 @@ class QueueResourceIT {
     assertThat(stats.number("produced")).isEqualTo(3);
     assertThat(stats.number("delivered")).isEqualTo(2);
     assertThat(stats.number("acknowledged")).isEqualTo(1);
+    assertThat(stats.number("demand")).isEqualTo(2);
     assertThat(stats.number("in_flight")).isEqualTo(1);
   }
 

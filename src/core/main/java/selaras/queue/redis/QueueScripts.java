@@ -33,6 +33,7 @@ final class QueueScripts {
   static final LuaScript END_HOLD = LuaScript.load("queue/end-hold").alsoWhenFull();
   static final LuaScript FORGET = LuaScript.load("queue/forget").alsoWhenFull();
   static final LuaScript SWEEP = LuaScript.load("queue/sweep").alsoWhenFull().expendable();
+  static final LuaScript DEMAND = LuaScript.load("pace/demand").expendable();
   static final LuaScript STATS = LuaScript.load("queue/stats").expendable();
   static final LuaScript DESCRIBE =
       LuaScript.load("inspection/describe").alsoWhenFull().expendable();

@@ -52,6 +52,25 @@ public final class RedisQueueAdmin implements QueueAdmin {
   }
 
   @Override
+  public long demand(String queue) {
+    return catalog.withQueueBlocking(queue, RedisQueueAdmin::demand);
+  }
+
+  private static long demand(PartitionContext context) {
+    var call = context.forDelivery(QueueScripts.DEMAND.call());
+    long leased = 0;
+    long deliverable = 0;
+    long permits = 0;
+    for (Partition partition : context.partitions()) {
+      List<?> counts = (List<?>) context.run(partition, call);
+      leased += (Long) counts.get(0);
+      deliverable += (Long) counts.get(1);
+      permits = Math.max(permits, (Long) counts.get(2));
+    }
+    return leased + Math.min(deliverable, permits);
+  }
+
+  @Override
   public PeekedPage peek(
       String queue, int max, Optional<Selector> selector, PeekedPage.Cursor from) {
     return catalog

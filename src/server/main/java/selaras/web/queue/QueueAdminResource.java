@@ -173,7 +173,8 @@ public class QueueAdminResource {
   public JsonAnswer stats(@Context Call call) {
     String queue = call.name();
     JsonAnswer stats = QueueAdminAnswers.stats(QueueAnswers.success(queue), admin.stats(queue));
-    return LimitAnswers.withBacklog(stats, backlogs.ofQueue(queue));
+    return LimitAnswers.withBacklog(
+        stats.with("demand", admin.demand(queue)), backlogs.ofQueue(queue));
   }
 
   @GET
