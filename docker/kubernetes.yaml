@@ -1,34 +1,12 @@
-# Three nodes in Kubernetes, each with a Redis and a volume of its own, at http://selaras:8001 within their namespace.
+# Three nodes, each with its own Redis and volume, at http://selaras:8001 within their namespace.
+# Generated from the Helm chart by docker/manifest.sh. Put your image into both "image:" lines of your copy, and run:
 #
 #   kubectl create secret generic selaras --from-file=tokens --from-literal=redis-password=$(openssl rand -hex 32)
 #   kubectl apply -f docker/kubernetes.yaml
 #
-# Before that, name your image below. docs/start/install.md#kubernetes says where the file tokens comes from.
-apiVersion: v1
-kind: Service
-metadata:
-  name: selaras
-spec:
-  selector: {app: selaras}
-  ports:
-    - {name: http, port: 8001}
-    - {name: https, port: 8443} # only with TLS; see docs/operating/kubernetes.md#tls
+# docs/start/install.md#kubernetes explains how to create the token file.
 ---
-# the names of the nodes and their Redis servers; they have to find each other before they are ready
-apiVersion: v1
-kind: Service
-metadata:
-  name: selaras-nodes
-spec:
-  clusterIP: None
-  publishNotReadyAddresses: true
-  selector: {app: selaras}
-  ports:
-    - {name: http, port: 8001}
-    - {name: raft, port: 9001}
-    - {name: redis, port: 6379}
----
-# Raft and Redis are not encrypted here, so only the nodes may reach them
+# Only the nodes may reach the Raft and Redis ports.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -42,16 +20,7 @@ spec:
         - podSelector:
             matchLabels: {app: selaras}
 ---
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: selaras
-data:
-  # The memory limit of a pod has room for the node, and for twice this much while Redis writes a copy.
-  redis.conf: |
-    maxmemory 512mb
----
-# one node at a time may be away
+# Drains and updates share this budget, so together they stop only one node at a time.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -61,6 +30,105 @@ spec:
   selector:
     matchLabels: {app: selaras}
 ---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: selaras-updater
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: selaras
+data:
+  # A pod's memory limit must cover the node, and twice maxmemory while Redis writes a snapshot.
+  redis.conf: |
+    maxmemory 512mb
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: selaras-updater
+rules:
+  - {apiGroups: [apps], resources: [statefulsets], verbs: [get], resourceNames: [selaras]}
+  - {apiGroups: [""], resources: [pods], verbs: [get, delete], resourceNames: [selaras-0, selaras-1, selaras-2]}
+  - {apiGroups: [""], resources: [pods/eviction], verbs: [create], resourceNames: [selaras-0, selaras-1, selaras-2]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: selaras-updater
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: selaras-updater}
+subjects: [{kind: ServiceAccount, name: selaras-updater}]
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: selaras
+spec:
+  selector: {app: selaras}
+  ports:
+    - {name: http, port: 8001}
+    - {name: https, port: 8443} # only with TLS
+---
+# The nodes and their Redis servers have to find each other before they are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: selaras-nodes
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {app: selaras}
+  ports:
+    - {name: http, port: 8001}
+    - {name: raft, port: 9001}
+    - {name: redis, port: 6379}
+---
+# Replaces an outdated node only while all others are ready. It becomes ready when all nodes are up to date.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: selaras-updater
+spec:
+  replicas: 1
+  strategy: {type: Recreate}
+  progressDeadlineSeconds: 3600
+  selector:
+    matchLabels: {app: selaras-updater}
+  template:
+    metadata:
+      labels:
+        app: selaras-updater
+      annotations:
+        # Restarts the updater whenever the nodes change, so that "helm upgrade --wait" waits for them.
+        checksum/nodes: "096ca877a9ea93a4d8a09cf6c38522bdd2b17bfbe661d01bbdcddcf3f19281d4"
+    spec:
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: selaras-updater
+      containers:
+        - name: updater
+          image: selaras
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          command: [java, -Xmx32m, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", -cp, /opt/selaras/bin/selaras-cli.jar]
+          args: [selaras.cli.kubernetes.PodUpdater, selaras, "8080"]
+          readinessProbe:
+            tcpSocket: {port: 8080}
+            periodSeconds: 2
+          resources:
+            requests: {cpu: 50m, memory: 128Mi}
+            limits: {memory: 192Mi}
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -68,47 +136,67 @@ metadata:
 spec:
   replicas: 3
   serviceName: selaras-nodes
-  # a new cluster begins when all of its nodes run
+  # No node can become ready alone, so they must start together.
   podManagementPolicy: Parallel
+  # With Parallel, RollingUpdate would stop a healthy pod while another is down. The updater replaces the pods instead.
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
     matchLabels: {app: selaras}
   template:
     metadata:
-      labels: {app: selaras}
+      labels:
+        app: selaras
+      annotations:
+        checksum/redis: "66f49cbed94aaa96c74f5d1e1f5fae506cfb8b89741b33aaa58e3c7c19ee740b"
     spec:
-      # a node hands over its leadership and completes its calls, and then its Redis stops
-      terminationGracePeriodSeconds: 45
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      automountServiceAccountToken: false
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app: selaras
+              topologyKey: kubernetes.io/hostname
+            weight: 100
       topologySpreadConstraints:
-        - topologyKey: kubernetes.io/hostname
+        - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {app: selaras}
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch    # else each start walks all files of the pages
-        seccompProfile: {type: RuntimeDefault}
+      # A node hands over its leadership and completes its requests, and then its Redis stops.
+      terminationGracePeriodSeconds: 50
       containers:
         - name: selaras
           image: selaras
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
           env:
             - name: NODE_ID
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
-            - name: CLUSTER_NODES
-              value: >-
-                selaras-0=selaras-0.selaras-nodes:8001:9001,selaras-1=selaras-1.selaras-nodes:8001:9001,selaras-2=selaras-2.selaras-nodes:8001:9001
+            - {name: CLUSTER_NODES, value: "selaras-0=selaras-0.selaras-nodes:8001:9001,selaras-1=selaras-1.selaras-nodes:8001:9001,selaras-2=selaras-2.selaras-nodes:8001:9001"}
+            - {name: LOG_FORMAT, value: "json"}
             - {name: REDIS_OWN_ADDRESS, value: "$(NODE_ID).selaras-nodes:6379"}
-            - {name: REDIS_OWN_CONFIG_FILE, value: /etc/selaras-redis/redis.conf}
-            - {name: REDIS_PASSWORD_FILE, value: /etc/selaras/redis-password}
-            - {name: SECURITY_MODE, value: token}
-            - {name: SECURITY_TOKENS_FILE, value: /etc/selaras/tokens}
-            - {name: LOG_FORMAT, value: json}
+            - {name: REDIS_OWN_CONFIG_FILE, value: "/etc/selaras-redis/redis.conf"}
+            - {name: REDIS_PASSWORD_FILE, value: "/etc/selaras/redis-password"}
+            - {name: SECURITY_MODE, value: "token"}
+            - {name: SECURITY_TOKENS_FILE, value: "/etc/selaras/tokens"}
           ports:
             - {name: http, containerPort: 8001}
+            - {name: https, containerPort: 8443}
             - {name: raft, containerPort: 9001}
             - {name: redis, containerPort: 6379}
           startupProbe:
@@ -120,19 +208,21 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # An update or a drain goes on to the next pod only when the Redis of this one is filled. While Redis has no
-          # master, this stays up: locks go on, and calls of queues and the cache get a 503 with its reason.
+          # A pod is ready once it has caught up. It stays ready while Redis has no master, so that locks keep working.
           readinessProbe:
             httpGet: {path: "/health/locks?with=own-redis", port: http}
             periodSeconds: 2
             timeoutSeconds: 2
+          # Keeps serving until the service has stopped sending new connections.
+          lifecycle:
+            preStop:
+              exec: {command: [sleep, "3"]}
           resources:
-            requests: {cpu: 500m, memory: 1280Mi}
-            limits: {memory: 2Gi}
-          securityContext:
-            readOnlyRootFilesystem: true
-            allowPrivilegeEscalation: false
-            capabilities: {drop: [ALL]}
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: 500m
+              memory: 1280Mi
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: tokens, mountPath: /etc/selaras, readOnly: true}
@@ -148,7 +238,5 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources:
-          # At least four times maxmemory, and 1 GB for the node. The pages of deep queues take what is beyond three
-          # times maxmemory and 1 GB: here 2.5 GB, or four million messages of 1 KB. For a running cluster, enlarge its
-          # claims, since Kubernetes refuses a change of this template.
+          # Kubernetes rejects changes to this template. To grow the volumes of a running cluster, edit their claims.
           requests: {storage: 5Gi}

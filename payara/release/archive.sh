@@ -24,7 +24,19 @@ publish_library() {
   publish "target/$2-sources.jar" "$2" -sources.jar
 }
 
+# The release's Dockerfile is the project's without its build stages. It copies only the node, and not the tokens and
+# keys that a user creates beside it.
+copy_container_files() {
+  mkdir "$release/docker"
+  cp -RL docker/helm docker/kubernetes*.yaml docker/start.sh "$release/docker/"
+  sed -e '/^FROM .* AS poms/,/ mv .* \/selaras$/d' -e '/^ARG MAVEN_IMAGE/d' -e 's/root of the project/unpacked release/' \
+    -e 's|^COPY --from=build /selaras|COPY .|' docker/Dockerfile >"$release/docker/Dockerfile"
+  printf '%s\n' '*' '!bin' '!docker/start.sh' '!licenses' '!payara' '!server' 'server/*.jsa' server/redis \
+    >"$release/.dockerignore"
+}
+
 bash payara/release/assemble.sh "$version"
+copy_container_files
 publish_library client-jar selaras-client
 publish_library jms selaras-jms
 publish_library connector selaras-connector

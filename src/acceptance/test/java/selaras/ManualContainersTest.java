@@ -51,7 +51,6 @@ final class ManualContainersTest {
           *' --entrypoint sh '*) eval "$(sed "s|/data|$PWD/data|g; s|/from|$PWD|g" <<<"${@: -1}")" ;;
         esac
       }
-      kubectl() { docker "$@"; }
       java() { docker "$@"; }
       mkdir -p data/raft && echo locks >restore
       """;
@@ -79,7 +78,6 @@ final class ManualContainersTest {
             INSTALL.code("docker build"),
             INSTALL.code("docker compose"),
             INSTALL.code("failover.yml"),
-            INSTALL.code("kubectl"),
             INSTALL.code("java -jar"),
             commandsInTheHead(COMPOSE, ""),
             commandsInTheHead(COMPOSE_TLS, ""),
@@ -100,7 +98,7 @@ final class ManualContainersTest {
     assertThat(directory.resolve("data/restore")).hasContent("locks");
     assertThat(directory.resolve("data/raft")).doesNotExist();
     assertThat(Files.readString(Path.of("docker", "kubernetes.yaml")))
-        .contains("secretName: selaras}", "value: /etc/selaras/tokens}");
+        .contains("secretName: selaras}", "value: \"/etc/selaras/tokens\"}");
   }
 
   /**

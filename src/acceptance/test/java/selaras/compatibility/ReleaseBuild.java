@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * A build of a release, made from the Git history of this project and kept in {@code target/}.
  * Tests that need one are skipped in a shallow clone.
  */
-enum ReleaseBuild {
+public enum ReleaseBuild {
   /** The release whose nodes run beside those of this build during an upgrade. */
   LAST("0.7.0", "7a6e3784"),
 
@@ -34,7 +34,7 @@ enum ReleaseBuild {
   }
 
   /** Builds the release unless that is done already. Returns the root directory of its project. */
-  Path build() {
+  public Path build() {
     boolean isInHistory =
         run(Path.of(""), List.of("git", "cat-file", "-e", commit + "^{commit}")) == 0;
     assumeTrue(isInHistory, "this clone has no history to build the release from");
@@ -52,6 +52,16 @@ enum ReleaseBuild {
       throw new UncheckedIOException(e);
     }
     return home;
+  }
+
+  /** Returns the directory of the unpacked release, which it assembles if necessary. */
+  public Path assemble() {
+    Path home = build();
+    Path release = home.resolve("target/release/selaras-" + version);
+    if (!Files.exists(release)) {
+      must(home, "bash", "payara/release/assemble.sh", version);
+    }
+    return release;
   }
 
   private static void must(Path directory, String... command) {

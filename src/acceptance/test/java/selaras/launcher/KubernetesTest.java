@@ -11,11 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
@@ -65,7 +63,7 @@ final class KubernetesTest {
   @Test
   void settings_exist() throws IOException {
     List<String> ofThePage = variablesOfThePage();
-    assertThat(ofThePage).contains("RAFT_TLS_KEY", "RAFT_RESTORE_FILE");
+    assertThat(ofThePage).contains("RAFT_RESTORE_FILE");
     Properties known = new Properties();
     try (var text = Files.newBufferedReader(RESOURCES.resolve("microprofile-config.properties"))) {
       known.load(text);
@@ -127,15 +125,12 @@ final class KubernetesTest {
     assertThat(at(container, "securityContext")).containsEntry("readOnlyRootFilesystem", true);
   }
 
-  /** Returns the variables that the page sets in the pods, with {A,B}_C as A_C and B_C. */
+  /** Returns the variables that the page sets in the pods. */
   private static List<String> variablesOfThePage() throws IOException {
-    return Pattern.compile(" (?:\\{([A-Z,]+)}|([A-Z]+))(_[A-Z_]+)=")
+    return Pattern.compile(" ([A-Z]+_[A-Z_]+)=")
         .matcher(Files.readString(PAGE))
         .results()
-        .flatMap(
-            found ->
-                Stream.of(Objects.requireNonNullElse(found.group(1), found.group(2)).split(","))
-                    .map(head -> head + found.group(3)))
+        .map(found -> found.group(1))
         .toList();
   }
 

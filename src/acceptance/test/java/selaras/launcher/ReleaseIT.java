@@ -33,6 +33,12 @@ final class ReleaseIT {
     run("tar", "xzf", "" + ReleaseArchive.copyInto(directory), "-C", "" + directory);
     Path release = Files.move(directory.resolve(ReleaseArchive.NAME), directory.resolve("my node"));
     assertThat(release.resolve("prometheus/alerts.yml")).content().contains("SelarasNoLeader");
+    assertThat(release.resolve("docker/helm/selaras/alerts.yml"))
+        .hasSameTextualContentAs(release.resolve("prometheus/alerts.yml"));
+    assertThat(release.resolve("docker/Dockerfile"))
+        .content()
+        .contains("COPY . /opt/selaras", "ENTRYPOINT")
+        .doesNotContain("mvn", "--from=build");
     int port = Ports.free(2);
     try (RealRedis redis = RealRedis.inMemory()) {
       // as an editor on Windows saves it

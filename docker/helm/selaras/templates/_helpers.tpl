@@ -1,0 +1,83 @@
+{{/* Not empty unless the nodes use an external Redis. */}}
+{{- define "selaras.ownRedis" -}}
+{{- with .Values.redis.external }}{{ if not (or .uri .clusterNodes .sentinelNodes) }}true{{ end }}{{ end -}}
+{{- end }}
+
+{{- define "selaras.redisConfig" -}}
+{{ printf "maxmemory %s\n%s" .Values.redis.maxmemory .Values.redis.config | trim }}
+{{- end }}
+
+{{/* The host names of the nodes, separated by spaces. */}}
+{{- define "selaras.hosts" -}}
+{{- range $n := until (int .Values.nodes) }}{{ if $n }} {{ end }}{{ $.Release.Name }}-{{ $n }}.{{ $.Release.Name }}-nodes{{ end -}}
+{{- end }}
+
+{{/* The printf format that turns a host into the address of its API. */}}
+{{- define "selaras.urlFormat" -}}
+{{ if .Values.tls.secret }}https://%s:8443{{ else }}http://%s:8001{{ end }}
+{{- end }}
+
+{{/* The fields that all pods share. */}}
+{{- define "selaras.podDefaults" -}}
+enableServiceLinks: false
+securityContext: {{- toYaml .Values.podSecurityContext | nindent 2 }}
+{{- range $field, $value := pick .Values "imagePullSecrets" "nodeSelector" "tolerations" "priorityClassName" }}
+{{- if $value }}
+{{ $field }}: {{ toJson $value }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The fields that all containers share. */}}
+{{- define "selaras.containerDefaults" -}}
+image: {{ .Values.image }}
+{{- with .Values.imagePullPolicy }}
+imagePullPolicy: {{ . }}
+{{- end }}
+securityContext:
+  readOnlyRootFilesystem: true
+  allowPrivilegeEscalation: false
+  capabilities: {drop: [ALL]}
+{{- end }}
+
+{{/* A container that runs the command line. It must mount selaras.cliVolume at /etc/selaras. */}}
+{{- define "selaras.cliContainer" -}}
+{{- $urls := list }}
+{{- range include "selaras.hosts" . | splitList " " }}
+{{- $urls = append $urls (printf (include "selaras.urlFormat" $) .) }}
+{{- end }}
+{{- include "selaras.containerDefaults" . }}
+resources:
+  requests: {cpu: 100m, memory: 128Mi}
+  limits: {memory: 1Gi}
+env:
+  - {name: SELARAS_NODES, value: {{ join "," $urls | quote }}}
+  - {name: SELARAS_TOKEN_FILE, value: /etc/selaras/token}
+  {{- if .Values.tls.secret }}
+  - {name: SELARAS_AUTHORITY, value: /etc/selaras/ca.crt}
+  {{- end }}
+{{- end }}
+
+{{- define "selaras.cliVolume" -}}
+name: credentials
+projected:
+  sources:
+    {{- with .Values.auth.operatorTokenSecret }}
+    - secret: {name: {{ quote . }}, items: [{key: token, path: token}]}
+    {{- end }}
+    {{- with .Values.tls.secret }}
+    - secret: {name: {{ quote . }}, items: [{key: {{ quote $.Values.tls.keys.ca }}, path: ca.crt}]}
+    {{- end }}
+{{- end }}
+
+{{/* An anti-affinity, because the scheduler ignores all spread constraints on a machine that has no zone label. */}}
+{{- define "selaras.machineSpread" -}}
+{{- $term := printf "{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: %s}}}" .Release.Name }}
+{{- if eq .Values.spread.machines "required" }}
+podAntiAffinity:
+  requiredDuringSchedulingIgnoredDuringExecution: [{{ $term }}]
+{{- else if eq .Values.spread.machines "preferred" }}
+podAntiAffinity:
+  preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: {{ $term }}}]
+{{- end }}
+{{- end }}

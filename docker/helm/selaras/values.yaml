@@ -1,0 +1,107 @@
+# docs/operating/kubernetes.md explains these values. The chart creates no secrets; it only refers to existing ones.
+
+# The image built from docker/Dockerfile, with its registry and tag.
+image: selaras
+imagePullPolicy: ""
+imagePullSecrets: [] # for example [{name: registry}]
+
+# 3 nodes tolerate one failure, and 5 tolerate two. This cannot be changed after installation.
+nodes: 3
+
+auth:
+  # Has the keys "tokens" (the token file) and "redis-password".
+  secret: selaras
+  # Has an operator's token in the key "token". Backups need it, and with it "helm test" also takes a lock.
+  operatorTokenSecret: ""
+
+tls:
+  # Setting this encrypts client, Raft and Redis traffic. The default keys are those that cert-manager writes.
+  secret: ""
+  keys: {certificate: tls.crt, key: tls.key, ca: ca.crt}
+
+# The memory limit must cover the heap, 512 MB for the rest of the node, and twice Redis's maxmemory.
+heap: 512m
+resources:
+  requests: {cpu: 500m, memory: 1280Mi}
+  limits: {memory: 2Gi}
+
+storage:
+  # Per pod: four times maxmemory, 1 GB for the node, and your largest backlog. Kubernetes fixes both values at
+  # installation. To grow the volumes later, edit their claims.
+  size: 5Gi
+  className: ""
+
+redis:
+  maxmemory: 512mb
+  # Further lines of redis.conf.
+  config: ""
+  # Use an existing Redis instead of one in each pod. Set only one of uri, clusterNodes and sentinelNodes.
+  external:
+    uri: "" # redis://host:6379 or rediss://host:6379, without credentials
+    clusterNodes: [] # host:port
+    sentinelNodes: [] # host:port
+    sentinelMaster: ""
+    user: ""
+    # Whether to log in with "redis-password" from auth.secret.
+    usePassword: true
+
+bucket:
+  # Setting this stores large backlogs in an S3-compatible bucket instead of on the volumes.
+  url: ""
+  prefix: selaras/
+  region: ""
+  # Has the keys "access-key" and "secret-key". Without it, the nodes use the role of serviceAccountName.
+  secret: ""
+
+# Whether pods must be in different zones and on different machines: required, preferred or none.
+spread:
+  zones: preferred
+  machines: preferred
+nodeSelector: {}
+tolerations: []
+affinity: {}
+priorityClassName: ""
+
+# Needs the Prometheus Operator.
+monitoring:
+  enabled: false
+  # Has a reader's token in the key "token".
+  tokenSecret: ""
+  interval: 15s
+  # The alerts cover all clusters that a Prometheus scrapes, so enable them for only one release.
+  alerts: true
+  # The labels by which your Prometheus selects monitors and rules.
+  labels: {}
+
+backup:
+  # A cron expression, such as "0 3 * * *". Setting this enables backups.
+  schedule: ""
+  timeZone: Etc/UTC
+  # An existing PersistentVolumeClaim, with space for one backup more than you keep.
+  claim: ""
+  keep: 7
+  timeoutSeconds: 21600
+
+# Replaces outdated pods one at a time. If you disable it, a change takes effect only when you delete a pod.
+updater:
+  enabled: true
+
+# Restricts the Raft and Redis ports to the nodes.
+networkPolicy:
+  enabled: true
+
+# Any other node settings, such as {cache.capacity: 1000, java.opts: -Xss1m}. They override the chart's own.
+settings: {}
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+podAnnotations: {}
+podLabels: {}
+serviceAccountName: ""
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch # otherwise every start walks all page files
+  seccompProfile: {type: RuntimeDefault}
