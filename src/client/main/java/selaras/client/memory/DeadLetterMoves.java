@@ -23,6 +23,7 @@ final class DeadLetterMoves {
         source.states().in(State.DEAD).stream().limit(target.room()).toList();
     for (StoredMessage letter : letters) {
       source.states().remove(letter, EndCause.MOVED, now);
+      letter.movedTo = Optional.of(target);
       letter.successor =
           Optional.of(target.add(letter.content.revivedAwayFrom(name, letter.history(now)), now));
     }
@@ -48,9 +49,8 @@ final class DeadLetterMoves {
       Map<InMemoryQueue, Long> rooms = new HashMap<>();
       for (StoredMessage message : batch) {
         InMemoryQueue origin = message.content.origin().flatMap(queues).orElse(null);
-        if (origin != null && rooms.computeIfAbsent(origin, InMemoryQueue::room) > 0) {
-          rooms.merge(origin, -1L, Long::sum);
-          message.successor = Optional.of(origin.add(message.content.revivedAtOrigin(), now));
+        if (origin != null
+            && moveBack(message, message.content.formerJobId(), origin, rooms, now)) {
           source.acknowledge(message, JobArguments.Ack.MOVED, now);
           moved++;
         } else {
@@ -60,6 +60,27 @@ final class DeadLetterMoves {
     }
     staying.forEach(it -> source.handBack(it, now));
     return moved;
+  }
+
+  /**
+   * Stores a message of a dead-letter queue in another queue, and returns false if that is full.
+   *
+   * @param rooms how many more messages each queue takes in this batch
+   */
+  static boolean moveBack(
+      StoredMessage message,
+      Optional<String> jobId,
+      InMemoryQueue target,
+      Map<InMemoryQueue, Long> rooms,
+      long now) {
+    if (target.wasRerun(message.content, jobId)) {
+      return true;
+    } else if (rooms.computeIfAbsent(target, InMemoryQueue::room) == 0) {
+      return false;
+    }
+    rooms.merge(target, -1L, Long::sum);
+    message.successor = target.takeBack(message.content.revivedAtOrigin(), jobId, now);
+    return true;
   }
 
   private static ConsumeRequest request(int most) {

@@ -45,6 +45,11 @@ final class InMemoryParts {
     byName.put(name, part);
   }
 
+  /** Lets a part also be found under the name of its earlier run. */
+  void addFormerName(JobKey former, JobKey name) {
+    byName.putIfAbsent(former, byName.get(name));
+  }
+
   /** To be called once for each part, when it has its outcome. */
   void count(JobRecord job) {
     counts.merge(job.status().state(), 1, Integer::sum);

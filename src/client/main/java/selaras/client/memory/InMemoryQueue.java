@@ -437,10 +437,22 @@ final class InMemoryQueue {
     List<StoredMessage> revived = new ArrayList<>();
     for (StoredMessage letter : states.in(State.DEAD).stream().filter(which).toList()) {
       states.remove(letter, EndCause.MOVED, now);
-      letter.successor = Optional.of(add(letter.content.revived(), now));
-      revived.add(letter.successor.get());
+      letter.successor = takeBack(letter.content.revived(), letter.content.jobId(), now);
+      letter.successor.ifPresent(revived::add);
     }
     return revived;
+  }
+
+  /** Stores a returning dead letter. That of a job becomes its rerun, unless it has one already. */
+  Optional<StoredMessage> takeBack(MessageContent letter, Optional<String> jobId, long now) {
+    return wasRerun(letter, jobId)
+        ? Optional.empty()
+        : Optional.of(
+            add(jobId.map(id -> letter.asJob(jobs.rerun(id, letter))).orElse(letter), now));
+  }
+
+  boolean wasRerun(MessageContent letter, Optional<String> jobId) {
+    return jobId.filter(id -> jobs.wasRerun(id, letter)).isPresent();
   }
 
   /** Removes messages or dead letters, and with both the deduplication ids. Returns how many. */

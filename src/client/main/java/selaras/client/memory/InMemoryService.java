@@ -40,8 +40,10 @@ public final class InMemoryService {
   private final TopicCalls topics = new TopicCalls(queues);
   private final TransactionCalls transactions = new TransactionCalls(queues, topics);
   private final TemporaryCalls temporaries = new TemporaryCalls(queues, topics);
-  private final JobCalls jobs = new JobCalls(queues, new JobReplies(System.currentTimeMillis()));
   private final JoinCalls joins = new JoinCalls(queues);
+  private final JobReruns reruns = new JobReruns(queues, joins);
+  private final JobCalls jobs =
+      new JobCalls(queues, new JobReplies(System.currentTimeMillis()), reruns);
   private final CacheWatches watches = new CacheWatches();
   private final CacheBook cache = new CacheBook(watches);
   private final SeenFences fences = new SeenFences();

@@ -3,13 +3,19 @@ package selaras.client.memory;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The records of the jobs and joins of one queue, which they outlast. Not thread-safe. */
 final class JobBook {
+  private static final Pattern RERUN_ID = Pattern.compile("(\\{.+}.*)~rerun-(\\d{1,13})");
   private static final long AFTER_DELETION_MILLIS = 300_000;
 
   /** A record, and the time from which its retention counts. */
@@ -18,6 +24,14 @@ final class JobBook {
   private final Map<String, JobRecord> records = new LinkedHashMap<>();
   private final Deque<Ended> ended = new ArrayDeque<>();
   private long deleted = Long.MIN_VALUE;
+
+  /** The rerun of a job, and the lineage of the message that it was made of. */
+  private record NextRun(String id, Object lineage) {}
+
+  /** Both are kept as long as the record of the job or of its latest run. */
+  private final Map<String, NextRun> nextRuns = new HashMap<>();
+
+  private final Map<String, String> previousRuns = new HashMap<>();
 
   Optional<JobRecord> find(String id) {
     return Optional.ofNullable(records.get(id));
@@ -35,8 +49,63 @@ final class JobBook {
   /** Returns the open record with an id. If there is none, a new one replaces any ended one. */
   JobRecord open(String id, long now) {
     find(id).filter(JobRecord::hasEnded).ifPresent(it -> records.remove(id));
+    if (!records.containsKey(id)) {
+      nextRuns.remove(id);
+    }
     return records.computeIfAbsent(
-        id, any -> new JobRecord(id, now, it -> ended.add(new Ended(it, it.ended()))));
+        id, any -> new JobRecord(this, id, now, it -> ended.add(new Ended(it, it.ended()))));
+  }
+
+  Optional<String> previousRun(String id) {
+    return Optional.ofNullable(previousRuns.get(id));
+  }
+
+  Optional<String> nextRun(String id) {
+    return Optional.ofNullable(nextRuns.get(id)).map(NextRun::id);
+  }
+
+  String latestRun(String id) {
+    return nextRun(id).map(this::latestRun).orElse(id);
+  }
+
+  boolean wasRerun(String id, MessageContent letter) {
+    return nextRuns.containsKey(id) && nextRuns.get(id).lineage().equals(letter.lineage);
+  }
+
+  /**
+   * Returns the id for the rerun of a dead letter, linked unless its id has gone to another job.
+   */
+  String rerun(String id, MessageContent letter) {
+    boolean isSameJob =
+        find(id)
+            .map(
+                it ->
+                    it.sent().filter(its -> its.content.lineage.equals(letter.lineage)).isPresent())
+            .orElse(true);
+    return isSameJob && !nextRuns.containsKey(id) ? addRun(id, letter.lineage) : rerunId(id);
+  }
+
+  /** Links a job to a new id, which it returns. */
+  String addRun(String id, Object lineage) {
+    String next = rerunId(id);
+    nextRuns.put(id, new NextRun(next, lineage));
+    previousRuns.put(next, id);
+    return next;
+  }
+
+  private String rerunId(String id) {
+    Matcher rerun = RERUN_ID.matcher(id);
+    String stem = rerun.matches() ? rerun.group(1) : id.matches("\\{.+}.*") ? id : "{" + id + "}";
+    return LongStream.iterate(
+            rerun.matches() ? Long.parseLong(rerun.group(2)) + 1 : 1, it -> it + 1)
+        .mapToObj(it -> stem + "~rerun-" + it)
+        .filter(
+            it ->
+                !records.containsKey(it)
+                    && !nextRuns.containsKey(it)
+                    && !previousRuns.containsKey(it))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Ends the joins of a queue that is deleted. All records then stay only for some minutes. */
@@ -49,6 +118,9 @@ final class JobBook {
 
   /** Removes the records whose time is over. */
   void forget(long retentionMillis, long now) {
+    if (nextDue(retentionMillis) > now) {
+      return;
+    }
     while (nextDue(retentionMillis) <= now) {
       JobRecord job = ended.remove().job();
       if (job.join().filter(InMemoryJoin::isNeeded).isPresent()) {
@@ -57,6 +129,14 @@ final class JobBook {
         records.remove(job.id, job);
       }
     }
+    Stream.concat(nextRuns.keySet().stream(), previousRuns.keySet().stream())
+        .filter(id -> find(id).or(() -> find(latestRun(id))).isEmpty())
+        .toList()
+        .forEach(
+            id -> {
+              nextRuns.remove(id);
+              previousRuns.remove(id);
+            });
   }
 
   /** Returns the time at which the next record is to be removed. */

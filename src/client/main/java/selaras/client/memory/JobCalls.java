@@ -2,12 +2,13 @@ package selaras.client.memory;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import selaras.client.memory.call.CallArguments;
 import selaras.client.memory.call.Refusal;
 import selaras.client.memory.call.Reply;
 
-/** The calls of the HTTP API that read, await and cancel jobs. Not thread-safe. */
+/** The calls of the HTTP API that read, await, cancel and rerun jobs. Not thread-safe. */
 final class JobCalls {
   private static final long HALF_A_DAY = 43_200_000;
 
@@ -16,15 +17,19 @@ final class JobCalls {
   private final List<Waiter> waiters = new ArrayList<>();
   private final QueueCalls queues;
   private final JobReplies answers;
+  private final JobReruns reruns;
 
-  JobCalls(QueueCalls queues, JobReplies answers) {
+  JobCalls(QueueCalls queues, JobReplies answers, JobReruns reruns) {
+    this.reruns = reruns;
     this.queues = queues;
     this.answers = answers;
   }
 
   /** Carries out a call. The response to a read follows when {@link #serve} finds it due. */
   void call(CallArguments call, CompletableFuture<Reply> answer, long now) {
-    JobKey name = JobKey.inPath(call, "job_id");
+    JobKey asked = JobKey.inPath(call, "job_id");
+    JobKey name =
+        call.optionalName("latest").equals(Optional.of("true")) ? reruns.latestRun(asked) : asked;
     long until = now + call.number("wait_ms", 0, 0, HALF_A_DAY);
     JobRecord job =
         queues
@@ -34,6 +39,8 @@ final class JobCalls {
                     Refusal.notFound("no such job; a record ends job_retention_ms after its job"));
     if (call.method().equals("GET")) {
       waiters.add(new Waiter(name.queue(), job, until, answer));
+    } else if (call.lastSegment("verb").equals("rerun")) {
+      answer.complete(reruns.rerun(name, now));
     } else {
       queues.cancelJob(name.queue(), job, EndCause.REQUESTED, now);
       answer.complete(Reply.success(JobReplies.state(name.queue(), job)));

@@ -31,6 +31,7 @@ final class JobRecord {
     }
   }
 
+  final JobBook book;
   final String id;
   final long created;
 
@@ -39,14 +40,15 @@ final class JobRecord {
   private Optional<InMemoryJoin> join = Optional.empty();
   private Optional<StoredMessage> message = Optional.empty();
   private Optional<InMemoryJoin> adoptedBy = Optional.empty();
-  private String messageId = "";
+  private Optional<StoredMessage> sent = Optional.empty();
   private Optional<Status> outcome = Optional.empty();
   private long ended;
   private String progress = "";
   private Optional<String> checkpoint = Optional.empty();
   private Optional<EndCause> cancelMark = Optional.empty();
 
-  JobRecord(String id, long now, Consumer<JobRecord> onEnd) {
+  JobRecord(JobBook book, String id, long now, Consumer<JobRecord> onEnd) {
+    this.book = book;
     this.id = id;
     this.created = now;
     this.onEnd = onEnd;
@@ -94,7 +96,7 @@ final class JobRecord {
 
   void attach(StoredMessage its) {
     message = Optional.of(its);
-    messageId = its.id;
+    sent = message;
     its.job = Optional.of(this);
   }
 
@@ -104,7 +106,16 @@ final class JobRecord {
   }
 
   String messageId() {
-    return messageId;
+    return sent.map(it -> it.id).orElse("");
+  }
+
+  /** Returns its message even after the job has ended. */
+  Optional<StoredMessage> sent() {
+    return sent;
+  }
+
+  boolean isUnsuccessful() {
+    return hasEnded() && !status().hasSucceeded();
   }
 
   boolean hasEnded() {

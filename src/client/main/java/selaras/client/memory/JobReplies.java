@@ -33,6 +33,14 @@ record JobReplies(long epoch) {
     if (job.hasEnded()) {
       json.addProperty("ended_at", epoch + job.ended());
     }
+    job.book.previousRun(job.id).ifPresent(it -> json.addProperty("rerun_of", it));
+    job.book
+        .nextRun(job.id)
+        .ifPresent(
+            it -> {
+              json.addProperty("rerun_as", it);
+              json.addProperty("latest_run", job.book.latestRun(it));
+            });
     JsonArray joins = new JsonArray();
     job.partOf().forEach(it -> joins.add(it.name.json()));
     if (!joins.isEmpty()) {

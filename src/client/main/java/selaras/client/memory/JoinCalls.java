@@ -101,11 +101,16 @@ final class JoinCalls {
         .isPresent()) {
       throw new Refusal(409, "job exists", "job_id: belongs to another job");
     } else {
-      var join = new InMemoryJoin(name, terms, queue, now);
-      join.job.standFor(join);
-      open.add(join);
+      open(name, terms, now);
     }
     return Reply.success(body);
+  }
+
+  InMemoryJoin open(JobKey name, InMemoryJoin.Terms terms, long now) {
+    var join = new InMemoryJoin(name, terms, queues.named(name.queue()), now);
+    join.job.standFor(join);
+    open.add(join);
+    return join;
   }
 
   private static Optional<MessageContent> lastMessage(

@@ -44,7 +44,12 @@ final class MessageContent {
   private final long expires;
   private final Optional<String> origin;
 
-  private MessageContent(CallArguments sent, long expires, Optional<String> origin) {
+  /** The same for all messages that moves, redrives and reruns make of one that was sent. */
+  final Object lineage;
+
+  private MessageContent(
+      CallArguments sent, long expires, Optional<String> origin, Object lineage) {
+    this.lineage = lineage;
     if (!sent.members().has("message")) {
       throw Refusal.badMember("message", "is required");
     }
@@ -70,9 +75,14 @@ final class MessageContent {
   }
 
   static MessageContent ofAnySize(CallArguments call, long now) {
+    return ofAnySize(call, now, new Object());
+  }
+
+  private static MessageContent ofAnySize(CallArguments call, long now, Object lineage) {
     long life = call.number("ttl_ms", 0, 0, LONGEST_LIFE);
     var content =
-        new MessageContent(call, life == 0 ? Long.MAX_VALUE : now + life, Optional.empty());
+        new MessageContent(
+            call, life == 0 ? Long.MAX_VALUE : now + life, Optional.empty(), lineage);
     var unused = content.key();
     if (content.dedupId().isPresent() && content.name().isPresent()) {
       throw Refusal.badMember(
@@ -140,7 +150,7 @@ final class MessageContent {
   MessageContent after(long millis) {
     JsonObject members = sent.members().deepCopy();
     members.addProperty("delay_ms", Math.max(0, delayMillis - millis));
-    return new MessageContent(sent.with(members), expires, origin);
+    return new MessageContent(sent.with(members), expires, origin, lineage);
   }
 
   /** Returns this message as if it were sent now, with further properties. */
@@ -149,7 +159,7 @@ final class MessageContent {
     JsonObject all = sentProperties().deepCopy();
     all.asMap().putAll(further.asMap());
     members.add("properties", all);
-    return ofAnySize(sent.with(members), now);
+    return ofAnySize(sent.with(members), now, lineage);
   }
 
   /** Returns what a dead letter is as a new message: without name, job, delay and time to live. */
@@ -169,6 +179,17 @@ final class MessageContent {
     return revived(all, Optional.of(queue).filter(any -> all.has(ORIGIN)));
   }
 
+  MessageContent asJob(String id) {
+    JsonObject members = sent.members().deepCopy();
+    members.addProperty("job_id", id);
+    return new MessageContent(sent.with(members), expires, origin, lineage);
+  }
+
+  /** Returns the id that it had as a job in its origin. */
+  Optional<String> formerJobId() {
+    return origin.map(any -> (String) properties.get("selaras_job_id"));
+  }
+
   MessageContent revivedAtOrigin() {
     return revived(withoutHistory(), Optional.empty());
   }
@@ -177,7 +198,7 @@ final class MessageContent {
     JsonObject members = sent.members().deepCopy();
     List.of("name", "job_id", "dedup_id", "delay_ms").forEach(members::remove);
     members.add("properties", others);
-    return new MessageContent(sent.with(members), Long.MAX_VALUE, from);
+    return new MessageContent(sent.with(members), Long.MAX_VALUE, from, lineage);
   }
 
   private JsonObject withoutHistory() {

@@ -86,6 +86,9 @@ final class StoredMessage {
   /** The message that a redrive or a move has made of it. */
   Optional<StoredMessage> successor = Optional.empty();
 
+  /** The dead-letter queue that has its successor, if it has moved there. */
+  Optional<InMemoryQueue> movedTo = Optional.empty();
+
   /** Why it is a dead letter; empty if it is none. */
   String reason = "";
 

@@ -19,18 +19,19 @@ record CancelJob(int queue, int pick, Among among) implements Step {
     InMemoryQueue model = trial.model(queue);
     List<JobRecord> candidates = model.jobs().all().stream().filter(this::isCandidate).toList();
     Optional<JobRecord> job = Trial.pick(candidates, pick);
-    job.flatMap(JobRecord::message)
-        .ifPresent(it -> model.cancelJob(it, EndCause.REQUESTED, trial.now()));
+    job.ifPresent(
+        it -> trial.queues.cancelJob(trial.modelName(queue), it, EndCause.REQUESTED, trial.now()));
     var name = new JobName(trial.name(queue), job.map(it -> it.id).orElse("unknown"));
     assertThat(trial.node().jobs.cancel(name).map(JobFacts::of)).isEqualTo(job.map(JobFacts::of));
     trial.forgetTurns();
   }
 
   private boolean isCandidate(JobRecord job) {
-    return switch (among) {
-      case RUNNING -> job.status().state().equals("running");
-      case OPEN -> !job.hasEnded();
-      case ALL -> true;
-    };
+    return job.join().isEmpty()
+        && switch (among) {
+          case RUNNING -> job.status().state().equals("running");
+          case OPEN -> !job.hasEnded();
+          case ALL -> true;
+        };
   }
 }

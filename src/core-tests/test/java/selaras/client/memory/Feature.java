@@ -36,7 +36,8 @@ enum Feature {
   PARTITIONS,
   DEAD_ON_CONSUME,
   MOVE_TASKS,
-  JOBS;
+  JOBS,
+  JOINS;
 
   /**
    * The pairs whose common order is not promised, and which the model therefore cannot predict.
@@ -58,10 +59,13 @@ enum Feature {
    */
   static Set<Feature> draw(SplittableRandom random, boolean isForJobs) {
     double share = List.of(0.25, 0.5, 0.75, 1.0).get(random.nextInt(4));
-    Set<Feature> drawn = EnumSet.complementOf(EnumSet.of(JOBS));
+    Set<Feature> drawn = EnumSet.complementOf(EnumSet.of(JOBS, JOINS));
     drawn.removeIf(it -> random.nextDouble() >= share && !isListed(it, "with"));
     if (isForJobs || isListed(JOBS, "with")) {
       drawn.add(JOBS);
+      if (!drawn.contains(PARTITIONS)) {
+        drawn.add(JOINS);
+      }
     }
     drawn.removeIf(it -> isListed(it, "without"));
     for (List<Feature> pair : EXCLUSIVE) {

@@ -3,6 +3,7 @@ package selaras.client.memory;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import selaras.job.Job;
+import selaras.job.RerunLinks;
 
 /**
  * What both sides know of a job.
@@ -16,21 +17,26 @@ record JobFacts(
     JobRecord.Status status,
     boolean isCancelRequested,
     long created,
-    long ended) {
+    long ended,
+    RerunLinks links) {
   static JobFacts of(JobRecord it) {
     return new JobFacts(
         it.id,
-        Trial.sequenceOf(it.messageId()),
+        sequenceOf(it.join().map(InMemoryJoin::messageId).orElse(it.messageId())),
         it.status(),
         it.cancelMark().isPresent(),
         it.created,
-        it.ended());
+        it.ended(),
+        new RerunLinks(
+            it.book.previousRun(it.id).orElse(""),
+            it.book.nextRun(it.id).orElse(""),
+            it.book.nextRun(it.id).map(it.book::latestRun).orElse("")));
   }
 
   static JobFacts of(Job it) {
     return new JobFacts(
         it.name().id(),
-        Trial.sequenceOf(it.run().messageId()),
+        sequenceOf(it.run().messageId()),
         new JobRecord.Status(
             it.state().word(),
             it.status().reason(),
@@ -40,13 +46,20 @@ record JobFacts(
             it.times().started()),
         it.run().isCancelRequested(),
         it.times().created(),
-        it.times().ended());
+        it.times().ended(),
+        it.links());
   }
 
-  /** Returns those of all jobs of a queue, by their ids. */
+  private static long sequenceOf(String messageId) {
+    return messageId.isEmpty() ? 0 : Trial.sequenceOf(messageId);
+  }
+
+  /** Returns those of all jobs of a queue, by their ids. {@link TrialJoins} compares the joins. */
   static Map<String, JobFacts> allOf(InMemoryQueue model) {
     Map<String, JobFacts> all = new LinkedHashMap<>();
-    model.jobs().all().forEach(it -> all.put(it.id, of(it)));
+    model.jobs().all().stream()
+        .filter(it -> it.join().isEmpty())
+        .forEach(it -> all.put(it.id, of(it)));
     return all;
   }
 }

@@ -49,8 +49,12 @@ record MoveBatch(int source, int target, int max) implements Step {
     for (StoredMessage message : batch) {
       int part = trial.partFor(targetOf(trial, message).orElseThrow(), message.key.orElse(""));
       InMemoryQueue to = trial.model(part);
-      if (rooms.compute(to, (any, room) -> (room == null ? to.room() : room) - 1) >= 0) {
-        to.add(message.content.revivedAtOrigin(), trial.now());
+      Optional<String> jobId =
+          message
+              .content
+              .formerJobId()
+              .filter(any -> message.content.origin().equals(Optional.of(trial.modelName(part))));
+      if (DeadLetterMoves.moveBack(message, jobId, to, rooms, trial.now())) {
         from.acknowledge(message, JobArguments.Ack.MOVED, trial.now());
         moved++;
       } else {

@@ -294,6 +294,7 @@ final class OperatorSteps {
   record EmptyAll() implements Step {
     @Override
     public void run(Trial trial) {
+      trial.run(new JoinSteps.Cancel());
       while (!trial.prepared.isEmpty()) {
         trial.run(new ProducerSteps.EndTransaction(0, true));
       }
@@ -305,6 +306,9 @@ final class OperatorSteps {
         trial.existing().forEach(queue -> trial.run(new DeleteAll(queue)));
       }
       trial.run(new ConsumerSteps.Pass(10, 0, false));
+      if (trial.joins.wereUsed()) { // a join whose last step has moved is kept for two weeks
+        trial.run(new ConsumerSteps.Pass(2_100, 0, false));
+      }
       trial.checkThatNothingIsLeft();
     }
   }

@@ -103,6 +103,7 @@ final class PagedView extends Jedis {
         "archived",
         pages.stream()
             .flatMap(page -> textsOf(page).stream())
+            .filter(it -> new String(it.extras(), UTF_8).startsWith("job:"))
             .filter(it -> ArchivedJob.Head.of(it.packed()).ended() > expiredTo)
             .flatMap(it -> Stream.of(new String(it.extras(), UTF_8).split(":", 2)[1], "1"))
             .toList());

@@ -87,6 +87,19 @@ final class RandomSteps {
       add(7, () -> new CancelJob(queue(), index(), oneOf(List.of(CancelJob.Among.values()))));
       add(4, () -> new Settle(pick(), Verb.EXTEND, random.nextInt(2), "", report()));
     }
+    if (has(Feature.JOBS)) {
+      add(6, () -> new RerunJob(queue(), index(), !oneIn(5)));
+      add(5, () -> new Settle(index(), Verb.REJECT, 0, "e" + index(), Report.NONE));
+    }
+    if (has(Feature.JOBS) && has(Feature.JOINS)) {
+      add(
+          6,
+          () ->
+              new JoinSteps.Create(
+                  queue(), queue(), index(), between(0, 3), plain(), oneIn(4), oneIn(2)));
+      add(5, () -> new JoinSteps.Repair(index()));
+      add(1, JoinSteps.Cancel::new);
+    }
     if (has(Feature.LONG_POLLS)) {
       add(
           1,

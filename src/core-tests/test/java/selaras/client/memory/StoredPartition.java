@@ -35,7 +35,9 @@ final class StoredPartition {
           entries = redis.call('HGETALL', key)
           local are_records = key == ARGV[1] .. 'jobs'
           for i = 2, #entries, 2 do
-            if are_records then
+            if key == ARGV[1] .. 'jobs:reruns' or string.find(key, '}:joins') then
+              entries[i] = tostring(#entries[i])
+            elseif are_records then
               local state, message, _, created = cmsgpack.unpack(entries[i])
               entries[i] = table.concat({state, message, created, #entries[i], redis.sha1hex(entries[i])}, ' ')
             end

@@ -64,6 +64,8 @@ final class Trial {
   final TopicCalls topics = new TopicCalls(queues);
   final TransactionCalls transactions = new TransactionCalls(queues, topics);
 
+  final TrialJoins joins = new TrialJoins(this, queues);
+
   private final List<QueueNode> nodes;
   private final Jedis redis;
   private final RedisClock clock;
@@ -110,6 +112,7 @@ final class Trial {
 
   void compareAll() {
     existing().forEach(this::compare);
+    joins.compare();
   }
 
   void split() {
@@ -272,6 +275,7 @@ final class Trial {
     node().sweep(partition(queue));
     model(queue).endWhatIsDue(now());
     model(queue).applyRetention(now());
+    joins.sweep(queue);
     turns(queue).forget();
   }
 
@@ -281,6 +285,7 @@ final class Trial {
       existing().filter(it -> isSweepDue || model(it).nextDue() <= now()).forEach(this::sweep);
       isSweepDue = false;
       hasWorked = existing().map(this::moveDeadLetters).sum() > 0;
+      hasWorked |= joins.catchUp();
       if (topics.hasBacklog()) {
         node().forward(topic());
         hasWorked |= topics.forward(now());

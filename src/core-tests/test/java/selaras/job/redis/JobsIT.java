@@ -198,7 +198,7 @@ class JobsIT extends JobFixture {
   }
 
   @Test
-  void redrive_leavesTheJobFailed_andMakesAPlainMessage() {
+  void redrive_leavesTheJobFailed_andRerunsIt() {
     node.send(pages, job("a"));
     node.reject(pages, node.take(pages), "no");
 
@@ -206,8 +206,8 @@ class JobsIT extends JobFixture {
     Delivery again = node.take(pages);
     node.ack(pages, again, "");
 
-    assertThat(again.message().terms().jobId()).isEmpty();
-    assertThat(JobIds.isJob(again.receipt().messageId())).isFalse();
+    assertThat(again.message().terms().jobId()).contains("{a}~rerun-1");
+    assertThat(JobIds.isJob(again.receipt().messageId())).isTrue();
     assertThat(node.read(pages, "a").status())
         .isEqualTo(new JobStatus(JobState.FAILED, "rejected", "no"));
   }

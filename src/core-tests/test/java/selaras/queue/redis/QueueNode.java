@@ -5,9 +5,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import selaras.access.PrincipalShare;
-import selaras.job.Jobs;
 import selaras.job.redis.FormerQueues;
 import selaras.job.redis.RedisJobs;
+import selaras.join.Joins;
+import selaras.join.redis.RedisJoins;
+import selaras.join.redis.RedisNotices;
 import selaras.queue.MessageCountLimit;
 import selaras.queue.Ordering;
 import selaras.queue.Partition;
@@ -23,6 +25,7 @@ import selaras.queue.move.MoveTasks;
 import selaras.queue.pace.QueueControls;
 import selaras.queue.policy.ConsumerHeartbeats;
 import selaras.queue.transaction.Transactions;
+import selaras.rerun.redis.RedisReruns;
 import selaras.topic.CopyRule;
 import selaras.topic.Forwarder;
 import selaras.topic.TopicLimits;
@@ -56,7 +59,10 @@ public final class QueueNode implements AutoCloseable {
   public final MoveTasks moves;
   public final Transactions transactions;
   public final Topics topics;
-  public final Jobs jobs;
+  public final RedisJobs jobs;
+  public final Joins joins;
+  public final RedisReruns reruns;
+  public final RedisNotices notices;
 
   public final TestPages pages;
 
@@ -86,6 +92,9 @@ public final class QueueNode implements AutoCloseable {
     jobs =
         new RedisJobs(
             parts.catalog, parts.calls, new FormerQueues(parts.store, parts.catalog, parts.work));
+    joins = new RedisJoins(catalog, parts.work, parts.calls, jobs, MONTH);
+    reruns = new RedisReruns(jobs, joins, parts.calls, work, admin, controls);
+    notices = new RedisNotices(parts.calls, joins, reruns);
     log = new RedisTopicLog(parts.store, copies);
   }
 
