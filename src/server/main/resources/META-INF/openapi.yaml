@@ -1135,7 +1135,7 @@ paths:
       tags: [queue]
       operationId: redrive
       summary: "Move dead letters back into their queue, one or all"
-      description: For the role operator.
+      description: For the role operator. The dead letter of a job becomes its rerun.
       requestBody:
         required: true
         content:
@@ -1533,6 +1533,7 @@ paths:
         For the role reader. A send with job_id makes a job. With wait_ms the call returns as soon as the job finishes,
         or with its current state when the wait times out. A job's record is removed job_retention_ms after it finishes.
       parameters:
+        - {name: latest, in: query, description: "show the newest rerun instead, if there is one", schema: {type: boolean, default: false}}
         - {name: wait_ms, in: query, description: milliseconds to wait for the job to finish, schema: {type: integer, minimum: 0, maximum: 3600000, default: 0}, example: 10}
       responses:
         "200":
@@ -1566,6 +1567,80 @@ paths:
               schema: {$ref: "#/components/schemas/JobChanged"}
               example: {success: true, queue: reports, job_id: july, state: cancelled, reason: requested}
         "404": {$ref: "#/components/responses/NotFound"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /job/{queue}/{job_id}/rerun:
+    parameters: [{$ref: "#/components/parameters/job_queue"}, {$ref: "#/components/parameters/job_id"}]
+    post:
+      tags: [job]
+      operationId: rerunJob
+      summary: Run a failed job again, or repair a join
+      description: >-
+        For the role client. The rerun is a new job, made from the dead letter. For a join it is a new join, which keeps
+        the results, reruns the other parts and then sends the final step again. A job has at most one rerun, so the
+        call may be repeated.
+      responses:
+        "200":
+          description: The rerun exists
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, queue, job_id, rerun_of]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  queue: {type: string}
+                  job_id: {type: string, description: the id of the rerun}
+                  rerun_of: {type: string}
+                  duplicate: {type: boolean, description: it existed before the call}
+              example: {success: true, queue: reports, job_id: "{july}~rerun-1", rerun_of: july}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409":
+          description: "job not failed: it is open or has succeeded. input gone: it, or a part of the join, has no dead letter"
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /jobs/{queue}/rerun:
+    parameters: [{$ref: "#/components/parameters/job_queue"}]
+    post:
+      tags: [job]
+      operationId: rerunJobs
+      summary: Rerun all jobs that a filter finds
+      description: >-
+        For the role operator. The filter is that of /job-list. A call works for about two seconds; repeat it with
+        `after` while the response has `next`. Set `until`, so that a repeated call does not find reruns that have
+        failed in the meantime.
+      parameters:
+        - {name: state, in: query, description: comma-separated states, schema: {type: string, default: failed}}
+        - {name: since, in: query, description: milliseconds since 1970, schema: {type: integer, format: int64}}
+        - {name: until, in: query, description: milliseconds since 1970, schema: {type: integer, format: int64}}
+        - {name: id_prefix, in: query, schema: {type: string}}
+        - {name: error, in: query, description: text that the error contains, schema: {type: string}, example: timeout}
+        - {name: error_group, in: query, description: from /job-list/errors, schema: {type: string}}
+        - {name: after, in: query, description: "`next` value from the previous response", schema: {type: string}}
+      responses:
+        "200":
+          description: What this call has done
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, queue, rerun, already_rerun, skipped, errors]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  queue: {type: string}
+                  rerun: {type: integer}
+                  already_rerun: {type: integer}
+                  skipped: {type: integer, description: the jobs that could not be rerun}
+                  errors:
+                    type: array
+                    description: why the first ten of those were skipped
+                    items: {type: object, properties: {job_id: {type: string}, error: {type: string}, detail: {type: string}}}
+                  next: {type: string, description: omitted when no jobs are left}
+              example: {success: true, queue: reports, rerun: 480, already_rerun: 15, skipped: 0, errors: []}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
@@ -1712,6 +1787,30 @@ paths:
               example: {success: true, queue: reports, job_id: all-pages, parts: [{place: 1, queue: reports, job_id: page-1,
                 state: succeeded, result: page-1.pdf}, {place: 2, queue: reports, job_id: page-2, state: open}]}
         "404": {$ref: "#/components/responses/NotFound"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /join/{queue}/{join_id}/keep:
+    parameters: [{$ref: "#/components/parameters/job_queue"}, {$ref: "#/components/parameters/join_id"}]
+    post:
+      tags: [job]
+      operationId: keepJoin
+      summary: Keep the parts of a join before you move its final step
+      description: >-
+        For the role client. The parts are kept for 14 days, as long as joins use less than half of the queue's memory
+        quota. The call has no effect unless the message is this join's final step.
+      parameters:
+        - {name: message_id, in: query, required: true, schema: {type: string}, example: 0-7-4f2f031b160cc8f7}
+      responses:
+        "200":
+          description: Done
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, queue, job_id]
+                properties: {success: {$ref: "#/components/schemas/Success"}, queue: {type: string}, job_id: {type: string}}
+              example: {success: true, queue: reports, job_id: all-pages}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
@@ -3778,6 +3877,9 @@ components:
         created_at: {type: integer, format: int64, description: milliseconds since 1970 by the Redis clock}
         started_at: {type: integer, format: int64, description: its first delivery}
         ended_at: {type: integer, format: int64}
+        rerun_of: {type: string, description: the id of the job that this one reruns}
+        rerun_as: {type: string, description: the id of this job's rerun}
+        latest_run: {type: string, description: "the id of the newest run, if this job has been rerun"}
         part_of:
           type: array
           description: the joins that wait for it

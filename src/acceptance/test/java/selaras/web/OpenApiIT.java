@@ -118,6 +118,9 @@ final class OpenApiIT {
           "/join/reports/all-pages/parts",
           "{'parts':[{'queue':'reports','job_id':'page-1','message':1}]}");
     }
+    if (path.endsWith("{job_id}/rerun")) {
+      address = address.replace("reports", queueWithFailedJob(form));
+    }
     if (path.startsWith("/cache-watch/")) {
       address = "/cache-watch/" + post("/cache-watch", "{'capacity':1}").string("watch_id");
     }
@@ -127,6 +130,14 @@ final class OpenApiIT {
       HttpCall call = new HttpCall(method.toUpperCase(Locale.ROOT), address, ids.replaceIn(sent));
       check(call, call.send(api.sending(form)), operation);
     }
+  }
+
+  private String queueWithFailedJob(BodyForm form) {
+    String queue = "reports-" + form.name();
+    post("/queue/produce/" + queue, "{'message':1,'job_id':'july'}");
+    String receipt = api.get(1, "/queue/consume/" + queue).ok().string("receipt");
+    post("/queue/nack/" + queue, "{'receipt':'" + receipt + "','dead':true}");
+    return queue;
   }
 
   /** Makes a dead letter of the leased message, and puts its id into the address. */

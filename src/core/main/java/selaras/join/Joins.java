@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import selaras.job.Job;
 import selaras.job.JobName;
+import selaras.queue.MessageId;
 
 /**
  * Creates joins and fills them. A join is read, awaited and cancelled like any other job.
@@ -30,4 +31,9 @@ public interface Joins {
 
   /** Returns the open joins of the partitions that have any, with at most so many of each. */
   List<OpenJoins> open(Predicate<String> ofQueue, int max);
+
+  /**
+   * Keeps the parts of a join whose last step has this id and is about to move to another queue.
+   */
+  void keepFor(JobName join, MessageId lastStep);
 }

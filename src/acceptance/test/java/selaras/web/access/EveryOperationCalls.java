@@ -192,7 +192,8 @@ abstract class EveryOperationCalls {
         if (kind.equals(it.kind())) {
           create(kind, name);
         }
-        if (kind.equals(it.kind()) && ENOUGH.get(it.need()).contains(right)) {
+        if (kind.equals(it.kind())
+            && Stream.of(it.need().split("/")).anyMatch(need -> ENOUGH.get(need).contains(right))) {
           allowed(it, name);
         } else {
           refusal(it, name);

@@ -156,4 +156,30 @@ abstract class JobRightsCalls {
       assertThat(operator.get(1, path).ok().text()).contains("job-hidden");
     }
   }
+
+  @Test
+  void rerun_needsAccessToTheJob_andToTheQueuesOfItsParts() {
+    Api gus = node.limit("gus", "send queue job-again", "send queue job-sums");
+    Api hal = node.limit("hal", "send and look at queue job-sums");
+    Api ida = node.limit("ida", "send queue job-again");
+    call(gus, "PUT", "/join/job-sums/j", "{}").ok();
+    add(gus, "job-sums/j", "{'queue':'job-again','job_id':'a','message':1}");
+    gus.post(1, "/join/job-sums/j/seal", "").ok();
+    String receipt = operator.get(1, "/queue/consume/job-again").ok().string("receipt");
+    call(operator, "POST", "/queue/nack/job-again", "{'receipt':'" + receipt + "','dead':true}")
+        .ok();
+    gus.get(1, "/job/job-sums/j?wait_ms=10000").ok();
+
+    ida.post(1, "/job/job-again/a/rerun", "").problem(403);
+    assertThat(hal.post(1, "/job/job-sums/j/rerun", "").problem(403).string("detail"))
+        .contains("job-again");
+    operator.post(1, "/job/job-again/a/rerun", "").ok();
+    finishNext("job-again");
+    gus.post(1, "/job/job-sums/j/rerun", "").ok();
+
+    assertThat(gus.get(1, "/job/job-again/a?latest=true").ok().text()).contains("secret");
+    ida.get(1, "/job/job-again/a?latest=true").problem(403);
+    assertThat(gus.get(1, "/job/job-sums/j?latest=true&wait_ms=10000").string("state"))
+        .isEqualTo("succeeded");
+  }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
@@ -341,5 +343,45 @@ final class JobCallsIT {
     refused(get(1, parts + "?state=done"), "state", "open");
     assertThat(each(get(1, parts), "parts", "job_id")).isEmpty();
     assertThat(post("/job/$/j/cancel", "").ok().string("state")).isEqualTo("cancelled");
+  }
+
+  private void failed(String id, String error) {
+    post("/queue/nack/$", "{'receipt':" + running(id) + ",'dead':true,'error':'" + error + "'}")
+        .ok();
+  }
+
+  @Test
+  void rerun_isANewJob_whoseResultTheFirstIdFinds() {
+    String longest = "x".repeat(256);
+    failed(longest, "no");
+
+    String id = post("/job/$/" + longest + "/rerun", "").ok().string("job_id");
+    String inPath = URLEncoder.encode(id, StandardCharsets.UTF_8);
+    assertThat(post("/job/$/" + longest + "/rerun", "").ok().json()).containsKey("duplicate");
+    assertThat(post("/job/$/" + inPath + "/rerun", "").problem(409).string("title"))
+        .isEqualTo("job not failed");
+    assertThat(job(longest + "?latest=true&wait_ms=50").string("state")).isEqualTo("waiting");
+    post("/queue/ack/$", "{'receipt':" + lease() + ",'result':7}").ok();
+
+    assertThat(job(longest).string("rerun_as")).isEqualTo(id);
+    assertThat(job(inPath).string("rerun_of")).isEqualTo(longest);
+    assertThat(job(longest + "?latest=true").number("result")).isEqualTo(7);
+  }
+
+  @Test
+  void rerunByFilter_reportsWhatItHasSkipped() {
+    failed("gone", "timeout");
+    post("/queue/purge/$", "{'what':'dead'}").ok();
+    List.of("a", "b", "c").forEach(it -> failed(it, "timeout"));
+    failed("other", "bad input");
+    post("/job/$/a/rerun", "").ok();
+
+    Answer all = post("/jobs/$/rerun?error=timeout", "").ok();
+
+    assertThat(List.of("rerun", "already_rerun", "skipped"))
+        .map(all::number)
+        .containsExactly(2L, 1L, 1L);
+    assertThat(each(all, "errors", "error")).containsExactly("'input gone'");
+    assertThat(get(2, "/queue/stats/$").number("depth")).isEqualTo(3);
   }
 }

@@ -1,6 +1,7 @@
 package selaras.cli.transfer;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -14,7 +15,9 @@ import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.ProgressLine;
 import selaras.cli.terminal.Terminal;
+import selaras.client.http.ApiCall;
 import selaras.client.http.Names;
+import selaras.client.http.Target;
 
 /** Moves messages from one queue to another. */
 @Command(description = "Moves messages to the end of another queue. Run it again to continue.")
@@ -81,8 +84,27 @@ public final class MoveCommand implements Callable<Integer> {
         return;
       }
       replaced.expect(to, batch);
+      batch.forEach(this::keepJoinOf);
       moved += batch.get(0).has("receipt") ? moveLeased(batch, supply) : moveListed(batch, supply);
       progress.show(() -> "moved " + choice.counted(moved));
+    }
+  }
+
+  /** Keeps the results that the last step of a join will read. A 0.7 node responds with 404. */
+  private void keepJoinOf(JsonObject message) {
+    if (message.get("properties") instanceof JsonObject properties
+        && properties.get("selaras_join_id") instanceof JsonPrimitive id
+        && !id.getAsString().isEmpty()) {
+      Target path =
+          Target.of("/join/{}/{}/keep", from, id.getAsString())
+              .with("message_id", JsonFields.text(message, "message_id"));
+      var answer = cluster.attempt(any -> ApiCall.post(path));
+      if (!answer.isSuccess() && answer.status() != 404) {
+        terminal.note(
+            "warning: the join of message "
+                + JsonFields.text(message, "message_id")
+                + " may expire before that message is handled");
+      }
     }
   }
 

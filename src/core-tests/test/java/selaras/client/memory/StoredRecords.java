@@ -20,6 +20,7 @@ final class StoredRecords {
   private static final Pattern ID_IN_EXTRAS =
       Pattern.compile("(?:!\\d,\\d*!)?(?:=[^;]+;)?#([^;]+);");
   private static final int OPEN_OVERHEAD = 170;
+  private static final int LINK_OVERHEAD = 70;
   private static final int ENDED_OVERHEAD = 100;
   private static final int INDEX_ENTRY = 100;
   private static final long CHECKPOINT_OVERHEAD = 60;
@@ -49,6 +50,7 @@ final class StoredRecords {
   Set<String> ids() {
     return Stream.concat(records.keySet().stream(), partition.key("archived").keySet().stream())
         .map(PartitionCalls::nameOf)
+        .filter(id -> !TrialJoins.isJoin(id))
         .collect(Collectors.toSet());
   }
 
@@ -76,13 +78,22 @@ final class StoredRecords {
     }
     partition.require(open.equals(ofMessages), "the open jobs are the messages that are jobs");
     List<String> placed = new ArrayList<>(open.values());
+    placed.addAll(partition.key("joins:all-open").keySet());
+    ids(true).stream()
+        .filter(
+            id ->
+                partition
+                    .key("joins:all-open")
+                    .containsKey(records.get(id).message().replaceFirst("^held:", "")))
+        .forEach(placed::add);
     for (String purge : partition.key("jobs:purges").values()) {
       Map<String, String> left = partition.key("jobs:purges:" + purge);
       partition.require(!left.isEmpty(), "a purge ends with its last record");
       placed.addAll(left.values());
     }
     partition.require(
-        sorted(placed).equals(ids(true)), "an open record has exactly one message, or a purge");
+        sorted(placed).equals(ids(true)),
+        "an open record has exactly one message, purge or open join");
     partition.require(
         partition.key("jobs:running").keySet().stream()
             .allMatch(it -> open.containsKey(it) && partition.isLeased(it)),
@@ -94,7 +105,7 @@ final class StoredRecords {
   }
 
   private void checkSizes() {
-    List<String> listed = new ArrayList<>();
+    List<String> listed = new ArrayList<>(partition.key("joins:held").keySet());
     Map<String, Long> seen = new HashMap<>();
     for (String line : partition.key("jobs:ended").values()) {
       String[] words = line.split(":", 3);
@@ -103,7 +114,9 @@ final class StoredRecords {
         continue;
       }
       Entry its = records.get(words[2]);
-      partition.require(its != null && its.size() == number(words[1]), "an end has its size");
+      partition.require(
+          its != null && words[1].equals(its.message().equals("join") ? "j" : "" + its.size()),
+          "an end has its size");
       listed.add(words[2]);
     }
     partition.require(sorted(listed).equals(ids(false)), "each ended record is listed once");
@@ -113,7 +126,11 @@ final class StoredRecords {
     Map<String, String> counts = partition.key("counts");
     partition.require(
         number(counts.get("job_bytes")) - number(counts.get("archive_bytes"))
-            == bytes(true) + results + checkpointBytes(),
+            == bytes(true)
+                + results
+                + checkpointBytes()
+                + linkBytes()
+                + number(counts.get("join_bytes")),
         "records are counted");
     partition.require(number(counts.get("result_bytes")) == results, "results are counted");
   }
@@ -121,6 +138,12 @@ final class StoredRecords {
   private long checkpointBytes() {
     return partition.key("jobs:checkpoints").values().stream()
         .mapToLong(it -> CHECKPOINT_OVERHEAD + it.getBytes(StandardCharsets.UTF_8).length)
+        .sum();
+  }
+
+  private long linkBytes() {
+    return partition.key("jobs:reruns").entrySet().stream()
+        .mapToLong(it -> LINK_OVERHEAD + it.getKey().length() + number(it.getValue()))
         .sum();
   }
 

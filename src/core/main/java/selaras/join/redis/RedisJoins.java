@@ -22,6 +22,7 @@ import selaras.join.PartsPage;
 import selaras.queue.BlockingCallLimit;
 import selaras.queue.DefineOutcome;
 import selaras.queue.JobIds;
+import selaras.queue.MessageId;
 import selaras.queue.NewMessage;
 import selaras.queue.Partition;
 import selaras.queue.ProduceOutcome;
@@ -201,6 +202,11 @@ public final class RedisJoins implements Joins {
             it ->
                 new PartsReader(calls, it.home, storedName(join.id()))
                     .complete(it.reply, which, after, max));
+  }
+
+  @Override
+  public void keepFor(JobName join, MessageId lastStep) {
+    calls.keepJoin(new Partition(join.queue(), lastStep.partition()), join.id(), lastStep);
   }
 
   /** A reply of the partition that has a join. */

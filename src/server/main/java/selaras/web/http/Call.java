@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import selaras.access.Caller;
 import selaras.access.Owner;
 import selaras.access.Role;
@@ -299,13 +300,19 @@ public final class Call {
 
   /** Returns a decoded variable of a path with several, each of which is one segment. */
   public String segment(String member) {
+    return segment(member, any -> 0);
+  }
+
+  /** Does the same for a name that the server may have made longer than the limit. */
+  public String segment(String member, ToIntFunction<String> extraChars) {
     List<String> pattern = List.of(operation.path().split("/"));
     String[] segments = path.split("/", -1);
     if (segments.length != pattern.size()) {
       throw new NotFoundException();
     }
     String escaped = segments[pattern.indexOf("{" + member + "}")];
-    return Members.checkName(member, PercentEncoding.decode(member, escaped), limits());
+    String name = PercentEncoding.decode(member, escaped);
+    return Members.checkName(member, name, limits().nameChars() + extraChars.applyAsInt(name));
   }
 
   public Query query() {

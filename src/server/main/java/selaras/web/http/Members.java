@@ -131,11 +131,15 @@ public abstract sealed class Members permits Body, Query {
    * Returns a name that is not empty or too long, and has no control characters; or throws a 400.
    */
   static String checkName(String member, String name, RequestLimits limits) {
+    return checkName(member, name, limits.nameChars());
+  }
+
+  static String checkName(String member, String name, int maxChars) {
     if (name.isEmpty()) {
       throw Problem.badMember(member, "must not be empty");
     }
-    if (name.length() > limits.nameChars()) {
-      throw Problem.badMember(member, name.length() + " characters; at most " + limits.nameChars());
+    if (name.length() > maxChars) {
+      throw Problem.badMember(member, name.length() + " characters; at most " + maxChars);
     }
     for (int i = 0; i < name.length(); i++) {
       if (Character.isISOControl(name.charAt(i))) {

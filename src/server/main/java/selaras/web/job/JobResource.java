@@ -21,6 +21,7 @@ import selaras.job.JobName;
 import selaras.job.JobWaits;
 import selaras.job.Jobs;
 import selaras.queue.consumer.ConsumerLimits;
+import selaras.rerun.Reruns;
 import selaras.web.http.Call;
 import selaras.web.http.ChecksRights;
 import selaras.web.http.FastPath;
@@ -38,6 +39,8 @@ public class JobResource {
   @Inject private Jobs jobs;
   @Inject private JobExplanations explanations;
   @Inject private JobWaits waits;
+  @Inject private Reruns reruns;
+  @Inject private RerunRequests rerunRequests;
   @Inject private ConsumerLimits limits;
   @Inject private LargeResponses largeResponses;
 
@@ -47,14 +50,13 @@ public class JobResource {
   @FastPath
   @RequiresRole(Role.READER)
   @ChecksRights
-  @Reads(query = "wait_ms")
+  @Reads(query = "wait_ms latest")
   public CompletionStage<JsonAnswer> read(@Context Call call) {
     JobName name = JobRights.require(Right.KNOW, call, "job_id");
     Duration wait = call.query().timeOrZero("wait_ms", limits.waitMax());
+    boolean isLatest = call.query().choice("latest", "false", "true").equals("true");
     CompletableFuture<Optional<Job>> job =
-        wait.isZero()
-            ? jobs.read(name, false)
-            : call.waitFor(await(name, wait, call)).thenApply(JobResource::seen);
+        isLatest ? readLatest(name, wait, call) : readRun(name, wait, call);
     return largeResponses
         .ofResults(job.thenApply(JobResource::found), it -> it.status().value().length())
         .thenApply(
@@ -62,6 +64,29 @@ public class JobResource {
               JobRights.requireReading(call, name.queue(), it.sender());
               return JobAnswers.whole(JsonAnswer.success(), it, call.rights());
             });
+  }
+
+  private CompletableFuture<Optional<Job>> readRun(JobName name, Duration time, Call call) {
+    return time.isZero()
+        ? jobs.read(name, false)
+        : call.waitFor(await(name, time, call)).thenApply(JobResource::seen);
+  }
+
+  private CompletableFuture<Optional<Job>> readLatest(JobName name, Duration time, Call call) {
+    CompletableFuture<JobName> latest = reruns.latestRun(name);
+    if (time.isZero()) {
+      return latest.thenCompose(it -> jobs.read(it, false));
+    }
+    var outcome = new CompletableFuture<JobWaits.Outcome>();
+    latest
+        .thenCompose(
+            it -> {
+              var wait = await(it, time, call);
+              outcome.whenComplete((any, hangup) -> wait.cancel(false));
+              return wait;
+            })
+        .whenComplete((it, failure) -> Futures.end(outcome, it, Futures.causeOf(failure)));
+    return call.waitFor(outcome).thenApply(JobResource::seen);
   }
 
   /** Begins a wait. One for a job that the caller may not read is refused before the job ends. */
@@ -112,5 +137,17 @@ public class JobResource {
   public JsonAnswer cancel(@Context Call call) {
     JobName name = JobRights.require(Right.SEND, call, "job_id");
     return JobAnswers.state(JsonAnswer.success(), found(jobs.cancel(name)));
+  }
+
+  /** Reruns a failed job, or repairs a join that has not succeeded. */
+  @POST
+  @Path("/{queue}/{job_id}/rerun")
+  @RequiresRole(Role.CLIENT)
+  @ChecksRights
+  public JsonAnswer rerun(@Context Call call) {
+    JobName name = JobRights.requireUnlessManager(Right.SEND, call, "job_id");
+    Job job = found(Futures.await(jobs.read(name, false)));
+    JobRights.requireReading(call, name.queue(), job.sender());
+    return rerunRequests.one(call, job);
   }
 }

@@ -4,6 +4,7 @@ import selaras.access.rules.NameKind;
 import selaras.access.rules.Right;
 import selaras.job.JobName;
 import selaras.join.JoinCaller;
+import selaras.queue.JobIds;
 import selaras.web.http.Call;
 
 /**
@@ -18,7 +19,14 @@ final class JobRights {
    */
   static JobName require(Right right, Call call, String idMember) {
     return new JobName(
-        call.require(right, NameKind.QUEUE, call.segment("queue")), call.segment(idMember));
+        call.require(right, NameKind.QUEUE, call.segment("queue")),
+        call.segment(idMember, id -> id.contains(JobIds.RERUN_MARK) ? JobIds.RERUN_CHARS : 0));
+  }
+
+  /** Does the same, but also accepts a caller who manages the queue. */
+  static JobName requireUnlessManager(Right right, Call call, String idMember) {
+    boolean manages = call.rights().may(Right.MANAGE, NameKind.QUEUE, call.segment("queue"));
+    return require(manages ? Right.MANAGE : right, call, idMember);
   }
 
   /** Throws a 403 unless the caller may read what this sender has sent to a queue. */

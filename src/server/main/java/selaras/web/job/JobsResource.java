@@ -3,6 +3,7 @@ package selaras.web.job;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
@@ -27,6 +28,7 @@ import selaras.web.http.RequiresRole;
 @Produces(MediaType.APPLICATION_JSON)
 public class JobsResource {
   @Inject private Jobs jobs;
+  @Inject private RerunRequests reruns;
   @Inject private JobExplanations explanations;
   @Inject private QueueLimits limits;
   @Inject private LargeResponses largeResponses;
@@ -70,5 +72,15 @@ public class JobsResource {
                     jobs.running(queue, max).stream()
                         .map(it -> JobAnswers.whole(new JsonAnswer(), it, call.rights()))
                         .toList()));
+  }
+
+  /** Reruns the jobs that a filter finds, for a few seconds at a time. */
+  @POST
+  @Path("/{queue}/rerun")
+  @RequiresRole(Role.OPERATOR)
+  @ChecksRights
+  @Reads(query = JobFilters.QUERY)
+  public JsonAnswer rerun(@Context Call call) {
+    return reruns.all(call, call.require(Right.MANAGE, NameKind.QUEUE, call.segment("queue")));
   }
 }

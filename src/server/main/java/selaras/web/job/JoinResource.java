@@ -24,6 +24,7 @@ import selaras.join.Joins;
 import selaras.join.NewJoin;
 import selaras.join.NewPart;
 import selaras.join.PartsPage;
+import selaras.queue.MessageId;
 import selaras.queue.NewMessage;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueLimits;
@@ -133,6 +134,21 @@ public class JoinResource {
     JobName name = JobRights.require(Right.SEND, call, ID);
     return JobAnswers.state(
         JsonAnswer.success(), joins.seal(name).orElseThrow(JoinResource::noSuchJoin));
+  }
+
+  /** Keeps the parts for a last step that the caller is about to copy to another queue. */
+  @POST
+  @Path("/{queue}/{join_id}/keep")
+  @RequiresRole(Role.CLIENT)
+  @ChecksRights
+  @Reads(query = "message_id")
+  public JsonAnswer keep(@Context Call call) {
+    JobName name = JobRights.requireUnlessManager(Right.CONSUME, call, ID);
+    joins.keepFor(
+        name,
+        MessageId.parse(call.query().name("message_id"))
+            .orElseThrow(() -> Problem.badMember("message_id", "is not a message id")));
+    return JobAnswers.named(JsonAnswer.success(), name);
   }
 
   /** Lists parts in the order in which they were added, with their outcomes. */

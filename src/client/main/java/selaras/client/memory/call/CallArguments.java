@@ -65,7 +65,8 @@ public record CallArguments(String method, List<String> path, JsonObject members
     if (name.isEmpty()) {
       throw Refusal.badMember(member, "must not be empty");
     }
-    if (name.length() > LONGEST_NAME) {
+    if (name.length() > LONGEST_NAME
+        && !(member.matches("job_id|join_id") && name.contains("~rerun-"))) {
       throw Refusal.badMember(member, name.length() + " characters; at most " + LONGEST_NAME);
     }
     if (name.chars().anyMatch(Character::isISOControl)) {
