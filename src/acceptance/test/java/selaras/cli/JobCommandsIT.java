@@ -113,6 +113,24 @@ final class JobCommandsIT {
   }
 
   @Test
+  void commandOfAWorker_resumesFromItsCheckpoint(@TempDir Path folder) throws Exception {
+    Path log = folder.resolve("log");
+    output("job submit $ 1 --id import");
+    String script =
+        "[ \"$SELARAS_CHECKPOINT\" = 'row 9' ] || { payara/selaras.sh job checkpoint 'row 9'; kill -9 $$; }";
+    Process worker =
+        cli.start(log, "queue", "receive", queue, "--count=2", "--", "sh", "-c", script);
+    try {
+      output("job wait $ import --at-most 90s");
+
+      assertThat(output("job show $ import")).contains("deliveries 2\n");
+      assertThat(run("job checkpoint 1").failure(2)).contains("SELARAS_JOB_ID is not set");
+    } finally {
+      worker.destroyForcibly();
+    }
+  }
+
+  @Test
   void join_showsHowFarItIs_andWhichPartsHoldItUpOrHaveFailed() {
     call("PUT", "/join/$/all", "{}");
     for (String id : List.of("good", "bad", "slow", "next")) {

@@ -35,6 +35,7 @@ import selaras.cli.definitions.ApplyCommand;
 import selaras.cli.definitions.ExportCommand;
 import selaras.cli.dev.DevCommand;
 import selaras.cli.init.InitCommand;
+import selaras.cli.job.CheckpointCommand;
 import selaras.cli.job.JobCommands;
 import selaras.cli.job.JoinCommands;
 import selaras.cli.lock.LocksCommands;
@@ -62,6 +63,7 @@ public final class SelarasCommand {
   private final Terminal terminal;
   private final LocalSettings local;
   private final ClusterCalls cluster;
+  private final Map<String, String> environment;
 
   @Mixin private final ConnectionOptions connection;
 
@@ -78,6 +80,7 @@ public final class SelarasCommand {
   SelarasCommand(Terminal terminal, Map<String, String> environment, LocalSettings local) {
     this.terminal = terminal;
     this.local = local;
+    this.environment = environment;
     this.connection = new ConnectionOptions(environment, local);
     this.cluster = new ClusterCalls(connection);
   }
@@ -110,7 +113,11 @@ public final class SelarasCommand {
                 .addSubcommand("save", new SaveCommand(terminal, cluster))
                 .addSubcommand("load", new LoadCommand(terminal, cluster))
                 .addSubcommand("move", new MoveCommand(terminal, cluster)));
-    all.put("job", () -> new JobCommands(terminal, cluster));
+    all.put(
+        "job",
+        () ->
+            new CommandLine(new JobCommands(terminal, cluster))
+                .addSubcommand("checkpoint", new CheckpointCommand(cluster, environment)));
     all.put("join", () -> new JoinCommands(terminal, cluster));
     all.put("topic", () -> new TopicCommands(terminal, cluster));
     all.put("schedule", () -> new ScheduleCommands(terminal, cluster));
