@@ -1,6 +1,9 @@
 // Sends the orders of the form, and shows the state of the shop twice a second.
 const form = document.querySelector('form');
 const choice = form.querySelector('select');
+const startReport = document.getElementById('start-report');
+const cancelReport = document.getElementById('cancel-report');
+let openReport; // the path of the report that is waiting or running
 
 function element(tag, ...children) {
   const created = document.createElement(tag);
@@ -31,6 +34,25 @@ async function call(path, options) {
   return response.json();
 }
 
+function showReport({ id, state, percent, text }) {
+  openReport = ['WAITING', 'RUNNING'].includes(state) ? `reports/${id}` : undefined;
+  startReport.disabled = Boolean(openReport);
+  cancelReport.disabled = !openReport;
+  document.querySelector('progress').value = percent;
+  show('report-state', [badge(state.toLowerCase(), `${percent}%`), text]);
+}
+
+async function changeReport(method, path) {
+  show('refusal', []);
+  startReport.disabled = true;
+  try {
+    showReport(await call(path, { method, signal: AbortSignal.timeout(60_000) }));
+  } catch (failure) {
+    startReport.disabled = Boolean(openReport);
+    show('refusal', [`The request was not confirmed: ${failure.message}`]);
+  }
+}
+
 async function refresh() {
   const outage = document.getElementById('outage');
   try {
@@ -41,6 +63,9 @@ async function refresh() {
     show('stock', items.map((item) => badge(item.name, `${item.stock} at ${item.cents} cents`)));
     show('totals', orders.length ? Object.entries(totals).map((total) => badge(...total)) : ['No orders yet.']);
     show('orders', orders.map(row));
+    if (openReport) {
+      showReport(await call(openReport));
+    }
     outage.hidden = true;
   } catch {
     outage.hidden = false;
@@ -62,5 +87,8 @@ form.addEventListener('submit', async (event) => {
     show('refusal', [`The order was not confirmed: ${failure.message}`]);
   }
 });
+
+startReport.addEventListener('click', () => changeReport('POST', 'reports'));
+cancelReport.addEventListener('click', () => changeReport('DELETE', openReport));
 
 refresh();

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import selaras.ManualPage;
 import selaras.connector.sample.Answers;
@@ -18,8 +19,8 @@ import selaras.testing.cluster.OwnNode;
 
 /**
  * The files and the process of an application server other than Payara, which runs the bean {@link
- * Answers} and the {@link DeskApplication}. A test configures it as docs/reference/jakarta-ee.md
- * describes.
+ * Answers}, the {@link DeskApplication} and the {@link JobApplication}. A test configures it as
+ * docs/reference/jakarta-ee.md describes.
  */
 final class AnswerServer implements AutoCloseable {
   private static final ManualPage MANUAL = ManualPage.of("docs/reference/jakarta-ee.md");
@@ -58,6 +59,14 @@ final class AnswerServer implements AutoCloseable {
     return installation;
   }
 
+  String nodes() {
+    return nodes;
+  }
+
+  Path log() {
+    return home.resolve("output");
+  }
+
   Path home() {
     return home;
   }
@@ -89,6 +98,7 @@ final class AnswerServer implements AutoCloseable {
         add(war, "META-INF/MANIFEST.MF", "Manifest-Version: 1.0\n" + fromManual(manifest));
       }
       add(war, "WEB-INF/web.xml", WEB_XML.formatted(queues, definitions()));
+      addJobs(war, queues);
       List<Class<?>> types = new ArrayList<>(List.of(DeskApplication.classes()));
       types.addAll(List.of(Answers.class, Answers.Question.class));
       for (Class<?> type : types) {
@@ -96,6 +106,20 @@ final class AnswerServer implements AutoCloseable {
         war.putNextEntry(new ZipEntry("WEB-INF/classes/" + file));
         try (InputStream bytes = AnswerServer.class.getResourceAsStream("/" + file)) {
           bytes.transferTo(war);
+        }
+      }
+    }
+  }
+
+  private void addJobs(JarOutputStream war, String queues) throws IOException {
+    Path exploded = home.resolve("exploded");
+    JobApplication.writeTo(exploded, queues);
+    try (Stream<Path> files = Files.walk(exploded)) {
+      for (Path file : files.skip(1).toList()) {
+        boolean isDirectory = Files.isDirectory(file);
+        war.putNextEntry(new ZipEntry(exploded.relativize(file) + (isDirectory ? "/" : "")));
+        if (!isDirectory) {
+          Files.copy(file, war);
         }
       }
     }
@@ -133,11 +157,7 @@ final class AnswerServer implements AutoCloseable {
 
   /** Starts the server, and does not wait for it. */
   void start(String... line) throws IOException {
-    process =
-        program(line)
-            .redirectErrorStream(true)
-            .redirectOutput(home.resolve("output").toFile())
-            .start();
+    process = program(line).redirectErrorStream(true).redirectOutput(log().toFile()).start();
   }
 
   /** Kills the process and those that it has started, since the server is a child of a script. */

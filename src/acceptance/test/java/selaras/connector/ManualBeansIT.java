@@ -28,14 +28,7 @@ import selaras.testing.http.Api;
 final class ManualBeansIT {
   private static final ManualPage GUIDE = ManualPage.of("docs/programming/jakarta-ee.md");
   private static final ManualPage TRANSACTIONS = ManualPage.of("docs/programming/transactions.md");
-  private static final String PERSISTENCE =
-      """
-      <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
-        <persistence-unit name="shop"><properties>
-          <property name="jakarta.persistence.schema-generation.database.action" value="create"/>
-        </properties></persistence-unit>
-      </persistence>
-      """;
+
   private static final String CALLER =
       """
       import jakarta.inject.Inject;
@@ -69,11 +62,15 @@ final class ManualBeansIT {
 
   private static Process server;
   private static Api shop;
+  private static JobApplication jobs;
+  private static Path log;
 
   @BeforeAll
   static void deploy() throws IOException {
     Path home = Directories.fresh("manual-beans").toAbsolutePath();
     int port = Ports.free(1);
+    log = home.resolve("log");
+    jobs = new JobApplication(TestCluster.shared().addresses(), TestCluster.shared().api(), port);
     List<String> line =
         List.of(
             ServerProcess.MAIN,
@@ -85,7 +82,7 @@ final class ManualBeansIT {
             "" + application(home));
     var builder = new ProcessBuilder(ServerProcess.command(home, "", line));
     builder.environment().put("SELARAS_NODES", TestCluster.shared().addresses());
-    server = builder.redirectErrorStream(true).redirectOutput(home.resolve("log").toFile()).start();
+    server = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     shop = new Api(port, Duration.ofMinutes(1));
     Eventually.holds("the application serves", Duration.ofMinutes(3), ManualBeansIT::isReady);
   }
@@ -100,12 +97,7 @@ final class ManualBeansIT {
 
   private static Path application(Path home) throws IOException {
     Path classes = home.resolve("shop/WEB-INF/classes");
-    Files.writeString(
-        Files.createDirectories(classes.resolve("META-INF")).resolve("persistence.xml"),
-        PERSISTENCE);
-    Files.copy(
-        Path.of("target", "selaras-client.jar"),
-        Files.createDirectories(classes.resolveSibling("lib")).resolve("client.jar"));
+    JobApplication.writeTo(home.resolve("shop"), "queue/shop");
     List<String> sources =
         Stream.of(
                 GUIDE.code("void deposit("),
@@ -132,6 +124,7 @@ final class ManualBeansIT {
   @AfterAll
   static void stop() {
     Processes.kill(server);
+    jobs.close();
   }
 
   @Test
@@ -154,5 +147,10 @@ final class ManualBeansIT {
 
     assertThat(node.get(1, "/queue/consume/printed-books?wait_ms=14000").ok().text())
         .contains("invoice 7");
+  }
+
+  @Test
+  void jobs_commitTogetherWithTheirRows() {
+    jobs.passesAllChecks(log);
   }
 }

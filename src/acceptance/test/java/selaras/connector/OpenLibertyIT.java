@@ -10,31 +10,46 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Ports;
 import selaras.testing.cluster.OwnNode;
+import selaras.testing.neighbour.RealPostgres;
 
 /** Tests the resource adapter on Open Liberty, which is configured by the file in the manual. */
 @Tag("release")
 class OpenLibertyIT {
-  private static final String PORTS =
+  private static final String LOCAL =
       """
-      <server><httpEndpoint id="defaultHttpEndpoint" httpPort="%d" httpsPort="-1"/></server>\
+      <server>
+        <httpEndpoint id="defaultHttpEndpoint" httpPort="%d" httpsPort="-1"/>
+        <dataSource id="DefaultDataSource" type="javax.sql.XADataSource">
+          <jdbcDriver><library><file name="%s"/></library></jdbcDriver>
+          <properties.postgresql serverName="127.0.0.1" portNumber="%d" databaseName="%s"
+              user="shop" password="secret"/>
+        </dataSource>
+      </server>\
       """;
+
+  private final int port = Ports.free(1);
 
   @Test
   void bean_onOpenLiberty_receivesAndSendsInItsTransaction() throws IOException {
     try (OwnNode node = new OwnNode(Map.of());
-        AnswerServer server = new AnswerServer("openliberty", node)) {
+        AnswerServer server = new AnswerServer("openliberty", node);
+        RealPostgres database = new RealPostgres();
+        JobApplication jobs = new JobApplication(server.nodes(), node.api(), port)) {
       Path directory = server.home().resolve("servers").resolve("defaultServer");
       Path overrides = directory.resolve("configDropins").resolve("overrides");
       server.pack(directory, "queue/shop", "");
       Files.writeString(directory.resolve("server.xml"), configuration());
       Files.createDirectories(overrides);
-      Files.writeString(overrides.resolve("ports.xml"), PORTS.formatted(Ports.free(1)));
+      Files.writeString(
+          overrides.resolve("local.xml"),
+          LOCAL.formatted(port, ShopOnPostgres.DRIVER, database.port(), RealPostgres.DATABASE));
 
       Path program = server.installation().resolve("wlp").resolve("bin").resolve("server");
       server.start("env", "WLP_USER_DIR=" + server.home(), program.toString(), "run");
 
       new Questions(node.api()).areAnsweredByCommittedTransactions();
       new DeskApplication(node.api()).carriesOutAllCommands();
+      jobs.passesAllChecks(server.log());
     }
   }
 
@@ -48,7 +63,14 @@ class OpenLibertyIT {
             .map(name -> bean.replace("Invoices", name))
             .collect(Collectors.joining());
     String topic = queue.replace("invoices", "desk-news").replace("Queue", "Topic");
-    return file.replace(bean, beans).replace(queue, queue.replace("invoices", "desk-echo") + topic);
+    String writer = element("activationSpec", file.substring(file.lastIndexOf("<activationSpec")));
+    String jobBeans =
+        writer
+            + writer.replace("ReportWriter", "Importer")
+            + writer.replace("ReportWriter", "ScriptedJobs");
+    return file.replace(writer, jobBeans)
+        .replace(bean, beans)
+        .replace(queue, queue.replace("invoices", "desk-echo") + topic);
   }
 
   private static String element(String name, String file) {

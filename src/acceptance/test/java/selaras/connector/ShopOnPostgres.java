@@ -26,6 +26,8 @@ import selaras.testing.neighbour.RealPostgres;
 /** The sample shop on a server of the manual's recipe, with PostgreSQL and the shared cluster. */
 final class ShopOnPostgres implements AutoCloseable {
   static final Duration SETTLED = Duration.ofMinutes(3);
+  static final String DRIVER =
+      org.postgresql.Driver.class.getProtectionDomain().getCodeSource().getLocation().getPath();
 
   /**
    * The orders from this id on go through Jakarta Messaging, and all others through the adapter's
@@ -58,17 +60,17 @@ final class ShopOnPostgres implements AutoCloseable {
             Bookings.class,
             JmsBookings.class,
             CommitGate.class);
-    String driver =
-        org.postgresql.Driver.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+
     List<Path> jars = List.of(Path.of("target", "selaras-client.jar"));
     server =
         new RecipeServer(
             cluster.addresses(),
-            new RecipeServer.Application("shop", classes, jars, driver, this::adjust, "/shop"));
+            new RecipeServer.Application(
+                "shop", classes, jars, DRIVER, it -> adjust(it, database), "/shop"));
   }
 
   /** Gives the server a name of its own, so that it recovers nothing of other tests. */
-  private String adjust(String commands) {
+  static String adjust(String commands, RealPostgres database) {
     String adjusted = commands;
     for (Map.Entry<String, String> change :
         Map.of(

@@ -25,7 +25,8 @@ class WildFlyIT {
   @Test
   void bean_onWildFly_receivesAndSendsInItsTransaction() throws Exception {
     try (OwnNode node = new OwnNode(Map.of());
-        AnswerServer server = new AnswerServer("wildfly", node)) {
+        AnswerServer server = new AnswerServer("wildfly", node);
+        JobApplication jobs = new JobApplication(server.nodes(), node.api(), port)) {
       String bin = server.installation().resolve("bin") + "/";
       String base = "-Djboss.server.base.dir=" + server.home();
       copyConfiguration(server);
@@ -48,6 +49,7 @@ class WildFlyIT {
       assertThat(node.api().get(1, "/subscriptions").ok().text())
           .as("each bean has a name of its own")
           .contains("shop.shop." + Archive.class.getName());
+      jobs.passesAllChecks(server.log());
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import selaras.client.handler.HandlerContext;
 import selaras.client.http.ApplicationLoader;
 import selaras.client.http.ApplicationLoader.Scope;
 import selaras.client.job.JobClient;
@@ -92,11 +93,12 @@ final class QueueWorkers {
     }
     ClientParts.checkName("queue", queue);
     ApplicationLoader loader = ApplicationLoader.ofCaller();
+    HandlerContext context = jobs.container().captureContext();
     Worker.Handler bound =
         (message, run) -> {
           Scope scope = loader.enter();
           try (scope) {
-            handler.handle(message, run);
+            context.call(() -> handler.handle(message, run));
           }
         };
     MessageSource source = messaging.workerSource(queue).withSelector(selector);

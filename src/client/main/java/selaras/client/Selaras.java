@@ -17,6 +17,7 @@ import selaras.client.exceptions.LockLostException;
 import selaras.client.exceptions.LockTimeoutException;
 import selaras.client.exceptions.PartlySentException;
 import selaras.client.exceptions.SelarasException;
+import selaras.client.handler.HandlerContext;
 import selaras.client.handler.HandlerRegistry;
 import selaras.client.handler.RunningHandlers;
 import selaras.client.http.Answer;
@@ -283,7 +284,9 @@ public final class Selaras implements AutoCloseable {
     ClientParts.checkName("name", name);
     Objects.requireNonNull(work, "work");
     locker.checkOpen();
-    Leadership leadership = new Leadership(locker, name, work, parts.delayedTasks().threads());
+    HandlerContext context = jobs.container().captureContext();
+    LockedAction<Exception> bound = lock -> context.call(() -> work.run(lock));
+    Leadership leadership = new Leadership(locker, name, bound, parts.delayedTasks().threads());
     leaderships.removeIf(Leadership::hasEnded);
     leaderships.add(leadership);
     return leadership;
@@ -311,7 +314,10 @@ public final class Selaras implements AutoCloseable {
   private Subscription follow(Target events, Consumer<LockChange> listener) {
     Objects.requireNonNull(listener, "listener");
     locker.checkOpen();
-    Consumer<LockChange> bound = ApplicationLoader.ofCaller().listener(listener);
+    HandlerContext context = jobs.container().captureContext();
+    Consumer<LockChange> bound =
+        ApplicationLoader.ofCaller()
+            .listener(change -> context.execute(() -> listener.accept(change)));
     return transport.follow(
             ApiCall.get(events), event -> bound.accept(LockChange.of(event)), parts.listeners())
         ::close;
@@ -592,7 +598,8 @@ public final class Selaras implements AutoCloseable {
 
   /**
    * Sends a job to a queue: a message whose state and result the cluster keeps. Returns when the
-   * service has stored it.
+   * service has stored it. To submit as part of a JTA transaction, use the resource adapter's
+   * {@code QueueConnectionFactory.submit} instead.
    *
    * <pre>{@code
    * Report report = selaras.submit("reports", july).result(Report.class, Duration.ofMinutes(1));
@@ -608,6 +615,7 @@ public final class Selaras implements AutoCloseable {
    */
   public JobHandle submit(String queue, Object message, JobOptions options) {
     locker.checkOpen();
+    jobs.container().beforeSubmit();
     return producer.submit(queue, message, options);
   }
 
@@ -625,6 +633,7 @@ public final class Selaras implements AutoCloseable {
   public <T> List<JobHandle> submitAll(
       String queue, List<? extends T> messages, Function<? super T, JobOptions> options) {
     locker.checkOpen();
+    jobs.container().beforeSubmit();
     return producer.submitAll(queue, messages, options);
   }
 
@@ -736,6 +745,16 @@ public final class Selaras implements AutoCloseable {
   @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
   public Messaging messaging() {
     return messaging;
+  }
+
+  /**
+   * Returns the job calls, for the resource adapter and the CDI extension.
+   *
+   * @hidden This method is internal.
+   */
+  @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+  public JobClient jobClient() {
+    return jobs;
   }
 
   /**

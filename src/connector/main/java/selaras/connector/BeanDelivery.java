@@ -48,14 +48,15 @@ final class BeanDelivery implements Work {
       return;
     }
     HandlerRun run = HandlerRun.ofListener(message, bean.running());
+    BooleanSupplier shouldStop = () -> run.wasStopped(true) || !message.lease().isHeld();
     boolean hasSucceeded;
     try {
-      hasSucceeded = endpoint.deliver(() -> delivered(message), message, run::end);
+      hasSucceeded = endpoint.deliver(() -> delivered(message), message, shouldStop, run::end);
     } finally {
       run.end();
     }
-    if (hasSucceeded && !run.isAborted()) {
-      message.acknowledge();
+    if ((hasSucceeded || message.isResultRefused()) && !run.isAborted()) {
+      message.acknowledge(); // which fails the job if its result was refused
     } else if (endpoint.isLeftToTransaction()) {
       message.abandon();
     } else {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import selaras.client.job.JobOptions;
 import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.TypedProperties;
 
@@ -22,6 +23,7 @@ import selaras.client.messaging.TypedProperties;
  * @param priority from 0 to 9; a message overtakes all waiting ones with a lower priority
  * @param timeToLive the time after which the message is no longer delivered; zero for no limit
  * @param name a later message with this name replaces this one while it waits
+ * @param jobId makes the message a job with this ID
  */
 public record DeliveryOptions(
     Optional<String> key,
@@ -31,7 +33,8 @@ public record DeliveryOptions(
     Map<String, Object> properties,
     int priority,
     Duration timeToLive,
-    Optional<String> name) {
+    Optional<String> name,
+    Optional<String> jobId) {
   private static final DeliveryOptions DEFAULTS =
       new DeliveryOptions(Optional.empty(), Duration.ZERO, Optional.empty());
 
@@ -39,12 +42,26 @@ public record DeliveryOptions(
   public DeliveryOptions {
     Objects.requireNonNull(key, "key");
     Objects.requireNonNull(dedupId, "dedupId");
+    Objects.requireNonNull(jobId, "jobId");
     trace = Map.copyOf(trace);
     properties = TypedProperties.copyOf(properties);
     MessageOptions.check(priority, timeToLive);
     if (delay.isNegative()) {
       throw new IllegalArgumentException("delay: " + delay + "; must not be negative");
     }
+  }
+
+  /** Creates options without a job ID. */
+  public DeliveryOptions(
+      Optional<String> key,
+      Duration delay,
+      Optional<String> dedupId,
+      Map<String, String> trace,
+      Map<String, Object> properties,
+      int priority,
+      Duration timeToLive,
+      Optional<String> name) {
+    this(key, delay, dedupId, trace, properties, priority, timeToLive, name, Optional.empty());
   }
 
   /** Creates options without a name. */
@@ -78,18 +95,19 @@ public record DeliveryOptions(
   /** Returns a copy with a key. */
   public DeliveryOptions withKey(String key) {
     return new DeliveryOptions(
-        Optional.of(key), delay, dedupId, trace, properties, priority, timeToLive, name);
+        Optional.of(key), delay, dedupId, trace, properties, priority, timeToLive, name, jobId);
   }
 
   /** Returns a copy with a delay. */
   public DeliveryOptions withDelay(Duration delay) {
-    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive, name);
+    return new DeliveryOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, name, jobId);
   }
 
   /** Returns a copy with a deduplication id. */
   public DeliveryOptions withDedupId(String dedupId) {
     return new DeliveryOptions(
-        key, delay, Optional.of(dedupId), trace, properties, priority, timeToLive, name);
+        key, delay, Optional.of(dedupId), trace, properties, priority, timeToLive, name, jobId);
   }
 
   /**
@@ -97,7 +115,8 @@ public record DeliveryOptions(
    * the message gets the context of the sending thread.
    */
   public DeliveryOptions withTrace(Map<String, String> trace) {
-    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive, name);
+    return new DeliveryOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, name, jobId);
   }
 
   /**
@@ -120,7 +139,8 @@ public record DeliveryOptions(
         TypedProperties.merged(properties, more),
         priority,
         timeToLive,
-        name);
+        name,
+        jobId);
   }
 
   /**
@@ -129,7 +149,8 @@ public record DeliveryOptions(
    * @throws IllegalArgumentException if it is not from 0 to 9
    */
   public DeliveryOptions withPriority(int priority) {
-    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive, name);
+    return new DeliveryOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, name, jobId);
   }
 
   /**
@@ -139,7 +160,8 @@ public record DeliveryOptions(
    * @throws IllegalArgumentException if it is negative
    */
   public DeliveryOptions withTimeToLive(Duration timeToLive) {
-    return new DeliveryOptions(key, delay, dedupId, trace, properties, priority, timeToLive, name);
+    return new DeliveryOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, name, jobId);
   }
 
   /**
@@ -148,11 +170,37 @@ public record DeliveryOptions(
    */
   public DeliveryOptions withName(String name) {
     return new DeliveryOptions(
-        key, delay, dedupId, trace, properties, priority, timeToLive, Optional.of(name));
+        key, delay, dedupId, trace, properties, priority, timeToLive, Optional.of(name), jobId);
+  }
+
+  /**
+   * Returns a copy with a job ID of your choice. If the queue already has a job with this ID, the
+   * new one is discarded, and the rest of its transaction still commits.
+   */
+  public DeliveryOptions withJobId(String id) {
+    return new DeliveryOptions(
+        key, delay, dedupId, trace, properties, priority, timeToLive, name, Optional.of(id));
+  }
+
+  /** Returns the job ID, or a new one that suits the key and the name. */
+  String jobIdOrRandom() {
+    return new JobOptions(jobId, this::toMessageOptions, Optional.empty())
+        .toMessageOptions()
+        .jobId()
+        .orElseThrow();
   }
 
   MessageOptions toMessageOptions() {
     return new MessageOptions(
-        key, delay, dedupId, trace, properties, priority, timeToLive, OptionalLong.empty(), name);
+        key,
+        delay,
+        dedupId,
+        trace,
+        properties,
+        priority,
+        timeToLive,
+        OptionalLong.empty(),
+        name,
+        jobId);
   }
 }

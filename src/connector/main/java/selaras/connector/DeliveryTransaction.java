@@ -22,6 +22,7 @@ final class DeliveryTransaction extends BranchResource {
   private final TransactedCalls calls;
   private final ThreadTransaction caller;
   private volatile MessageLease message;
+  private volatile boolean commitsResult;
 
   /** The branch of the latest message, or null until the container has started it. */
   private volatile Branch delivery;
@@ -38,11 +39,25 @@ final class DeliveryTransaction extends BranchResource {
   void begin(MessageLease delivered) {
     delivery = null;
     message = delivered;
+    commitsResult = false;
+  }
+
+  /** Makes the outcome of the current job part of its transaction. */
+  void includeResult() {
+    commitsResult = message.jobId().isPresent();
+  }
+
+  /** Makes sure that the current delivery is not committed. */
+  void rollBackOnly() {
+    if (delivery != null) {
+      delivery.fail();
+    }
+    caller.rollBackOnly();
   }
 
   @Override
   protected Branch newBranch(String id) {
-    Branch branch = new DeliveryBranch(id, calls, message);
+    Branch branch = new DeliveryBranch(id, calls, message, commitsResult);
     delivery = branch;
     return branch;
   }
@@ -50,10 +65,12 @@ final class DeliveryTransaction extends BranchResource {
   /**
    * To be called on the thread of the delivery, when the container has begun the transaction. A
    * message with a key is then acknowledged only when the other resources have committed, since the
-   * acknowledgement releases the next message with that key.
+   * acknowledgement releases the next message with that key. So is a job, since whoever sees it
+   * succeed expects to find its rows.
    */
   void hasBegun() {
-    if (delivery != null && message.key().isPresent() && calls.isRecovered()) {
+    boolean isAwaited = message.key().isPresent() || message.jobId().isPresent();
+    if (delivery != null && isAwaited && (commitsResult || calls.isRecovered())) {
       delivery.watch(caller::whenEnded);
     }
   }

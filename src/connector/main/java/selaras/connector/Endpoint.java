@@ -4,6 +4,7 @@ import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.System.Logger.Level;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import selaras.client.handler.FailureText;
 import selaras.client.messaging.MessageLease;
@@ -42,7 +43,7 @@ final class Endpoint implements AutoCloseable {
     MessageEndpoint endpoint = factory.createEndpoint(transaction, CREATION_MILLIS);
     try {
       method.check(endpoint);
-    } catch (UnavailableException e) {
+    } catch (IllegalStateException e) {
       endpoint.release();
       throw e;
     }
@@ -60,16 +61,23 @@ final class Endpoint implements AutoCloseable {
 
   /**
    * Delivers a message, and returns whether it has to be acknowledged now. With a transaction, only
-   * its outcome counts: a container also commits it when a bean throws an application exception.
-   * Without a transaction, the bean has to return normally.
+   * its outcome counts: a container also commits it when a bean throws an application exception,
+   * unless the bean returns results. Without a transaction, the bean has to return normally.
    *
    * @param asJson called only for a bean that takes its result, since it encodes bytes in Base64
    * @param afterBean runs when the bean has returned or thrown, before its transaction ends
    */
-  boolean deliver(Supplier<QueueMessage> asJson, MessageLease lease, Runnable afterBean) {
+  boolean deliver(
+      Supplier<QueueMessage> asJson,
+      MessageLease lease,
+      BooleanSupplier shouldStop,
+      Runnable afterBean) {
     QueueMessage message = method.takesQueueMessage() ? asJson.get() : null;
     if (transaction != null) {
       transaction.begin(lease);
+      if (method.returnsResult()) {
+        transaction.includeResult();
+      }
     }
     usable = false;
     called = false;
@@ -78,8 +86,11 @@ final class Endpoint implements AutoCloseable {
     try {
       endpoint.beforeDelivery(method.method());
       called = true;
-      boolean returned = call(message, lease);
+      boolean returned = call(message, lease, shouldStop);
       afterBean.run();
+      if (transaction != null && method.returnsResult() && (!returned || lease.isResultRefused())) {
+        transaction.rollBackOnly();
+      }
       endpoint.afterDelivery();
       usable = returned;
       return transaction == null ? returned : transaction.isCommitted() && !transaction.isHeld();
@@ -91,12 +102,12 @@ final class Endpoint implements AutoCloseable {
     }
   }
 
-  private boolean call(QueueMessage message, MessageLease lease) {
+  private boolean call(QueueMessage message, MessageLease lease, BooleanSupplier shouldStop) {
     try {
       if (transaction != null) {
         transaction.hasBegun();
       }
-      method.call(endpoint, message, lease);
+      method.invoke(endpoint, message, lease, shouldStop);
       return true;
     } catch (Exception | Error e) {
       thrown = e; // the transaction still has to be ended

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import javax.security.auth.Subject;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import selaras.client.handler.HostContainer;
 import selaras.client.http.Answer;
 import selaras.client.http.NoAnswerException;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
@@ -93,6 +94,10 @@ final class ManagedQueueConnection implements ManagedConnection {
     }
     try {
       branch.send(message);
+      message
+          .options()
+          .jobId()
+          .ifPresent(id -> caller.keep(HostContainer.uncommittedJobKey(message.queue(), id), true));
     } catch (XAException e) {
       throw new ResourceException(e.getMessage());
     }

@@ -69,6 +69,24 @@ public interface QueueConnectionFactory extends Serializable {
   }
 
   /**
+   * Submits a job in the caller's transaction, or immediately if there is none. The job exists if
+   * and only if that transaction commits. Otherwise like {@link #send(String, Object)}.
+   *
+   * @return the job's ID. After the commit, {@code Selaras.job(queue, id)} can read, await or
+   *     cancel the job
+   */
+  default String submit(String queue, Object message) {
+    return submit(queue, message, DeliveryOptions.defaults());
+  }
+
+  /** Submits a job with its own ID or other options; see {@link #submit(String, Object)}. */
+  default String submit(String queue, Object message, DeliveryOptions options) {
+    String id = options.jobIdOrRandom();
+    send(queue, message, options.withJobId(id));
+    return id;
+  }
+
+  /**
    * Sends a message to all queues that are subscribed to a topic; otherwise like {@link
    * #send(String, Object)}.
    */

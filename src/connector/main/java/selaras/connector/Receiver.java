@@ -4,9 +4,11 @@ import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.work.Work;
 import jakarta.resource.spi.work.WorkException;
 import jakarta.resource.spi.work.WorkManager;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import selaras.client.handler.RunningHandlers;
+import selaras.client.http.Backoff;
 import selaras.client.messaging.ConsumeLoop;
 import selaras.client.messaging.Handover;
 import selaras.client.messaging.LoopSettings;
@@ -25,6 +27,9 @@ final class Receiver implements Recipient {
   /** How soon the container is asked again for an endpoint that it has refused. */
   private static final Duration CREATION_PAUSE = Duration.ofSeconds(1);
 
+  /** How long a container may refuse the first endpoint before that is logged as a failure. */
+  private static final Duration DEPLOYMENT_GRACE = Duration.ofMinutes(2);
+
   private static final System.Logger LOG = System.getLogger(Receiver.class.getName());
 
   private final MessageSource source;
@@ -36,6 +41,9 @@ final class Receiver implements Recipient {
   /** Why the latest creation of endpoints has failed, until the loop has asked for room again. */
   private final AtomicReference<Throwable> creationFailure = new AtomicReference<>();
 
+  private final long activated = System.nanoTime();
+  private final Backoff whileDeploying = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
+  private volatile boolean hasDelivered;
   private volatile boolean isCreating;
 
   /**
@@ -82,6 +90,9 @@ final class Receiver implements Recipient {
       if (failure == null && endpoints.wantsMore(BATCH)) {
         isCreating = true;
         source.executor().execute(this::scheduleCreation); // a container may block for a thread
+      } else if (failure instanceof UnavailableException && mayBeDeploying()) {
+        LOG.log(Level.DEBUG, "waiting for the application to start", failure);
+        loop.wakeAfter(whileDeploying.next());
       } else if (failure != null && endpoints.isEmpty()) {
         throw new IllegalStateException("no endpoint: " + failure);
       } else if (failure != null) {
@@ -89,6 +100,15 @@ final class Receiver implements Recipient {
       }
     }
     return Math.min(endpoints.room(unsettled), BATCH);
+  }
+
+  /**
+   * Containers activate a bean before its application has started, and refuse endpoints until then.
+   */
+  private boolean mayBeDeploying() {
+    return !hasDelivered
+        && endpoints.isEmpty()
+        && System.nanoTime() - activated < DEPLOYMENT_GRACE.toNanos();
   }
 
   private void scheduleCreation() {
@@ -125,6 +145,7 @@ final class Receiver implements Recipient {
 
   @Override
   public void start(Handover handover) throws WorkException {
+    hasDelivered = true;
     Endpoint endpoint = endpoints.take();
     handover.ended().thenRun(() -> putBack(endpoint));
     // startWork() of Payara waits forever for a thread, even if it is given a timeout

@@ -51,7 +51,7 @@ class EndpointTest {
             fake("createEndpoint", (any, called, all) -> bean, MessageEndpointFactory.class);
 
     try (Endpoint endpoint = Endpoint.of(container, BeanMethod.of(container), null)) {
-      assertThat(endpoint.deliver(() -> MESSAGE, null, () -> {})).isFalse();
+      assertThat(endpoint.deliver(() -> MESSAGE, null, () -> false, () -> {})).isFalse();
       assertThat(endpoint.failure()).isEqualTo("java.lang.IllegalArgumentException: no item 7");
     }
   }
@@ -69,7 +69,9 @@ class EndpointTest {
         };
 
     try (Endpoint endpoint = Endpoint.of(container, method, null)) {
-      assertThat(endpoint.deliver(() -> fail("the content is encoded"), null, () -> {})).isTrue();
+      assertThat(
+              endpoint.deliver(() -> fail("the content is encoded"), null, () -> false, () -> {}))
+          .isTrue();
     }
   }
 
@@ -108,9 +110,12 @@ class EndpointTest {
                 MessageEndpointFactory.class);
 
     try (Endpoint endpoint = Endpoint.of(container, BeanMethod.of(container), null)) {
-      assertThat(endpoint.deliver(() -> message("{\"id\":7,\"items\":[\"a\"]}"), null, () -> {}))
+      assertThat(
+              endpoint.deliver(
+                  () -> message("{\"id\":7,\"items\":[\"a\"]}"), null, () -> false, () -> {}))
           .isTrue();
-      assertThat(endpoint.deliver(() -> message("{\"id\":\"none\"}"), null, () -> {})).isFalse();
+      assertThat(endpoint.deliver(() -> message("{\"id\":\"none\"}"), null, () -> false, () -> {}))
+          .isFalse();
       assertThat(endpoint.failure()).contains("not a " + Order.class.getName());
     }
     assertThat(orders.got).containsExactly(new Order(7, List.of("a")));

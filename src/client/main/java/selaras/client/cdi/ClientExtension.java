@@ -56,6 +56,7 @@ public class ClientExtension implements Extension {
 
   private boolean hasOwnClient;
   private String user;
+  private volatile JakartaContainer container;
 
   /**
    * Returns whether the application has a client: its own, or one with an address to connect to.
@@ -120,6 +121,7 @@ public class ClientExtension implements Extension {
   }
 
   void addClient(@Observes AfterBeanDiscovery discovered, BeanManager beans) {
+    container = new JakartaContainer(beans);
     if (!hasOwnClient) {
       discovered
           .<Selaras>addBean()
@@ -133,6 +135,7 @@ public class ClientExtension implements Extension {
   private Selaras adopt(Selaras client) {
     if (client != null) {
       clients.add(client);
+      client.jobClient().runIn(container);
     }
     return JakartaTransactions.followedBy(client);
   }

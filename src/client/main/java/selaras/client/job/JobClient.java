@@ -2,6 +2,7 @@ package selaras.client.job;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
@@ -13,11 +14,13 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import selaras.client.exceptions.JobFailedException;
 import selaras.client.exceptions.ResultDroppedException;
+import selaras.client.handler.HostContainer;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.Target;
 import selaras.client.json.PlainJson;
+import selaras.client.json.StrictJson;
 import selaras.client.messaging.Messaging;
 
 /**
@@ -31,6 +34,7 @@ public final class JobClient {
   final WaitSlots waits;
   final Conversions conversions;
   private final Responses responses;
+  private volatile HostContainer container = HostContainer.NONE;
 
   /** How the client converts between the objects of a program and JSON. */
   public record Conversions(
@@ -57,6 +61,20 @@ public final class JobClient {
     call(ApiCall.get(Target.of("/jobs")));
   }
 
+  /** Returns calls over the same connections that have their own converter. */
+  public JobClient with(StrictJson json) {
+    var other = new Conversions(value -> JsonParser.parseString(json.write(value)), json::read);
+    return new JobClient(messaging, other, responses);
+  }
+
+  public void runIn(HostContainer host) {
+    container = host;
+  }
+
+  public HostContainer container() {
+    return container;
+  }
+
   /** Returns the handle of a job, given the successful response for its message. */
   public JobHandle stored(String queue, String id, Answer answer) {
     boolean isDuplicate = answer.body().has("duplicate");
@@ -75,11 +93,13 @@ public final class JobClient {
   public <E extends Exception> JoinHandle join(JoinOptions options, JoinParts.Block<E> block)
       throws E {
     Objects.requireNonNull(block, "block");
+    container.beforeSubmit();
     return new JoinCreation(this, options).run(block);
   }
 
   /** Makes a join of existing jobs, and returns its last step. A failure leaves them alone. */
   public JobHandle after(JoinOptions options, List<? extends JobHandle> earlier) {
+    container.beforeSubmit();
     return new JoinCreation(this, options).runAfter(earlier);
   }
 

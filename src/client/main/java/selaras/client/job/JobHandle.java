@@ -143,6 +143,7 @@ public sealed class JobHandle permits JoinHandle {
   }
 
   void finishSubmission() {
+    calls.container().beforeAccess(queue, id);
     submission.finish();
   }
 

@@ -14,9 +14,20 @@ import selaras.client.messaging.MessageLease;
  */
 public final class DeliveryBranch extends Branch {
   private final MessageLease message;
+  private final boolean commitsResult;
 
   public DeliveryBranch(String id, TransactedCalls calls, MessageLease message) {
+    this(id, calls, message, false);
+  }
+
+  /**
+   * @param commitsResult whether the other resources may commit only if the cluster has accepted
+   *     the job's result
+   */
+  public DeliveryBranch(
+      String id, TransactedCalls calls, MessageLease message, boolean commitsResult) {
     super(id, false, () -> calls, any -> {});
+    this.commitsResult = commitsResult;
     this.message = message;
   }
 
@@ -34,9 +45,16 @@ public final class DeliveryBranch extends Branch {
     return false;
   }
 
-  /** If the container does not recover transactions, a crash would leave the message held. */
+  /**
+   * If the container does not recover transactions, a crash would leave the message held. A result
+   * is prepared regardless, like a message that is sent.
+   */
   @Override
   boolean storeWith(TransactedCalls calls) throws XAException {
+    if (commitsResult) {
+      calls.prepareJob(id(), message);
+      return true;
+    }
     return calls.isRecovered() && calls.prepare(id(), message);
   }
 

@@ -120,6 +120,22 @@ public final class TransactedCalls {
     return true;
   }
 
+  /** Prepares a job's acknowledgement and result. A refused result is noted in the message. */
+  void prepareJob(String id, MessageLease job) throws XAException {
+    TransactedWork work = new TransactedWork();
+    work.add(job, 1);
+    prepare(
+        id,
+        false,
+        work,
+        answer -> {
+          if (job.hasResult() && (answer.status() == 400 || answer.status() == 413)) {
+            job.refuseResult(answer.description());
+          }
+          return answer.isSuccess();
+        });
+  }
+
   private Answer prepare(
       String id, boolean isLocal, TransactedWork work, Predicate<Answer> isAccepted)
       throws XAException {

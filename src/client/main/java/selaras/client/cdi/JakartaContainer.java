@@ -1,0 +1,78 @@
+package selaras.client.cdi;
+
+import jakarta.enterprise.context.control.RequestContextController;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.transaction.Status;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import selaras.client.handler.HandlerContext;
+import selaras.client.handler.HostContainer;
+
+/** Gives an injected client's handlers their application's context, and guards its jobs. */
+final class JakartaContainer implements HostContainer {
+  private static final System.Logger LOG = System.getLogger("selaras.client");
+
+  private final BeanManager beans;
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+  JakartaContainer(BeanManager beans) {
+    this.beans = beans;
+  }
+
+  @Override
+  public HandlerContext captureContext() {
+    HandlerContext application = ContextSnapshot.ofCaller();
+    return task -> application.execute(() -> runAsRequest(task));
+  }
+
+  /** Gives each call its own request scope, as for a message-driven bean. */
+  private void runAsRequest(Runnable task) {
+    Instance<RequestContextController> controllers =
+        beans.createInstance().select(RequestContextController.class);
+    RequestContextController request = controllers.get();
+    request.activate();
+    try {
+      task.run();
+    } finally {
+      request.deactivate();
+      controllers.destroy(request);
+    }
+  }
+
+  @Override
+  public void beforeSubmit() {
+    if (!hasWarned.get() && openTransaction().isPresent() && !hasWarned.getAndSet(true)) {
+      LOG.log(
+          Level.WARNING,
+          "Selaras.submit and Selaras.join are not part of the current JTA transaction: their jobs"
+              + " may start before the commit, and run even after a rollback. Use"
+              + " QueueConnectionFactory.submit instead. This warning is logged only once.");
+    }
+  }
+
+  @Override
+  public void beforeAccess(String queue, String jobId) {
+    Optional<TransactionSynchronizationRegistry> open = openTransaction();
+    if (open.isPresent()
+        && open.get().getResource(HostContainer.uncommittedJobKey(queue, jobId)) != null) {
+      throw new IllegalStateException(
+          "job "
+              + jobId
+              + " of "
+              + queue
+              + " was submitted in the current transaction and does not"
+              + " exist until that commits; return its ID, and use it after the commit");
+    }
+  }
+
+  /** Uses no lambda, which would need Jakarta Transactions even where there is no registry. */
+  private static Optional<TransactionSynchronizationRegistry> openTransaction() {
+    Optional<TransactionSynchronizationRegistry> registry = Registries.find();
+    return registry.isPresent() && registry.get().getTransactionStatus() == Status.STATUS_ACTIVE
+        ? registry
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,30 @@
+package selaras.client.handler;
+
+/** The application server in which a client runs. Implementations are thread-safe. */
+public interface HostContainer {
+  /** Stands in for the container of a standalone application. */
+  HostContainer NONE = new HostContainer() {};
+
+  /** Returns the calling thread's context, in which the handler that it registers will run. */
+  default HandlerContext captureContext() {
+    return HandlerContext.NONE;
+  }
+
+  /** Called before jobs are stored regardless of the caller's transaction. */
+  default void beforeSubmit() {}
+
+  /**
+   * Called before a job is read, awaited or cancelled.
+   *
+   * @throws IllegalStateException if the caller's transaction has yet to commit the job
+   */
+  default void beforeAccess(String queue, String jobId) {}
+
+  /**
+   * Returns the key under which the resource adapter notes a job in its transaction's resources. It
+   * is a string because the adapter and the application each have their own copy of the client.
+   */
+  static String uncommittedJobKey(String queue, String jobId) {
+    return "selaras:uncommitted-job\n" + queue + "\n" + jobId;
+  }
+}

@@ -1,0 +1,2 @@
+/** Message-driven beans that handle jobs. */
+package selaras.connector.job;
