@@ -153,4 +153,9 @@ final class ManualBeansIT {
   void jobs_commitTogetherWithTheirRows() {
     jobs.passesAllChecks(log);
   }
+
+@Test
+void health_includesTheClientsChecks() {
+assertThat(shop.get(1, "/health").text()).contains("selaras-client", "selaras-workers");
+}
 }

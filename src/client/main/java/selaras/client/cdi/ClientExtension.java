@@ -38,14 +38,8 @@ import selaras.client.Selaras;
  */
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public class ClientExtension implements Extension {
-  private static final Set<Class<?>> OURS =
-      Set.of(
-          LockedInterceptor.class,
-          LockedTransactionInterceptor.class,
-          OnOneNodeInterceptor.class,
-          OnOneNodeTransactionInterceptor.class,
-          ServiceCheck.class,
-          WorkersCheck.class);
+/** Listed by name, since the checks cannot be loaded on a server without MicroProfile Health. */
+private static final Set<String> OURS = Set.of(LockedInterceptor.class.getName(), LockedTransactionInterceptor.class.getName(), OnOneNodeInterceptor.class.getName(), OnOneNodeTransactionInterceptor.class.getName(), "selaras.client.cdi.ServiceCheck", "selaras.client.cdi.WorkersCheck");
 
   /** How long running handlers may continue at an undeployment, as for message-driven beans. */
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
@@ -103,7 +97,7 @@ public class ClientExtension implements Extension {
   }
 
   private static boolean isOurs(Class<?> type) {
-    return OURS.contains(type);
+    return OURS.contains(type.getName());
   }
 
   void note(@Observes ProcessBean<?> found) {
