@@ -121,7 +121,8 @@ final class JobApplication implements AutoCloseable {
         this::jobExistsOnlyIfItsRowCommits,
         this::injectedHandlersHaveTheApplicationsContext,
         this::cancellationRollsBack,
-        () -> assertRolledBack(submit("throw"), State.FAILED, "out of paper"),
+        this::checkedExceptionRollsBackAndKeepsItsStackTrace,
+        this::scheduleStartsAJob,
         () -> assertRolledBack(submit("huge"), State.FAILED, "the result cannot be stored"),
         () ->
             assertRolledBack(submit("unserializable"), State.FAILED, "the result cannot be stored"),
@@ -169,6 +170,22 @@ final class JobApplication implements AutoCloseable {
     Eventually.holds("progress is visible", BOUND, () -> job.status().progress().isPresent());
     job.cancel();
     assertRolledBack(job, State.CANCELLED, "cancelled");
+  }
+
+  private void checkedExceptionRollsBackAndKeepsItsStackTrace() {
+    JobHandle job = submit("throw");
+    assertRolledBack(job, State.FAILED, "out of paper");
+    assertThat(node.get(1, "/job/" + job.queue() + "/" + job.id() + "/details").ok().text())
+        .contains("ScriptedJobs.onJob(");
+  }
+
+  private void scheduleStartsAJob() {
+    selaras.schedules().runNow(ScriptedJobs.QUEUE);
+    Eventually.holds(
+        "the scheduled job has succeeded",
+        BOUND,
+        () -> node.get(1, "/schedule/" + ScriptedJobs.QUEUE).text().contains("\"succeeded\""));
+    selaras.schedules().delete(ScriptedJobs.QUEUE);
   }
 
   private void finalStepReadsItsJoin() {

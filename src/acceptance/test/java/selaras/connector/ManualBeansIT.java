@@ -154,8 +154,8 @@ final class ManualBeansIT {
     jobs.passesAllChecks(log);
   }
 
-@Test
-void health_includesTheClientsChecks() {
-assertThat(shop.get(1, "/health").text()).contains("selaras-client", "selaras-workers");
-}
+  @Test
+  void health_includesTheClientsChecks() {
+    assertThat(shop.get(1, "/health").text()).contains("selaras-client", "selaras-workers");
+  }
 }

@@ -75,7 +75,8 @@ final class ActiveBean {
     var nodes = Property.addresses("nodes", properties.nodesOrDefault());
     Supplier<Selaras> client = () -> connections.client(nodes, token, authority);
     open = feed.open(client, () -> connections.after(Duration.ZERO, () -> reopen(current)));
-    BeanDeclarations.of(properties).declare(client, open.queue());
+    BeanDeclarations declared = BeanDeclarations.of(properties);
+    (open.method().returnsResult() ? declared.forJobs() : declared).declare(client, open.queue());
     ActivationSettings settings = ActivationSettings.of(properties, open.queue());
     MessageSource queue = connections.queue(settings, token, authority);
     consumer =

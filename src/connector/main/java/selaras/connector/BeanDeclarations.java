@@ -88,6 +88,11 @@ record BeanDeclarations(
     }
   }
 
+  /** Returns the declarations of a bean that returns results, whose schedule starts jobs. */
+  BeanDeclarations forJobs() {
+    return new BeanDeclarations(pace, schedule.map(ScheduleSpec::asJob), scheduleName);
+  }
+
   /**
    * Sends the declarations to the cluster, if there are any.
    *

@@ -65,6 +65,7 @@ final class BeanDelivery implements Work {
   }
 
   private void returnToQueue(MessageLease message, HandlerRun run) {
+    endpoint.exception().ifPresent(message::noteFailure);
     if (run.timeLimitError().isPresent()) {
       failed(message, run.timeLimitError().get());
     } else if (run.wasStopped(true) || bean.isStopping().getAsBoolean()) {

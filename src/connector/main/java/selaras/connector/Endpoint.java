@@ -4,6 +4,7 @@ import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.System.Logger.Level;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import selaras.client.handler.FailureText;
@@ -120,8 +121,12 @@ final class Endpoint implements AutoCloseable {
    * that of the bean.
    */
   String failure() {
-    Throwable cause = thrown == null ? failure : thrown;
-    return cause == null ? "the transaction was rolled back" : FailureText.ofRootCause(cause);
+    return exception().map(FailureText::ofRootCause).orElse("the transaction was rolled back");
+  }
+
+  /** Returns the exception of the bean, or else of its commit, for the latest message. */
+  Optional<Throwable> exception() {
+    return Optional.ofNullable(thrown == null ? failure : thrown);
   }
 
   /** Returns what the bean has thrown for the latest message, or null. */

@@ -76,14 +76,17 @@ final class InMemoryQueuesTest {
     assertThat(topics.messages("orders")).isEmpty();
   }
 
-@Test
-void submit_returnsTheJobsId_whichDetectsDuplicates() {
-DeliveryOptions ann = DeliveryOptions.defaults().withKey("ann");
-String id = queues.submit("orders", new Order(7), ann);
+  @Test
+  void submit_returnsTheJobsId_whichDetectsDuplicates() {
+    DeliveryOptions ann = DeliveryOptions.defaults().withKey("ann");
+    String id = queues.submit("orders", new Order(7), ann);
 
-assertThat(id).startsWith("{ann}");
-assertThat(queues.submit("orders", new Order(8), ann.withJobId(id).withPriority(9))).isEqualTo(id);
-assertThat(queues.submit("orders", new Order(9), ann)).isNotEqualTo(id);
-assertThat(queues.messages("orders")).extracting(QueueMessage::json).containsExactly("{\"id\":7}", "{\"id\":9}");
-}
+    assertThat(id).startsWith("{ann}");
+    assertThat(queues.submit("orders", new Order(8), ann.withJobId(id).withPriority(9)))
+        .isEqualTo(id);
+    assertThat(queues.submit("orders", new Order(9), ann)).isNotEqualTo(id);
+    assertThat(queues.messages("orders"))
+        .extracting(QueueMessage::json)
+        .containsExactly("{\"id\":7}", "{\"id\":9}");
+  }
 }

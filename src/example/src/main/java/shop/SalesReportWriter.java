@@ -11,7 +11,9 @@ import selaras.connector.job.JobContext;
 import selaras.connector.job.JobListener;
 
 /** Writes a sales report. The row and the job's result commit together, or not at all. */
-@MessageDriven(activationConfig = @ActivationConfigProperty(propertyName = "queue", propertyValue = SalesReports.QUEUE))
+@MessageDriven(
+    activationConfig =
+        @ActivationConfigProperty(propertyName = "queue", propertyValue = SalesReports.QUEUE))
 public class SalesReportWriter implements JobListener<Long> {
   private static final int HOURS = 24;
 

@@ -49,12 +49,13 @@ public class SalesReports {
   public Status status(@PathParam("id") String id) {
     JobHandle job = selaras.job(QUEUE, id);
     JobInfo info = read(job);
-    String text = switch (info.state()) {
-      case SUCCEEDED -> job.result(String.class, Duration.ZERO);
-      case FAILED -> info.error().orElse("");
-      case RUNNING -> info.isCancelRequested() ? "cancelling" : "";
-      default -> "";
-    };
+    String text =
+        switch (info.state()) {
+          case SUCCEEDED -> job.result(String.class, Duration.ZERO);
+          case FAILED -> info.error().orElse("");
+          case RUNNING -> info.isCancelRequested() ? "cancelling" : "";
+          default -> "";
+        };
     return new Status(id, info.state(), info.progress().map(Integer::valueOf).orElse(0), text);
   }
 

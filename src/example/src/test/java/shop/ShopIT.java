@@ -94,18 +94,18 @@ class ShopIT {
     }
   }
 
-@Test
-void salesReport_showsProgress_andCanBeCancelled() {
-String kept = "/api/reports/" + given().post("/api/reports").path("id");
-String cancelled = "/api/reports/" + given().post("/api/reports").path("id");
-await().until(() -> get(cancelled).<Integer>path("percent") > 0);
+  @Test
+  void salesReport_showsProgress_andCanBeCancelled() {
+    String kept = "/api/reports/" + given().post("/api/reports").path("id");
+    String cancelled = "/api/reports/" + given().post("/api/reports").path("id");
+    await().until(() -> get(cancelled).<Integer>path("percent") > 0);
 
-given().delete(cancelled).then().statusCode(200);
+    given().delete(cancelled).then().statusCode(200);
 
-await().until(() -> get(cancelled).<String>path("state"), equalTo("CANCELLED"));
-await().until(() -> get(kept).<String>path("text").startsWith("Orders booked"));
-get("/api/reports/unknown").then().statusCode(404);
-}
+    await().until(() -> get(cancelled).<String>path("state"), equalTo("CANCELLED"));
+    await().until(() -> get(kept).<String>path("text").startsWith("Orders booked"));
+    get("/api/reports/unknown").then().statusCode(404);
+  }
 
   private static ValidatableResponse order(String item) {
     String order = "{\"customer\":\"ann\",\"item\":\"%s\"}".formatted(item);

@@ -10,8 +10,11 @@ import selaras.connector.job.JobListener;
 
 /** Writes a row for each job, and then does what the payload says. */
 @MessageDriven(
-    activationConfig =
-        @ActivationConfigProperty(propertyName = "queue", propertyValue = ScriptedJobs.QUEUE))
+    activationConfig = {
+      @ActivationConfigProperty(propertyName = "queue", propertyValue = ScriptedJobs.QUEUE),
+      @ActivationConfigProperty(propertyName = "schedule", propertyValue = "0 3 29 2 *"),
+      @ActivationConfigProperty(propertyName = "scheduleMessage", propertyValue = "\"scheduled\"")
+    })
 public class ScriptedJobs implements JobListener<String> {
   public static final String QUEUE = "scripted-jobs";
 

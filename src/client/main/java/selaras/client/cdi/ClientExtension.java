@@ -38,8 +38,15 @@ import selaras.client.Selaras;
  */
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public class ClientExtension implements Extension {
-/** Listed by name, since the checks cannot be loaded on a server without MicroProfile Health. */
-private static final Set<String> OURS = Set.of(LockedInterceptor.class.getName(), LockedTransactionInterceptor.class.getName(), OnOneNodeInterceptor.class.getName(), OnOneNodeTransactionInterceptor.class.getName(), "selaras.client.cdi.ServiceCheck", "selaras.client.cdi.WorkersCheck");
+  /** Listed by name, since the checks cannot be loaded on a server without MicroProfile Health. */
+  private static final Set<String> OURS =
+      Set.of(
+          LockedInterceptor.class.getName(),
+          LockedTransactionInterceptor.class.getName(),
+          OnOneNodeInterceptor.class.getName(),
+          OnOneNodeTransactionInterceptor.class.getName(),
+          "selaras.client.cdi.ServiceCheck",
+          "selaras.client.cdi.WorkersCheck");
 
   /** How long running handlers may continue at an undeployment, as for message-driven beans. */
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
