@@ -33,6 +33,7 @@ import selaras.client.job.JobClient;
 import selaras.client.job.JobHandle;
 import selaras.client.job.JobHandler;
 import selaras.client.job.JobOptions;
+import selaras.client.job.JobQuery;
 import selaras.client.job.JoinHandle;
 import selaras.client.job.JoinOptions;
 import selaras.client.job.JoinParts;
@@ -646,6 +647,16 @@ public final class Selaras implements AutoCloseable {
     JoinOptions options = JoinOptions.then(queue, message).withOnlyOnSuccess();
     locker.checkOpen();
     return jobs.after(options, earlier);
+  }
+
+  /** Begins a query that lists or reruns the jobs of a queue. Sends nothing yet. */
+  public JobQuery jobs(String queue) {
+    return new JobQuery(jobs, ClientParts.segment("queue", queue));
+  }
+
+  /** Begins a query that lists the jobs of all queues that this client may look at. */
+  public JobQuery jobs() {
+    return new JobQuery(jobs, "");
   }
 
   /** Returns the handle of a job or a join that any process has sent. Sends nothing yet. */

@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import selaras.client.Options;
 import selaras.client.Selaras;
+import selaras.client.http.Target;
 import selaras.client.queue.ReceivedMessage;
 import selaras.client.schedule.ManagedSchedules;
 import selaras.client.schedule.MissedTimes;
@@ -62,7 +63,17 @@ final class ClientSchedulesIT {
       assertThatThrownBy(() -> schedules.declare(name, jobs.toQueue(name).withKey("k".repeat(250))))
           .hasMessageContaining("shorten them");
       schedules.declare(name, schedules.declare(name, jobs.toQueue(name)).spec());
-      selaras.work(name, 1, Integer.class, (number, job) -> number * 7);
+      selaras.work(
+          name,
+          1,
+          Integer.class,
+          (number, job) -> {
+            if (job.lastCheckpoint(Integer.class).isEmpty()) {
+              job.checkpoint(7);
+              throw new IllegalStateException("first attempt");
+            }
+            return number * job.lastCheckpoint(Integer.class).orElseThrow();
+          });
 
       String id = schedules.runNow(name);
 
@@ -70,6 +81,13 @@ final class ClientSchedulesIT {
       ScheduleStatus.LastRun last = schedules.get(name).orElseThrow().lastJob().orElseThrow();
       assertThat(last.id()).isEqualTo(id);
       assertThat(last.state()).isEqualTo("succeeded");
+      assertThat(
+              TestCluster.shared()
+                  .api()
+                  .get(1, Target.of("/job/{}/{}/details", name, id).toString())
+                  .ok()
+                  .text())
+          .contains("at " + getClass().getName(), ":" + ProcessHandle.current().pid() + "\"");
       schedules.delete(name);
     }
   }

@@ -18,6 +18,7 @@ abstract class ClusterContract
         TemporaryCases,
         TransactionCases,
         JobCases,
+        JobQueryCases,
         JoinCases,
         CacheCases,
         ValueCases,

@@ -142,6 +142,30 @@ public sealed class JobHandle permits JoinHandle {
     return JobInfo.State.of(answer.string("state"));
   }
 
+  /**
+   * Runs a failed job again, as a new job with the same input. Repeating the call returns the same
+   * rerun, as a {@linkplain #isDuplicate duplicate}. For a join, this {@linkplain JoinHandle#rerun
+   * repairs} it. Requires 0.8 nodes.
+   *
+   * @throws RefusedException with status 409 if the job has not failed, or its input is gone
+   */
+  public JobHandle rerun() {
+    return otherRun(ApiCall.post(Target.of("/job/{}/{}/rerun", queue, id)));
+  }
+
+  /**
+   * Looks up the newest {@linkplain #rerun rerun} of this job. Without one, that is the job itself.
+   */
+  public JobHandle latest() {
+    return otherRun(ApiCall.get(Route.JOB.of(queue, id).with("latest", true)));
+  }
+
+  private JobHandle otherRun(ApiCall call) {
+    finishSubmission();
+    Answer answer = calls.call(call);
+    return calls.stored(queue, answer.string("job_id"), answer);
+  }
+
   void finishSubmission() {
     calls.container().beforeAccess(queue, id);
     submission.finish();

@@ -45,6 +45,24 @@ public final class JoinHandle extends JobHandle {
     return calls.job(queue(), id, this::isDuplicate);
   }
 
+  /**
+   * Repairs this join. The new join keeps the results of the successful parts, reruns the other
+   * parts, and then reruns the last step.
+   */
+  @Override
+  public JoinHandle rerun() {
+    return asJoin(super.rerun());
+  }
+
+  @Override
+  public JoinHandle latest() {
+    return asJoin(super.latest());
+  }
+
+  private JoinHandle asJoin(JobHandle run) {
+    return new JoinHandle(calls, run.queue(), run.id(), run.isDuplicate(), Optional.empty());
+  }
+
   /** Returns all parts in the order in which they were added. The stream reads page by page. */
   public Stream<JoinPart> parts() {
     return list("all");

@@ -90,7 +90,9 @@ public final class InMemoryService {
       case "lock", "locks", "semaphore", "unlock" -> lockCalls.call(call, answer, now);
       case "queue" -> queues.call(call, answer, now);
       case "job" -> jobs.call(call, answer, now);
-      case "jobs" -> answer.complete(jobsAreAvailable(call));
+      case "jobs" ->
+          answer.complete(call.path().size() > 1 ? jobs.rerunAll(call, now) : Reply.success());
+      case "job-list" -> answer.complete(jobs.list(call));
       case "join" -> answer.complete(joins.call(call, now));
       case "schedule", "schedules" -> throw Refusal.notInMemory("schedule");
       case "topic" -> answer.complete(topics.call(call, now));
@@ -100,13 +102,6 @@ public final class InMemoryService {
       case "cache-watch" -> watches.call(call, answer, now);
       default -> throw Refusal.notFound(call.path() + " is not a call");
     }
-  }
-
-  private static Reply jobsAreAvailable(CallArguments call) {
-    if (call.path().size() > 1) {
-      throw Refusal.notFound(call.path() + " is not a call");
-    }
-    return Reply.success();
   }
 
   /** Grants what has become possible after a waiting call was cancelled. */

@@ -1,14 +1,17 @@
 package selaras.client.memory;
 
+import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import selaras.client.memory.call.CallArguments;
 import selaras.client.memory.call.Refusal;
 import selaras.client.memory.call.Reply;
+import selaras.client.memory.listing.FilteredJobs;
 
-/** The calls of the HTTP API that read, await, cancel and rerun jobs. Not thread-safe. */
+/** The calls of the HTTP API that list, read, await, cancel and rerun jobs. Not thread-safe. */
 final class JobCalls {
   private static final long HALF_A_DAY = 43_200_000;
 
@@ -45,6 +48,25 @@ final class JobCalls {
       queues.cancelJob(name.queue(), job, EndCause.REQUESTED, now);
       answer.complete(Reply.success(JobReplies.state(name.queue(), job)));
     }
+  }
+
+  Reply list(CallArguments call) {
+    List<String> names = call.optionalName("queue").map(List::of).orElseGet(queues::names);
+    return FilteredJobs.list(call, names.stream().flatMap(this::jobsOf));
+  }
+
+  Reply rerunAll(CallArguments call, long now) {
+    if (call.path().size() != 3 || !call.path().get(2).equals("rerun")) {
+      throw Refusal.notFound(call.path() + " is not a call");
+    }
+    String queue = call.segment(1, "queue");
+    return FilteredJobs.rerun(call, jobsOf(queue), id -> reruns.rerun(new JobKey(queue, id), now));
+  }
+
+  private Stream<JsonObject> jobsOf(String queue) {
+    return queues.find(queue).stream()
+        .flatMap(it -> it.jobs().all().stream())
+        .map(it -> answers.whole(queue, it));
   }
 
   /** Responds to those whose jobs have ended, or who have waited for long enough. */

@@ -147,6 +147,10 @@ final class QueueCalls {
     }
   }
 
+  List<String> names() {
+    return List.copyOf(queues.keySet());
+  }
+
   /** Returns the record of a job, also if its queue was deleted. */
   Optional<JobRecord> job(JobKey name) {
     return find(name.queue())
