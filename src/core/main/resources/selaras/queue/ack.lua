@@ -7,14 +7,23 @@
 local leases = require 'queue/leases'
 
 local known, keep_answer = require('store/answers').recall(args)
+
+-- A plain search is much faster on a long result than a pattern.
+local function results_by_receipt(lines)
+  local results, from = {}, 1
+  while from < #lines do
+    local space, line_end = string.find(lines, ' ', from, true), string.find(lines, '\n', from, true) or #lines + 1
+    if space and space + 1 < line_end then
+      results[string.sub(lines, from, space - 1)] = string.sub(lines, space + 1, line_end - 1)
+    end
+    from = line_end + 1
+  end
+  return results
+end
+
 local runs, tokens, out = {}, {}, {}
 for call = 1, args.calls do
-  local values = args.results and {}
-  if values then
-    for receipt, result in string.gmatch(args.results[call], '(%S+) ([^\n]+)') do
-      values[receipt] = result
-    end
-  end
+  local values = args.results and results_by_receipt(args.results[call])
   out[call] = {}
   for receipt, token, seqs in leases.runs(known[call] and '' or args.receipts[call]) do
     runs[#runs + 1], tokens[#runs + 1] = {receipt = receipt, seqs = seqs, results = out[call], values = values}, token

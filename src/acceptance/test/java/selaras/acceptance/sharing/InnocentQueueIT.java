@@ -85,7 +85,11 @@ final class InnocentQueueIT {
   void emptyQueues() {
     names.forEach(it -> api.post(1, "/queue/purge/" + it, "{\"what\":\"all\"}").ok());
     try (Jedis client = new Jedis(redis.uri())) {
-      names.forEach(it -> client.keys("selaras:q:{" + it + "/*").forEach(client::del));
+      // in one step, since the node would take half a partition for a damaged one
+      names.stream()
+          .map(it -> client.keys("selaras:q:{" + it + "/*").toArray(String[]::new))
+          .filter(keys -> keys.length > 0)
+          .forEach(client::unlink);
       hoarder.release(client);
     }
     names.clear();

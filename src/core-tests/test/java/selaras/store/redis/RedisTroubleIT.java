@@ -87,17 +87,25 @@ class RedisTroubleIT {
 
   /** Sends more than the system buffers for a connection, so that writes block. */
   @Test
-  void largeCall_getsTimeForItsSize_andTheNextSmallOneDoesNot() {
+  void largeCall_getsTimeForItsSize_andCallsBehindItGetBoundedExtraTime() {
     String slow =
-        "local t = redis.call('TIME')[1] + 2 repeat until redis.call('TIME')[1] + 0 >= t return #ARGV[1]";
+        """
+        local function now() local time = redis.call('TIME') return time[1] + time[2] / 1e6 end
+        local done = now() + 0.8
+        repeat until now() >= done
+        return #ARGV[1]""";
     try (RealRedis redis = RealRedis.inMemory();
         RedisStore store = store(redis.uri().toString(), 0)) {
       List<String> key = List.of("k");
       Object length = store.call(it -> it.eval(slow, key, List.of("x".repeat(16 << 20))));
 
       assertThat(length).isEqualTo(16L << 20);
-      assertThatThrownBy(() -> store.call(it -> it.eval(slow, key, List.of("x"))))
-          .hasMessage("Redis does not answer");
+      assertThat(store.<Object>call(it -> it.eval(slow, key, List.of("x")))).isEqualTo(1L);
+      redis.pause();
+      assertThat(CompletableFuture.runAsync(() -> set(store, "x"), Thread::startVirtualThread))
+          .failsWithin(BOUND)
+          .withThrowableThat()
+          .withMessageContaining("Redis does not answer");
     }
   }
 

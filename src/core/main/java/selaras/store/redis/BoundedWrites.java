@@ -27,13 +27,11 @@ final class BoundedWrites implements AutoCloseable {
   /** The bytes of a round trip for which its replies get one timeout. */
   private static final int STORED_PART_BYTES = 1 << 20;
 
-  private final Duration timeout;
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().daemon().name("redis-writes").factory());
 
-  BoundedWrites(Duration timeout) {
-    this.timeout = timeout;
+  BoundedWrites() {
     timer.setRemoveOnCancelPolicy(true);
   }
 
@@ -65,7 +63,7 @@ final class BoundedWrites implements AutoCloseable {
    *
    * @param bytes the size of what is written
    */
-  void write(Connection connection, long bytes, Runnable write) {
+  void write(Connection connection, Duration timeout, long bytes, Runnable write) {
     long millis = timeout.toMillis() * (1 + bytes / PART_BYTES);
     Future<?> end = timer.schedule(() -> close(connection), millis, TimeUnit.MILLISECONDS);
     try {

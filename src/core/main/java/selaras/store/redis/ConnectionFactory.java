@@ -70,7 +70,7 @@ final class ConnectionFactory implements AutoCloseable {
     this.losses = losses;
     this.callbacks = callbacks;
     this.config = config(settings.login(), settings.timeout());
-    this.writes = new BoundedWrites(settings.timeout());
+    this.writes = new BoundedWrites();
   }
 
   private Acknowledgement acknowledgement() {

@@ -21,6 +21,7 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
+import selaras.store.BulkAllowance;
 import selaras.store.Polling;
 import selaras.store.redis.RoundTrip.Poll;
 import selaras.store.redis.RoundTrip.Sending;
@@ -64,6 +65,7 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
   private final ConnectionFactory shared;
   private final Acknowledgement acknowledgement;
   private final ServerScripts scripts;
+  private final BulkAllowance allowance;
 
   /** Whether the last call failed, judged by its outcome. Each change is logged once. */
   private final AtomicBoolean isLost = new AtomicBoolean();
@@ -88,6 +90,7 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
     this.shared = shared;
     this.acknowledgement = acknowledgement;
     this.scripts = new ServerScripts(address.toString());
+    this.allowance = new BulkAllowance(shared.timeout(), System::nanoTime);
   }
 
   HostAndPort address() {
@@ -127,12 +130,14 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
   @Override
   Object run(Sending what, Duration timeout) throws TimeoutException {
     return super.run(
-        Polling.isActive() && !(what instanceof Poll) ? new Poll(what) : what, timeout);
+        Polling.isActive() && !(what instanceof Poll) ? new Poll(what) : what,
+        allowance.extend(timeout));
   }
 
   @Override
   List<CompletableFuture<Object>> begin(List<? extends Sending> all, Duration timeout) {
-    return super.begin(Polling.isActive() ? all.stream().map(Poll::new).toList() : all, timeout);
+    return super.begin(
+        Polling.isActive() ? all.stream().map(Poll::new).toList() : all, allowance.extend(timeout));
   }
 
   @Override
@@ -196,7 +201,9 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
   }
 
   private List<Object> replies(Connection connection, List<CommandArguments> commands) {
+    long start = System.nanoTime();
     List<Object> replies = exchange(connection, commands);
+    allowance.answeredAfter(System.nanoTime() - start, () -> bytesIn(commands) + bytesIn(replies));
     for (Object reply : replies) {
       if (reply instanceof JedisDataException error && FailureTranslator.isFromReplica(error)) {
         closeConnections(error.getMessage());
@@ -206,9 +213,18 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
     return replies;
   }
 
+  private static long bytesIn(Object commandOrReply) {
+    return switch (commandOrReply) {
+      case CommandArguments command -> BoundedWrites.bytesOf(command);
+      case List<?> parts -> parts.stream().mapToLong(RedisServer::bytesIn).sum();
+      case byte[] bytes -> bytes.length;
+      case null, default -> 0;
+    };
+  }
+
   private List<Object> exchange(Connection connection, List<CommandArguments> commands) {
     write(connection, commands);
-    Duration time = BoundedWrites.timeForReplies(commands, shared.timeout());
+    Duration time = allowance.extend(BoundedWrites.timeForReplies(commands, shared.timeout()));
     return time.equals(shared.timeout())
         ? connection.getMany(commands.size())
         : readWithin(time, connection, commands.size());
@@ -229,17 +245,18 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
 
   private void write(Connection connection, List<CommandArguments> commands) {
     long all = 0;
+    Duration time = allowance.extend(shared.timeout());
     for (CommandArguments command : commands) {
       long bytes = BoundedWrites.bytesOf(command);
       all += bytes;
       if (all <= ALWAYS_BUFFERED) {
         connection.sendCommand(command);
       } else {
-        shared.writes.write(connection, bytes, () -> connection.sendCommand(command));
+        shared.writes.write(connection, time, bytes, () -> connection.sendCommand(command));
       }
     }
     if (all > ALWAYS_BUFFERED) {
-      shared.writes.write(connection, 0, () -> connection.getMany(0)); // flushes the buffer
+      shared.writes.write(connection, time, 0, () -> connection.getMany(0)); // flushes the buffer
     }
   }
 

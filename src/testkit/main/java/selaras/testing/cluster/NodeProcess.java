@@ -174,11 +174,11 @@ public final class NodeProcess implements AutoCloseable {
     }
   }
 
-  /** Kills the process (SIGKILL) and waits until it has ended. */
   public long liveHeapBytes() {
     return Processes.liveHeapBytes(process.pid());
   }
 
+  /** Kills the process (SIGKILL) and waits until it has ended. */
   @Override
   public void close() {
     process.destroyForcibly();
