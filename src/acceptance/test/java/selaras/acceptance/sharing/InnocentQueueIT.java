@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -46,8 +47,6 @@ import selaras.testing.neighbour.RealRedis;
 final class InnocentQueueIT {
   private static final int REDIS_BYTES = 40 << 20;
   private static final int DEEDS = Integer.getInteger("selaras.innocent.deeds", 4);
-  private static final long SEED =
-      Long.getLong("selaras.innocent.seed", ThreadLocalRandom.current().nextInt(1_000_000));
   private static final List<String> DEFINITIONS =
       List.of(
           "\"partitions\":1",
@@ -67,6 +66,7 @@ final class InnocentQueueIT {
   private final Hoarder hoarder = new Hoarder(api, REDIS_BYTES);
   private NodeProcess node;
   private int innocentJobs;
+  private long seed = Long.getLong("selaras.innocent.seed", 214_277);
 
   @BeforeAll
   void start() {
@@ -105,7 +105,7 @@ final class InnocentQueueIT {
 
   private BadQueue bad(String name, String definition) {
     names.add(name);
-    return new BadQueue(api, name, definition, SEED + names.size());
+    return new BadQueue(api, name, definition, seed + names.size());
   }
 
   private BadQueue bad(String name, String members, int resultBytes) {
@@ -279,10 +279,21 @@ final class InnocentQueueIT {
     }
   }
 
+  @Tag("release")
+  @RepeatedTest(3)
+  void randomDeeds_withNewSeeds_leaveTheInnocentOneServed() {
+    seed = ThreadLocalRandom.current().nextInt(1_000_000);
+    endureRandomDeeds();
+  }
+
   @Test
   void randomDeeds_ofSeveralQueues_leaveTheInnocentOneServed() {
-    System.out.println("The seed is " + SEED + ", and the log is in " + home);
-    var random = new Random(SEED);
+    endureRandomDeeds();
+  }
+
+  private void endureRandomDeeds() {
+    System.out.println("The seed is " + seed + ", and the log is in " + home);
+    var random = new Random(seed);
     bad("letters", "{}");
     List<Runnable> deeds = new ArrayList<>();
     for (int n = 0; n < 6; n++) {
