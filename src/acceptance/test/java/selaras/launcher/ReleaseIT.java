@@ -54,6 +54,8 @@ final class ReleaseIT {
         assertThat(api.post(1, "/lock", "{\"resource_id\":\"r\",\"holder_id\":\"h\"}").status())
             .isEqualTo(200);
         assertThat(api.get(1, "/health/locks").status()).isEqualTo(200);
+        assertThat(hasClassArchive(release)).as("the first start waited for the archive").isFalse();
+        Eventually.holds("the class archive is recorded", START, () -> hasClassArchive(release));
       } finally {
         node.destroy();
       }
@@ -83,6 +85,10 @@ final class ReleaseIT {
     }
     assertThat(node.exitValue()).isEqualTo(1);
     return Files.readString(release.resolve("run.log"));
+  }
+
+  private static boolean hasClassArchive(Path release) {
+    return release.resolve("server").toFile().list((in, name) -> name.endsWith(".jsa")).length > 0;
   }
 
   private static boolean isReady(Path release) {
