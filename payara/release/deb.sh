@@ -39,12 +39,8 @@ copyright >$root/usr/share/doc/selaras/copyright
 changelog | gzip -9n >$root/usr/share/doc/selaras/changelog.gz
 mkdir -p $root/usr/share/bash-completion/completions
 "$release/bin/selaras" completion | sed 1d >$root/usr/share/bash-completion/completions/selaras
-<<<<<<< Updated upstream
 rm -r $root/usr/share/selaras/server/redis          # the package is for all architectures
-rm -r $root/usr/share/selaras/conf $root/usr/share/selaras/systemd
-=======
 rm -rf $root/usr/share/selaras/{conf,systemd,docker,.dockerignore}
->>>>>>> Stashed changes
 ln -s /etc/selaras $root/usr/share/selaras/conf     # where the command looks for the settings outside the service
 ln -s ../share/selaras/bin/selaras $root/usr/bin/selaras
 cp payara/release/debian/* $root/DEBIAN/

@@ -32,7 +32,7 @@ save pause:test '{"Entrypoint":["/bin/sleep","infinity"]}'
 
 mapfile -t programs < <(dpkg -L coreutils bash grep sed findutils | grep -E '^(/usr)?/bin/')
 for program in sh awk ps flock setsid getent redis-{server,cli,check-aof,check-rdb}; do
-  programs+=("$(command -v $program)")
+  programs+=("$(command -v "$program")")
 done
 copy_programs "${programs[@]}"
 copy_libraries_of "$JAVA_HOME/lib/server/libjvm.so"
