@@ -773,6 +773,8 @@ paths:
                 error: {type: string, description: "why the message has failed; its dead letter shows the first 1,000 characters of the latest error"}
                 untried: {type: boolean, default: false, description: the message was not processed; it returns to its place and this delivery is not counted}
                 poll_id: {$ref: "#/components/schemas/Name"}
+                stack_trace: {type: string, description: "kept with a job's failed attempt, and shortened to 4,096 bytes"}
+                worker: {type: string, description: "who has run that attempt, such as host:pid; shortened to 100 bytes"}
                 excused: {type: boolean, default: false, description: "the failure was not the fault of the message; it is redelivered immediately, and this delivery does not count towards max_deliveries"}
                 consumer: {type: string, description: "with poll_id: as in that call"}
                 takeover: {type: boolean, default: false, description: "with poll_id: as in that call"}
@@ -1545,6 +1547,124 @@ paths:
                 created_at: 1772442847000, started_at: 1772442847020, ended_at: 1772442851300}
         "404": {$ref: "#/components/responses/NotFound"}
         "429": {$ref: "#/components/responses/TooMany"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /job-list:
+    get:
+      tags: [job]
+      operationId: listJobs
+      summary: List the jobs that match a filter, newest first
+      description: >-
+        For the role reader. By default it lists all finished jobs. A search stops after about a second, so a
+        response can be short or empty and still have next.
+      parameters:
+        - {$ref: "#/components/parameters/jobs_queue"}
+        - {$ref: "#/components/parameters/jobs_state"}
+        - {$ref: "#/components/parameters/jobs_since"}
+        - {$ref: "#/components/parameters/jobs_until"}
+        - {$ref: "#/components/parameters/jobs_id_prefix"}
+        - {$ref: "#/components/parameters/jobs_error"}
+        - {$ref: "#/components/parameters/jobs_error_group"}
+        - {$ref: "#/components/parameters/jobs_after"}
+        - {name: max, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 50}}
+      responses:
+        "200":
+          description: The jobs, without their results
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, jobs]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  jobs: {type: array, items: {$ref: "#/components/schemas/Job"}}
+                  next: {type: string, description: the cursor with which to continue; absent at the end}
+              example: {success: true, jobs: [{queue: reports, job_id: july, state: failed, error: disk full, deliveries: 5, created_at: 1772442847000}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /job-list/errors:
+    get:
+      tags: [job]
+      operationId: groupJobErrors
+      summary: Group the jobs that match a filter by queue and error
+      description: >-
+        For the role reader. By default it groups the failed jobs. If the response has next, its counts are partial.
+      parameters:
+        - {$ref: "#/components/parameters/jobs_queue"}
+        - {$ref: "#/components/parameters/jobs_state"}
+        - {$ref: "#/components/parameters/jobs_since"}
+        - {$ref: "#/components/parameters/jobs_until"}
+        - {$ref: "#/components/parameters/jobs_id_prefix"}
+        - {$ref: "#/components/parameters/jobs_error"}
+        - {$ref: "#/components/parameters/jobs_error_group"}
+        - {$ref: "#/components/parameters/jobs_after"}
+      responses:
+        "200":
+          description: The groups, largest first
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, groups]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  groups: {type: array, items: {$ref: "#/components/schemas/ErrorGroup"}}
+                  next: {type: string, description: the cursor with which to continue; absent at the end}
+              example: {success: true, groups: [{queue: reports, error_group: 5f1c09d2b7a4e863, error: disk full, job_id: july, count: 5000,
+                rerun_count: 0, first_at: 1772442847000, last_at: 1772442907000}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /jobs/{queue}/stats:
+    parameters: [{$ref: "#/components/parameters/job_queue"}]
+    get:
+      tags: [job]
+      operationId: showJobStats
+      summary: Show a queue's jobs by outcome, and how long they wait and run
+      description: >-
+        For the role reader. The percentiles cover up to 1,000 of the latest jobs that succeeded or failed.
+      responses:
+        "200":
+          description: The statistics
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, queue, succeeded, failed, cancelled, expired, sampled]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  queue: {type: string}
+                  succeeded: {type: integer, format: int64}
+                  failed: {type: integer, format: int64}
+                  cancelled: {type: integer, format: int64}
+                  expired: {type: integer, format: int64}
+                  sampled: {type: integer, description: the number of jobs behind the percentiles}
+                  waited_ms: {$ref: "#/components/schemas/Percentiles"}
+                  ran_ms: {$ref: "#/components/schemas/Percentiles"}
+              example: {success: true, queue: reports, succeeded: 97, failed: 3, cancelled: 0, expired: 0, sampled: 100,
+                waited_ms: {p50: 4, p95: 20, p99: 31}, ran_ms: {p50: 900, p95: 4280, p99: 5100}}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+  /job/{queue}/{job_id}/details:
+    parameters: [{$ref: "#/components/parameters/job_queue"}, {$ref: "#/components/parameters/job_id"}]
+    get:
+      tags: [job]
+      operationId: showJobDetails
+      summary: Show a job with its input and its failed attempts
+      description: >-
+        For the role reader. A limited caller needs permission to look at the queue, even for its own job.
+      responses:
+        "200":
+          description: The job
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Job"}
+              example: {success: true, queue: reports, job_id: july, state: failed, deliveries: 1, created_at: 1772442847000, input_missing: gone,
+                attempts: [{attempt: 1, started_at: 1772442847020, ended_at: 1772442851300, worker: "app-1:4711", error: disk full}]}
+        "404": {$ref: "#/components/responses/NotFound"}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
@@ -3485,6 +3605,14 @@ components:
     resource_id: {name: resource_id, in: path, required: true, description: slashes allowed, schema: {$ref: "#/components/schemas/Name"}, example: file1}
     session_id: {name: session_id, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: 153ec5b7b11867cc694025a78e9a0f41}
     queue: {name: queue, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: orders}
+    jobs_queue: {name: queue, in: query, description: "by default, all queues that the caller may look at", schema: {type: string}}
+    jobs_state: {name: state, in: query, description: "a comma-separated list of states", schema: {type: string}}
+    jobs_since: {name: since, in: query, description: "the earliest ended_at, or created_at of an unfinished job", schema: {type: integer, format: int64, minimum: 0}}
+    jobs_until: {name: until, in: query, description: "the latest such time", schema: {type: integer, format: int64, minimum: 0}}
+    jobs_id_prefix: {name: id_prefix, in: query, description: "the start of the job id", schema: {type: string}}
+    jobs_error: {name: error, in: query, description: "text in the error, ignoring case", schema: {type: string}}
+    jobs_error_group: {name: error_group, in: query, description: "the key of a group of errors", schema: {type: string}}
+    jobs_after: {name: after, in: query, description: "next of the previous response", schema: {type: string}}
     job_queue: {name: queue, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: reports}
     job_id: {name: job_id, in: path, required: true, description: a slash must be encoded, schema: {$ref: "#/components/schemas/Name"}, example: july}
     join_id: {name: join_id, in: path, required: true, description: a slash must be encoded, schema: {$ref: "#/components/schemas/Name"}, example: all-pages}
@@ -3893,7 +4021,39 @@ components:
             deadline_at: {type: integer, format: int64}
             changed_at: {type: integer, format: int64, description: "when it was sealed, or a part was last added or has last ended"}
             job_id: {type: string, description: that of its message}
+        waited_ms: {type: integer, format: int64, description: "in listings and details: the time until its first delivery"}
+        ran_ms: {type: integer, format: int64, description: "in listings and details: the time from its last delivery to its end"}
+        worker: {type: string, description: "in details: the consumer that is running it"}
+        attempts: {type: array, description: "in details: the last five failed attempts, newest first", items: {$ref: "#/components/schemas/JobAttempt"}}
+        input: {$ref: "#/components/schemas/InspectedMessage"}
+        input_queue: {type: string, description: "in details: the queue that has the input, which may be a dead-letter queue"}
+        input_missing: {type: string, enum: [gone, none, forbidden, unavailable], description: "in details: why there is no input"}
         still_ms: {type: integer, format: int64, description: "only in the list of joins: the time since changed_at"}
+    JobAttempt:
+      type: object
+      required: [attempt, started_at, ended_at, error]
+      properties:
+        attempt: {type: integer, description: the number of the delivery}
+        started_at: {type: integer, format: int64}
+        ended_at: {type: integer, format: int64}
+        worker: {type: string}
+        error: {type: string}
+        stack_trace: {type: string}
+    ErrorGroup:
+      type: object
+      required: [queue, error_group, error, job_id, count, rerun_count, first_at, last_at]
+      properties:
+        queue: {type: string}
+        error_group: {type: string, description: selects these jobs in a filter}
+        error: {type: string, description: that of the newest job}
+        job_id: {type: string, description: the newest job}
+        count: {type: integer, format: int64}
+        rerun_count: {type: integer, format: int64, description: how many of them have been rerun}
+        first_at: {type: integer, format: int64}
+        last_at: {type: integer, format: int64}
+    Percentiles:
+      type: object
+      properties: {p50: {type: integer, format: int64}, p95: {type: integer, format: int64}, p99: {type: integer, format: int64}}
     JobChanged:
       type: object
       required: [success, queue, job_id, state]
