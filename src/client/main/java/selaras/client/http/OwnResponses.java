@@ -30,7 +30,7 @@ final class OwnResponses {
           entry("queue", List.of("queue")),
           entry("queues", List.of("queues", "queue")),
           entry("job", List.of("job_id")),
-          entry("jobs", List.of("jobs", "sampled")),
+          entry("jobs", List.of("jobs", "sampled", "rerun")),
           entry("job-list", List.of("jobs", "groups")),
           entry("join", List.of("job_id")),
           entry("joins", List.of("joins")),
