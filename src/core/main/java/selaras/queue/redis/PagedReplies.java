@@ -4,9 +4,11 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -53,15 +55,21 @@ public record PagedReplies(PagedTexts texts) {
    * the page is completed first.
    */
   CompletableFuture<Object> byId(Partition partition, Supplier<CompletableFuture<Object>> call) {
+    return byId(partition, call, new HashSet<>());
+  }
+
+  /** A call that names several messages may need several pages completed, each once. */
+  private CompletableFuture<Object> byId(
+      Partition partition, Supplier<CompletableFuture<Object>> call, Set<String> completed) {
     return call.get()
         .exceptionallyCompose(
             failure -> {
               Matcher old =
                   OLD_INDEX.matcher(String.valueOf(Futures.causeOf(failure).getMessage()));
-              return old.lookingAt()
+              return old.lookingAt() && completed.add(old.group(1))
                   ? texts
                       .completeIndex(partition, new PageName(old.group(1)))
-                      .thenCompose(done -> call.get())
+                      .thenCompose(done -> byId(partition, call, completed))
                   : CompletableFuture.failedFuture(failure);
             });
   }
