@@ -56,6 +56,7 @@ export interface JobName {
 /** @internal What a node says of a job. */
 export interface JobRecord extends Pick<JobStatus, "queue" | "state" | "reason" | "progress" | "result" | "error"> {
   job_id: string;
+  message_id?: string;
   cancel_requested?: boolean;
   deliveries: number;
   created_at: number;

@@ -176,8 +176,8 @@ export async function runJoinOf(jobs: Jobs, message: JobMessage, joinId: string 
     const what = found ? "several joins; choose one with joinId" : `no join${joinId ? ` ${joinId}` : ""}`;
     throw new TypeError(`the job ${id} of "${queue}" is a part of ${what}`);
   }
-  // The time tells this job from an earlier one with its id.
-  const ids = new PartIds([found.queue, found.job_id, queue, id, String(record.created_at)]);
+  // The random end of the message id is the same in a rerun, but not in a later job with the same id.
+  const ids = new PartIds([queue, record.message_id?.split("-").pop() ?? id]);
   const join = new Join(jobs, { queue: found.queue, id: found.job_id }, ids);
   await join.fill(work);
   return join;

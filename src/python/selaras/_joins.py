@@ -162,8 +162,8 @@ def reopen(jobs: Jobs, message: Message, join_id: str | None) -> Join:
         what = "several joins; choose one with join_id" if joins else f"no join{f' {join_id}' if join_id else ''}"
         raise ValueError(f"the job {message.job_id} of {message.queue!r} is a part of {what}")
     name = NamedJob(joins[0]["queue"], joins[0]["job_id"], False)
-    # The time tells this job from an earlier one with its id.
-    scope = [name.queue, name.id, message.queue, message.job_id, str(record["created_at"])]
+    # The random end of the message id is the same in a rerun, but not in a later job with the same id.
+    scope = [message.queue, record.get("message_id", "").rpartition("-")[2] or message.job_id]
     return Join(jobs, name, PartIds(scope))
 
 

@@ -408,4 +408,21 @@ final class MovingIT {
     }
     cli.run(command).ok();
   }
+
+  @Test
+  void movedLastStep_keepsItsJoinBeyondTheRetention() {
+    api.send("PUT", 1, "/queue/" + from, "application/json", "{\"job_retention_ms\":5000}").ok();
+    api.send("PUT", 1, "/queue/" + to, "application/json", "{}").ok();
+    String join = "/join/" + from + "/j";
+    api.send("PUT", 1, join, "application/json", "{\"message\":1,\"job_id\":\"then\"}").ok();
+    api.post(1, join + "/seal", "").ok();
+
+    cli.run("queue", "move", from, to).ok();
+
+    Eventually.holds(
+        "the record of the moved step has expired",
+        Duration.ofSeconds(30),
+        () -> api.get(1, "/job/" + from + "/then").status() == 404);
+    api.get(1, join + "/parts").ok();
+  }
 }

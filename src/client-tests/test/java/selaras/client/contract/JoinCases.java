@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -322,5 +323,30 @@ interface JoinCases extends ContractCluster {
 
     two().work(name("first"), 1, String.class, (text, job) -> text);
     assertThat(waiting.result(String.class, WAIT)).isEqualTo("a");
+  }
+
+  @Test
+  default void rerunPart_addsNoPartTwice() {
+    one().queue(name("roots")).define(QueueSettings.defaults().withMaxDeliveries(1));
+    AtomicBoolean isFixed = new AtomicBoolean();
+    two().work(name("leaves"), 1, String.class, (leaf, job) -> null);
+    two()
+        .work(
+            name("roots"),
+            1,
+            String.class,
+            (root, job) -> {
+              job.join().submit(name("leaves"), "leaf").await(WAIT);
+              if (!isFixed.get()) {
+                throw new IllegalStateException("broken");
+              }
+              return null;
+            });
+    JoinHandle join =
+        one().join(JoinOptions.in(name("joins")), parts -> parts.submit(name("roots"), "root"));
+    join.await(WAIT);
+    isFixed.set(true);
+
+    assertThat(join.rerun().await(WAIT).parts()).contains(new PartCounts(2, 2, 0, 0, 0));
   }
 }

@@ -133,10 +133,13 @@ public final class JobDelivery implements RunningJob {
     if (hasEnded) {
       throw new IllegalStateException("the handler of " + message + " has ended");
     }
-    // the id of the message tells this job from an earlier one with the same id
+    // the random end of a job's message id is the same in a rerun, but not in a later job
+    String origin =
+        id().isPresent()
+            ? message.queue() + " " + message.id().substring(message.id().lastIndexOf('-'))
+            : " " + message;
     return joins.computeIfAbsent(
-        List.of(queue, id),
-        any -> new JoinParts(calls.join(queue, id), id().orElse("") + " " + message));
+        List.of(queue, id), any -> new JoinParts(calls.join(queue, id), origin));
   }
 
   @Override

@@ -26,7 +26,7 @@ final class JobBook {
   private long deleted = Long.MIN_VALUE;
 
   /** The rerun of a job, and the lineage of the message that it was made of. */
-  private record NextRun(String id, Object lineage) {}
+  private record NextRun(String id, String lineage) {}
 
   /** Both are kept as long as the record of the job or of its latest run. */
   private final Map<String, NextRun> nextRuns = new HashMap<>();
@@ -86,7 +86,7 @@ final class JobBook {
   }
 
   /** Links a job to a new id, which it returns. */
-  String addRun(String id, Object lineage) {
+  String addRun(String id, String lineage) {
     String next = rerunId(id);
     nextRuns.put(id, new NextRun(next, lineage));
     previousRuns.put(next, id);

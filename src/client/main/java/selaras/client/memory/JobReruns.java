@@ -161,7 +161,7 @@ final class JobReruns {
   private void repair(InMemoryJoin failed, long now) {
     JobBook book = failed.job.book;
     String queue = failed.name.queue();
-    var name = new JobKey(queue, book.addRun(failed.job.id, failed));
+    var name = new JobKey(queue, book.addRun(failed.job.id, ""));
     Optional<String> lastStep = lastStepOf(failed);
     lastStep.ifPresent(id -> discardLetter(new JobKey(queue, id), now));
     InMemoryJoin.Terms terms = failed.terms;

@@ -45,10 +45,10 @@ final class MessageContent {
   private final Optional<String> origin;
 
   /** The same for all messages that moves, redrives and reruns make of one that was sent. */
-  final Object lineage;
+  final String lineage;
 
   private MessageContent(
-      CallArguments sent, long expires, Optional<String> origin, Object lineage) {
+      CallArguments sent, long expires, Optional<String> origin, String lineage) {
     this.lineage = lineage;
     if (!sent.members().has("message")) {
       throw Refusal.badMember("message", "is required");
@@ -75,10 +75,10 @@ final class MessageContent {
   }
 
   static MessageContent ofAnySize(CallArguments call, long now) {
-    return ofAnySize(call, now, new Object());
+    return ofAnySize(call, now, StoredMessage.randomDigits());
   }
 
-  private static MessageContent ofAnySize(CallArguments call, long now, Object lineage) {
+  private static MessageContent ofAnySize(CallArguments call, long now, String lineage) {
     long life = call.number("ttl_ms", 0, 0, LONGEST_LIFE);
     var content =
         new MessageContent(

@@ -101,8 +101,7 @@ final class StoredMessage {
         "0-"
             + sequence
             + "-"
-            + (content.jobId().isPresent() ? JobArguments.MARK : "")
-            + randomDigits();
+            + (content.jobId().isPresent() ? JobArguments.MARK + content.lineage : randomDigits());
     this.sequence = sequence;
     this.key = content.key();
     this.name = content.name();
@@ -112,7 +111,7 @@ final class StoredMessage {
     this.due = content.delayMillis() == 0 ? 0 : now + content.delayMillis();
   }
 
-  private static String randomDigits() {
+  static String randomDigits() {
     return UUID.randomUUID().toString().substring(24);
   }
 
