@@ -68,7 +68,7 @@ monitoring:
   # Has a reader's token in the key "token".
   tokenSecret: ""
   interval: 15s
-  # The alerts cover all clusters that a Prometheus scrapes, so enable them for only one release.
+  # The standard alerts cover all clusters that a Prometheus scrapes, so enable them for only one release.
   alerts: true
   # The labels by which your Prometheus selects monitors and rules.
   labels: {}

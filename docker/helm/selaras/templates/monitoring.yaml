@@ -1,4 +1,6 @@
 {{- if .Values.monitoring.enabled -}}
+{{- /* The alerts select jobs whose names start with selaras. */ -}}
+{{- $job := print (hasPrefix "selaras" .Release.Name | ternary "" "selaras-") .Release.Name -}}
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -24,9 +26,26 @@ spec:
           name: {{ required "monitoring.enabled needs monitoring.tokenSecret" .Values.monitoring.tokenSecret | quote }}
           key: token
       relabelings:
-        # The alerts select jobs whose names start with selaras.
-        - {action: replace, targetLabel: job, replacement: {{ if not (hasPrefix "selaras" .Release.Name) }}selaras-{{ end }}{{ .Release.Name }}}
+        - {action: replace, targetLabel: job, replacement: {{ $job }}}
         - {action: replace, targetLabel: instance, sourceLabels: [__meta_kubernetes_pod_name]}
+---
+# Prometheus does not scrape a pod that is missing or unscheduled, so SelarasNodeDown would not notice it.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: {{ .Release.Name }}-pods
+  labels: {{ toJson .Values.monitoring.labels }}
+spec:
+  groups:
+    - name: selaras-pods
+      rules:
+        - alert: SelarasPodMissing
+          expr: (count(up{job="{{ $job }}", namespace="{{ .Release.Namespace }}"}) or vector(0)) < {{ .Values.nodes }}
+          for: 2m
+          labels: {severity: critical, job: {{ $job }}, namespace: {{ quote .Release.Namespace }}}
+          annotations:
+            summary: fewer than {{ .Values.nodes }} pods are running
+            description: Run kubectl -n {{ .Release.Namespace }} describe pods -l app={{ .Release.Name }} to see why.
 {{- if .Values.monitoring.alerts }}
 ---
 apiVersion: monitoring.coreos.com/v1

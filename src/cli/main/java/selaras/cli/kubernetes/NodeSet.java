@@ -51,6 +51,9 @@ final class NodeSet {
     if (!text(set, "metadata", "generation").equals(text(set, "status", "observedGeneration"))) {
       throw new IOException("Kubernetes has not processed the latest change yet");
     }
+    if (!text(set, "spec", "updateStrategy", "type").equals("OnDelete")) {
+      throw new IOException("the update strategy is not OnDelete, so Kubernetes replaces the pods");
+    }
     List<NodePod> pods = new ArrayList<>();
     for (int n = 0; n < at(set, "spec", "replicas").getAsInt(); n++) {
       pods.add(pod(name + "-" + n, text(set, "status", "updateRevision")));
