@@ -78,6 +78,11 @@ function attempt(method, path, body, signal) {
   return fetch(ROOT + path, { method, headers, body: json, signal, cache: 'no-store' });
 }
 
+/** A query string without the parameters that have no value. */
+export function queryOf(parameters) {
+  return new URLSearchParams(Object.entries(parameters).filter(([, value]) => value));
+}
+
 /** A name as a part of a path. */
 export function segment(name) {
   return encodeURIComponent(name);

@@ -22,6 +22,11 @@ export class Choices {
     return this.#group.querySelector(':checked').value;
   }
 
+  set value(chosen) {
+    const inputs = [...this.#group.querySelectorAll('input')];
+    (inputs.find((input) => input.value === chosen) ?? inputs[0]).checked = true;
+  }
+
   /** @param counts {value: number, ...} */
   showCounts(counts) {
     this.#group.querySelectorAll('input').forEach((input) => write(input.nextElementSibling, number(counts[input.value])));

@@ -4,8 +4,17 @@ import { call, segment } from './api.js';
 import { addressOfJob, addressOfQueue } from './view.js';
 import { attempt } from './journal.js';
 import { confirm } from './confirm.js';
-import { el, number } from './text.js';
+import { el, number, write } from './text.js';
 import { hasEnded } from './job-words.js';
+
+/** Jobs use the colors and signs of the node states. */
+const LOOKS = { waiting: 'waiting', running: 'waiting', succeeded: 'ready', failed: 'silent', cancelled: 'not_ready', expired: 'not_ready' };
+
+export function writeState(element, { state }) {
+  write(element, state);
+  element.dataset.state = LOOKS[state];
+  return element;
+}
 
 export function pathOfJob({ queue, job_id: id }) {
   return `/job/${segment(queue)}/${segment(id)}`;

@@ -4,7 +4,7 @@ import { call, segment } from './api.js';
 import { attempt } from './journal.js';
 import { confirm } from './confirm.js';
 
-export const JOBS_STAY_FAILED = 'A job that has failed stays failed: its new message is a plain one, without a state or a result.';
+export const JOBS_ARE_RERUN = 'A failed job is rerun as a new job, linked to the original.';
 
 export const REDRIVE = {
   verb: 'Redrive',
@@ -12,7 +12,7 @@ export const REDRIVE = {
   harmless: true,
   appliesTo: ({ state }) => state === 'dead',
   effect: 'A dead letter goes to the end of the queue as a new message, with a new count of deliveries.',
-  effectOnJobs: JOBS_STAY_FAILED,
+  effectOnJobs: JOBS_ARE_RERUN,
   apply: (queue, id) => call('POST', `/queue/redrive/${segment(queue)}`, { message_id: id }),
 };
 

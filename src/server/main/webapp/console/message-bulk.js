@@ -3,7 +3,7 @@
 import { call, segment } from './api.js';
 import { attempt } from './journal.js';
 import { confirm } from './confirm.js';
-import { confirmAction, DELETE, JOBS_STAY_FAILED, REDRIVE } from './message-actions.js';
+import { confirmAction, DELETE, JOBS_ARE_RERUN, REDRIVE } from './message-actions.js';
 import { count, el, number, write } from './text.js';
 import { originOf } from './message-facts.js';
 import { refreshAll } from './polling.js';
@@ -100,7 +100,7 @@ function originOfSome(shown) {
 }
 
 async function redriveAll(queue) {
-  const text = `${REDRIVE.effect} ${JOBS_STAY_FAILED}`;
+  const text = `${REDRIVE.effect} ${JOBS_ARE_RERUN}`;
   if (await confirm({ title: `Redrive all dead letters of ${queue}?`, text, verb: 'Redrive all', harmless: true })) {
     await attempt('Redrive', async () => {
       const { redriven, dead } = await call('POST', `/queue/redrive/${segment(queue)}`, {});
@@ -119,7 +119,7 @@ async function deleteAll(queue) {
 }
 
 async function redriveToOrigin(queue) {
-  const text = `Each dead letter that has moved here goes back to the queue in which it failed, even if it is not listed here. ${JOBS_STAY_FAILED}`;
+  const text = `Each dead letter that has moved here goes back to the queue in which it failed, even if it is not listed here. ${JOBS_ARE_RERUN}`;
   if (await confirm({ title: `Redrive all of ${queue} to their origin?`, text, verb: 'Redrive all', harmless: true })) {
     await attempt('Redrive', async () => {
       const { redriven, left } = await call('POST', `/queue/redrive/${segment(queue)}`, { to: 'origin' });

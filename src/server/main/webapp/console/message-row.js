@@ -1,7 +1,7 @@
 /** The row of a message. It has the beginnings of its texts, and opens to show them whole. */
 
 import { action, cell, jsonBox, row, rowHead, showPairs, textBox } from './rows.js';
-import { date, duration, el, excerpt, number, shortened, write } from './text.js';
+import { date, duration, el, excerpt, firstLine, number, shortened, write } from './text.js';
 import { errorOf, jobOf, originOf, propertiesOf } from './message-facts.js';
 import { DELETE, GIVE_BACK, handleOne, REDRIVE } from './message-actions.js';
 import { linkToJob } from './job-elements.js';
@@ -63,11 +63,6 @@ export function updateRow(tr, message, wanted) {
   put('deliveries', number(message.deliveries));
   tr.querySelectorAll('.actions button').forEach((button, i) => { button.hidden = !ACTIONS[i].appliesTo(message); });
   showWhole(tr);
-}
-
-function firstLine(text) {
-  const [first, ...others] = text.trim().split('\n');
-  return others.length > 0 ? `${first} …` : first;
 }
 
 function times(message) {

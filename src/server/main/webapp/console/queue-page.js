@@ -10,6 +10,7 @@ import { MessageList } from './queue-messages.js';
 import { openDetails } from './details.js';
 import { poll, refreshAll } from './polling.js';
 import { showHistory } from './queue-history.js';
+import { showJobStats } from './job-stats.js';
 import { showJoinsOf } from './joins.js';
 import { showRunningJobs } from './queue-jobs.js';
 import { shownJob, shownQueue } from './view.js';
@@ -20,6 +21,7 @@ const PROTOCOLS = { poll: 'polls', subscribe: 'reads a stream', sqs: 'polls by S
 if (shownQueue && !shownJob) {
   document.getElementById('queue-name').textContent = shownQueue;
   showPresent(shownQueue, document.getElementById('queue-now'), new MessageList(shownQueue, document.getElementById('queue-messages')));
+  showJobStats(shownQueue, document.getElementById('job-stats'));
   showJoinsOf(shownQueue, document.getElementById('queue-joins'));
   showRunningJobs(shownQueue, document.getElementById('queue-jobs'));
   showHistory(shownQueue, document.getElementById('queue-history'));

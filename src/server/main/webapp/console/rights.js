@@ -5,10 +5,31 @@
 
 import { call } from './api.js';
 
+const CACHE_MILLIS = 60_000;
+const byQueue = new Map();
+setInterval(() => byQueue.clear(), CACHE_MILLIS);
+
+async function readRights(queue) {
+  const { rights } = await call('GET', `/access?${new URLSearchParams({ kind: 'queue', name: queue })}`);
+  return rights.filter((it) => it.allowed).map((it) => it.right);
+}
+
+/** For lists that span queues: returns the set of the items' queues for which the caller has any of these rights. */
+export async function queuesAllowing(items, ...wanted) {
+  const allowed = new Set();
+  for (const { queue } of items) {
+    const rights = byQueue.get(queue) ?? await readRights(queue);
+    byQueue.set(queue, rights);
+    if (wanted.some((right) => rights.includes(right))) {
+      allowed.add(queue);
+    }
+  }
+  return allowed;
+}
+
 /** Asks the node. Returns whether the rights differ from those before. */
 export async function updateRights(queue) {
-  const { rights } = await call('GET', `/access?${new URLSearchParams({ kind: 'queue', name: queue })}`);
-  const allowed = rights.filter((it) => it.allowed).map((it) => it.right);
+  const allowed = await readRights(queue);
   const before = document.body.dataset.may;
   document.body.dataset.may = allowed.length > 0 ? ['know', ...allowed].join(' ') : '';
   return document.body.dataset.may !== before;

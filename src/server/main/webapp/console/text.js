@@ -57,6 +57,14 @@ function units(millis) {
   return minutes > 0 ? `${minutes} min ${seconds % 60} s` : `${seconds} s`;
 }
 
+/** A measured time, which may be well under a second. */
+export function elapsed(millis) {
+  if (millis < 1_000) {
+    return `${number(millis)}\u00a0ms`;
+  }
+  return millis < 60_000 ? `${tenths.format(millis / 1_000)}\u00a0s` : duration(millis);
+}
+
 /** A time that was set, without rounding. */
 export function time(millis) {
   return millis % 1_000 === 0 && (millis < 3_600_000 || millis % 3_600_000 === 0) ? duration(millis) : `${number(millis)} ms`;
@@ -73,6 +81,11 @@ export function clock(moment) {
 /** A time since 1970, by the clock of the browser. */
 export function date(millis) {
   return millis === undefined ? NO_VALUE : new Date(millis).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'medium' });
+}
+
+export function firstLine(text) {
+  const [first, ...others] = text.trim().split('\n');
+  return others.length > 0 ? `${first} …` : first;
 }
 
 /** The beginning of a long text. */

@@ -3,6 +3,7 @@
  * connection last while the operator goes from one to another. The page of a queue or a job is loaded anew.
  */
 
+import { queryOf } from './api.js';
 import { refreshAll } from './polling.js';
 
 export const shownQueue = parameter('queue');
@@ -26,8 +27,19 @@ export function addressOfJob(queue, job, parts) {
   return addressWith({ queue, job, parts });
 }
 
+/** @param filter {in, prefix, error, group, state, period, since, until} */
+export function addressOfJobs(filter) {
+  return addressWith({ page: 'jobs', ...filter });
+}
+
 function addressWith(parameters) {
-  return `?${new URLSearchParams(Object.entries(parameters).filter(([, value]) => value))}`;
+  return `?${queryOf(parameters)}`;
+}
+
+/** Shows a page of the menu without loading the document again, and returns it. */
+export function goTo(address) {
+  history.pushState(null, '', address);
+  return showPage();
 }
 
 /** Names the node in the title of the tab. */
@@ -52,6 +64,7 @@ function showPage() {
   document.querySelector('.skip').href = `#${page.id}`;
   page.append(document.getElementById('recent'));
   showTitle();
+  document.dispatchEvent(new Event('addresschange'));
   refreshAll();
   return page;
 }
@@ -60,8 +73,7 @@ function turnPage(event) {
   const link = event.target.closest('a[data-page]');
   if (link && !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey)) {
     event.preventDefault();
-    history.pushState(null, '', link.href);
-    showPage().focus({ preventScroll: true });
+    goTo(link.href).focus({ preventScroll: true });
     scrollTo(0, 0);
   }
 }

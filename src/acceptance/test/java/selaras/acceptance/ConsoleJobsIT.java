@@ -27,7 +27,8 @@ final class ConsoleJobsIT extends OnConsole {
   private void findJob(String id) {
     turnTo("Jobs");
     browser.one("#find-job-queue").sendKeys(queue);
-    browser.one("#find-job-id").sendKeys(id, Keys.ENTER);
+    browser.one("#find-job-id").sendKeys(id);
+    browser.await("#open-job", "Open this job").click();
   }
 
   private static String fact(String name) {
@@ -88,7 +89,7 @@ final class ConsoleJobsIT extends OnConsole {
   }
 
   @Test
-  void failedJob_leadsToItsDeadLetter_andStaysFailedAfterARedrive() {
+  void failedJob_leadsToItsDeadLetter_whoseRedriveRerunsIt() {
     submit("order-7");
     rejectNext(queue, "<img src=x> declined");
     openQueue(queue);
@@ -98,16 +99,17 @@ final class ConsoleJobsIT extends OnConsole {
     browser.await("#queue-messages .job a", "order-7").click();
     browser.await(fact("Error"), "<img src=x> declined");
     browser.await("#job-why", "a consumer has rejected it");
-    browser.await("#job-why", "stays failed even if its dead letter was sent again");
     browser.await(fact("Message") + " a", "-").click();
     browser.await("#queue-messages .progress", "Found 1 in all 1 dead letter");
     browser.await("#queue-messages tbody button", "Redrive").click();
-    browser.await("#confirm-text", "stays failed");
+    browser.await("#confirm-text", "rerun as a new job");
     confirm("Redrive");
 
     browser.await("#queue-now .depth", "1");
     assertThat(api.get(leader, "/job/" + queue + "/order-7").ok().string("state"))
         .isEqualTo("failed");
+    assertThat(api.get(leader, "/job/" + queue + "/order-7?latest=true").ok().string("state"))
+        .isEqualTo("waiting");
     browserLoggedNoErrors();
   }
 

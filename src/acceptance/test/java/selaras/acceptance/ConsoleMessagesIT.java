@@ -130,7 +130,7 @@ final class ConsoleMessagesIT extends OnConsole {
     assertThat(browser.await(ROWS + " .job a", "mail-1").getDomAttribute("href"))
         .isEqualTo("?queue=" + queue + "&job=mail-1");
     browser.await("#queue-messages .buttons button", "origin").click();
-    browser.await("#confirm-text", "stays failed");
+    browser.await("#confirm-text", "rerun as a new job");
     confirm("Redrive all");
 
     browser.await("#journal", "1 dead letter of " + failed + " sent back");

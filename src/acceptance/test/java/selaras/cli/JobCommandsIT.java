@@ -80,6 +80,79 @@ final class JobCommandsIT {
     run("job submit $ 4 --at-most 1s").failure(2);
   }
 
+  private void failJob(String id, String error) {
+    output("job submit $ input-of-" + id + " --id " + id);
+    work(
+        "nack",
+        "'dead':true,'worker':'w1','stack_trace':'one\\ntwo\\u001b','error':'" + error + "'");
+  }
+
+  @Test
+  void failedJobs_areFound_explained_andRerunOnce() {
+    failJob("a1", "timeout after 31 ms");
+    failJob("a2", "timeout after 47 ms");
+    failJob("b1", "no ink");
+
+    List<JsonObject> groups = run("job errors $ --since 1h --json").json();
+    assertThat(groups).extracting(it -> it.get("count").getAsInt()).containsExactly(2, 1);
+    assertThat(output("job list $ --state failed --count 1"))
+        .contains("$ b1 failed:rejected")
+        .hasLineCount(2);
+    assertThat(run("job list $ --id-prefix a --since 2001-01-01 --json").json()).hasSize(2);
+    assertThat(run("job list $ --until 2001-01-01T10:00+07:00 --json").json()).isEmpty();
+    assertThat(output("job show $ b1"))
+        .contains("input input-of-b1\n")
+        .endsWith(" on w1: no ink\n one\n two\\u001b\n");
+    assertThat(output("job stats $")).contains("failed 3\n", "waited_p95 ", "ran_p50 ");
+
+    assertThat(output("job rerun $ b1")).isEqualTo(output("job rerun $ b1"));
+    work("ack", "'result':'printed'");
+    assertThat(output("job wait $ b1 --latest")).isEqualTo("printed\n");
+    assertThat(output("job show $ b1 --latest")).contains("rerun_of b1\n");
+
+    String group =
+        "job rerun $ --all --error-group " + groups.get(0).get("error_group").getAsString();
+    assertThat(run(group).failure(2)).contains("rerun 2 failed jobs");
+    assertThat(output(group + " --yes")).isEqualTo("queued 2 reruns\n");
+    assertThat(output(group + " --yes")).isEqualTo("queued 0 reruns\n");
+    assertThat(cli.texts(queue)).containsExactlyInAnyOrder("input-of-a1", "input-of-a2");
+  }
+
+  @Test
+  void rerun_reportsMissingInputs_andRefusesUnclearArguments() {
+    failJob("a", "no ink");
+    String letter = call("GET", "/job/$/a", "").string("message_id");
+    call("DELETE", "/queues/$/messages?message_id=" + letter, "");
+
+    assertThat(run("job rerun $ a").failure(1)).contains("input");
+    assertThat(run("job rerun $ --all -y").failure(1)).contains("1 job could not be rerun");
+    for (String line :
+        List.of(
+            "$",
+            "$ a --all",
+            "$ a --error ink",
+            "$ --all -y --error=",
+            "$ --all -y --since night")) {
+      run("job rerun " + line).failure(2);
+    }
+    run("join repair $ a").failure(3);
+  }
+
+  @Test
+  void repair_rerunsTheFailedPart() {
+    call("PUT", "/join/$/all", "{}");
+    call("POST", "/join/$/all/parts", "{'parts':[{'queue':'$','message':1,'job_id':'part'}]}");
+    call("POST", "/join/$/all/seal", "{}");
+    work("nack", "'dead':true");
+    run("job wait $ all").failure(4);
+
+    String repaired = output("join repair $ all").strip();
+    work("ack", "'result':42");
+
+    output("job wait $ all --latest --at-most 30s");
+    assertThat(output("join parts $ " + repaired)).endsWith(" succeeded - 42\n");
+  }
+
   @Test
   void runningJob_isListedWithItsProgress_andAskedToStop() {
     run("job list $").failure(3);

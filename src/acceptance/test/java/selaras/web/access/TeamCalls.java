@@ -328,6 +328,45 @@ abstract class TeamCalls {
 
   @Test
   @Tag("release")
+  void console_showsAndRerunsOnlyThePermittedFailures() {
+    Browser.assumeInstalled();
+    for (String queue : List.of("failed-own", "failed-seen", "failed-hidden")) {
+      operator
+          .post(1, "/queue/produce/" + queue, "{\"message\":\"input\",\"job_id\":\"one\"}")
+          .ok();
+      String receipt = operator.get(1, "/queue/consume/" + queue).ok().string("receipt");
+      String nack = "{\"receipt\":\"%s\",\"dead\":true,\"error\":\"in %s\"}";
+      operator.post(1, "/queue/nack/" + queue, nack.formatted(receipt, queue)).ok();
+    }
+    node.limit(
+        "edda",
+        "look at queues failed-own",
+        "look at queues failed-seen",
+        "manage queues failed-own");
+    try (Browser browser = new Browser()) {
+      browser.open(node.address() + "/console/?page=jobs");
+      browser.await("#token-title", "requires a token");
+      browser.focused().sendKeys(SharedNode.secret("edda"), Keys.ENTER);
+      for (String rows : List.of("#failures tbody tr", "#job-list tbody tr")) {
+        assertThat(browser.await(rows, "in failed-seen").getText()).doesNotContain("Rerun…");
+        assertThat(browser.await(rows, "in failed-own").getText()).contains("Rerun…");
+      }
+      assertThat(browser.one("body").getText()).doesNotContain("failed-hidden", "not allowed");
+      browser.one("#rerun-all").click();
+      browser.await("#confirm-title", "Rerun 1 failed job?");
+      browser.one("#confirm-yes").click();
+      browser.await("#rerun-report", "Queued 1 rerun.");
+
+      browser.open(node.address() + "/console/?queue=failed-seen&job=one");
+      browser.await("#job-facts [data-fact=Input]", "input");
+      assertThat(browser.one("#job-rerun").isDisplayed()).isFalse();
+      assertThat(browser.complaints("status of 403")).isEmpty();
+    }
+    assertThat(operator.get(1, "/job/failed-seen/one").ok().json()).doesNotContainKey("rerun_as");
+  }
+
+  @Test
+  @Tag("release")
   void console_leavesOutWhatThePrincipalMayNotSeeOrDo_withoutErrors() {
     Browser.assumeInstalled();
     for (String queue : List.of("looked-at", "sent-to", "kept-from")) {

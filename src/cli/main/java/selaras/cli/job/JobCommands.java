@@ -12,19 +12,22 @@ import selaras.cli.connection.ClusterCalls;
 import selaras.cli.queue.ContentOptions;
 import selaras.cli.queue.QueueCommands;
 import selaras.cli.terminal.CommandFailure;
+import selaras.cli.terminal.Confirmation;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
 import selaras.cli.terminal.TextTable;
 import selaras.client.http.Names;
 import selaras.units.Units;
 
-/** The commands that submit, await, show and cancel jobs. */
+/** The commands that submit, await, find, rerun and cancel jobs. */
 @Command(
-    description = "Submits jobs, waits for their results, and cancels them.",
+    description = "Submits, finds, reruns and cancels jobs, and waits for their results.",
     synopsisSubcommandLabel = "COMMAND")
 public final class JobCommands {
   private static final String QUEUE = "QUEUE";
   private static final String ID = "ID";
+  private static final String LATEST = "Uses the newest rerun of the job, if it has one.";
+  private static final int DEFAULT_COUNT = 100;
   private static final String STATUSES =
       "%nAfter a wait, the exit status is 0 if the job has succeeded, 4 if it has failed, 5 if it was%n"
           + "cancelled, 6 if it has expired, and 7 if it has not ended yet.";
@@ -119,15 +122,18 @@ public final class JobCommands {
   void await(
       @Parameters(index = "0", paramLabel = QUEUE) String queue,
       @Parameters(index = "1", paramLabel = ID) String id,
+      @Option(names = "--latest", description = LATEST) boolean latest,
       @Mixin Patience patience) {
-    waitOf(patience).finish(calls.read(queue, id));
+    waitOf(patience).finish(latest ? calls.latest(queue, id) : calls.read(queue, id));
   }
 
-  @Command(description = "Shows the state, the progress and the result of a job.")
+  @Command(description = "Shows a job's state, input, result and failed attempts.")
   void show(
       @Parameters(index = "0", paramLabel = QUEUE) String queue,
-      @Parameters(index = "1", paramLabel = ID) String id) {
-    JobText.write(terminal, calls.read(queue, id));
+      @Parameters(index = "1", paramLabel = ID) String id,
+      @Option(names = "--latest", description = LATEST) boolean latest) {
+    String run = latest ? JsonFields.text(calls.latest(queue, id), "job_id") : id;
+    JobText.write(terminal, calls.details(queue, run));
   }
 
   @Command(
@@ -149,8 +155,110 @@ public final class JobCommands {
         });
   }
 
-  @Command(description = "Lists the jobs of a queue that are running, with their progress.")
-  void list(@Parameters(paramLabel = QUEUE) String queue) {
+  @Command(
+      description = "Reruns a failed job and prints the new id, or reruns all that match a filter.",
+      footer =
+          "%nThe exit status is 1 if a job cannot be rerun, for example because its input is gone.",
+      sortOptions = false)
+  void rerun(
+      @Parameters(
+              index = "0",
+              arity = "0..1",
+              paramLabel = QUEUE,
+              description = "By default, all queues.")
+          String queue,
+      @Parameters(index = "1", arity = "0..1", paramLabel = ID) String id,
+      @Option(names = "--all", description = "Reruns all failed jobs that match the options below.")
+          boolean all,
+      @Mixin JobFilterOptions filter,
+      @Mixin Confirmation confirmation) {
+    if (all && id == null) {
+      new MatchingJobsRerun(terminal, cluster, filter).run(queue, confirmation);
+    } else if (!all && id != null && filter.isEmpty()) {
+      JobText.writeRerun(terminal, calls.rerun(queue, id));
+    } else {
+      throw CommandFailure.usage(
+          "give either a queue and a job id, or --all with an optional filter");
+    }
+  }
+
+  @Command(description = "Groups failed jobs by queue and error.", sortOptions = false)
+  void errors(
+      @Parameters(
+              index = "0",
+              arity = "0..1",
+              paramLabel = QUEUE,
+              description = "By default, all queues.")
+          String queue,
+      @Mixin JobFilterOptions filter) {
+    new TextTable(terminal)
+        .column(QUEUE, "queue")
+        .column("GROUP", "error_group")
+        .column("FAILED", "count")
+        .column("RERUN", group -> Long.toString(JsonFields.number(group, "rerun_count")))
+        .column("LATEST", group -> JobText.time(group, "last_at"))
+        .column("ERROR", group -> QueueCommands.shortened(group, "error"))
+        .write(new JobFinder(cluster, queue, filter).errorGroups());
+  }
+
+  @Command(description = "Shows a queue's jobs by outcome, and their waiting and running times.")
+  void stats(@Parameters(paramLabel = QUEUE) String queue) {
+    QueueCommands.existing(cluster, queue);
+    JobText.writeStats(terminal, calls.get(ClusterCalls.target("/jobs/{}/stats", queue)));
+  }
+
+  @Command(
+      description = "Lists running jobs, or the jobs that match a filter.",
+      sortOptions = false)
+  void list(
+      @Parameters(
+              index = "0",
+              arity = "0..1",
+              paramLabel = QUEUE,
+              description = "By default, all queues.")
+          String queue,
+      @Option(
+              names = "--state",
+              paramLabel = "STATES",
+              description =
+                  "Any of waiting, running, succeeded, failed, cancelled and expired, separated by commas. With another filter, the default is all finished jobs.")
+          String states,
+      @Mixin JobFilterOptions filter,
+      @Option(
+              names = "--count",
+              paramLabel = "N",
+              description = "Lists the newest N (" + DEFAULT_COUNT + ").")
+          Long count) {
+    if (count != null && count < 1) {
+      throw CommandFailure.usage("--count must be at least 1");
+    }
+    boolean isUnfiltered = states == null && filter.isEmpty();
+    if (isUnfiltered && queue != null && count == null) {
+      listRunning(queue);
+      return;
+    }
+    boolean hasMore =
+        new JobFinder(cluster, queue, filter)
+            .list(
+                isUnfiltered ? "running" : states,
+                count == null ? DEFAULT_COUNT : count,
+                table()::write);
+    if (hasMore && count == null) {
+      terminal.note("There may be more; use --count N");
+    }
+  }
+
+  private TextTable table() {
+    return new TextTable(terminal)
+        .column(QUEUE, "queue")
+        .column(ID, "job_id")
+        .column("STATE", JobText::state)
+        .column("TIME", job -> JobText.time(job, job.has("ended_at") ? "ended_at" : "created_at"))
+        .columnIfAny("RERUN_AS", "rerun_as")
+        .column("ERROR", job -> QueueCommands.shortened(job, "error"));
+  }
+
+  private void listRunning(String queue) {
     JsonObject running = calls.get(ClusterCalls.target("/jobs/{}", queue));
     List<JsonObject> jobs = JsonFields.objects(running, "jobs");
     QueueCommands.existing(cluster, queue);
@@ -162,7 +270,7 @@ public final class JobCommands {
         .column("PROGRESS", job -> QueueCommands.shortened(job, "progress"))
         .write(jobs);
     if (jobs.size() >= QueueCommands.MAX_PAGE) {
-      terminal.note("There may be more; see: selaras queue messages " + queue + " --count N");
+      terminal.note("There may be more; use --count N");
     }
   }
 }

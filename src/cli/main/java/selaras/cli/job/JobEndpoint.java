@@ -22,6 +22,27 @@ record JobEndpoint(ClusterCalls cluster) {
     return get(job(queue, id));
   }
 
+  /** Returns the newest rerun of a job, or the job itself if it has none. */
+  JsonObject latest(String queue, String id) {
+    return get(job(queue, id).with("latest", true));
+  }
+
+  /**
+   * Returns a job with its input and failed attempts, unless the node runs 0.7 or the caller may
+   * only send.
+   */
+  JsonObject details(String queue, String id) {
+    var answer =
+        cluster.attempt(any -> ApiCall.get(ClusterCalls.target("/job/{}/{}/details", queue, id)));
+    return answer.status() == 404 || answer.status() == 403
+        ? read(queue, id)
+        : ClusterCalls.successful(answer);
+  }
+
+  JsonObject rerun(String queue, String id) {
+    return cluster.repeatable(ApiCall.post(ClusterCalls.target("/job/{}/{}/rerun", queue, id)));
+  }
+
   /** Returns empty if the job is unknown, or if the caller may not read it. */
   Optional<JsonObject> tryToRead(String queue, String id) {
     return Optional.of(cluster.attempt(any -> ApiCall.get(job(queue, id))))

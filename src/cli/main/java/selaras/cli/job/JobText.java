@@ -40,6 +40,10 @@ final class JobText {
         shown.asMap().putAll(shown.remove("progress").getAsJsonObject().asMap());
         shown.remove("deliveries");
       }
+      shown.remove("attempts");
+      if (shown.get("input") instanceof JsonObject input) {
+        shown.add("input", input.get("message"));
+      }
       List.copyOf(shown.keySet()).stream()
           .filter(member -> member.endsWith("_at"))
           .forEach(member -> shown.addProperty(member, time(shown, member)));
@@ -49,6 +53,42 @@ final class JobText {
             JsonFields.objects(job, "part_of").stream()
                 .map(JobText::name)
                 .collect(Collectors.joining(", ")));
+      }
+    }
+    TextTable.writeMembers(terminal, shown);
+    if (!terminal.isJson()) {
+      JsonFields.objects(job, "attempts").forEach(attempt -> writeAttempt(terminal, attempt));
+    }
+  }
+
+  private static void writeAttempt(Terminal terminal, JsonObject attempt) {
+    String worker = attempt.has("worker") ? " on " + JsonFields.text(attempt, "worker") : "";
+    terminal.line("");
+    terminal.line(
+        "attempt %s failed at %s%s: %s"
+            .formatted(
+                JsonFields.text(attempt, "attempt"),
+                time(attempt, "ended_at"),
+                worker,
+                JsonFields.text(attempt, "error")));
+    JsonFields.text(attempt, "stack_trace").lines().forEach(line -> terminal.line("  " + line));
+  }
+
+  /** Writes the id of a rerun, which is all that a script needs to wait for it. */
+  static void writeRerun(Terminal terminal, JsonObject rerun) {
+    if (rerun.has("duplicate")) {
+      terminal.note(
+          JsonFields.text(rerun, "rerun_of") + " was already rerun, so nothing new was started");
+    }
+    terminal.result(rerun, JsonFields.text(rerun, "job_id"));
+  }
+
+  /** Writes the statistics of a queue's jobs, with a line for each percentile. */
+  static void writeStats(Terminal terminal, JsonObject stats) {
+    JsonObject shown = stats.deepCopy();
+    for (String time : List.of("waited", "ran")) {
+      if (!terminal.isJson() && shown.remove(time + "_ms") instanceof JsonObject percentiles) {
+        percentiles.asMap().forEach((name, millis) -> shown.add(time + "_" + name + "_ms", millis));
       }
     }
     TextTable.writeMembers(terminal, shown);

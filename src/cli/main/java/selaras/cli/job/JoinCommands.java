@@ -17,9 +17,9 @@ import selaras.cli.terminal.Terminal;
 import selaras.cli.terminal.TextTable;
 import selaras.client.http.Target;
 
-/** The commands that show joins and their parts. */
+/** The commands that show and repair joins. */
 @Command(
-    description = "Shows the progress of joins and the parts they are waiting for.",
+    description = "Shows the progress and the parts of joins, and repairs failed ones.",
     synopsisSubcommandLabel = "COMMAND",
     footer = "%nA join is a job, so selaras job waits for it and cancels it.")
 public final class JoinCommands {
@@ -77,10 +77,7 @@ public final class JoinCommands {
   void show(
       @Parameters(index = "0", paramLabel = QUEUE) String queue,
       @Parameters(index = "1", paramLabel = "ID") String id) {
-    JsonObject join = calls.read(queue, id);
-    if (!join.has("join")) {
-      throw new CommandFailure(ExitStatus.NOT_FOUND, JobText.name(join) + " is a job, not a join");
-    }
+    JsonObject join = readJoin(queue, id);
     List<JsonObject> parts = new ArrayList<>();
     read(queue, id, "open", SHOWN_PARTS, page -> page.forEach(it -> parts.add(withItsJob(it))));
     read(queue, id, "failed", SHOWN_PARTS, parts::addAll);
@@ -97,6 +94,24 @@ public final class JoinCommands {
     if (count(join, "open") > SHOWN_PARTS || unsuccessful(join) > SHOWN_PARTS) {
       terminal.note("There are more; see: selaras join parts --help");
     }
+  }
+
+  private JsonObject readJoin(String queue, String id) {
+    JsonObject join = calls.read(queue, id);
+    if (!join.has("join")) {
+      throw new CommandFailure(ExitStatus.NOT_FOUND, JobText.name(join) + " is a job, not a join");
+    }
+    return join;
+  }
+
+  @Command(
+      description =
+          "Reruns the failed parts of a join and then its final step. Prints the new join's id.")
+  void repair(
+      @Parameters(index = "0", paramLabel = QUEUE) String queue,
+      @Parameters(index = "1", paramLabel = "ID") String id) {
+    readJoin(queue, id);
+    JobText.writeRerun(terminal, calls.rerun(queue, id));
   }
 
   /** A join knows only that a part is open. Its job knows whether it waits or runs, and why. */
