@@ -45,6 +45,9 @@ public class TlsPort implements ServletContextListener {
   @Inject private ListenAddress address;
   @Inject private ServerListener server;
 
+  private final FailedHandshakes failedHandshakes =
+      new FailedHandshakes(System::nanoTime, line -> LOG.log(Level.WARNING, line));
+
   private ScheduledExecutorService timer;
   private ScheduledFuture<?> opening;
   private SSLContext context;
@@ -111,7 +114,9 @@ public class TlsPort implements ServletContextListener {
     for (Filter filter : (FilterChain) listener.getProcessor()) {
       chain.add(filter);
       if (filter instanceof TransportFilter) {
-        chain.add(new SSLFilter(engines, null));
+        SSLFilter tls = new SSLFilter(engines, null);
+        tls.addHandshakeListener(failedHandshakes);
+        chain.add(tls).add(failedHandshakes);
       }
     }
     return chain.build();
