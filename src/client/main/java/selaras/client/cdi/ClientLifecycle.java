@@ -2,6 +2,7 @@ package selaras.client.cdi;
 
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
@@ -9,6 +10,7 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -26,6 +28,10 @@ import selaras.client.Selaras;
 public class ClientLifecycle {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
+  /** Keeps Quarkus from removing this bean as unused; {@link JakartaContainer} looks it up. */
+  @Inject Instance<RequestContextController> requests;
+
+  @Inject BeanManager beans;
   @Inject @Any Instance<Selaras> clients;
   @Inject Instance<TransactionSynchronizationRegistry> registry;
 
@@ -36,7 +42,11 @@ public class ClientLifecycle {
     if (usage.isResolvable()) {
       usage.get().checkAddress();
       Registries.provide(registry.isResolvable() ? registry.get() : null);
-      sharedClients().forEach(JakartaTransactions::followedBy);
+      var container = new JakartaContainer(beans);
+      for (Selaras client : sharedClients()) {
+        client.jobClient().runIn(container);
+        JakartaTransactions.followedBy(client);
+      }
     }
   }
 
