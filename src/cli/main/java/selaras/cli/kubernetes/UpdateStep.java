@@ -31,10 +31,18 @@ record UpdateStep(Action action, NodePod pod) {
 
   private static UpdateStep replace(NodePod pod, List<NodePod> pods, boolean isClusterDown) {
     if (isClusterDown || pod.state() == State.NOT_STARTED) {
-      return new UpdateStep(Action.DELETE, pod);
+      return waitForFirstStart(pods).orElse(new UpdateStep(Action.DELETE, pod));
     }
     List<NodePod> others = pods.stream().filter(other -> !other.equals(pod)).toList();
     return waitFor(others).orElse(new UpdateStep(Action.EVICT, pod));
+  }
+
+  /** Keeps a change that no node can start with away from pods that would otherwise recover. */
+  private static Optional<UpdateStep> waitForFirstStart(List<NodePod> pods) {
+    List<NodePod> updated =
+        pods.stream().filter(pod -> !pod.isOutdated() && pod.state() != State.ABSENT).toList();
+    boolean hasNoneStarted = updated.stream().allMatch(pod -> pod.state() == State.NOT_STARTED);
+    return hasNoneStarted ? waitFor(updated) : Optional.empty();
   }
 
   private static Optional<UpdateStep> waitFor(List<NodePod> pods) {
