@@ -4,12 +4,21 @@
 has_cli() { [ -e "$ROOT/target/selaras-cli.jar" ]; }
 
 # Nodes don't need the command line, so it is built on first use, and kept up to date from then on.
-build_for_nodes() { if has_cli; then build_with_cli; else build_modules "$(stale_server)"; fi; }
+build_for_nodes() { if has_cli; then build_with_cli; else build_stale stale_server; fi; }
 
-build_with_cli() { build_modules "$(stale_server)$(stale_cli)"; }
+build_with_cli() { build_stale stale_server stale_cli; }
+
+# build_stale CHECK...: one caller at a time, because several commands may be started before the first build has ended
+build_stale() (
+  [ "${SELARAS_BUILD:-}" != no ] || exit 0
+  if command -v flock >/dev/null; then
+    exec 6<"$ROOT/pom.xml"
+    flock -n 6 || { say 'build    waiting for another build' && flock -w 1800 6; } || true
+  fi
+  build_modules "$(for check in "$@"; do printf %s "$("$check")"; done)"
+)
 
 stale_server() {
-  [ "${SELARAS_BUILD:-}" != no ] || return 0
   if [ ! -e "$ROOT/target/run/payara-micro.jar" ] || [ -z "$(bundled_redis "$ROOT/target/run")" ] ||
     is_stale selaras.war selector link core launcher server; then
     say ,:selaras
@@ -17,7 +26,6 @@ stale_server() {
 }
 
 stale_cli() {
-  [ "${SELARAS_BUILD:-}" != no ] || return 0
   if is_stale selaras-cli.jar selector link client jms cli; then say ,:selaras-cli; fi
 }
 
