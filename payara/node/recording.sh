@@ -51,12 +51,17 @@ nap() {
 
 # Checks the machine, and the limit of the container or service. Only Linux reports them.
 has_spare_memory() {
-  local group limit
+  local group
   [ -r /proc/meminfo ] || return 0
   [ "$(sed -n 's/^MemAvailable: *\([0-9]*\).*/\1/p' /proc/meminfo)" -gt $((RECORD_MEGABYTES << 10)) ] || return 1
   group=/sys/fs/cgroup$(sed -n 's/^0:://p' /proc/self/cgroup)
-  limit=$(grep -s '^[0-9]' "$group/memory.max") || return 0
-  [ $((limit - $(cat "$group/memory.current"))) -gt $((RECORD_MEGABYTES << 20)) ]
+  fits_limit "$group"/memory.{max,current} && fits_limit /sys/fs/cgroup/memory/memory.{limit,usage}_in_bytes # v2, v1
+}
+
+fits_limit() { # LIMIT_FILE USAGE_FILE
+  local limit
+  limit=$(grep -s '^[0-9]' "$1") || return 0
+  [ $((limit - $(cat "$2"))) -gt $((RECORD_MEGABYTES << 20)) ]
 }
 
 # archive_options: those of JAVA_OPTS that an archive has to match. Others may name the real node's ports and files.
