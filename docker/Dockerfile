@@ -28,6 +28,7 @@ COPY docker/prometheus/alerts.yml docker/prometheus/
 COPY src src
 RUN mvn -q -B -Dquick -pl :selaras,:selaras-cli -am package \
  && bash payara/release/assemble.sh image \
+ && rm -r target/release/selaras-image/server/redis \
  && mv target/release/selaras-* /selaras
 
 FROM ${JRE_IMAGE}

@@ -25,12 +25,14 @@ publish_library() {
 }
 
 # The release's Dockerfile is the project's without its build stages. It copies only the node, and not the tokens and
-# keys that a user creates beside it.
+# keys that a user creates beside it, even if .dockerignore was left behind when the release was moved.
 copy_container_files() {
+  local part copies=''
+  for part in bin licenses payara server; do copies+="COPY $part /opt/selaras/$part"$'\\\n'; done
   mkdir "$release/docker"
   cp -RL docker/helm docker/kubernetes*.yaml docker/start.sh "$release/docker/"
   sed -e '/^FROM .* AS poms/,/ mv .* \/selaras$/d' -e '/^ARG MAVEN_IMAGE/d' -e 's/root of the project/unpacked release/' \
-    -e 's|^COPY --from=build /selaras|COPY .|' docker/Dockerfile >"$release/docker/Dockerfile"
+    -e "s|^COPY --from=build .*|${copies%??}|" docker/Dockerfile >"$release/docker/Dockerfile"
   printf '%s\n' '*' '!bin' '!docker/start.sh' '!licenses' '!payara' '!server' 'server/*.jsa' server/redis \
     >"$release/.dockerignore"
 }

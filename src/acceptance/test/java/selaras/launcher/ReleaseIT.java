@@ -37,8 +37,8 @@ final class ReleaseIT {
         .hasSameTextualContentAs(release.resolve("prometheus/alerts.yml"));
     assertThat(release.resolve("docker/Dockerfile"))
         .content()
-        .contains("COPY . /opt/selaras", "ENTRYPOINT")
-        .doesNotContain("mvn", "--from=build");
+        .contains("COPY server /opt/selaras/server", "ENTRYPOINT")
+        .doesNotContain("mvn", "--from=build", "COPY . ");
     int port = Ports.free(2);
     try (RealRedis redis = RealRedis.inMemory()) {
       // as an editor on Windows saves it
