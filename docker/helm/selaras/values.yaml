@@ -48,7 +48,9 @@ redis:
 bucket:
   # Setting this stores large backlogs in an S3-compatible bucket instead of on the volumes.
   url: ""
-  prefix: selaras/
+  # Required with url, and different for every cluster, such as "orders-cluster/".
+  # An existing cluster must keep its prefix, which is "selaras/" unless it was set.
+  prefix: ""
   region: ""
   # Has the keys "access-key" and "secret-key". Without it, the nodes use the role of serviceAccountName.
   secret: ""

@@ -39,7 +39,7 @@ raft.tls.authority: /etc/selaras-tls/ca.crt
 
 {{- if .Values.bucket.url }}
 pages.s3.url: {{ quote .Values.bucket.url }}
-pages.s3.prefix: {{ quote .Values.bucket.prefix }}
+pages.s3.prefix: {{ required "bucket.url needs a bucket.prefix that no other cluster uses" .Values.bucket.prefix | quote }}
 pages.s3.region: {{ quote .Values.bucket.region }}
 {{- if .Values.bucket.secret }}
 pages.s3.access_key.file: /etc/selaras-bucket/access-key

@@ -65,7 +65,7 @@ final class HelmChartTest {
       delimiter = '|',
       textBlock =
           """
-          bucket.url=https://b,bucket.secret=s,bucket.region=r,tls.secret=t | PAGES_S3_URL | https://b
+          bucket.url=https://b,bucket.prefix=p/,bucket.secret=s,bucket.region=r,tls.secret=t | PAGES_S3_URL | https://b
           redis.external.clusterNodes={a:1,b:2},redis.external.user=u | REDIS_CLUSTER_NODES | a:1,b:2
           redis.external.sentinelNodes={a:1},redis.external.sentinelMaster=m | REDIS_SENTINEL_MASTER | m
           heap=256m,settings.java\\.opts=-Xss1m | JAVA_OPTS | -Xmx256m -Xss1m
@@ -92,6 +92,7 @@ final class HelmChartTest {
           redis.maxmemory=1gb | resources.limits.memory must be at least 3072Mi
           storage.size=2Gi | storage.size must be at least 3072Mi
           backup.schedule=@daily | needs auth.operatorTokenSecret
+          bucket.url=https://b | needs a bucket.prefix
           monitoring.enabled=true | needs monitoring.tokenSecret
           redis.external.uri=redis://a,redis.external.clusterNodes={a:1} | only one of
           """)
