@@ -209,6 +209,7 @@
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <!-- these save a fifth of its processor time -->
+              <arg>-J-Xms500m</arg>
               <arg>-J-Xmn400m</arg>
               <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
               <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
