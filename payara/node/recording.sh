@@ -11,7 +11,8 @@ LIFELINE=''             # during a background recording, a process that exits wh
 # Nodes only start more slowly without an archive, so a failure is not an error.
 record_now() {
   say 'creating the class archive, once, so that nodes start faster' >&2
-  (begin_recording "recording-$$" && record) || say 'no class archive could be written; nodes start slower' >&2
+  (begin_recording "recording-$$" && record) ||
+    say "no class archive could be written, so nodes start slower; see $CLASS_ARCHIVE.log" >&2
 }
 
 # Records in the background once the node that this shell is about to become is ready. The node holds one end of a
@@ -27,10 +28,12 @@ record_beside_node() {
   await_ok /health/locks $LIFELINE || return 0
   local start=$((SECONDS + RECORD_DELAY_SECONDS))
   while [ $SECONDS -lt $start ]; do nap 0.5; done
-  if has_spare_memory && JAVA_OPTS=$(archive_options) record; then
+  if ! has_spare_memory; then
+    log INFO selaras.archive 'not enough free memory to create the class archive, which would speed up later starts'
+  elif JAVA_OPTS=$(archive_options) record; then
     log INFO selaras.archive 'created the class archive, which speeds up later starts'
   else
-    log INFO selaras.archive 'could not create the class archive; to speed up later starts, run: selaras prepare'
+    log INFO selaras.archive "could not create the class archive, and will retry at the next start; see $CLASS_ARCHIVE.log"
   fi
 }
 
@@ -72,8 +75,15 @@ archive_options() {
   done
 }
 
-# Runs the scratch node on free ports and with default settings, so that it cannot reach the real cluster or Redis.
+# Keeps the scratch node's log if the recording fails.
 record() {
+  run_scratch_node && return
+  mv -f "$RECORDING/node.log" "$CLASS_ARCHIVE.log"
+  return 1
+}
+
+# Runs the scratch node on free ports and with default settings, so that it cannot reach the real cluster or Redis.
+run_scratch_node() {
   local dir=$RECORDING http raft redis
   http=$(free_port) raft=$(free_port) redis=$(free_port)
   start_recorded_redis "$dir" "$redis"
