@@ -14,6 +14,7 @@ import selaras.client.messaging.MessageLease;
 import selaras.connector.job.BeanJob;
 import selaras.connector.job.JobContext;
 import selaras.connector.job.JobListener;
+import selaras.connector.recovery.PayaraRecovery;
 
 /**
  * The method by which a bean takes messages, as JSON text or as objects. Thread-safe.
@@ -61,11 +62,15 @@ public abstract class BeanMethod {
     return new OfJobs(contentOf(bean, ON_JOB, JobContext.class), calls);
   }
 
-  private static Type contentOf(Class<?> bean, String name, Class<?> second) {
+  private static Stream<Method> implementations(Class<?> bean, String name, Class<?> second) {
     return Stream.of(bean.getMethods())
         .filter(each -> each.getName().equals(name) && !each.isBridge())
         .filter(each -> each.getParameterCount() == 2)
-        .filter(each -> each.getParameterTypes()[1] == second)
+        .filter(each -> each.getParameterTypes()[1] == second);
+  }
+
+  private static Type contentOf(Class<?> bean, String name, Class<?> second) {
+    return implementations(bean, name, second)
         .map(each -> each.getGenericParameterTypes()[0])
         .filter(type -> !(type instanceof TypeVariable))
         .findFirst()
@@ -78,9 +83,28 @@ public abstract class BeanMethod {
                         + " with the class of its messages"));
   }
 
-  /** Returns the method of the interface, which the container needs to know. */
-  Method method() {
-    return method;
+  /**
+   * Returns the method from which the container takes a delivery's transaction attribute. That is
+   * normally the interface's. But for a generic listener, Payara applies {@code NOT_SUPPORTED} only
+   * to the bean's own method.
+   */
+  Method announcedTo(MessageEndpointFactory factory) {
+    if (listener.getTypeParameters().length == 0 || !PayaraRecovery.isPayara()) {
+      return method;
+    }
+    return implementations(
+            factory.getEndpointClass(), method.getName(), method.getParameterTypes()[1])
+        .findFirst()
+        .filter(own -> optsOutOfTransactions(factory, own))
+        .orElse(method);
+  }
+
+  private boolean optsOutOfTransactions(MessageEndpointFactory factory, Method own) {
+    try {
+      return factory.isDeliveryTransacted(method) && !factory.isDeliveryTransacted(own);
+    } catch (NoSuchMethodException | RuntimeException unknownToTheContainer) {
+      return false;
+    }
   }
 
   /** Checks that an endpoint has the method. */

@@ -4,6 +4,7 @@ import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.System.Logger.Level;
+import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -20,13 +21,19 @@ final class Endpoint implements AutoCloseable {
 
   private final MessageEndpoint endpoint;
   private final BeanMethod method;
+  private final Method announced;
   private final DeliveryTransaction transaction;
   private boolean usable = true;
   private boolean called;
   private Throwable failure;
   private Throwable thrown;
 
-  private Endpoint(MessageEndpoint endpoint, BeanMethod method, DeliveryTransaction transaction) {
+  private Endpoint(
+      MessageEndpoint endpoint,
+      BeanMethod method,
+      Method announced,
+      DeliveryTransaction transaction) {
+    this.announced = announced;
     this.endpoint = endpoint;
     this.method = method;
     this.transaction = transaction;
@@ -40,7 +47,8 @@ final class Endpoint implements AutoCloseable {
   static Endpoint of(
       MessageEndpointFactory factory, BeanMethod method, Supplier<DeliveryTransaction> transactions)
       throws UnavailableException {
-    DeliveryTransaction transaction = isTransacted(factory, method) ? transactions.get() : null;
+    Method announced = method.announcedTo(factory);
+    DeliveryTransaction transaction = isTransacted(factory, announced) ? transactions.get() : null;
     MessageEndpoint endpoint = factory.createEndpoint(transaction, CREATION_MILLIS);
     try {
       method.check(endpoint);
@@ -48,13 +56,13 @@ final class Endpoint implements AutoCloseable {
       endpoint.release();
       throw e;
     }
-    return new Endpoint(endpoint, method, transaction);
+    return new Endpoint(endpoint, method, announced, transaction);
   }
 
-  private static boolean isTransacted(MessageEndpointFactory factory, BeanMethod method)
+  private static boolean isTransacted(MessageEndpointFactory factory, Method method)
       throws UnavailableException {
     try {
-      return factory.isDeliveryTransacted(method.method());
+      return factory.isDeliveryTransacted(method);
     } catch (NoSuchMethodException e) {
       throw new UnavailableException(e);
     }
@@ -85,7 +93,7 @@ final class Endpoint implements AutoCloseable {
     failure = null;
     thrown = null;
     try {
-      endpoint.beforeDelivery(method.method());
+      endpoint.beforeDelivery(announced);
       called = true;
       boolean returned = call(message, lease, shouldStop);
       afterBean.run();
