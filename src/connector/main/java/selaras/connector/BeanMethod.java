@@ -201,7 +201,7 @@ public abstract class BeanMethod {
         throws Exception {
       Object payload = converted(message, content, json);
       JobDelivery job = new JobDelivery(calls, lease);
-      JobContext context = new BeanJob(job, message, shouldStop);
+      JobContext context = new BeanJob(job, lease, shouldStop);
       job.run(() -> ((JobListener<Object>) endpoint).onJob(payload, context));
     }
 

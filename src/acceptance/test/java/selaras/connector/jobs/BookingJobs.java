@@ -22,7 +22,7 @@ public class BookingJobs implements JobListener<String> {
   /** A note such as "hold-after_prepare" makes the test's proxy block the first attempt there. */
   @Override
   public String onJob(String note, JobContext job) {
-    int attempt = job.message().deliveries();
+    int attempt = job.deliveries();
     tables.run(
         "insert into bookings select id, %d from orders where id = %s",
         attempt, job.id().orElseThrow());

@@ -1,10 +1,11 @@
 package selaras.connector.job;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import selaras.client.job.RunningJob;
-import selaras.connector.QueueMessage;
+import selaras.client.messaging.QueuedMessage;
 
 /**
  * Presents the client's job to a bean, which cannot use the adapter's renamed copy of the client.
@@ -12,7 +13,7 @@ import selaras.connector.QueueMessage;
  * @hidden This class is internal.
  */
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
-public record BeanJob(RunningJob job, QueueMessage message, BooleanSupplier stopSignal)
+public record BeanJob(RunningJob job, QueuedMessage message, BooleanSupplier stopSignal)
     implements JobContext {
   @Override
   public Optional<String> id() {
@@ -52,5 +53,20 @@ public record BeanJob(RunningJob job, QueueMessage message, BooleanSupplier stop
   @Override
   public <T> Stream<T> joinResults(Class<T> type) {
     return job.endedJoin().results(type);
+  }
+
+  @Override
+  public int deliveries() {
+    return message.deliveries();
+  }
+
+  @Override
+  public Optional<String> key() {
+    return message.key();
+  }
+
+  @Override
+  public Map<String, Object> properties() {
+    return message.properties();
   }
 }

@@ -1,9 +1,9 @@
 package selaras.connector.job;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
-import selaras.connector.QueueMessage;
 
 /**
  * The job that a {@link JobListener} is handling. The bean may also receive a plain message, whose
@@ -13,8 +13,14 @@ public interface JobContext {
   /** Returns the job's ID, or empty for a plain message. */
   Optional<String> id();
 
-  /** Returns the message as it was delivered, with its properties and delivery count. */
-  QueueMessage message();
+  /** Returns how often the job has been delivered, including this time. */
+  int deliveries();
+
+  /** Returns the message's ordering key, if it has one. */
+  Optional<String> key();
+
+  /** Returns the message's properties, including those that a schedule or a join has added. */
+  Map<String, Object> properties();
 
   /**
    * Reports progress without blocking. It is visible before the transaction commits.
