@@ -31,7 +31,8 @@ for step, name in ipairs(args.steps) do
   end
   local next_result = args.job_places[step] ~= '' and string.gmatch(result[1], '[^,]+')
   for place in string.gmatch(args.job_places[step], '%S+') do
-    outcome = string.find(next_result(), '^duplicate') and place ~= '-' and outcome .. ' ' .. place or outcome
+    local word = string.match(next_result(), '^%l*')
+    outcome = (word == 'duplicate' or word == 'archived') and place ~= '-' and outcome .. ' ' .. place or outcome
   end
   keys, values = keys + #its_keys, values + #its_values
 end
