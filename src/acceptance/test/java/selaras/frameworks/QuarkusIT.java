@@ -117,12 +117,12 @@ final class QuarkusIT {
   }
 
   @Test
-  void reactiveMessaging_killedAfterReadingAhead_losesNothing() throws IOException {
+  void reactiveMessaging_killed_losesNothing() throws IOException {
     var queue = client.queue(orders);
     IntStream.range(0, 500).forEach(order -> client.send(orders, "" + order));
     try (var killed = start("20")) {
       killed.awaitOutput("hanging");
-      Eventually.holds("it has read ahead", WAIT, () -> queue.statistics().inFlight() > 1);
+      Eventually.holds("it holds only that one", WAIT, () -> queue.statistics().inFlight() == 1);
     }
     assertThat(queue.statistics().acknowledged()).isBetween(1L, 20L);
 

@@ -32,6 +32,7 @@ public final class ConnectionFactoryReferences implements ObjectFactory {
     add(reference, "leaseMillis", factory.getLeaseMillis());
     add(reference, "blockOnAcknowledge", factory.isBlockOnAcknowledge());
     add(reference, "individualAcknowledge", factory.isIndividualAcknowledge());
+    add(reference, "maxUnacknowledged", factory.getMaxUnacknowledged());
     return reference;
   }
 
@@ -63,6 +64,7 @@ public final class ConnectionFactoryReferences implements ObjectFactory {
         reference,
         "individualAcknowledge",
         it -> factory.setIndividualAcknowledge(Boolean.parseBoolean(it)));
+    read(reference, "maxUnacknowledged", it -> factory.setMaxUnacknowledged(Integer.parseInt(it)));
     return factory;
   }
 

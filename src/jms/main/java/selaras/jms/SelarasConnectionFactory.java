@@ -72,6 +72,7 @@ public final class SelarasConnectionFactory
   private volatile long leaseMillis = 20_000;
   private volatile boolean blockOnAcknowledge;
   private volatile boolean individualAcknowledge;
+  private volatile int maxUnacknowledged;
 
   /** The client that the application has given, or null. */
   private final transient SharedClient given;
@@ -212,6 +213,25 @@ public final class SelarasConnectionFactory
     return individualAcknowledge;
   }
 
+  /**
+   * Limits how far a framework can read ahead with {@linkplain #setIndividualAcknowledge individual
+   * acknowledgements}. While a session has this many unsettled messages, {@code receive} behaves as
+   * if the queue were empty. Message listeners are not limited.
+   *
+   * @param maxUnacknowledged 0, the default, for no limit
+   */
+  public void setMaxUnacknowledged(int maxUnacknowledged) {
+    if (maxUnacknowledged < 0) {
+      throw new IllegalArgumentException("maxUnacknowledged: must not be negative");
+    }
+    this.maxUnacknowledged = maxUnacknowledged;
+  }
+
+  /** Returns what {@link #setMaxUnacknowledged} has set. */
+  public int getMaxUnacknowledged() {
+    return maxUnacknowledged;
+  }
+
   private static String emptyToNull(String value) {
     return value == null || value.isBlank() ? null : value;
   }
@@ -327,7 +347,8 @@ public final class SelarasConnectionFactory
     if (codec == null) {
       codec = new MessageCodec(AllowedClasses.parse(allowedClasses));
     }
-    return new ConnectionSettings(clientId, codec, blockOnAcknowledge, individualAcknowledge);
+    return new ConnectionSettings(
+        clientId, codec, blockOnAcknowledge, individualAcknowledge, maxUnacknowledged);
   }
 
   private synchronized SharedClient acquire(String password) throws JMSException {

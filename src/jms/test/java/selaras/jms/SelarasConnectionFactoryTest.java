@@ -202,6 +202,7 @@ final class SelarasConnectionFactoryTest {
     factory.setLeaseMillis(5_678);
     factory.setBlockOnAcknowledge(true);
     factory.setIndividualAcknowledge(true);
+    factory.setMaxUnacknowledged(3);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
       out.writeObject(factory);

@@ -42,7 +42,7 @@ public class ClientLifecycle {
     if (usage.isResolvable()) {
       usage.get().checkAddress();
       Registries.provide(registry.isResolvable() ? registry.get() : null);
-      var container = new JakartaContainer(beans);
+      var container = new JakartaContainer(beans, "Call them after the commit instead.");
       for (Selaras client : sharedClients()) {
         client.jobClient().runIn(container);
         JakartaTransactions.followedBy(client);

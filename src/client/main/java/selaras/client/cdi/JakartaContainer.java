@@ -16,10 +16,15 @@ final class JakartaContainer implements HostContainer {
   private static final System.Logger LOG = System.getLogger("selaras.client");
 
   private final BeanManager beans;
+  private final String submitAdvice;
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-  JakartaContainer(BeanManager beans) {
+  /**
+   * @param submitAdvice what to do in this container instead of submitting inside a transaction
+   */
+  JakartaContainer(BeanManager beans, String submitAdvice) {
     this.beans = beans;
+    this.submitAdvice = submitAdvice;
   }
 
   @Override
@@ -48,8 +53,9 @@ final class JakartaContainer implements HostContainer {
       LOG.log(
           Level.WARNING,
           "Selaras.submit and Selaras.join are not part of the current JTA transaction: their jobs"
-              + " may start before the commit, and run even after a rollback. Use"
-              + " QueueConnectionFactory.submit instead. This warning is logged only once.");
+              + " may start before the commit, and run even after a rollback. "
+              + submitAdvice
+              + " This warning is logged only once.");
     }
   }
 

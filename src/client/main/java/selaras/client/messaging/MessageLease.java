@@ -110,6 +110,10 @@ public final class MessageLease extends QueuedMessage {
     handlerError = error;
   }
 
+  public boolean hasError() {
+    return handlerError != null;
+  }
+
   /** Records the handler's exception, whose stack trace is stored with a job's failed attempt. */
   public void noteFailure(Throwable failure) {
     if (jobId().isPresent()) {
@@ -127,7 +131,7 @@ public final class MessageLease extends QueuedMessage {
   }
 
   /** Makes a later {@linkplain #fail failure} cost no attempt. */
-  void excuse() {
+  public void excuse() {
     isExcused = true;
   }
 

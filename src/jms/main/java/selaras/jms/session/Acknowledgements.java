@@ -37,6 +37,8 @@ final class Acknowledgements {
   private final Messaging messaging;
   private final int mode;
   private final boolean alwaysWaits;
+  private final boolean isIndividual;
+  private final int maxUnacknowledged;
   private final SessionTransaction transaction;
   private final Set<MessageLease> inTransactions = ConcurrentHashMap.newKeySet();
 
@@ -57,8 +59,15 @@ final class Acknowledgements {
     this.deliveries = deliveries;
     this.messaging = parts.messaging();
     this.mode = mode;
+    this.isIndividual =
+        mode == Session.CLIENT_ACKNOWLEDGE && parts.settings().individualAcknowledge();
+    this.maxUnacknowledged = isIndividual ? parts.settings().maxUnacknowledged() : 0;
     this.alwaysWaits = mode == Session.AUTO_ACKNOWLEDGE && parts.settings().blockOnAcknowledge();
     this.transaction = transactions == null ? null : transactions.apply(this::beforeRollback);
+  }
+
+  boolean isIndividual() {
+    return isIndividual;
   }
 
   /** Returns the transactions of the session, or null. */
@@ -80,6 +89,9 @@ final class Acknowledgements {
     }
     synchronized (this) {
       unacknowledged.add(message);
+    }
+    if (maxUnacknowledged > 0) {
+      deliveries.countUntilSettled(message, maxUnacknowledged);
     }
     return mode != Session.CLIENT_ACKNOWLEDGE;
   }
@@ -256,9 +268,18 @@ final class Acknowledgements {
   CompletableFuture<Void> close() {
     CompletableFuture<Void> ended =
         CompletableFuture.allOf(
-            returnUnacknowledged(message -> message.giveBack(Duration.ZERO, "")),
-            Waits.allSettled(acknowledging));
+            returnUnacknowledged(this::returnAtClose), Waits.allSettled(acknowledging));
     Waits.end(ended, messaging.timeout());
     return transaction == null ? CompletableFuture.completedFuture(null) : transaction.close();
+  }
+
+  /** An individual message that has not failed may never have reached its handler. */
+  private void returnAtClose(MessageLease message) {
+    if (isIndividual && !message.hasError()) {
+      message.excuse();
+      message.fail("");
+    } else {
+      message.giveBack(Duration.ZERO, "");
+    }
   }
 }

@@ -25,6 +25,8 @@ final class Deliveries {
 
   private boolean isStarted;
   private boolean isClosed;
+  private int unsettled;
+  private boolean isFull;
 
   /**
    * A message that a thread is giving to the application.
@@ -102,6 +104,12 @@ final class Deliveries {
         });
   }
 
+  /** Counts a message until it is settled. Receives get nothing while the count is at the limit. */
+  void countUntilSettled(MessageLease message, int limit) {
+    lock.run(() -> isFull = ++unsettled >= limit);
+    message.settled().thenRun(() -> change(() -> isFull = --unsettled >= limit));
+  }
+
   /** Notes that the calling thread is inside a receive, until {@link #leaveReceive}. */
   void enterReceive(Inbox inbox) {
     lock.run(
@@ -130,18 +138,19 @@ final class Deliveries {
     try {
       while (!isClosed && inboxes.contains(inbox)) {
         inbox.checkNotLost();
-        Delivery delivery = take(inbox, false);
+        boolean mayTake = isStarted && !isFull;
+        Delivery delivery = mayTake ? take(inbox, false) : null;
         if (delivery != null) {
           return delivery;
         }
         long left = end - System.nanoTime();
-        if (isStarted && !inbox.isWanted()) {
+        if (mayTake && !inbox.isWanted()) {
           inbox.want(Math.max(0, left), nanos == 0 ? Inbox.Thrown.ALL : Inbox.Thrown.REFUSALS);
         }
-        if (isStarted) {
+        if (mayTake) {
           inbox.checkPolls();
         }
-        if (left <= 0 && (!isStarted || inbox.hasLooked())) {
+        if (left <= 0 && (!mayTake || inbox.hasLooked())) {
           return null;
         }
         if (left + grace <= 0) {

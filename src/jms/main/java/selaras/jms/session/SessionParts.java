@@ -4,7 +4,6 @@ import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import jakarta.jms.Session;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -38,7 +37,6 @@ final class SessionParts {
   private final Deliveries deliveries = new Deliveries();
   private final ListenerThread listeners;
   private final Acknowledgements acknowledgements;
-  private final boolean isIndividual;
   private final Sends sends;
   private final LoadedMessages loaded = new LoadedMessages(this);
   private final Set<SelarasConsumer> consumers = ConcurrentHashMap.newKeySet();
@@ -55,12 +53,13 @@ final class SessionParts {
       int mode,
       Function<Runnable, ? extends SessionTransaction> transactions) {
     this.connection = connection;
-    this.isIndividual =
-        mode == Session.CLIENT_ACKNOWLEDGE && connection.settings().individualAcknowledge();
-    // individual messages can fail in any order, so the session must hold only one of each group
-    this.serial = isIndividual ? Optional.empty() : Optional.of(messaging().newSerialConsumer());
-    this.listeners = new ListenerThread(deliveries, messaging().delayedTasks().threads());
     this.acknowledgements = new Acknowledgements(deliveries, connection, mode, transactions);
+    // individual messages can fail in any order, so the session must hold only one of each group
+    this.serial =
+        acknowledgements.isIndividual()
+            ? Optional.empty()
+            : Optional.of(messaging().newSerialConsumer());
+    this.listeners = new ListenerThread(deliveries, messaging().delayedTasks().threads());
     this.sends = new Sends(connection, acknowledgements.transaction());
   }
 
@@ -120,7 +119,7 @@ final class SessionParts {
   record Origin(SessionParts session, MessageLease lease) implements Acknowledger {
     @Override
     public void acknowledge() throws JMSException {
-      if (session.isIndividual) {
+      if (session.acknowledgements.isIndividual()) {
         session.checkOpen();
         session.acknowledgements.acknowledgeOnly(lease);
       } else {
@@ -136,10 +135,11 @@ final class SessionParts {
 
     @Override
     public boolean fail(Throwable cause) {
-      if (session.isIndividual) {
+      if (session.acknowledgements.isIndividual()) {
+        lease.noteFailure(cause);
         session.acknowledgements.failed(lease, cause);
       }
-      return session.isIndividual;
+      return session.acknowledgements.isIndividual();
     }
   }
 

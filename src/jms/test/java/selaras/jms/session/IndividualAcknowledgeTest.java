@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import selaras.client.queue.QueueSettings;
 import selaras.jms.Redelivery;
 
 /** Tests sessions that settle each message separately. */
@@ -65,6 +66,43 @@ final class IndividualAcknowledgeTest extends InMemoryFixture {
     assertThat(counted(next.get())).isEqualTo("1/2");
     failed.acknowledge();
     assertThat(statistics().inFlight()).isEqualTo(3);
+  }
+
+  private void restart() {
+    context.close();
+    open();
+  }
+
+  @Test
+  void close_afterReadingAhead_usesUpNoAttempt() throws JMSException {
+    client.queue("orders").define(QueueSettings.defaults().withMaxDeliveries(1));
+    readAhead(2);
+    for (int delivery = 2; delivery <= 4; delivery++) {
+      restart();
+
+      assertThat(statistics().dead()).isZero();
+      assertThat(deliveries(consumer.receive(WAIT_MS))).isEqualTo(delivery);
+      assertThat(deliveries(consumer.receive(WAIT_MS))).isEqualTo(delivery);
+    }
+  }
+
+  @Test
+  void maxUnacknowledged_blocksReceiveUntilAMessageIsSettled() throws Exception {
+    factory.setMaxUnacknowledged(1);
+    restart();
+    fill(3);
+    Message first = consumer.receive(WAIT_MS);
+    assertThat(consumer.receiveNoWait()).isNull();
+    var second = blocked(consumer::receive);
+    assertThat(statistics().inFlight()).isEqualTo(1);
+
+    first.acknowledge();
+    Redelivery.request(second.get(), new IOException());
+    assertThat(consumer.receive(WAIT_MS)).isNotNull();
+
+    var last = blocked(consumer::receive);
+    context.close();
+    assertThat(last.get()).isNull();
   }
 
   @Test
