@@ -23,6 +23,9 @@ final class BeanDelivery implements Work {
   private final Endpoint endpoint;
   private final Handover handover;
 
+  /** Whether the bean was told to stop for a lost lease, and may have returned half done. */
+  private volatile boolean hasSeenLoss;
+
   /** What all deliveries to one bean share. */
   record Bean(
       MessageSource source,
@@ -48,20 +51,27 @@ final class BeanDelivery implements Work {
       return;
     }
     HandlerRun run = HandlerRun.ofListener(message, bean.running());
-    BooleanSupplier shouldStop = () -> run.wasStopped(true) || !message.lease().isHeld();
+    BooleanSupplier shouldStop = () -> run.wasStopped(true) || seesLoss(message);
     boolean hasSucceeded;
     try {
       hasSucceeded = endpoint.deliver(() -> delivered(message), message, shouldStop, run::end);
     } finally {
       run.end();
     }
-    if ((hasSucceeded || message.isResultRefused()) && !run.isAborted()) {
+    if (hasSucceeded && hasSeenLoss && !run.isAborted()) { // its receipt may still be valid
+      failed(message, "the bean stopped because its lease was lost");
+    } else if ((hasSucceeded || message.isResultRefused()) && !run.isAborted()) {
       message.acknowledge(); // which fails the job if its result was refused
     } else if (endpoint.isLeftToTransaction()) {
       message.abandon();
     } else {
       returnToQueue(message, run);
     }
+  }
+
+  private boolean seesLoss(MessageLease message) {
+    hasSeenLoss = !message.lease().isHeld();
+    return hasSeenLoss;
   }
 
   private void returnToQueue(MessageLease message, HandlerRun run) {

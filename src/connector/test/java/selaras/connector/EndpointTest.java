@@ -24,7 +24,7 @@ class EndpointTest {
       new QueueMessage("orders", "0-1-a", Optional.empty(), "1", 1);
 
   /** Returns an implementation whose methods have no effect, but those of the given names. */
-  private static Object fake(String method, InvocationHandler effect, Class<?>... types) {
+  static Object fake(String method, InvocationHandler effect, Class<?>... types) {
     return Proxy.newProxyInstance(
         EndpointTest.class.getClassLoader(),
         types,

@@ -1,0 +1,82 @@
+package selaras.connector;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static selaras.connector.EndpointTest.fake;
+
+import com.google.gson.JsonPrimitive;
+import jakarta.resource.spi.endpoint.MessageEndpoint;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import selaras.client.InMemoryCluster;
+import selaras.client.Selaras;
+import selaras.client.lease.LossReason;
+import selaras.client.messaging.MessageLease;
+
+/** Tests how a bean without a transaction settles its job. */
+class BeanDeliveryTest {
+  private static final Duration WAIT = Duration.ofSeconds(30);
+
+  /** Loses its first lease, as in an outage, and returns early when it is asked to stop. */
+  private static final class StoppingBean extends BeanMethod {
+    StoppingBean() {
+      super(QueueListener.class, QueueMessage.class);
+    }
+
+    @Override
+    protected void call(MessageEndpoint endpoint, QueueMessage message, MessageLease lease) {}
+
+    @Override
+    void invoke(
+        MessageEndpoint endpoint,
+        QueueMessage message,
+        MessageLease lease,
+        BooleanSupplier shouldStop) {
+      if (lease.deliveries() == 1) {
+        lease.lease().lose(LossReason.LEASE_EXPIRED);
+      }
+      lease.setResult(new JsonPrimitive(shouldStop.getAsBoolean() ? "half" : "all"));
+    }
+  }
+
+  @Test
+  void bean_returnsEarlyForALostLease_isRetried() {
+    Object bean = fake("", null, MessageEndpoint.class, QueueListener.class);
+    var endpoints =
+        (MessageEndpointFactory)
+            fake("createEndpoint", (any, called, all) -> bean, MessageEndpointFactory.class);
+    Chance never = new Chance(0);
+    never.end();
+    var settings =
+        new ActivationSettings(
+            "imports",
+            List.of(URI.create("http://unused")),
+            1,
+            WAIT,
+            5,
+            Optional.of(Duration.ZERO),
+            Duration.ZERO,
+            Duration.ofSeconds(1),
+            WAIT);
+    try (Selaras client = new InMemoryCluster().connect()) {
+      var consumer =
+          new QueueConsumer(
+              new ContainerInMemory(never),
+              endpoints,
+              new StoppingBean(),
+              client.messaging().source("imports"),
+              new TransactionsInMemory().calls(client.messaging().delayedTasks(), () -> true),
+              settings);
+      consumer.start();
+      try {
+        assertThat(client.submit("imports", 1).result(String.class, WAIT)).isEqualTo("all");
+      } finally {
+        consumer.stop();
+      }
+    }
+  }
+}
