@@ -20,6 +20,7 @@ import {
 import { LEASE_MIN_MS } from "./lease";
 import { acquire, type DisposableLock, type Lock, type LockOptions } from "./lock";
 import {
+  type BatchMessage,
   encodeProperties,
   type JobMessage,
   type JobOptions,
@@ -272,12 +273,16 @@ export class Selaras {
   ): Worker<T> {
     checkOptions(options, ...WORKER_OPTIONS);
     if (typeof handler !== "function") throw new TypeError("the handler must be a function");
-    const first: BatchHandler = (messages) => handler(messages[0] as ResumableMessage<T>);
+    const first: BatchHandler = (messages) => handler(messages[0] as BatchMessage<T> & ResumableMessage<T>);
     return this.#startWorker(queue, { handler: first, size: 1, takesLists: false }, options);
   }
 
   /** Starts a worker whose handler gets a list of the messages that are ready. It does not wait for a list to fill. */
-  batchWorker<T = unknown>(queue: string, handler: BatchHandler<T>, options: BatchWorkerOptions = {}): Worker<T> {
+  batchWorker<T = unknown>(
+    queue: string,
+    handler: (messages: (BatchMessage<T> & ResumableMessage<T>)[]) => unknown,
+    options: BatchWorkerOptions = {},
+  ): Worker<T> {
     checkOptions(options, "size", ...WORKER_OPTIONS);
     if (typeof handler !== "function") throw new TypeError("the handler must be a function");
     const { size = 10 } = options;

@@ -91,7 +91,7 @@ export interface ResumableMessage<T = unknown> extends JobMessage<T> {
 }
 
 /** A message in the list that the handler of a batch worker gets. */
-export interface BatchMessage<T = unknown> extends ResumableMessage<T> {
+export interface BatchMessage<T = unknown> extends JobMessage<T> {
   /** Lets this message fail as if the handler had thrown the error, while the others of its list may succeed. */
   readonly fail: (error: unknown) => void;
 }
@@ -116,7 +116,7 @@ export function messageOf(
   fail: BatchMessage["fail"],
   progress: JobMessage["progress"],
   checkpoints: { last: unknown; save: ResumableMessage["checkpoint"] },
-): BatchMessage {
+): BatchMessage & ResumableMessage {
   const { message: body, message_id: id, deliveries, key, name, priority = 4, traceparent, tracestate } = delivery;
   const expiresAt = delivery.expires_at === undefined ? undefined : new Date(delivery.expires_at);
   const properties = decodeProperties(delivery.properties);

@@ -23,6 +23,10 @@ export interface TestMessage<T = unknown> extends BatchMessage<T> {
   readonly failure?: unknown;
   /** Each progress of a job. */
   readonly reported: unknown[];
+}
+
+/** A message for a handler that may also save checkpoints. */
+export interface ResumableTestMessage<T = unknown> extends TestMessage<T>, ResumableMessage<T> {
   /** Each checkpoint that the handler has saved. */
   readonly checkpoints: unknown[];
 }
@@ -31,7 +35,7 @@ export interface TestMessage<T = unknown> extends BatchMessage<T> {
 export function makeMessage<T>(
   body: T,
   members: Partial<Omit<ResumableMessage, "body" | "progress" | "checkpoint">> = {},
-): TestMessage<T> {
+): ResumableTestMessage<T> {
   const optional = [
     "key",
     "name",

@@ -79,7 +79,9 @@ class JoinOutcome:
 class Message(Leased):
     """One delivery of a message. Its lease is extended while the handler runs."""
 
-    def __init__(self, lease: Lease, queue: str, delivery: dict[str, Any], fail: Fail, save: Save) -> None:
+    def __init__(
+        self, lease: Lease, queue: str, delivery: dict[str, Any], fail: Fail, save: Save = lambda message, text: None
+    ) -> None:
         super().__init__(lease)
         self._receipt: str = delivery["receipt"]
         self._fail = fail
