@@ -60,6 +60,10 @@ public final class ClusterCalls implements AutoCloseable {
     return Target.of(template, names);
   }
 
+  public ConnectionOptions options() {
+    return options;
+  }
+
   public Duration timeout() {
     return options.timeoutOr(USUAL_TIMEOUT);
   }

@@ -20,6 +20,9 @@ import selaras.client.http.ServiceNodes;
  * cluster is not sent to another.
  */
 public final class ConnectionOptions {
+  /** The prefix of the variables in which a worker passes its options to its command. */
+  private static final String WORKER = "SELARAS_WORKER_";
+
   private final Map<String, String> environment;
   private final LocalSettings local;
   private Optional<Supplier<String>> tokenSource;
@@ -56,6 +59,33 @@ public final class ConnectionOptions {
   public ConnectionOptions(Map<String, String> environment, LocalSettings local) {
     this.environment = environment;
     this.local = local;
+  }
+
+  /**
+   * Passes the options to a worker's command. The usual variables stay as they are, since the
+   * command may use them for another cluster.
+   */
+  public void exportTo(Map<String, String> variables) {
+    variables.put(WORKER + "NODES", nodes == null ? "" : nodes);
+    variables.put(WORKER + "TOKEN_FILE", absolute(tokenFile));
+    variables.put(WORKER + "AUTHORITY", absolute(authorityFile));
+  }
+
+  private static String absolute(Path file) {
+    return file == null ? "" : file.toAbsolutePath().toString();
+  }
+
+  /** Fills in the options of the calling worker, unless this command names its own nodes. */
+  public void inheritFromWorker() {
+    if (nodes == null) {
+      nodes = variable(WORKER + "NODES").orElse(null);
+      tokenFile = orWorkers(tokenFile, "TOKEN_FILE");
+      authorityFile = orWorkers(authorityFile, "AUTHORITY");
+    }
+  }
+
+  private Path orWorkers(Path given, String name) {
+    return given == null ? variable(WORKER + name).map(Path::of).orElse(null) : given;
   }
 
   private Optional<String> variable(String name) {

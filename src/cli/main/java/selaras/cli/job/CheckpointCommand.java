@@ -30,6 +30,7 @@ public final class CheckpointCommand implements Runnable {
     if (variable("SELARAS_JOB_ID").isEmpty()) {
       return; // a plain message
     }
+    cluster.options().inheritFromWorker();
     JsonObject body = JsonFields.of("receipt", variable("SELARAS_RECEIPT"), "checkpoint", text);
     body.addProperty("visibility_ms", leaseMillis());
     JsonObject saved =

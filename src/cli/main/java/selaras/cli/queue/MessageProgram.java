@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
+import selaras.cli.connection.ConnectionOptions;
 import selaras.cli.process.GuardedProgram;
 import selaras.cli.terminal.CommandFailure;
 import selaras.cli.terminal.ExitStatus;
@@ -42,6 +43,7 @@ final class MessageProgram {
   private static final int PROPERTIES_CHARS = 32_768;
 
   private final Terminal terminal;
+  private final ConnectionOptions connection;
   private final String queue;
   private final List<String> command;
   private final Duration grace;
@@ -52,8 +54,14 @@ final class MessageProgram {
 
   private volatile boolean isInterrupted;
 
-  MessageProgram(Terminal terminal, String queue, List<String> command, Duration grace) {
+  MessageProgram(
+      Terminal terminal,
+      ConnectionOptions connection,
+      String queue,
+      List<String> command,
+      Duration grace) {
     this.terminal = terminal;
+    this.connection = connection;
     this.queue = queue;
     this.command = command;
     this.grace = grace;
@@ -153,6 +161,7 @@ final class MessageProgram {
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.INHERIT);
     Map<String, String> environment = builder.environment();
+    connection.exportTo(environment);
     environment.put("SELARAS_QUEUE", queue);
     environment.put("SELARAS_MESSAGE_ID", message.id());
     environment.put("SELARAS_MESSAGE_KEY", message.key().orElse("").replace('\0', ' '));

@@ -109,7 +109,7 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
             queue, System.getLogger("selaras.cli"), atOnce(), pollWait, cluster.timeout(), false);
     MessageSource source =
         cluster.messages(queue, options.lease(), this::onPoll).withSelector(selector.checked());
-    program = new MessageProgram(terminal, queue, command, options.grace());
+    program = new MessageProgram(terminal, cluster.options(), queue, command, options.grace());
     loop = new ConsumeLoop(command.isEmpty() ? source : source.named(), settings, this);
     Signals.onEnding(this::onSignal);
     Signals.on("USR1", program::signal);

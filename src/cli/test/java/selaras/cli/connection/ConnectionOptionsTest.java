@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -79,5 +80,22 @@ final class ConnectionOptionsTest {
     ConnectionOptions other = options(Map.of("SELARAS_NODES", "c"));
     assertThat(other.token()).isEmpty();
     assertThat(other.authorityFile()).isEmpty();
+  }
+
+  @Test
+  void workersOptions_applyOnlyToCommandsThatInheritThem(@TempDir Path files) throws Exception {
+    var none = new LocalSettings(new Properties());
+    var worker = new ConnectionOptions(Map.of(), none);
+    worker.nodes = "127.0.0.1:9001";
+    worker.tokenFile = Files.writeString(files.resolve("token"), "of-the-worker");
+    var variables = new HashMap<>(Map.of("SELARAS_TOKEN", "of-the-script"));
+    worker.exportTo(variables);
+    var checkpoint = new ConnectionOptions(variables, none);
+
+    checkpoint.inheritFromWorker();
+
+    assertThat(checkpoint.nodes()).isEqualTo(worker.nodes());
+    assertThat(checkpoint.token()).contains("of-the-worker");
+    assertThat(new ConnectionOptions(variables, none).token()).contains("of-the-script");
   }
 }
