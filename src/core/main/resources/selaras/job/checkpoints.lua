@@ -14,6 +14,11 @@ local function size_of(p, seq)
   return length > 0 and OVERHEAD + length or 0
 end
 
+-- Returns whether a job may save a checkpoint if only max_jobs may have one. It can always replace its own.
+function checkpoints.has_space(p, seq, max_jobs)
+  return redis.call('HLEN', key(p)) < max_jobs or size_of(p, seq) > 0
+end
+
 -- Stores a checkpoint, and returns by how many bytes the partition has grown.
 function checkpoints.save(p, seq, json)
   local before = size_of(p, seq)

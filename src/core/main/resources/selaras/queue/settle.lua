@@ -7,7 +7,8 @@
 --   excuse     returns it at once, and the delivery does not count for that maximum
 --   reject     turns it into a dead letter
 -- Returns for each call 'done', 'superseded', or 'not latest' if the receipt is not that of the latest delivery. An
---         extension of a job that is to be cancelled has 'cancel requested' in the place of 'done'
+--         extension of a job that is to be cancelled has 'cancel requested' in the place of 'done'. A checkpoint beyond
+--         max_checkpoints gets 'no space', which is not remembered
 local leases = require 'queue/leases'
 local retry = require 'queue/retry'
 local states = require 'queue/states'
@@ -33,6 +34,9 @@ local function extend(seq, meta, call)
   if p:has('LANES') and not redis.call('ZSCORE', p.LEASED, seq)
     and require('pace/lanes').free_at(p, meta.key) == math.huge then
     return 'not latest' -- another message of its key has taken the slot
+  end
+  if args.max_checkpoints and not require('job/checkpoints').has_space(p, seq, args.max_checkpoints) then
+    return 'no space'
   end
   local lease_end = end_within_limit(seq, meta, call)
   if not lease_end then
@@ -115,7 +119,9 @@ for call, seq in ipairs(args.seqs) do
   if not out[call] then
     local meta = states.split_out_lease(p, seq, args.deliveries[call], args.tokens[call])
     out[call] = meta and (args.action == 'extend' and extend or give_up)(seq, meta, call) or 'not latest'
-    keep_answer(call, out[call])
+    if out[call] ~= 'no space' then
+      keep_answer(call, out[call])
+    end
   end
 end
 return {unpack(out, 1, #args.seqs)}

@@ -10,15 +10,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import selaras.memory.Allowances;
 import selaras.queue.LeaseCommand;
 import selaras.queue.LeaseOutcome;
 import selaras.queue.Partition;
+import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.Receipt;
 import selaras.queue.WorkQueue;
 import selaras.queue.paging.ResultBackpressure;
 import selaras.queue.policy.FailureReport;
+import selaras.queue.policy.JobPolicy;
 import selaras.queue.policy.ResultLimitLoweredException;
 import selaras.queue.policy.RetryPolicy;
 import selaras.store.redis.RememberedAnswers;
@@ -26,6 +29,11 @@ import selaras.store.redis.ScriptCall;
 
 /** Settles messages by their receipts, which contain the partition. Thread-safe. */
 final class SettleCalls {
+  /**
+   * How many jobs of a partition can have a checkpoint however full Redis is, so that it drains.
+   */
+  private static final int MIN_CHECKPOINTS = 1_000;
+
   private final RedisQueueCatalog catalog;
   private final PartitionScripts partitions;
   private final QueueLimits limits;
@@ -112,7 +120,7 @@ final class SettleCalls {
     };
   }
 
-  private static ScriptCall action(LeaseCommand command, QueueDefinition definition) {
+  private ScriptCall action(LeaseCommand command, QueueDefinition definition) {
     ScriptCall call =
         QueueScripts.timed(QueueScripts.SETTLE.call(), definition)
             .handlingTextsOf(definition.messageBytes())
@@ -127,7 +135,7 @@ final class SettleCalls {
       case LeaseCommand.Reject it -> failed(call, it.error(), it.report()).with("action", "reject");
       case LeaseCommand.Excuse it -> failed(call, it.error(), it.report()).with("action", "excuse");
       case LeaseCommand.Extend it ->
-          withJobState(call, it)
+          withJobState(call, it, definition)
               .with("action", "extend")
               .with("is_untried", it.isUntried())
               .data(
@@ -138,12 +146,22 @@ final class SettleCalls {
     };
   }
 
-  private static ScriptCall withJobState(ScriptCall call, LeaseCommand.Extend it) {
+  private ScriptCall withJobState(
+      ScriptCall call, LeaseCommand.Extend it, QueueDefinition definition) {
     ScriptCall withProgress =
         it.progress().isEmpty() ? call : call.data("progresses", List.of(it.progress()));
     return it.checkpoint().isEmpty()
         ? withProgress
-        : withProgress.data("checkpoints", List.of(it.checkpoint()));
+        : limitCheckpoints(withProgress, definition).data("checkpoints", List.of(it.checkpoint()));
+  }
+
+  /** Checkpoints can be several times larger than the jobs that the queue's quota has admitted. */
+  private ScriptCall limitCheckpoints(ScriptCall call, QueueDefinition definition) {
+    Allowances memory = catalog.memory().allowances();
+    long inQuota = memory.partitionQuota(definition.partitions()) / JobPolicy.MAX_PROGRESS_BYTES;
+    return memory.isUnderPressure()
+        ? call.with("max_checkpoints", Math.max(MIN_CHECKPOINTS, inQuota))
+        : call;
   }
 
   private static ScriptCall failed(ScriptCall call, String error, FailureReport report) {
@@ -177,6 +195,9 @@ final class SettleCalls {
     RememberedAnswers.checkNotSuperseded(reply);
     return switch ((String) reply) {
       case "done" -> LeaseOutcome.DONE;
+      case "no space" ->
+          throw new QueueBusyException(
+              "Redis is short of memory, and too many jobs of this queue have a checkpoint");
       case "cancel requested" -> LeaseOutcome.CANCEL_REQUESTED;
       default -> LeaseOutcome.NOT_LATEST;
     };
