@@ -56,7 +56,6 @@ export interface JobName {
 /** @internal What a node says of a job. */
 export interface JobRecord extends Pick<JobStatus, "queue" | "state" | "reason" | "progress" | "result" | "error"> {
   job_id: string;
-  message_id?: string;
   cancel_requested?: boolean;
   deliveries: number;
   created_at: number;
@@ -64,6 +63,7 @@ export interface JobRecord extends Pick<JobStatus, "queue" | "state" | "reason" 
   ended_at?: number;
   rerun_of?: string;
   rerun_as?: string;
+  first_run?: Pick<JobRecord, "job_id" | "created_at" | "part_of">;
   join?: { sealed: boolean };
   part_of?: { queue: string; job_id: string }[];
 }

@@ -165,19 +165,34 @@ async function create(jobs: Jobs, options: JoinOptions): Promise<Join> {
   return new Join(jobs, name, ids, duplicate, lastStep);
 }
 
+/** Removes what a rerun adds to an id. A first id that was enclosed in braces loses those too. */
+function stemOf(id: string): string {
+  return id.replace(/^(?:\{(.+)}|(\{.+}.+))~rerun-\d+$/, "$1$2");
+}
+
+function isRunOf(join: { queue: string; job_id: string }, other: typeof join): boolean {
+  const stem = stemOf(join.job_id);
+  const isRepair = stem !== join.job_id && [stem, `{${stem}}`].includes(stemOf(other.job_id));
+  return join.queue === other.queue && (isRepair || join.job_id === other.job_id);
+}
+
 /** @internal */
 export async function runJoinOf(jobs: Jobs, message: JobMessage, joinId: string | undefined, work: unknown) {
   checkWork(work);
   const { queue, jobId: id } = message;
   if (id === undefined) throw new TypeError(`the message ${message.id} is no job, and so is a part of no join`);
   const record = await jobs.ask({ method: "GET", path: pathOf("job", { queue, id }) });
-  const [found, ...others] = (record.part_of ?? []).filter((it) => joinId === undefined || it.job_id === joinId);
+  const [found, ...others] = (record.part_of ?? [])
+    .filter((it) => joinId === undefined || isRunOf(it, { ...it, job_id: joinId }))
+    .filter((it, index, all) => !all.slice(index + 1).some((repair) => isRunOf(repair, it)));
   if (!found || others.length) {
     const what = found ? "several joins; choose one with joinId" : `no join${joinId ? ` ${joinId}` : ""}`;
     throw new TypeError(`the job ${id} of "${queue}" is a part of ${what}`);
   }
-  // The random end of the message id is the same in a rerun, but not in a later job with the same id.
-  const ids = new PartIds([queue, record.message_id?.split("-").pop() ?? id]);
+  // The scope must be the same in every run and release. The time tells this job from an earlier one with its id.
+  const first = record.first_run ?? record;
+  const firstJoin = first.part_of?.find((it) => isRunOf(found, it))?.job_id ?? stemOf(found.job_id);
+  const ids = new PartIds([found.queue, firstJoin, queue, first.job_id, String(first.created_at)]);
   const join = new Join(jobs, { queue: found.queue, id: found.job_id }, ids);
   await join.fill(work);
   return join;

@@ -314,3 +314,20 @@ test("fakes record checkpoints and reruns", async () => {
   assert.deepEqual(message.checkpoints, [5]);
   assert.deepEqual(selaras.reruns, [{ queue: "q", id: "j" }]);
 });
+
+test("added parts have the ids of release 0.7 in every run", async (t) => {
+  const [failed, repair] = ["j", "{j}~rerun-1"].map((job_id) => ({ queue: "q", job_id }));
+  const first = record("running", { job_id: "j1", part_of: [failed] });
+  const rerun = record("running", { job_id: "{j1}~rerun-1", created_at: 2, part_of: [repair], first_run: first });
+  const repairParts = "/join/q/%7Bj%7D~rerun-1/parts";
+  const { client, bodies } = await standIn(t, {
+    "/job/q/j1": [first, { ...first, part_of: [failed, repair] }, rerun],
+    [PARTS]: [added],
+    [repairParts]: [added],
+  });
+  for (let run = 0; run < 3; run++) {
+    await client.joinOf(makeMessage(0, { queue: "q", jobId: "j1" }), (join) => join.submit("q", "leaf"));
+  }
+  const ids = [...bodies(PARTS), ...bodies(repairParts)].map(({ parts }) => parts[0].job_id);
+  assert.deepEqual(ids, Array(3).fill("2a5ebbf5c083564a3fdd9b2d-0"));
+});

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import uuid
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
@@ -23,6 +24,7 @@ if TYPE_CHECKING:
 Which: TypeAlias = Literal["all", "open", "failed"]
 
 _PAGE_MAX = 1000
+_RERUN_ID = re.compile(r"^(?:\{(.+)}|(\{.+}.+))~rerun-\d+$")
 
 
 class JoinOptions(TermOptions, total=False):
@@ -157,14 +159,29 @@ def reopen(jobs: Jobs, message: Message, join_id: str | None) -> Join:
     if message.job_id is None:
         raise ValueError(f"{message!r} is no job, and so is a part of no join")
     record = Job(jobs, message.queue, message.job_id)._ask("GET")
-    joins = [it for it in record.get("part_of", []) if join_id in (None, it["job_id"])]
+    joins: list[dict[str, str]] = []
+    for join in record.get("part_of", []):
+        if join_id is None or _is_run_of(join, join | {"job_id": join_id}):
+            joins = [it for it in joins if not _is_run_of(join, it)] + [join]  # a repair replaces the failed join
     if len(joins) != 1:
         what = "several joins; choose one with join_id" if joins else f"no join{f' {join_id}' if join_id else ''}"
         raise ValueError(f"the job {message.job_id} of {message.queue!r} is a part of {what}")
     name = NamedJob(joins[0]["queue"], joins[0]["job_id"], False)
-    # The random end of the message id is the same in a rerun, but not in a later job with the same id.
-    scope = [message.queue, record.get("message_id", "").rpartition("-")[2] or message.job_id]
-    return Join(jobs, name, PartIds(scope))
+    # The scope must be the same in every run and release. The time tells this job from an earlier one with its id.
+    first = record.get("first_run", record)
+    first_join = next((it["job_id"] for it in first.get("part_of", []) if _is_run_of(joins[0], it)), _stem(name.id))
+    return Join(jobs, name, PartIds([name.queue, first_join, message.queue, first["job_id"], str(first["created_at"])]))
+
+
+def _stem(job_id: str) -> str:
+    """Removes what a rerun adds to an id. A first id that was enclosed in braces loses those too."""
+    return _RERUN_ID.sub(r"\1\2", job_id)
+
+
+def _is_run_of(join: dict[str, str], other: dict[str, str]) -> bool:
+    stem = _stem(join["job_id"])
+    is_repair = stem != join["job_id"] and _stem(other["job_id"]) in (stem, "{" + stem + "}")
+    return join == other or (is_repair and join["queue"] == other["queue"])
 
 
 @contextmanager

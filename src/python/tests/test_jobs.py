@@ -361,3 +361,16 @@ def test_fakes_record_checkpoints_and_reruns():
     assert message.checkpoints == [5]
     assert [selaras.job("q", "j").rerun().duplicate for _ in range(2)] == [False, True]
     assert selaras.reruns == [("q", "j")]
+
+
+@pytest.mark.parametrize("join_id", [None, "j"])
+def test_added_parts_have_the_ids_of_release_0_7_in_every_run(node, client, join_id):
+    failed, repair = {"queue": "q", "job_id": "j"}, {"queue": "q", "job_id": "{j}~rerun-1"}
+    first = record("running", job_id="j1", part_of=[failed])
+    rerun = record("running", job_id="{j1}~rerun-1", created_at=2, part_of=[repair], first_run=first)
+    node.on("/job/q/j1", first, first | {"part_of": [failed, repair]}, rerun)
+    node.on(PARTS, added)
+    node.on("/join/q/%7Bj%7D~rerun-1/parts", added)
+    for _ in range(3):
+        with client.join_of(FakeMessage(0, queue="q", job_id="j1"), join_id=join_id) as join:
+            assert join.submit("q", "leaf").id == "db7103632ee9ce92ac7310c8-0"

@@ -4008,6 +4008,14 @@ components:
         rerun_of: {type: string, description: the id of the job that this one reruns}
         rerun_as: {type: string, description: the id of this job's rerun}
         latest_run: {type: string, description: "the id of the newest run, if this job has been rerun"}
+        first_run:
+          type: object
+          description: only for a rerun; the first earlier run that had a message
+          properties:
+            job_id: {type: string}
+            message_id: {type: string}
+            created_at: {type: integer}
+            part_of: {type: array, items: {type: object, properties: {queue: {type: string}, job_id: {type: string}}}}
         part_of:
           type: array
           description: the joins that wait for it

@@ -14,6 +14,9 @@ if not join then
 end
 local found, has = parts.look_up(p, join, args.names), {}
 for i, name in ipairs(args.names) do
+  if join.repair and found[i] == 'open' and parts.place_of(p, join, name) <= (join.repair.last or math.huge) then
+    found[i] = 'ended' -- the repair links its rerun; linking the job itself would bring back its failure
+  end
   has[found[i]] = true
   has.itself = has.itself or name == args.own .. join.id or join.job and name == args.own .. join.job
 end

@@ -109,6 +109,30 @@ function parts.replace(p, join, name, successor)
   end
 end
 
+function parts.place_of(p, join, open_name)
+  return tonumber(redis.call('ZSCORE', key(p, join, 'open'), open_name))
+end
+
+-- Enters the parts of a failed join in its repair. The first name of a part that an earlier repair has replaced becomes
+-- known with 0 attempts, so that it cannot be added again.
+function parts.enter_copies(p, join, names)
+  local known, bytes = key(p, join, 'known'), 0
+  for i, attempts in ipairs(redis.call('HMGET', known, unpack(names))) do
+    if attempts == '0' then -- it is a part in its own right
+      bytes = bytes - redis.call('HDEL', known, names[i]) * (IN_HASH + #names[i])
+    end
+  end
+  parts.enter(p, join, names, parts.look_up(p, join, names))
+  for _, name in ipairs(names) do
+    local home, id = string.match(name, '^(.*:)(.*)$')
+    local first = home .. require('rerun/reruns').without_rerun(id)
+    if first ~= name then
+      bytes = bytes + redis.call('HSETNX', known, first, '0') * (IN_HASH + #first)
+    end
+  end
+  parts.add_bytes(p, join, bytes)
+end
+
 local function add_copy_bytes(p, join, bytes)
   if bytes == 0 then
     return

@@ -32,7 +32,7 @@ local function copy()
   elseif must_wait then
     return pause()
   elseif args.names[1] then
-    parts.enter(p, join, args.names, parts.look_up(p, join, args.names))
+    parts.enter_copies(p, join, args.names)
   end
   local names, outcomes = {}, {}
   for i, outcome in ipairs(args.outcomes) do

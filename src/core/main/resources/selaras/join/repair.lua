@@ -2,6 +2,7 @@
 -- queue/append, and these arguments:
 --   owner      that of the failed join
 --   queues     JSON: the queues in which parts may be rerun
+--   step_head  that of the latest run of its last step (rerun/reruns), or ''
 --   blueprint  from the page of the failed join, once the node has read that
 -- Returns {'started'}, {'duplicate'}, {'input gone'}, {'full'}, or {'archived', the name of that page}
 local joins = require 'join/joins'
@@ -45,7 +46,7 @@ if source.job then
   local former = links.latest(p, source.job)
   join.job = reruns.new_id(p, former)
   extras = require('queue/message').with_job(extras, join.job)
-  links.add(p, former, join.job, random)
+  links.add(p, former, join.job, random, args.step_head)
 end
 joins.create(p, join, content ~= '' and cmsgpack.pack(random, extras, content), args)
 records.call_carrier(p)

@@ -16,10 +16,15 @@ function rows.has_space(step)
   return #step.found < MAX_ROWS and step.bytes < MAX_BYTES
 end
 
+-- The id of a rerun may begin with a brace. JobFilter in Java makes the exact check.
+local function may_have_prefix(id, prefix)
+  return string.sub(id, 1, #prefix) == prefix or string.sub(id, 1, #prefix + 1) == '{' .. prefix
+end
+
 -- Adds the job with an id if it matches, without its result.
 function rows.consider(step, id)
   local args = step.args
-  local job = string.sub(id, 1, #args.id_prefix) == args.id_prefix and records.get(step.p, id)
+  local job = may_have_prefix(id, args.id_prefix) and records.get(step.p, id)
   if not job then
     return
   end

@@ -8,6 +8,7 @@
 --   since           the ms of the first rerun, which tells the first run from a later job with the same id
 --   random          the random part of the id of the message that was rerun, without the mark of a move
 --   moved           <queue>:<message id> of its copy in a dead-letter queue
+--   origin          <id>:<message>:<created>:<joins> of the first earlier run that had a message
 local records = require 'job/records'
 
 local links = {}
@@ -16,7 +17,7 @@ local OVERHEAD = 70
 local function read(p, id)
   local entry, stored = {id = id, size = 0}, p:has('RERUNS') and redis.call('HGET', p.RERUNS, id)
   if stored then
-    entry.previous, entry.next, entry.first, entry.latest, entry.since, entry.random, entry.moved =
+    entry.previous, entry.next, entry.first, entry.latest, entry.since, entry.random, entry.moved, entry.origin =
       cmsgpack.unpack(stored)
     entry.size = OVERHEAD + #id + #stored
   end
@@ -24,7 +25,7 @@ local function read(p, id)
 end
 
 local function write(p, it)
-  local stored = cmsgpack.pack(it.previous, it.next, it.first, it.latest, it.since, it.random, it.moved)
+  local stored = cmsgpack.pack(it.previous, it.next, it.first, it.latest, it.since, it.random, it.moved, it.origin)
   redis.call('HSET', p.RERUNS, it.id, stored)
   records.count(p, OVERHEAD + #it.id + #stored - it.size)
   p.exists.RERUNS = true
@@ -56,19 +57,24 @@ function links.latest(p, id)
   return latest_id(p, read(p, id))
 end
 
--- Returns a list with previous, next, the id of the newest run and moved, each perhaps ''; or an empty list.
+-- Returns a list with previous, next, the id of the newest run, moved and origin, each perhaps ''; or an empty list.
 function links.describe(p, id)
   local it = read(p, id)
-  return it.size > 0 and {it.previous or '', it.next or '', it.next and latest_id(p, it) or '', it.moved or ''} or {}
+  return it.size > 0
+    and {it.previous or '', it.next or '', it.next and latest_id(p, it) or '', it.moved or '', it.origin or ''} or {}
 end
 
 -- Links a job that has no next run yet to its rerun.
-function links.add(p, id, rerun_id, random)
-  local entry = read(p, id)
+-- head  see reruns.head_of; nil or '' if it is unknown
+function links.add(p, id, rerun_id, random, head)
+  local entry, run = read(p, id), string.match(head or '', '^%S* (%d.*)$')
   local first = first_run(p, entry)
   entry.next, entry.random, entry.since = rerun_id, random, entry.since or p.now
   write(p, entry)
-  write(p, {id = rerun_id, size = 0, previous = id, first = first.id ~= id and first.id or nil, since = entry.since})
+  write(p, {
+    id = rerun_id, size = 0, previous = id, first = first.id ~= id and first.id or nil, since = entry.since,
+    origin = entry.origin or run and id .. ':' .. run
+  })
   if first ~= entry then
     first.latest = rerun_id
     write(p, first)

@@ -23,10 +23,16 @@ function reruns.new_id(p, id)
   return new
 end
 
--- Returns <owner> <message> of a job whose record is in Redis (JobHeads in Java), or nil.
+-- Undoes new_id, like RerunIds.stem in Java.
+function reruns.without_rerun(id)
+  return string.match(id, '^{(.+)}~rerun%-%d+$') or string.match(id, '^({.+}.+)~rerun%-%d+$') or id
+end
+
+-- Returns <owner> <message>:<created>:<joins> of a job whose record is in Redis (JobHeads in Java), or nil.
 function reruns.head_of(p, id)
   local job = records.get(p, id)
-  return job and job.owner .. ' ' .. job.message
+  return job and job.owner .. ' ' .. job.message .. ':' .. integer(job.created) .. ':'
+    .. (job.more and job.more.joins or '')
 end
 
 -- Returns the rerun of a message, with its new id and extras; or nil if this message has been rerun before. It is not
@@ -38,11 +44,12 @@ function reruns.prepare(p, random, extras, archived_head)
   if entry.random == random then
     return nil
   end
-  local owner, its_random = string.match(reruns.head_of(p, id) or archived_head, '^(%S*) %d+%-(%w+)$')
+  local head = reruns.head_of(p, id) or archived_head
+  local owner, its_random = string.match(head, '^(%S*) %d+%-(%w+):')
   local is_same, new_id = its_random == random, reruns.new_id(p, id)
   return {
     id = new_id, extras = message.with_job(extras, new_id), random = random, owner = is_same and owner or '',
-    of = not entry.next and (is_same or not links.has_record(p, id)) and id
+    of = not entry.next and (is_same or not links.has_record(p, id)) and id, head = head
   }
 end
 
@@ -50,7 +57,7 @@ end
 -- link  that of the join of which it is a part, if any
 function reruns.start(p, rerun, message_id, link)
   if rerun.of then
-    links.add(p, rerun.of, rerun.id, rerun.random)
+    links.add(p, rerun.of, rerun.id, rerun.random, rerun.head)
   end
   return records.new(p, rerun.id, message_id, rerun.owner, link)
 end

@@ -63,7 +63,7 @@ interface JobQueryCases extends ContractCluster {
     assertThat(jobs.get(0).rerun().isDuplicate()).isTrue();
     assertThat(all.withIdPrefix("no i").list())
         .map(ListedJob::rerunAs)
-        .containsExactly(Optional.of(rerun.id()));
+        .containsExactlyInAnyOrder(Optional.empty(), Optional.of(rerun.id()));
     assertThat(all.rerunAll()).isEqualTo(new RerunSummary(1, 1, 0, Map.of()));
     assertThat(jobs)
         .map(it -> it.latest().result(String.class, WAIT))

@@ -11,13 +11,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import selaras.client.SendOptions;
 import selaras.client.exceptions.JobFailedException;
 import selaras.client.exceptions.RefusedException;
+import selaras.client.http.Names;
 import selaras.client.job.EndedJoin;
 import selaras.client.job.JobHandle;
 import selaras.client.job.JobInfo.State;
@@ -326,27 +327,48 @@ interface JoinCases extends ContractCluster {
   }
 
   @Test
-  default void rerunPart_addsNoPartTwice() {
+  default void rerunPart_addsNoPartTwice_andUsesTheIdsOfEarlierReleases() {
     one().queue(name("roots")).define(QueueSettings.defaults().withMaxDeliveries(1));
-    AtomicBoolean isFixed = new AtomicBoolean();
-    two().work(name("leaves"), 1, String.class, (leaf, job) -> null);
+    one().queue(name("leaves")).define(QueueSettings.defaults().withMaxDeliveries(1));
+    AtomicInteger repairs = new AtomicInteger();
+    List<String> leaves = new CopyOnWriteArrayList<>();
+    two().work(name("leaves"), 1, String.class, (leaf, job) -> 1 / repairs.get());
     two()
         .work(
             name("roots"),
             1,
             String.class,
             (root, job) -> {
-              job.join().submit(name("leaves"), "leaf").await(WAIT);
-              if (!isFixed.get()) {
+              JoinParts parts = repairs.get() == 1 ? job.join(name("joins"), "tree") : job.join();
+              JobHandle leaf = parts.submit(name("leaves"), "leaf");
+              leaf.await(WAIT);
+              leaves.add(leaf.id());
+              if (repairs.get() < 2) {
                 throw new IllegalStateException("broken");
               }
               return null;
             });
+    List<JobHandle> roots = new ArrayList<>();
     JoinHandle join =
-        one().join(JoinOptions.in(name("joins")), parts -> parts.submit(name("roots"), "root"));
+        one()
+            .join(
+                JoinOptions.in(name("joins")).withId("tree"),
+                parts -> roots.add(parts.submit(name("roots"), "root")));
     join.await(WAIT);
-    isFixed.set(true);
+    String origin =
+        "%s message %s of %s"
+            .formatted(
+                roots.get(0).id(),
+                one().queue(name("roots")).deadLetters(String.class).get(0).id(),
+                name("roots"));
+    while (repairs.incrementAndGet() <= 2) {
+      join = join.rerun();
+      join.await(WAIT);
+    }
 
-    assertThat(join.rerun().await(WAIT).parts()).contains(new PartCounts(2, 2, 0, 0, 0));
+    assertThat(join.await(WAIT).parts()).contains(new PartCounts(2, 2, 0, 0, 0));
+    assertThat(leaves)
+        .hasSize(3)
+        .containsOnly(Names.hash(origin + "\n" + name("leaves") + "\n\n\"leaf\"").substring(0, 32));
   }
 }

@@ -1,8 +1,6 @@
 package selaras.client.job;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,9 +11,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import selaras.client.http.Answer;
+import selaras.client.job.PartRecord.JoinName;
 import selaras.client.json.PlainJson;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.WatchedJob;
+import selaras.content.RerunIds;
 
 /**
  * One delivery of a job or a plain message to a handler that returns a result.
@@ -30,9 +30,10 @@ public final class JobDelivery implements RunningJob {
   private final MessageLease message;
 
   /** The joins to which the handler adds parts, by their queues and ids. */
-  private final Map<List<String>, JoinParts> joins = new ConcurrentHashMap<>();
+  private final Map<JoinName, JoinParts> joins = new ConcurrentHashMap<>();
 
   private volatile Optional<JsonElement> checkpoint;
+  private volatile PartRecord ownRecord;
   private volatile JoinParts ownJoin;
   private volatile boolean hasEnded;
 
@@ -115,15 +116,14 @@ public final class JobDelivery implements RunningJob {
   @Override
   public JoinParts join() {
     if (ownJoin == null) {
-      JsonArray all =
-          id().map(id -> calls.job(message.queue(), id, () -> false).read())
-              .map(job -> job.getAsJsonArray("part_of"))
+      List<JoinName> all =
+          id().map(id -> ownRecord(id).joins())
+              .filter(it -> !it.isEmpty())
               .orElseThrow(() -> new IllegalStateException(message + " is not part of a join"));
       if (all.size() > 1) {
         throw new IllegalStateException(message + " is a part of several joins; name one: " + all);
       }
-      JsonObject only = all.get(0).getAsJsonObject();
-      ownJoin = join(PlainJson.member(only, "queue"), PlainJson.member(only, "job_id"));
+      ownJoin = join(all.get(0).queue(), all.get(0).id());
     }
     return ownJoin;
   }
@@ -133,13 +133,30 @@ public final class JobDelivery implements RunningJob {
     if (hasEnded) {
       throw new IllegalStateException("the handler of " + message + " has ended");
     }
-    // the random end of a job's message id is the same in a rerun, but not in a later job
-    String origin =
-        id().isPresent()
-            ? message.queue() + " " + message.id().substring(message.id().lastIndexOf('-'))
-            : " " + message;
+    Optional<PartRecord> rerun = id().filter(RerunIds::isRerun).map(this::ownRecord);
+    var named = new JoinName(queue, id);
     return joins.computeIfAbsent(
-        List.of(queue, id), any -> new JoinParts(calls.join(queue, id), origin));
+        rerun.map(it -> it.currentRunOf(named)).orElse(named),
+        it -> new JoinParts(calls.join(it.queue(), it.id()), origin(rerun)));
+  }
+
+  /**
+   * Identifies the first run of this job. The text must stay the same in all releases, because the
+   * next delivery may go to a worker with another one.
+   */
+  private String origin(Optional<PartRecord> rerun) {
+    return "%s message %s of %s"
+        .formatted(
+            rerun.flatMap(it -> it.ofFirstRun("job_id")).or(this::id).orElse(""),
+            rerun.flatMap(it -> it.ofFirstRun("message_id")).orElse(message.id()),
+            message.queue());
+  }
+
+  private PartRecord ownRecord(String id) {
+    if (ownRecord == null) {
+      ownRecord = new PartRecord(calls.job(message.queue(), id, () -> false).read());
+    }
+    return ownRecord;
   }
 
   @Override

@@ -33,6 +33,9 @@ final class JobBook {
 
   private final Map<String, String> previousRuns = new HashMap<>();
 
+  /** The first earlier run that had a message, by the id of a rerun. */
+  private final Map<String, JobRecord> firstRuns = new HashMap<>();
+
   Optional<JobRecord> find(String id) {
     return Optional.ofNullable(records.get(id));
   }
@@ -58,6 +61,10 @@ final class JobBook {
 
   Optional<String> previousRun(String id) {
     return Optional.ofNullable(previousRuns.get(id));
+  }
+
+  Optional<JobRecord> firstRun(String id) {
+    return Optional.ofNullable(firstRuns.get(id));
   }
 
   Optional<String> nextRun(String id) {
@@ -90,6 +97,9 @@ final class JobBook {
     String next = rerunId(id);
     nextRuns.put(id, new NextRun(next, lineage));
     previousRuns.put(next, id);
+    firstRun(id)
+        .or(() -> find(id).filter(it -> it.sent().isPresent()))
+        .ifPresent(it -> firstRuns.put(next, it));
     return next;
   }
 
@@ -136,6 +146,7 @@ final class JobBook {
             id -> {
               nextRuns.remove(id);
               previousRuns.remove(id);
+              firstRuns.remove(id);
             });
   }
 

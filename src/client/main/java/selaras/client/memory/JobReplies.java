@@ -41,11 +41,20 @@ record JobReplies(long epoch) {
               json.addProperty("rerun_as", it);
               json.addProperty("latest_run", job.book.latestRun(it));
             });
+    job.book.firstRun(job.id).ifPresent(it -> json.add("first_run", firstRun(it)));
     JsonArray joins = new JsonArray();
     job.partOf().forEach(it -> joins.add(it.name.json()));
     if (!joins.isEmpty()) {
       json.add("part_of", joins);
     }
+    return json;
+  }
+
+  private JsonObject firstRun(JobRecord job) {
+    JsonObject json = new JsonObject();
+    json.addProperty("job_id", job.id);
+    json.addProperty("message_id", job.messageId());
+    json.addProperty("created_at", epoch + job.created);
     return json;
   }
 

@@ -8,6 +8,7 @@ import selaras.client.memory.InMemoryParts.Part;
 import selaras.client.memory.StoredMessage.State;
 import selaras.client.memory.call.Refusal;
 import selaras.client.memory.call.Reply;
+import selaras.content.RerunIds;
 
 /**
  * Reruns jobs and repairs joins. Unlike a cluster, it builds a repair at once, even in full queues.
@@ -176,6 +177,10 @@ final class JobReruns {
             new InMemoryJoin.Terms(message, deadline, terms.failsFast(), terms.onlyOnSuccess()),
             now);
     failed.parts.after(0).forEach(it -> takeOver(it, join, now));
+    for (Part part : failed.parts.after(0)) {
+      JobKey its = part.name();
+      join.parts.addFormerName(new JobKey(its.queue(), RerunIds.stem(its.id())), its);
+    }
     join.seal(now);
   }
 

@@ -47,7 +47,7 @@ record JobFacts(
         it.run().isCancelRequested(),
         it.times().created(),
         it.times().ended(),
-        it.links());
+        new RerunLinks(it.links().previous(), it.links().next(), it.links().latest()));
   }
 
   private static long sequenceOf(String messageId) {

@@ -2,6 +2,7 @@ package selaras.job.listing;
 
 import java.util.Locale;
 import java.util.Set;
+import selaras.content.RerunIds;
 import selaras.job.Job;
 import selaras.job.JobState;
 
@@ -33,7 +34,7 @@ public record JobFilter(
     return states.contains(job.state())
         && since <= time
         && time <= until
-        && job.name().id().startsWith(idPrefix)
+        && RerunIds.hasPrefix(job.name().id(), idPrefix)
         && (errorText.isEmpty()
             || ErrorGroup.errorOf(job).toLowerCase(Locale.ROOT).contains(errorText))
         && (errorGroup.isEmpty() || errorGroup.equals(ErrorGroup.keyOf(ErrorGroup.errorOf(job))));

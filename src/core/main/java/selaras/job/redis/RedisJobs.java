@@ -81,7 +81,7 @@ public final class RedisJobs implements Jobs {
   private CompletableFuture<RerunLinks> links(Partition partition, JobName name) {
     return calls
         .begin(partition, READ_LINKS.call().data("ids", List.of(storedName(name.id()))))
-        .thenApply(reply -> StoredJobs.links(((List<?>) reply).getFirst()));
+        .thenApply(reply -> StoredJobs.links(partition, ((List<?>) reply).getFirst()));
   }
 
   /** Adds the links to up to a thousand jobs that were read from the pages of a partition. */
@@ -89,7 +89,7 @@ public final class RedisJobs implements Jobs {
     ScriptCall call = READ_LINKS.call().data("ids", archived, it -> storedName(it.name().id()));
     List<?> links = archived.isEmpty() ? List.of() : (List<?>) calls.run(partition, call);
     return IntStream.range(0, archived.size())
-        .mapToObj(i -> archived.get(i).with(StoredJobs.links(links.get(i))))
+        .mapToObj(i -> archived.get(i).with(StoredJobs.links(partition, links.get(i))))
         .toList();
   }
 
@@ -110,7 +110,8 @@ public final class RedisJobs implements Jobs {
                 context
                     .begin(partition, call)
                     .thenApply(
-                        reply -> Optional.of(StoredJobs.links(((List<?>) reply).getFirst()))))
+                        reply ->
+                            Optional.of(StoredJobs.links(partition, ((List<?>) reply).getFirst()))))
         .thenApply(it -> it.orElse(RerunLinks.NONE));
   }
 

@@ -62,15 +62,31 @@ public final class StoredJobs {
         text(it, 6),
         namesIn(text(it, 7)),
         join,
-        links(it.get(14)));
+        links(partition, it.get(14)));
   }
 
   /** Parses what {@code links.describe} returns. */
-  static RerunLinks links(Object reply) {
+  static RerunLinks links(Partition partition, Object reply) {
     List<?> it = (List<?>) reply;
     return it.isEmpty()
         ? RerunLinks.NONE
-        : new RerunLinks(nameOf(text(it, 0)), nameOf(text(it, 1)), nameOf(text(it, 2)));
+        : new RerunLinks(
+            nameOf(text(it, 0)),
+            nameOf(text(it, 1)),
+            nameOf(text(it, 2)),
+            firstRun(partition, text(it, 4)));
+  }
+
+  private static Optional<RerunLinks.FirstRun> firstRun(Partition partition, String origin) {
+    String[] it = origin.split(":", 4);
+    return origin.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new RerunLinks.FirstRun(
+                nameOf(it[0]),
+                partition.index() + "-" + it[1],
+                Long.parseLong(it[2]),
+                namesIn(it[3])));
   }
 
   private static JoinProgress join(List<?> it) {

@@ -54,12 +54,16 @@ public final class ArchivePage {
     return Optional.ofNullable(items.get(keyOfJob(id))).map(ArchivedJob::of);
   }
 
-  /** Returns the ids with a prefix whose records pass a test, without decoding any result. */
+  /**
+   * Returns the ids with a prefix, perhaps after a brace, whose records pass a test, without
+   * decoding any result.
+   */
   public Stream<String> jobIds(String prefix, Predicate<ArchivedJob.Head> test) {
     String start = keyOfJob(prefix);
+    String startOfRerun = keyOfJob("{" + prefix);
     return items.entrySet().stream()
-        .filter(
-            it -> it.getKey().startsWith(start) && test.test(ArchivedJob.Head.of(it.getValue())))
+        .filter(it -> it.getKey().startsWith(start) || it.getKey().startsWith(startOfRerun))
+        .filter(it -> test.test(ArchivedJob.Head.of(it.getValue())))
         .map(it -> it.getKey().substring(keyOfJob("").length()));
   }
 

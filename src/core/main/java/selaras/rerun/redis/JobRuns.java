@@ -62,13 +62,16 @@ record JobRuns(RedisJobs jobs, Joins joins, JobInputs inputs, PartitionCalls cal
         .flatMap(id -> latest(new JobName(join.name().queue(), id)));
   }
 
+  String headOf(Job job) {
+    return calls.jobHead(homeOf(job.name()), job.name().id());
+  }
+
   private Optional<String> joinThatWithheld(Job job) {
-    String head =
-        job.status().reason().equals("join_failed")
-            ? calls.jobHead(homeOf(job.name()), job.name().id())
-            : "";
+    String head = job.status().reason().equals("join_failed") ? headOf(job) : "";
     int at = head.indexOf(HELD);
-    return at < 0 ? Optional.empty() : Optional.of(nameOf(head.substring(at + HELD.length())));
+    return at < 0
+        ? Optional.empty()
+        : Optional.of(nameOf(head.substring(at + HELD.length()).split(":", 2)[0]));
   }
 
   static RerunOutcome inputGone(Job job) {

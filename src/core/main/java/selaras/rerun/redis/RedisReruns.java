@@ -175,7 +175,7 @@ public final class RedisReruns implements Reruns, PartReruns {
     JobName name = job.name();
     NewMessage message =
         DeadLetterHistory.redriven(copy.message(), copy.partition())
-            .rerunning(name.id(), calls.jobHead(runs.homeOf(name), name.id()));
+            .rerunning(name.id(), runs.headOf(job));
     var command =
         new Produce(
             List.of(message), Optional.empty(), Optional.empty(), Owner.NOBODY, false, link);
@@ -200,7 +200,8 @@ public final class RedisReruns implements Reruns, PartReruns {
   /** Returns why nothing was started. */
   private Optional<RerunOutcome> repair(Job join, Predicate<String> mayRerunIn) {
     var check = new RepairCheck(runs, mayRerunIn);
-    Optional<Input> ofLastStep = runs.lastStepOf(join).flatMap(runs::deadLetterOf);
+    Optional<Job> lastStep = runs.lastStepOf(join);
+    Optional<Input> ofLastStep = lastStep.flatMap(runs::deadLetterOf);
     Optional<RerunOutcome> refusal =
         check
             .obstacleTo(join)
@@ -217,6 +218,7 @@ public final class RedisReruns implements Reruns, PartReruns {
                             .call()
                             .data("id", storedName(join.name().id()))
                             .with("owner", join.sender())
+                            .data("step_head", lastStep.map(runs::headOf).orElse(""))
                             .data("queues", GSON.toJson(check.queues()))));
     ofLastStep.filter(any -> refusal.isEmpty()).ifPresent(this::discard);
     return refusal;

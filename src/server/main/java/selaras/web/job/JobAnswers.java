@@ -6,6 +6,7 @@ import selaras.job.Job;
 import selaras.job.JobName;
 import selaras.job.JobStatus;
 import selaras.job.JoinProgress;
+import selaras.job.RerunLinks;
 import selaras.join.PartsPage;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.NameChecks;
@@ -43,7 +44,16 @@ final class JobAnswers {
         .with("rerun_of", orNull(job.links().previous()))
         .with("rerun_as", orNull(job.links().next()))
         .with("latest_run", orNull(job.links().latest()))
+        .with("first_run", job.links().first().map(it -> firstRun(it, rights)).orElse(null))
         .with("part_of", visibleJoins(job.partOf(), rights));
+  }
+
+  private static JsonAnswer firstRun(RerunLinks.FirstRun run, NameChecks rights) {
+    return new JsonAnswer()
+        .with("job_id", run.id())
+        .with("message_id", run.messageId())
+        .with("created_at", run.created())
+        .with("part_of", visibleJoins(run.partOf(), rights));
   }
 
   /** Describes a job for an operator, with how long it has waited and run. */

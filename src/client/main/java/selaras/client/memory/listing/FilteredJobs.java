@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import selaras.client.json.PlainJson;
 import selaras.client.memory.call.CallArguments;
 import selaras.client.memory.call.Reply;
+import selaras.content.RerunIds;
 
 /** Applies the filter of a call to jobs in their API form. All matches fit into one response. */
 public final class FilteredJobs {
@@ -57,7 +58,7 @@ public final class FilteredJobs {
     return all.filter(it -> states.contains(PlainJson.member(it, "state")))
         .filter(it -> it.has("ended_at") || !it.has("join"))
         .filter(it -> since <= timeOf(it) && timeOf(it) <= until)
-        .filter(it -> PlainJson.member(it, "job_id").startsWith(prefix))
+        .filter(it -> RerunIds.hasPrefix(PlainJson.member(it, "job_id"), prefix))
         .filter(it -> lowerCaseError(it).contains(lowerCaseError(call.members())))
         .sorted(Comparator.comparingLong(FilteredJobs::timeOf).reversed())
         .toList();

@@ -22,7 +22,8 @@ public final class JobHeads {
   private JobHeads() {}
 
   /**
-   * Returns {@code <owner> <message>} by escaped id, or an empty text for an unknown job. Blocks.
+   * Returns {@code <owner> <message>:<created>:<joins>} by escaped id, or an empty text for an
+   * unknown job. Blocks.
    *
    * @param partition runs a script in the partition of the jobs
    */
@@ -48,6 +49,12 @@ public final class JobHeads {
   }
 
   private static String headOf(ArchivedJob job) {
-    return job.head().owner() + " " + job.head().message();
+    return job.head().owner()
+        + " "
+        + job.head().message()
+        + ":"
+        + job.head().created()
+        + ":"
+        + job.more().getOrDefault("joins", "");
   }
 }
