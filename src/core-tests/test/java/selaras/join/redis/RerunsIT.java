@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +23,9 @@ import selaras.job.Job;
 import selaras.job.JobName;
 import selaras.job.JobState;
 import selaras.job.RerunLinks;
+import selaras.job.listing.JobCursor;
+import selaras.job.listing.JobFilter;
+import selaras.job.listing.redis.RedisJobListing;
 import selaras.join.NewJoin;
 import selaras.join.NewPart;
 import selaras.join.PartsPage;
@@ -143,8 +147,14 @@ class RerunsIT extends HistoryFixture {
     archive(10);
 
     assertThat(stateOf(pages, "a:1")).isEqualTo("failed rejected");
+    Job failed = paged.read(pages, "a:1");
+    var first =
+        Optional.of(
+            new RerunLinks.FirstRun(
+                "a:1", failed.run().messageId(), failed.times().created(), List.of()));
+    assertThat(latest(pages, "a:1").links().first()).isEqualTo(first);
     assertThat(paged.read(pages, "{a:1}~rerun-1").links())
-        .isEqualTo(new RerunLinks("a:1", "{a:1}~rerun-2", "{a:1}~rerun-2"));
+        .isEqualTo(new RerunLinks("a:1", "{a:1}~rerun-2", "{a:1}~rerun-2", first));
     assertThat(latest(pages, "a:1").status().result()).isEqualTo("7");
     assertThat(latest(pages, "a:1").sender()).isEqualTo(ANN.fingerprint());
     assertThat(paged.admin.stats(pages).dead() + paged.admin.stats(dead).depth()).isZero();
@@ -281,6 +291,7 @@ class RerunsIT extends HistoryFixture {
 
     assertThat(resultsForLastStep()).containsExactly(resultOf("{0}~rerun-1", 0));
     assertThat(paged.admin.stats(reports).dead()).isZero();
+    assertThat(latest(reports, "then").links().first().orElseThrow().id()).isEqualTo("then");
   }
 
   @Test
@@ -320,5 +331,54 @@ class RerunsIT extends HistoryFixture {
     carry();
     assertThat(paged.take(pages, 10)).isEmpty();
     assertThat(paged.read(reports, join.id()).links()).isEqualTo(RerunLinks.NONE);
+  }
+
+  private void addAgain(String id) {
+    paged.joins.add(
+        latest(reports, join.id()).name(),
+        List.of(new NewPart(new JobName(pages, id), Optional.of(job(id)))),
+        ANYBODY);
+    paged.tend(pages, 1);
+  }
+
+  @Test
+  void failedPartThatIsAddedAgain_countsOnce_duringARepairAndInTheNext() {
+    fanOut(2, true);
+    failNext();
+    failNext();
+    carry();
+    rerun(reports, join.id());
+    paged.notices.repair(paged.notices.next(home, List.of()));
+    addAgain("1");
+    carry();
+    failNext();
+    assertThat(finishSome(1, 0)).isOne();
+    carry();
+
+    rerun(reports, latest(reports, join.id()).name().id());
+    carry();
+    addAgain("1");
+    finishSome(1, 0);
+    carry();
+
+    assertThat(resultsForLastStep())
+        .containsExactly(resultOf("{0}~rerun-2", 0), resultOf("{1}~rerun-1", 0));
+    assertThat(latest(pages, "0").links().first().orElseThrow().partOf()).containsExactly(join);
+  }
+
+  @Test
+  void idPrefix_findsReruns_inRedisAndInPages() {
+    List.of("july", "{july}1").forEach(this::failNew);
+    rerun(pages, "july");
+    failNext();
+    archive(10);
+    rerun(pages, "{july}~rerun-1");
+    failNext();
+
+    var listing = new RedisJobListing(paged.catalog, paged.calls, paged.jobs, HOUR);
+    var filter = new JobFilter(Set.of(JobState.FAILED), 0, Long.MAX_VALUE, "ju", "", "");
+    assertThat(listing.list(List.of(pages), filter, JobCursor.START, 10).jobs())
+        .map(it -> it.name().id())
+        .containsExactlyInAnyOrder("july", "{july}~rerun-1", "{july}~rerun-2");
   }
 }
