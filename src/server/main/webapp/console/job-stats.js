@@ -3,7 +3,6 @@
 import { call, segment } from './api.js';
 import { count, el, elapsed, number, write } from './text.js';
 import { addressOfJobs } from './view.js';
-import { may } from './rights.js';
 import { poll } from './polling.js';
 import { showPairs } from './rows.js';
 
@@ -25,7 +24,7 @@ export function showJobStats(queue, section) {
 
 function total(queue, state, amount) {
   const href = addressOfJobs({ in: queue, state, period: 'all' });
-  return amount > 0 && may('look') ? el('a', { href, className: state === 'failed' ? 'alarming' : '' }, number(amount)) : number(amount);
+  return amount > 0 ? el('a', { href, className: state === 'failed' ? 'alarming' : '' }, number(amount)) : number(amount);
 }
 
 function percentiles(times) {
