@@ -83,6 +83,19 @@ function catalog.page_name(p, number)
   return redis.call('ZRANGEBYSCORE', p.ARCHIVE_PAGES, integer(number), integer(number))[1]
 end
 
+-- Calls a function with the name, from, to and the four counts by state of each page in a range of numbers. It takes
+-- two commands in all.
+function catalog.visit_pages(p, first, last, visit)
+  local named, numbers = redis.call('ZRANGEBYSCORE', p.ARCHIVE_PAGES, first, last, 'WITHSCORES'), {}
+  for i = 1, #named / 2 do
+    numbers[i] = integer(tonumber(named[2 * i]))
+  end
+  for i, stored in ipairs(numbers[1] and redis.call('HMGET', p.ARCHIVE_INFO, unpack(numbers)) or {}) do
+    local from, to, _, succeeded, failed, cancelled, expired = cmsgpack.unpack(stored)
+    visit(named[2 * i - 1], from, to, succeeded, failed, cancelled, expired)
+  end
+end
+
 -- change  1 to keep a page beyond its retention, and -1 to release it
 function catalog.pin(p, number, change)
   local page = catalog.page(p, tonumber(number))

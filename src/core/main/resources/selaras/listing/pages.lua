@@ -9,14 +9,16 @@ if not state or state.next < args.before then
   return {args.before, found}
 end
 
-local first = math.max(args.first, state.first)
-for number = first, math.min(first + AT_ONCE, args.before) - 1 do
-  local page, count = catalog.page(p, number), 0
-  for wanted in string.gmatch(args.wanted, '%l+') do
-    count = count + (page[wanted] or 0)
-  end
-  local name = count > 0 and page.from <= tonumber(args.to) and page.to >= tonumber(args.since)
-    and catalog.page_name(p, number)
-  found[#found + 1] = name and {name, page.to} or nil
+local first, since, newest, wants = math.max(args.first, state.first), tonumber(args.since), tonumber(args.to), {}
+for wanted in string.gmatch(args.wanted, '%l+') do
+  wants[wanted] = true
 end
+
+local function add_if_wanted(name, from, to, succeeded, failed, cancelled, expired)
+  local has_any = wants.succeeded and succeeded > 0 or wants.failed and failed > 0
+    or wants.cancelled and cancelled > 0 or wants.expired and expired > 0
+  found[#found + 1] = has_any and from <= newest and to >= since and {name, to} or nil
+end
+
+catalog.visit_pages(p, first, math.min(first + AT_ONCE, args.before) - 1, add_if_wanted)
 return {first + AT_ONCE, found}

@@ -20,7 +20,9 @@ import selaras.queue.QueueBusyException;
  */
 public final class JobMerge {
   private static final int MAX_PARALLEL_READS = 16;
-  private static final int ROUNDS_PER_READ_AHEAD = 3;
+
+  /** While rounds find fewer jobs than this, each reads twice as many sources. */
+  private static final int CHEAP_ROUND_JOBS = 100;
 
   /** Applies while there is no cursor to return, as among very many jobs with the same time. */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -49,14 +51,17 @@ public final class JobMerge {
   public JobPage run(List<JobSource> all, Duration searchTime) {
     sources.addAll(all);
     long start = System.nanoTime();
-    for (int round = 0; hasSourceFrom(oldestWanted()); round++) {
+    int readAhead = 1;
+    while (hasSourceFrom(oldestWanted())) {
       long spent = System.nanoTime() - start;
       if (spent > searchTime.toNanos() && !hasSourceFrom(newest())) {
         return pageUpTo(JobCursor.before(sources.element().newest()));
       } else if (spent > TIMEOUT.toNanos()) {
         throw new QueueBusyException("too many jobs to sort in time; narrow the filter");
       }
-      readAll(takeSources(round / ROUNDS_PER_READ_AHEAD));
+      boolean hasAllSources = !hasSourceFrom(newest());
+      boolean isSparse = readAll(takeSources(readAhead)) < CHEAP_ROUND_JOBS;
+      readAhead = hasAllSources && isSparse ? Math.min(2 * readAhead, MAX_PARALLEL_READS) : 1;
     }
     return best.size() > max
         ? pageUpTo(best.lowerKey(best.lastKey()))
@@ -86,17 +91,21 @@ public final class JobMerge {
     return taken;
   }
 
-  private void readAll(List<JobSource> some) {
+  /** Returns the number of jobs that they had. */
+  private int readAll(List<JobSource> some) {
     long since = oldestWanted();
     Executor threads = some.size() == 1 ? Runnable::run : Thread::startVirtualThread;
     var reads =
         some.stream()
             .map(it -> CompletableFuture.supplyAsync(() -> it.reader().apply(since), threads))
             .toList();
+    int found = 0;
     for (JobSource.Step step : Futures.await(Futures.all(reads))) {
       step.jobs().forEach(this::offer);
       sources.addAll(step.rest());
+      found += step.jobs().size();
     }
+    return found;
   }
 
   private void offer(Job job) {

@@ -2,6 +2,7 @@ package selaras.queue.paging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +32,46 @@ public final class ArchivePage {
 
   private final Map<String, byte[]> items;
 
-  private ArchivePage(PageTexts texts) {
-    items = HashMap.newHashMap(texts.all().size());
-    texts.all().forEach(it -> items.put(new String(it.extras(), UTF_8), it.packed()));
+  private ArchivePage(List<PagedText> texts) {
+    items = HashMap.newHashMap(texts.size());
+    texts.forEach(it -> items.put(new String(it.extras(), UTF_8), it.packed()));
   }
 
   /** Fails as {@link PagedTexts#read} does. */
   public static CompletableFuture<ArchivePage> read(PagedTexts pages, String name) {
-    return pages.read(new PageSlice(new PageName(name), FIRST_ITEM)).thenApply(ArchivePage::new);
+    return read(pages, name, any -> true);
+  }
+
+  /**
+   * Reads only the jobs in some states, and what describes joins, which saves decoding the rest.
+   */
+  public static CompletableFuture<ArchivePage> readJobs(
+      PagedTexts pages, String name, List<String> states) {
+    byte[] join = "join:".getBytes(UTF_8);
+    List<byte[]> wanted = states.stream().map(it -> it.getBytes(UTF_8)).toList();
+    return read(pages, name, it -> hasAt(it.extras(), 0, join) || hasState(it.packed(), wanted));
+  }
+
+  /** A record begins with one byte for the length of its state, and then that state. */
+  private static boolean hasState(byte[] record, List<byte[]> states) {
+    for (byte[] state : states) {
+      if (hasAt(record, 1, state)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasAt(byte[] bytes, int at, byte[] part) {
+    return bytes.length >= at + part.length
+        && Arrays.equals(bytes, at, at + part.length, part, 0, part.length);
+  }
+
+  private static CompletableFuture<ArchivePage> read(
+      PagedTexts pages, String name, Predicate<PagedText> keeps) {
+    return pages
+        .read(new PageSlice(new PageName(name), FIRST_ITEM))
+        .thenApply(it -> new ArchivePage(it.all().stream().filter(keeps).toList()));
   }
 
   /** Adds an item to the content of a new page. */

@@ -156,6 +156,11 @@ public final class PartitionCalls {
             .data("seqs", List.of(step.sequence())));
   }
 
+  /** See {@link ArchivePage#readJobs}. */
+  public CompletableFuture<ArchivePage> archivedJobs(String name, List<String> states) {
+    return ArchivePage.readJobs(partitions.paged().texts(), name, states);
+  }
+
   /** Returns the refusal of a part, given the word of a script. */
   public static JobRefused refusalOfPart(String word) {
     return switch (word) {

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import selaras.job.JobState;
 import selaras.job.listing.JobFilter;
@@ -20,7 +23,10 @@ class MillionJobsIT extends ListingFixture {
   private static final int ROUNDS = 21;
   private static final long AIM_MS = 200;
 
+  private final SoftAssertions aims = new SoftAssertions();
+
   @Test
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void failuresAndLookups_stayQuick() {
     int jobs = Integer.getInteger("selaras.listing.jobs");
     runFailing(0, BATCH, 50);
@@ -32,6 +38,7 @@ class MillionJobsIT extends ListingFixture {
       }
     }
     measureBeforeAndAfterPaging(jobs);
+    aims.assertAll();
   }
 
   private void measureBeforeAndAfterPaging(int jobs) {
@@ -50,7 +57,7 @@ class MillionJobsIT extends ListingFixture {
     measure("lookup", () -> paged.read(pages, "" + random.nextInt(jobs)));
   }
 
-  private static void measure(String what, Runnable action) {
+  private void measure(String what, Runnable action) {
     redis.configSet(Map.of("slowlog-log-slower-than", "20", "slowlog-max-len", "10000"));
     double[] millis = new double[ROUNDS];
     long[] scriptMicros = new long[ROUNDS];
@@ -69,8 +76,13 @@ class MillionJobsIT extends ListingFixture {
     Arrays.sort(millis);
     Arrays.sort(scriptMicros);
     System.out.printf(
-        "  %s: median %.1f ms, slowest %.1f ms; median of the longest script %d us%n",
-        what, millis[ROUNDS / 2], millis[ROUNDS - 1], scriptMicros[ROUNDS / 2]);
-    assertThat(millis[ROUNDS / 2]).as(what).isLessThan(AIM_MS);
+        "  %s: %.1f / %.1f / %.1f ms (min / median / max); longest script %d / %d us%n",
+        what,
+        millis[0],
+        millis[ROUNDS / 2],
+        millis[ROUNDS - 1],
+        scriptMicros[0],
+        scriptMicros[ROUNDS / 2]);
+    aims.assertThat(millis[ROUNDS / 2]).as(what).isLessThan(AIM_MS);
   }
 }

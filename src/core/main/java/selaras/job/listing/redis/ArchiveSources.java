@@ -63,15 +63,10 @@ final class ArchiveSources {
   }
 
   private JobSource.Step readPage(String name, long since) {
-    ArchivePage page = Futures.await(scope.calls().archivePage(name));
     List<String> states = scope.finishedStates().stream().map(JobState::word).toList();
+    ArchivePage page = Futures.await(scope.calls().archivedJobs(name, states));
     List<Job> matches =
-        page.jobIds(
-                scope.storedPrefix(),
-                it ->
-                    states.contains(it.state())
-                        && since <= it.ended()
-                        && it.ended() <= scope.newest())
+        page.jobIds(scope.storedPrefix(), it -> since <= it.ended() && it.ended() <= scope.newest())
             .flatMap(id -> RedisJobs.withoutResult(scope.partition(), page, id).stream())
             .filter(scope.filter()::matches)
             .sorted(Comparator.comparing(JobCursor::of, JobCursor.ORDER))
