@@ -218,7 +218,8 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
       case CommandArguments command -> BoundedWrites.bytesOf(command);
       case List<?> parts -> parts.stream().mapToLong(RedisServer::bytesIn).sum();
       case byte[] bytes -> bytes.length;
-      case null, default -> 0;
+      case null -> 0;
+      default -> 0;
     };
   }
 
