@@ -65,8 +65,10 @@ import selaras.testing.neighbour.RedisCluster;
 final class RedisBackupIT {
   private final RealRedis source = RealRedis.with("--repl-diskless-sync-delay", "0");
   private final RealRedis target = RealRedis.inMemory();
-  private final Jedis from = new Jedis(source.uri());
-  private final Jedis to = new Jedis(target.uri());
+
+  // one command of these writes or reads more than ten megabytes of test data
+  private final Jedis from = new Jedis(source.uri(), 30_000);
+  private final Jedis to = new Jedis(target.uri(), 30_000);
   private final List<String> events = new ArrayList<>();
 
   @TempDir Path directory;
