@@ -9,6 +9,7 @@ import japicmp.config.Options;
 import japicmp.filter.ClassFilter;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
+import japicmp.model.JApiMethod;
 import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.File;
@@ -66,7 +67,17 @@ final class ReleasedApiIT {
         new JarArchiveComparator(options).compare(archive(released), archive(current));
     // removes the members that programs cannot use, which the comparison also judges
     new OutputFilter(Options.newDefault()).filter(types);
+    types.forEach(type -> type.getMethods().removeIf(ReleasedApiIT::isNewOptionalElement));
     return types;
+  }
+
+  /** japicmp takes a new annotation element for an abstract method, even if it has a default. */
+  private static boolean isNewOptionalElement(JApiMethod method) {
+    return method.getOldMethod().isEmpty()
+        && method
+            .getNewMethod()
+            .map(it -> it.getMethodInfo2().getAttribute("AnnotationDefault"))
+            .isPresent();
   }
 
   private static JApiCmpArchive archive(Path jar) {
