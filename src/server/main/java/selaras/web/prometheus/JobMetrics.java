@@ -41,7 +41,7 @@ class JobMetrics {
   /** The queue that was read longest ago comes first. */
   private final LinkedHashMap<String, Figures> figures = new LinkedHashMap<>();
 
-  private long dueAtNanos = System.nanoTime();
+  private final CachedReading<Map<String, Figures>> cache = new CachedReading<>();
 
   private record Figures(Map<JobState, Long> totals, JobTimings timings) {}
 
@@ -87,15 +87,11 @@ class JobMetrics {
     return series;
   }
 
-  private synchronized Map<String, Figures> figures() {
-    if (System.nanoTime() - dueAtNanos >= 0) {
-      refresh();
-      dueAtNanos = System.nanoTime() + limits.maxAge().toNanos();
-    }
-    return Map.copyOf(figures);
+  private Map<String, Figures> figures() {
+    return cache.get(limits.maxAge(), this::refresh);
   }
 
-  private void refresh() {
+  private Map<String, Figures> refresh() {
     Set<String> named = queues.named();
     Set<String> owned =
         housekeeper.owned().stream()
@@ -110,6 +106,7 @@ class JobMetrics {
         figures.putLast(queue, read(queue, figures.get(queue)));
       }
     }
+    return Map.copyOf(figures);
   }
 
   private Figures read(String queue, Figures before) {

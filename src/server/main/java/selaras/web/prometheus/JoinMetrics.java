@@ -30,8 +30,7 @@ class JoinMetrics {
   @Inject private Housekeeper housekeeper;
   @Inject private QueueMetricsLimits limits;
 
-  private Map<String, Figures> figures;
-  private long readAtNanos;
+  private final CachedReading<Map<String, Figures>> cache = new CachedReading<>();
 
   record Figures(long open, Duration standstill) {
     Figures plus(Figures other) {
@@ -56,21 +55,21 @@ class JoinMetrics {
             .collect(Collectors.toMap(Map.Entry::getKey, it -> figure.apply(it.getValue())));
   }
 
-  private synchronized Map<String, Figures> figures() {
-    if (figures == null || System.nanoTime() - readAtNanos >= limits.maxAge().toNanos()) {
-      Set<String> owned =
-          housekeeper.owned().stream()
-              .filter(partition -> partition.index() == 0)
-              .map(Partition::queue)
-              .collect(Collectors.toSet());
-      try {
-        figures = byQueue(joins.open(owned::contains, 1), Math.max(1, limits.queues()));
-      } catch (StoreUnavailableException e) {
-        figures = Map.of();
-      }
-      readAtNanos = System.nanoTime();
+  private Map<String, Figures> figures() {
+    return cache.get(limits.maxAge(), this::read);
+  }
+
+  private Map<String, Figures> read() {
+    Set<String> owned =
+        housekeeper.owned().stream()
+            .filter(partition -> partition.index() == 0)
+            .map(Partition::queue)
+            .collect(Collectors.toSet());
+    try {
+      return byQueue(joins.open(owned::contains, 1), Math.max(1, limits.queues()));
+    } catch (StoreUnavailableException e) {
+      return Map.of();
     }
-    return figures;
   }
 
   /**

@@ -41,9 +41,7 @@ class LimitMetrics {
   @Inject private QueueMetrics queues;
   @Inject private QueueMetricsLimits limits;
 
-  private Survey survey;
-  private Set<String> namedQueues;
-  private long readAtNanos;
+  private final CachedReading<Survey> cache = new CachedReading<>();
 
   void describe(MetricSet<?> metrics) {
     describe(metrics.of("queue_", () -> owned(false)), "queue");
@@ -81,7 +79,7 @@ class LimitMetrics {
   /** Returns the bytes by name. Those beyond the limit are summed up under the empty name. */
   private Map<String, Long> bytes(List<Backlog> all) {
     Map<String, Long> byName = new HashMap<>();
-    Set<String> named = namedQueues();
+    Set<String> named = queues.named();
     for (Backlog it : all) {
       boolean isNamed =
           HiddenQueue.isOne(it.queue())
@@ -99,7 +97,7 @@ class LimitMetrics {
       Function<Fullness, Optional<Double>> figure) {
     return all -> {
       Map<List<String>, Double> series = new HashMap<>();
-      Set<String> named = namedQueues();
+      Set<String> named = queues.named();
       Stream<Backlog> ranking =
           all.stream()
               .filter(it -> !it.dropsOldest())
@@ -130,29 +128,19 @@ class LimitMetrics {
         .toList();
   }
 
-  /**
-   * Read along with the survey: if each had its own age, two slow readings would keep outdating
-   * each other.
-   */
-  private synchronized Set<String> namedQueues() {
-    survey();
-    return namedQueues;
+  private Survey survey() {
+    return cache.get(limits.maxAge(), this::read);
   }
 
-  private synchronized Survey survey() {
-    if (survey == null || System.nanoTime() - readAtNanos >= limits.maxAge().toNanos()) {
-      namedQueues = queues.named();
-      Stream<Partition> topics =
-          forwarders.owned().stream()
-              .filter(topic -> !TemporaryName.TOPIC.matches(topic))
-              .map(HiddenQueue::partitionOf);
-      try {
-        survey = backlogs.survey(Stream.concat(housekeeper.owned().stream(), topics).toList());
-      } catch (StoreUnavailableException e) {
-        survey = new Survey(List.of(), List.of());
-      }
-      readAtNanos = System.nanoTime();
+  private Survey read() {
+    Stream<Partition> topics =
+        forwarders.owned().stream()
+            .filter(topic -> !TemporaryName.TOPIC.matches(topic))
+            .map(HiddenQueue::partitionOf);
+    try {
+      return backlogs.survey(Stream.concat(housekeeper.owned().stream(), topics).toList());
+    } catch (StoreUnavailableException e) {
+      return new Survey(List.of(), List.of());
     }
-    return survey;
   }
 }

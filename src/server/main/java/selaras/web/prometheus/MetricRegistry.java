@@ -73,14 +73,18 @@ public class MetricRegistry {
     ProcessMetrics.builder().register(registry);
   }
 
+  private MetricSnapshots scrape() {
+    return CachedReading.inOneScrape(registry::scrape);
+  }
+
   String text() throws IOException {
-    return text(registry.scrape());
+    return text(scrape());
   }
 
   /** Returns only the values that are about names, all of which the caller sees. */
   String textOf(NameChecks rights) throws IOException {
     MetricSnapshots.Builder seen = MetricSnapshots.builder();
-    for (MetricSnapshot metric : registry.scrape()) {
+    for (MetricSnapshot metric : scrape()) {
       if (metric instanceof GaugeSnapshot it) {
         seen.metricSnapshot(new GaugeSnapshot(it.getMetadata(), seen(it.getDataPoints(), rights)));
       } else if (metric instanceof CounterSnapshot it) {

@@ -43,10 +43,8 @@ class QueueMetrics {
   @Inject private QueueMetricsLimits limits;
 
   private final NamedSeries names = new NamedSeries();
-  private Map<String, QueueStats> stats = Map.of();
-  private int unmeasured;
-  private long readAtNanos;
-  private boolean read;
+  private final CachedReading<Map<String, QueueStats>> cache = new CachedReading<>();
+  private volatile int unmeasured;
 
   /** Registers the metrics. This is called once; the values are read at each scrape. */
   void describe(MetricSet<?> metrics) {
@@ -144,8 +142,8 @@ class QueueMetrics {
     return stats().keySet();
   }
 
-  private synchronized int unmeasured() {
-    refresh();
+  private int unmeasured() {
+    stats();
     return unmeasured;
   }
 
@@ -153,17 +151,12 @@ class QueueMetrics {
    * Returns the statistics by queue name, with the sum of the other queues under {@link #OTHERS}.
    * Only partitions of this node are counted.
    */
-  private synchronized Map<String, QueueStats> stats() {
-    refresh();
-    return stats;
+  private Map<String, QueueStats> stats() {
+    return cache.get(limits.maxAge(), this::read);
   }
 
-  private void refresh() {
+  private Map<String, QueueStats> read() {
     long now = System.nanoTime();
-    if (read && now - readAtNanos < limits.maxAge().toNanos()) {
-      return;
-    }
-    read = true;
     SortedMap<String, List<Partition>> owned =
         housekeeper.owned().stream()
             .collect(Collectors.groupingBy(Partition::queue, TreeMap::new, Collectors.toList()));
@@ -172,15 +165,12 @@ class QueueMetrics {
       owned.forEach((queue, partitions) -> sum(partitions).ifPresent(it -> all.put(queue, it)));
       Set<String> named = names.choose(owned.keySet(), all, limits.queues(), now);
       unmeasured = owned.size() - named.size();
-      stats =
-          all.keySet().stream()
-              .collect(
-                  Collectors.toMap(
-                      it -> named.contains(it) ? it : OTHERS, all::get, QueueStats::plus));
+      return all.keySet().stream()
+          .collect(
+              Collectors.toMap(it -> named.contains(it) ? it : OTHERS, all::get, QueueStats::plus));
     } catch (StoreUnavailableException e) {
-      stats = Map.of();
+      return Map.of();
     }
-    readAtNanos = System.nanoTime();
   }
 
   /**

@@ -23,8 +23,7 @@ class ScheduleMetrics {
   @Inject private Scheduler scheduler;
   @Inject private QueueMetricsLimits limits;
 
-  private Map<String, Duration> lateness;
-  private long readAtNanos;
+  private final CachedReading<Map<String, Duration>> cache = new CachedReading<>();
 
   void describe(MetricSet<?> metrics) {
     var own = metrics.of("schedule_", () -> scheduler);
@@ -55,15 +54,15 @@ class ScheduleMetrics {
         .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().toMillis() / 1e3));
   }
 
-  private synchronized Map<String, Duration> lateness() {
-    if (lateness == null || System.nanoTime() - readAtNanos >= limits.maxAge().toNanos()) {
-      try {
-        lateness = scheduler.isInCharge() ? schedules.lateness() : Map.of();
-      } catch (StoreUnavailableException e) {
-        lateness = Map.of();
-      }
-      readAtNanos = System.nanoTime();
+  private Map<String, Duration> lateness() {
+    return cache.get(limits.maxAge(), this::read);
+  }
+
+  private Map<String, Duration> read() {
+    try {
+      return scheduler.isInCharge() ? schedules.lateness() : Map.of();
+    } catch (StoreUnavailableException e) {
+      return Map.of();
     }
-    return lateness;
   }
 }

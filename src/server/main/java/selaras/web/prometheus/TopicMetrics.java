@@ -31,8 +31,7 @@ class TopicMetrics {
   @Inject private Temporaries temporaries;
   @Inject private QueueMetricsLimits limits;
 
-  private List<TopicStats> stats;
-  private long readAtNanos;
+  private final CachedReading<List<TopicStats>> cache = new CachedReading<>();
 
   void describe(MetricSet<?> metrics) {
     var each = metrics.of("topic_", this::stats);
@@ -105,21 +104,20 @@ class TopicMetrics {
     return TemporaryName.QUEUE.matches(queue) ? "temporary" : queue;
   }
 
-  private synchronized List<TopicStats> stats() {
-    if (stats == null || System.nanoTime() - readAtNanos >= limits.maxAge().toNanos()) {
-      try {
-        stats =
-            forwarders.owned().stream()
-                .filter(topic -> !TemporaryName.TOPIC.matches(topic))
-                .sorted()
-                .map(topics::stats)
-                .flatMap(Optional::stream)
-                .toList();
-      } catch (StoreUnavailableException e) {
-        stats = List.of();
-      }
-      readAtNanos = System.nanoTime();
+  private List<TopicStats> stats() {
+    return cache.get(limits.maxAge(), this::read);
+  }
+
+  private List<TopicStats> read() {
+    try {
+      return forwarders.owned().stream()
+          .filter(topic -> !TemporaryName.TOPIC.matches(topic))
+          .sorted()
+          .map(topics::stats)
+          .flatMap(Optional::stream)
+          .toList();
+    } catch (StoreUnavailableException e) {
+      return List.of();
     }
-    return stats;
   }
 }
