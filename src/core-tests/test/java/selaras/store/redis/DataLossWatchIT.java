@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import selaras.store.Polling;
 import selaras.store.StoreWarning;
 import selaras.testing.Eventually;
 import selaras.testing.Listening;
@@ -228,6 +229,26 @@ final class DataLossWatchIT {
 
       assertNoLoss(one);
     }
+  }
+
+  @Test
+  void poll_isCountedOnlyIfItsLossWouldMatter() {
+    LuaScript read = LuaScript.load("store/fence").alsoWhenFull();
+    var settings =
+        RedisBackedNode.settings(
+            Map.of("redis.uri", redis.uri().toString(), "redis.timeout_ms", "10000"));
+    try (RedisStore store = new RedisStore(settings, Runnable::run)) {
+      store.scripts().runAndWait(FenceCalls.idle(read, "n"));
+      long before = position();
+      Polling.run(() -> store.scripts().runAndWait(FenceCalls.idle(read.expendable(), "n")));
+      assertThat(position()).isEqualTo(before);
+      Polling.run(() -> store.scripts().runAndWait(FenceCalls.idle(read, "n")));
+      assertThat(position()).isEqualTo(before + 1);
+    }
+  }
+
+  private long position() {
+    return operator(client -> client.hincrBy(RedisStore.POSITION_KEY, "counter", 0));
   }
 
   @Test

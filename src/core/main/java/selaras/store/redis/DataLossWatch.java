@@ -19,6 +19,7 @@ import selaras.async.RepeatedTask;
 import selaras.store.AcknowledgedTrips;
 import selaras.store.AcknowledgedTrips.Count;
 import selaras.store.DataLoss;
+import selaras.store.Polling;
 import selaras.store.StoreUnavailableException;
 import selaras.store.StoreWarning;
 import selaras.store.StoreWarning.Setting;
@@ -101,7 +102,7 @@ final class DataLossWatch implements AutoCloseable {
                 unlessUnavailable(
                     () -> keepNewest(newest, checkShard(servers, scripts, counts), counts)));
     boolean hasNews = !unreported.isEmpty();
-    unlessUnavailable(() -> exchangeReports(scripts));
+    unlessUnavailable(() -> Polling.run(() -> exchangeReports(scripts)));
     if (hasNews) {
       save();
     }

@@ -105,6 +105,16 @@ final class TripCounter implements Acknowledgement {
         : replicas.send(commands, exchange);
   }
 
+  /** Polls for work need no write, and thus no fsync, unless replicas have to confirm them. */
+  @Override
+  public List<Object> poll(
+      List<CommandArguments> commands, Function<List<CommandArguments>, List<Object>> exchange) {
+    return replicas == Acknowledgement.NONE
+            && commands.stream().allMatch(ScriptCommand::isExpendable)
+        ? exchange.apply(commands)
+        : send(commands, exchange);
+  }
+
   private int shardFor(CommandArguments script) {
     int latest = shard;
     return latest == NO_SLOT ? script.getKeyHashSlots().iterator().next() : latest;
