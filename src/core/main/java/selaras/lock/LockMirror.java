@@ -81,8 +81,19 @@ public final class LockMirror implements AutoCloseable {
   }
 
   private void run(long intervalMillis) {
-    while (!stop.isGivenWithin(failing ? RETRY_MILLIS : intervalMillis)) {
-      round();
+    Duration idleTime = Duration.ofMillis(intervalMillis).multipliedBy(IDLE_ROUNDS - 1);
+    try {
+      while (!stop.isGivenWithin(failing ? RETRY_MILLIS : intervalMillis)) {
+        EventId before = events.last();
+        round();
+        if (!failing && delayed.isEmpty() && locks.nextDeadline().isEmpty()) {
+          // only an event can change the mirror now, so the idle rounds need not run
+          events.after(before, 1, idleTime);
+          idleRounds = IDLE_ROUNDS - 1;
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

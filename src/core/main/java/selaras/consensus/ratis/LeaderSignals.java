@@ -37,6 +37,7 @@ final class LeaderSignals implements ServerInterceptor {
       case "appendEntries" -> new Appends<>(next.startCall(call, headers));
       case "startLeaderElection" -> {
         watch.get().changes.offered();
+        watch.get().electionBegun();
         yield next.startCall(call, headers);
       }
       case "requestVote" -> {
@@ -116,6 +117,9 @@ final class LeaderSignals implements ServerInterceptor {
     @Override
     public void sendMessage(A message) {
       super.sendMessage(message);
+      if (!VoteConnections.isKeepAlive(request)) {
+        watch.get().electionBegun();
+      }
       if (message instanceof RequestVoteReplyProto reply
           && !reply.getServerReply().getSuccess()
           && !request.getPreVote()) {

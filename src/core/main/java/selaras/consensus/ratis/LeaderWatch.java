@@ -17,6 +17,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import selaras.async.RepeatedTask;
+import selaras.async.StandbyTask;
 import selaras.cluster.NodeId;
 import selaras.consensus.CandidateOrder;
 import selaras.consensus.LeaderChanges;
@@ -41,6 +42,7 @@ final class LeaderWatch {
   private static final System.Logger LOG = System.getLogger(LeaderWatch.class.getName());
 
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
+  private static final long MAX_CALM_MILLIS = 400;
 
   /**
    * The time that each candidate has to ask for its votes before the next one starts. A node that
@@ -67,10 +69,15 @@ final class LeaderWatch {
   private final ElectionStarter election;
   private final LeaderlessWait leaderless = new LeaderlessWait(new SecureRandom());
   private final long silenceMillis;
+
+  /** The interval of the checks on a calm follower, and the silence that ends its calm. */
+  private final long calmMillis;
+
   private final ExecutorService background;
   private final ScheduledExecutorService timer;
   private final AtomicBoolean acting = new AtomicBoolean();
   private int checksWithoutLeader;
+  private volatile Runnable wakeChecks = () -> {};
   private volatile long goneTerm = -1;
   private volatile long refusedTerm = -1;
 
@@ -91,19 +98,50 @@ final class LeaderWatch {
     this.order = new CandidateOrder(new NodeId(division.getId().toString()));
     this.election = new ElectionStarter(division);
     this.silenceMillis = silence.toMillis();
+    this.calmMillis = Math.clamp(silenceMillis / 3, CHECK_INTERVAL.toMillis(), MAX_CALM_MILLIS);
     this.background = background;
     this.timer = timer;
   }
 
   void start(OwnLeadership own) {
+    String what = "the check of the leader";
+    var checks =
+        new StandbyTask(
+            CHECK_INTERVAL,
+            what,
+            () -> {
+              own.end().ifPresent(this::act);
+              checkLeader();
+              return !isCalm();
+            },
+            timer);
+    wakeChecks = checks::wake;
     RepeatedTask.every(
-        CHECK_INTERVAL,
-        "the check of the leader",
+        Duration.ZERO,
+        Duration.ofMillis(calmMillis),
+        what,
         () -> {
-          own.end().ifPresent(this::act);
-          checkLeader();
+          if (isCalm()) {
+            own.end().ifPresent(this::act); // keeps its view of the disk current
+          } else {
+            checks.wake();
+          }
         },
         timer);
+  }
+
+  /** Returns whether this node has heard from its leader so recently that no election is near. */
+  private boolean isCalm() {
+    DivisionInfo info = division.getInfo();
+    return info.isFollower()
+        && info.getLeaderId() != null
+        && info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs()
+            < calmMillis;
+  }
+
+  /** Resumes the frequent checks, since an election may have left this node without a leader. */
+  void electionBegun() {
+    wakeChecks.run();
   }
 
   /**
@@ -153,7 +191,11 @@ final class LeaderWatch {
    * it installs a snapshot.
    */
   private void startElection(long term, boolean skipPreVote) {
-    background.execute(() -> election.startElection(term, skipPreVote));
+    background.execute(
+        () -> {
+          election.startElection(term, skipPreVote);
+          electionBegun();
+        });
   }
 
   /**

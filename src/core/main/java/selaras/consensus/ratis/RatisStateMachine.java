@@ -35,6 +35,7 @@ import selaras.consensus.BatchedMachine;
 import selaras.consensus.LeaderClock;
 import selaras.consensus.LeaderClock.Stamp;
 import selaras.consensus.Restore;
+import selaras.consensus.ratis.workaround.SnapshotStorage;
 
 /**
  * The state machine that Ratis calls. It stamps new entries on the leader, applies entries to a
@@ -46,7 +47,7 @@ class RatisStateMachine extends BaseStateMachine {
   /** The number of entries that a starting node applies in about a second. */
   private static final long QUICKLY_APPLIED = 10_000;
 
-  private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+  private final SimpleStateMachineStorage storage = new SnapshotStorage();
   private final SnapshotFiles snapshots = new SnapshotFiles(storage);
   private final LeaderClock clock = new LeaderClock(System::nanoTime);
   private final BatchedMachine machine;

@@ -21,7 +21,7 @@ final class RatisView {
    * The time without contact after which a follower counts as unreachable. It is longer than the
    * interval between two regular heartbeats.
    */
-  private static final long SILENCE_MILLIS = 250;
+  private static final long SILENCE_MILLIS = 350;
 
   private RatisView() {}
 
@@ -51,7 +51,9 @@ final class RatisView {
     return peers(addresses, division).stream()
         .filter(peer -> peer.matchIndex() >= 0 && peer.lastContactMillis() <= SILENCE_MILLIS)
         .filter(peer -> wanted.map(peer.node()::equals).orElse(true))
-        .max(Comparator.comparingLong(PeerView::matchIndex))
+        .max(
+            Comparator.comparingLong(PeerView::matchIndex)
+                .thenComparingLong(peer -> -peer.lastContactMillis()))
         .map(PeerView::node);
   }
 

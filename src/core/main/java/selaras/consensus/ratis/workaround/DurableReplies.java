@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -60,7 +61,7 @@ public final class DurableReplies {
   /** Whether the latest append began when all before it had ended. */
   private volatile boolean isLone;
 
-  private boolean hasLoneAppends;
+  private final AtomicBoolean hasLoneAppends = new AtomicBoolean();
 
   private DurableReplies(RaftServer server, RaftGroupId group) {
     this.server = server;
@@ -126,17 +127,18 @@ public final class DurableReplies {
 
   private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
       throws IOException {
+    if (hasLoneAppends.compareAndSet(false, true)) {
+      LoneAppends.install(server.getDivision(group), () -> isLone);
+    }
     if (request.getEntriesCount() == 0) {
-      return appends.append(request);
+      return pendingReplies.isEmpty()
+          ? LoneAppends.inPlace(() -> appends.append(request))
+          : appends.append(request);
     }
     CompletableFuture<Void> before;
     CompletableFuture<AppendEntriesReplyProto> appended;
     // Ratis fails an append that runs at the same time as one from another connection
     synchronized (this) {
-      if (!hasLoneAppends) {
-        hasLoneAppends = true;
-        LoneAppends.install(server.getDivision(group), () -> isLone);
-      }
       before = written;
       isLone = before.isDone();
       appended = appends.append(request);

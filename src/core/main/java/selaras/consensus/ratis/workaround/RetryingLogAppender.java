@@ -3,6 +3,7 @@ package selaras.consensus.ratis.workaround;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -13,6 +14,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.common.collect.Iterables;
+import selaras.consensus.HeartbeatSchedule;
 
 /**
  * A log appender of Ratis that also continues after a failure and after a lost reply.
@@ -38,8 +40,6 @@ import org.apache.ratis.thirdparty.com.google.common.collect.Iterables;
 public final class RetryingLogAppender extends GrpcLogAppender {
   private static final System.Logger LOG = System.getLogger(RetryingLogAppender.class.getName());
 
-  private static final long HEARTBEAT_MILLIS = 100;
-
   /**
    * The maximum number of failures in a row. More failures must have another cause, and are left to
    * the leader.
@@ -58,9 +58,12 @@ public final class RetryingLogAppender extends GrpcLogAppender {
   private final AtomicLong awaitedCommit;
   private final AtomicLong mostSnapshotChunks = new AtomicLong();
   private final LostReplyRule owed = new LostReplyRule();
+  private final AppendTimeouts timeouts = new AppendTimeouts(System::nanoTime);
 
   /** The commit index that was last announced to the follower. */
   private long announcedCommit;
+
+  private volatile long sentMillis = nowMillis();
 
   /**
    * @param awaitedCommit the last commit that the follower is to learn of at once. Otherwise it
@@ -74,6 +77,7 @@ public final class RetryingLogAppender extends GrpcLogAppender {
     super(server, leader, follower);
     this.awaitedCommit = awaitedCommit;
     this.first = follower.getNextIndex();
+    timeouts.installIn(this);
   }
 
   /** Ratis calls this at least once per heartbeat, and from one thread at a time. */
@@ -81,6 +85,15 @@ public final class RetryingLogAppender extends GrpcLogAppender {
   public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
     sendAgainWhatHasNoAnswer(System.nanoTime());
+    AppendEntriesRequestProto request = nextRequest(callId, heartbeat);
+    if (request != null) {
+      sentMillis = nowMillis();
+    }
+    return request;
+  }
+
+  private AppendEntriesRequestProto nextRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
     if (hasCommitToAnnounce()) {
       announcedCommit = getRaftLog().getLastCommittedIndex();
       return super.newAppendEntriesRequest(callId, true);
@@ -155,15 +168,20 @@ public final class RetryingLogAppender extends GrpcLogAppender {
   @Override
   public long getHeartbeatWaitTimeMs() {
     FollowerInfo follower = getFollower();
-    long sinceAnswer = follower.getLastRpcResponseTime().elapsedTimeMs();
-    long sinceHeartbeat = follower.getLastHeartbeatSendTime().elapsedTimeMs();
+    boolean isIdle = follower.getCommitIndex() >= follower.getNextIndex() - 1;
     return Math.min(
         super.getHeartbeatWaitTimeMs(),
-        Math.max(HEARTBEAT_MILLIS - sinceAnswer, HEARTBEAT_MILLIS / 2 - sinceHeartbeat));
+        HeartbeatSchedule.nextAfter(sentMillis, isIdle) - nowMillis());
   }
 
+  private static long nowMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  /** Ratis calls this on the sending thread, at least once per heartbeat. */
   @Override
   public long getWaitTimeMs() {
+    timeouts.runExpired();
     return isSilentAndFarBehind() ? getHeartbeatWaitTimeMs() : super.getWaitTimeMs();
   }
 

@@ -16,6 +16,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import selaras.async.RepeatedTask;
+import selaras.async.StandbyTask;
 import selaras.consensus.CandidateOrder;
 
 /**
@@ -32,13 +33,10 @@ import selaras.consensus.CandidateOrder;
  * <p>Thread-safe.
  */
 public final class VoteConnections {
-  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /**
-   * The number of rounds between two requests. A node that has much of its log still to apply sends
-   * one in every round instead, to report its progress.
-   */
-  private static final int ROUNDS = 5;
+  /** A node that has much of its log still to apply reports its progress at this interval. */
+  private static final Duration PAUSE_WHILE_LATE = Duration.ofMillis(200);
 
   /** The term before the first one, in which no node is a candidate. */
   private static final long NO_TERM = 0;
@@ -47,8 +45,6 @@ public final class VoteConnections {
   private final RaftServer.Division division;
   private final Executor executor;
   private final Set<RaftPeerId> asked = ConcurrentHashMap.newKeySet();
-  private int round;
-  private boolean isLate;
 
   /**
    * @param executor sends the requests and blocks until the replies arrive
@@ -60,7 +56,17 @@ public final class VoteConnections {
   }
 
   public void start(ScheduledExecutorService timer) {
-    RepeatedTask.every(PAUSE, "the check of the connections for votes", this::askAll, timer);
+    String what = "the check of the connections for votes";
+    var whileLate = new StandbyTask(PAUSE_WHILE_LATE, what, this::askAll, timer);
+    RepeatedTask.every(
+        PAUSE,
+        what,
+        () -> {
+          if (askAll()) {
+            whileLate.wake();
+          }
+        },
+        timer);
   }
 
   /** Returns whether a request for a vote only keeps the connection open. */
@@ -70,14 +76,11 @@ public final class VoteConnections {
 
   /**
    * Sends requests to all other nodes, except from and to a leader, whose connections are always in
-   * use.
+   * use. Returns whether this node has much of its log still to apply.
    */
-  private void askAll() {
-    if (++round % ROUNDS != 0 && !isLate) {
-      return;
-    }
+  private boolean askAll() {
     DivisionInfo info = division.getInfo();
-    isLate =
+    boolean isLate =
         CandidateOrder.isLate(division.getRaftLog().getNextIndex() - 1, info.getLastAppliedIndex());
     RaftPeerId leader = info.getLeaderId();
     if (!info.isLeader() && info.getCurrentTerm() > NO_TERM) {
@@ -87,6 +90,7 @@ public final class VoteConnections {
           .filter(asked::add)
           .forEach(peer -> executor.execute(() -> ask(peer)));
     }
+    return isLate;
   }
 
   private void ask(RaftPeerId peer) {

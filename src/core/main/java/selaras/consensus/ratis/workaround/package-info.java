@@ -23,9 +23,11 @@
  *   <li>{@code VoteConnections}: when votes use connections with keep-alive, and a candidate does
  *       not wait for the backoff of gRPC.
  *   <li>{@code RepliesInPlace}: when the executor for the replies of followers can be chosen.
+ *   <li>{@code AppendTimeouts}: when a reply cancels the timeout of its request.
  *   <li>{@code LoneAppends}: when a follower confirms an entry without a further thread.
  *   <li>{@code DurableReplies.submit}: when {@code RaftServerProxy} passes on a request of a client
  *       in the thread that has received it.
+ *   <li>{@code SnapshotStorage}: when Ratis caches the absence of a snapshot.
  *   <li>{@code TornTail}: when Ratis accepts a partially written last entry that is followed by
  *       zeros, as in a file that was allocated ahead.
  * </ul>
