@@ -54,6 +54,7 @@ final class PackageRuleTest {
     "selaras.cache",
     "selaras.schedule",
     "selaras.store",
+    "selaras.store.retry",
     "selaras.temporary",
     "selaras.topic",
     "selaras.webhook"

@@ -3,7 +3,9 @@ package selaras.store.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -13,21 +15,28 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 import selaras.async.Futures;
+import selaras.async.Together;
 import selaras.failover.Position;
 import selaras.failover.rules.MasterRecord;
 import selaras.failover.rules.MasterRecord.Phase;
 import selaras.failover.rules.MasterRecord.Reign;
 import selaras.store.ElectedMaster;
+import selaras.store.Polling;
 import selaras.store.StoreUnavailableException;
 import selaras.store.StoreWarning;
+import selaras.store.redis.lua.LuaLibrary;
 import selaras.testing.Eventually;
+import selaras.testing.Pause;
 import selaras.testing.neighbour.RealRedis;
 
 /** Holds an election still in the moments that a real one passes too fast for a test. */
@@ -35,12 +44,16 @@ final class ElectedServersIT {
   private static final String KEY = "calls";
   private static final ScriptCall COUNT = WatchingNode.RAISE.call().key("COUNTER", KEY);
 
+  /** Two of the four calls block their threads, and the other two share one. */
+  private static final int WAITING_THREADS = 3;
+
+  private final ExecutorService callbacks = Executors.newSingleThreadExecutor();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Election election = new Election();
   private final RealRedis former = RealRedis.inMemory();
   private final RealRedis next = RealRedis.inMemory();
   private final RedisStore store =
-      new RedisStore(settingsOf(former), threads, Optional.of(election));
+      new RedisStore(settingsOf(former), callbacks, Optional.of(election));
 
   @BeforeEach
   void serve() {
@@ -52,6 +65,7 @@ final class ElectedServersIT {
   void stop() {
     store.close();
     threads.shutdownNow();
+    callbacks.shutdownNow();
     former.close();
     next.close();
   }
@@ -80,11 +94,7 @@ final class ElectedServersIT {
     try (Jedis direct = new Jedis(next.uri())) {
       direct.set(KEY, "7");
     }
-    var read = start(() -> store.call(redis -> redis.get(KEY)));
-    Eventually.holds("it waits", () -> election.waiting.get() == 1 || read.isDone());
-    election.enter(Phase.SERVING, 2, next);
-
-    assertThat(read.join()).isEqualTo("7");
+    assertThat(acrossHandover(() -> store.call(redis -> redis.get(KEY)))).isEqualTo("7");
   }
 
   @Test
@@ -105,7 +115,8 @@ final class ElectedServersIT {
     var calls = startFourCalls();
     election.enter(Phase.CHOSEN, 2, next);
     former.resume();
-    Eventually.holds("they wait", () -> election.waiting.get() == 4 || calls.isDone());
+    Eventually.holds(
+        "they wait", () -> election.waiting.get() == WAITING_THREADS || calls.isDone());
     election.enter(Phase.SERVING, 2, next);
 
     assertThat(underWay.join()).isEqualTo(1L);
@@ -116,7 +127,7 @@ final class ElectedServersIT {
   void runAll_atASealedMaster_sharesItsRoundTripsAtTheNextOne() {
     seal();
     var calls = IntStream.range(0, 30).mapToObj(n -> COUNT.with("number", n)).toList();
-    var last = start(() -> store.scripts().runAll(calls).getLast().join());
+    var last = store.scripts().runAll(calls).getLast();
     Eventually.holds("they wait", () -> election.waiting.get() > 0);
     election.enter(Phase.SERVING, 2, next);
 
@@ -130,12 +141,11 @@ final class ElectedServersIT {
     var calls = startFourCalls();
     election.enter(Phase.CHOSEN, 2, next);
     former.kill();
-    Eventually.holds("they wait", () -> election.waiting.get() == 4 || calls.isDone());
+    Eventually.holds(
+        "they wait", () -> election.waiting.get() == WAITING_THREADS || calls.isDone());
     election.enter(Phase.SERVING, 2, next);
 
-    assertThatThrownBy(() -> Futures.await(underWay))
-        .isInstanceOfSatisfying(
-            StoreUnavailableException.class, e -> assertThat(e.mayHaveHappened()).isTrue());
+    assertMayHaveHappened(() -> Futures.await(underWay));
     assertThat(calls.join()).containsExactlyInAnyOrder(1L, 2L, 3L, 4L);
   }
 
@@ -148,6 +158,154 @@ final class ElectedServersIT {
         .hasMessageContaining("READONLY")
         .isInstanceOfSatisfying(
             StoreUnavailableException.class, e -> assertThat(e.mayHaveHappened()).isFalse());
+  }
+
+  @Test
+  void retry_afterALongWaitForAConnection_isStillMade() {
+    occupyTheConnection();
+    var call = store.scripts().runWithRetries(refusedOnce());
+    Pause.millis(1_000);
+    former.resume();
+
+    assertThat(call.join()).isEqualTo("done");
+  }
+
+  @Test
+  void retry_afterALongWaitForAMaster_isStillMade() {
+    election.enter(Phase.CHOSEN, 2, next);
+    var call = start(() -> store.scripts().retryAndWait(refusedOnce()));
+    Eventually.holds("it waits", () -> election.waiting.get() == 1);
+    Pause.millis(1_000);
+    election.enter(Phase.SERVING, 2, next);
+
+    assertThat(call.join()).isEqualTo("done");
+  }
+
+  @Test
+  void lateHandover_afterTheOldMasterHasStopped_failsNoCall() {
+    former.kill();
+    assertThat(store.isReachable()).isFalse();
+
+    assertThat(acrossHandover(() -> store.scripts().runAndWait(COUNT))).isEqualTo(1L);
+  }
+
+  @Test
+  void polledRead_withANewReplyAtASealedMaster_goesToTheNextOne() {
+    seal();
+    assertThat(
+            acrossHandover(
+                () ->
+                    Polling.get(
+                        () -> store.call(it -> it.hmget(RedisStore.POSITION_KEY, "epoch")))))
+        .isEqualTo(List.of("2"));
+  }
+
+  @Test
+  void polledScript_withANewReplyAtASealedMaster_goesToTheNextOne() {
+    seal();
+    ScriptCall read = readEpoch(LuaScript::expendable);
+    assertThat(acrossHandover(() -> Polling.get(() -> store.scripts().runAndWait(read))))
+        .isEqualTo("2");
+  }
+
+  @Test
+  void readingScript_atASealedMaster_goesToTheNextOne() {
+    seal();
+    assertThat(acrossHandover(() -> store.scripts().runAndWait(readEpoch(LuaScript::repeatable))))
+        .isEqualTo("2");
+  }
+
+  @Test
+  void idempotentScript_unconfirmedAtASealedMaster_waitsForTheNextOne() {
+    seal();
+    assertThat(acrossHandover(() -> store.scripts().retryAndWait(readEpoch(it -> it))))
+        .isEqualTo("2");
+  }
+
+  /** For all the node knows, the script wrote something just before the seal. */
+  @Test
+  void otherScript_unconfirmedAtASealedMaster_isNotRepeated() {
+    seal();
+    assertMayHaveHappened(
+        () -> acrossHandover(() -> store.scripts().runAndWait(readEpoch(LuaScript::expendable))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"TRYAGAIN later", "STALEVERSION 7"})
+  void refusal_afterAnUnconfirmedAttempt_mayHaveHappened(String error) {
+    seal();
+    ScriptCall call =
+        script("return redis.call('HGET', KEYS[1], 'epoch') == '1' or {err = ARGV[2]}")
+            .call()
+            .key("POSITION", RedisStore.POSITION_KEY)
+            .data("error", error);
+
+    assertMayHaveHappened(() -> acrossHandover(() -> store.scripts().retryAndWait(call)));
+  }
+
+  @Test
+  void callbackThread_whileRefusedAndNewCallsWaitForAMaster_staysFree() {
+    occupyTheConnection();
+    var refused = Stream.generate(() -> store.scripts().run(COUNT)).limit(100).toList();
+    election.enter(Phase.CHOSEN, 2, next);
+    former.resume();
+    Eventually.holds("they wait", () -> election.waiting.get() > 0);
+    var begun = CompletableFuture.supplyAsync(() -> store.scripts().run(COUNT), callbacks);
+    assertThat(begun).succeedsWithin(Duration.ofSeconds(5));
+    election.enter(Phase.SERVING, 2, next);
+
+    assertThat(Futures.all(refused).join())
+        .doesNotHaveDuplicates()
+        .doesNotContain(begun.join().join());
+    assertThat(increment()).isEqualTo(102L);
+  }
+
+  @Test
+  void successfulCalls_begunTogether_shareARoundTripInOrderOnTheirOwnThread() {
+    callbacks.shutdown();
+    assertThat(store.scripts().runWithRetries(COUNT)).isCompletedWithValue(1L);
+    int before = election.roundTrips.get();
+    List<Object> results = new ArrayList<>();
+    Together.include(
+        () -> {
+          Together.later(() -> store.scripts().run(COUNT).thenAccept(results::add), callbacks);
+          store.scripts().runWithRetries(COUNT).thenAccept(it -> results.add("sent " + it));
+        });
+
+    assertThat(results).containsExactly("sent 2", 3L);
+    assertThat(election.roundTrips).hasValue(before + 1);
+  }
+
+  /** Announces the next master only once the call waits for it, or has failed. */
+  private Object acrossHandover(Supplier<Object> call) {
+    var result = start(call);
+    Eventually.holds("it waits", () -> election.waiting.get() == 1 || result.isDone());
+    election.enter(Phase.SERVING, 2, next);
+    return Futures.await(result);
+  }
+
+  private static void assertMayHaveHappened(Runnable call) {
+    assertThatThrownBy(call::run)
+        .isInstanceOfSatisfying(
+            StoreUnavailableException.class, e -> assertThat(e.mayHaveHappened()).isTrue());
+  }
+
+  private static ScriptCall refusedOnce() {
+    return script("return redis.call('INCR', KEYS[1]) > 1 and 'done' or {err = 'TRYAGAIN later'}")
+        .call()
+        .key("ATTEMPTS", "attempts");
+  }
+
+  private static ScriptCall readEpoch(UnaryOperator<LuaScript> marked) {
+    return marked
+        .apply(script("return redis.call('HGET', KEYS[1], 'epoch')"))
+        .call()
+        .key("POSITION", RedisStore.POSITION_KEY);
+  }
+
+  private static LuaScript script(String source) {
+    return new LuaScript(
+        "test", source, LuaLibrary.sha1(source.getBytes(StandardCharsets.UTF_8)), false);
   }
 
   private void seal() {
@@ -167,14 +325,13 @@ final class ElectedServersIT {
   private CompletableFuture<List<Object>> startFourCalls() {
     ScriptCall large = COUNT.data("filler", "x".repeat(ScriptCall.CHARS_MAX + 1));
     var calls =
-        Stream.<Supplier<Object>>of(
-                this::increment,
-                () -> store.scripts().runAndWait(COUNT),
-                () -> store.scripts().runAndWait(large),
-                () -> store.scripts().runAll(List.of(COUNT)).getFirst().join())
-            .map(this::start)
-            .toList();
-    Eventually.holds("all wait", () -> election.waiting.get() + store.pool().waiting() == 4);
+        List.of(
+            store.scripts().run(COUNT),
+            store.scripts().runAll(List.of(COUNT)).getFirst(),
+            start(this::increment),
+            start(() -> store.scripts().runAndWait(large)));
+    Eventually.holds(
+        "all wait", () -> election.waiting.get() == WAITING_THREADS || store.pool().waiting() == 4);
     return Futures.all(calls);
   }
 

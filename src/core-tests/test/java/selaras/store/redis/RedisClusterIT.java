@@ -54,7 +54,7 @@ class RedisClusterIT {
 
   /**
    * The longest time of a call: three attempts of the queue, each with up to four timeouts, see
-   * {@link RedisScripts#send}.
+   * {@link RedisCall}.
    */
   private static final Duration CALL = Duration.ofSeconds(4);
 

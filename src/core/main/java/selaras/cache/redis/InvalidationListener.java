@@ -55,7 +55,7 @@ public final class InvalidationListener implements SubscriptionListener, AutoClo
 
   private static final LuaScript ANNOUNCE =
       LuaScript.load("cache/announce").alsoWhenFull().expendable();
-  private static final LuaScript SEQUENCES = LuaScript.load("cache/sequences").expendable();
+  private static final LuaScript SEQUENCES = LuaScript.load("cache/sequences").repeatable();
 
   // a key may contain the separator; numbers and names of nodes cannot
   private static final Pattern CHANGE =

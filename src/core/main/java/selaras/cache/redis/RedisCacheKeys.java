@@ -20,7 +20,7 @@ import selaras.store.redis.keys.KeyScan;
 
 /** Finds the entries of the cache by scanning Redis, whichever release has written them. */
 public record RedisCacheKeys(RedisStore store) implements CacheKeys {
-  private static final LuaScript DESCRIBE = LuaScript.load("cache/describe").expendable();
+  private static final LuaScript DESCRIBE = LuaScript.load("cache/describe").repeatable();
 
   /** A page ends when it has at least this many keys, or when its time is up. */
   private static final int ENOUGH_KEYS = 100;

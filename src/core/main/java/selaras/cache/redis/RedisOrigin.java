@@ -31,7 +31,7 @@ import selaras.store.redis.ScriptCall;
  */
 public final class RedisOrigin implements Origin, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RedisOrigin.class.getName());
-  private static final LuaScript ASK = LuaScript.load("cache/ask").expendable();
+  private static final LuaScript ASK = LuaScript.load("cache/ask").repeatable();
   private static final LuaScript READ = LuaScript.load("cache/read").alsoWhenFull().expendable();
   private static final LuaScript SHOW = LuaScript.load("store/fence").alsoWhenFull();
   private static final LuaScript WRITE = LuaScript.load("cache/write");

@@ -17,6 +17,13 @@ interface Acknowledgement {
     MissingException(String message) {
       super(message);
     }
+
+    /**
+     * @param confirmation the reply that should have confirmed the command; an error is the cause
+     */
+    MissingException(String message, Object confirmation) {
+      super(message, confirmation instanceof JedisDataException error ? error : null);
+    }
   }
 
   /**

@@ -39,7 +39,7 @@ abstract class Combiner<C, R> {
    * A round trip that succeeds may take a timeout each to connect, to get its replies and to have
    * them confirmed. The calls behind it must not fail for that.
    */
-  private static final int TIMEOUTS_OF_A_BATCH = 3;
+  static final int TIMEOUTS_OF_A_BATCH = 3;
 
   private final Semaphore batches;
   private final int batchMax;
@@ -141,7 +141,7 @@ abstract class Combiner<C, R> {
   private List<CompletableFuture<R>> beginNow(List<? extends C> all, Duration timeout) {
     if (asyncWaiting.addAndGet(all.size()) > ASYNC_MAX) {
       asyncWaiting.addAndGet(-all.size());
-      return all.stream().map(what -> runOverLimit(what, timeout)).toList();
+      return all.stream().map(what -> runBlocking(what, timeout)).toList();
     }
     Object owner = new Object();
     List<Call> calls = all.stream().map(what -> new Call(what, timeout, false, owner)).toList();
@@ -152,7 +152,8 @@ abstract class Combiner<C, R> {
     return calls.stream().map(call -> call.result).toList();
   }
 
-  private CompletableFuture<R> runOverLimit(C what, Duration timeout) {
+  /** Does the same as {@link #run}, and returns the outcome as a completed future. */
+  CompletableFuture<R> runBlocking(C what, Duration timeout) {
     try {
       return CompletableFuture.completedFuture(run(what, timeout));
     } catch (TimeoutException | RuntimeException e) {

@@ -2,11 +2,11 @@ package selaras.store.redis;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
 import selaras.store.ElectedMaster;
 import selaras.store.StoreWarning;
+import selaras.store.retry.SuccessorWait;
 
 /**
  * The master that the nodes have chosen. Each epoch has connections of its own. A node may use an
@@ -17,10 +17,7 @@ final class ElectedServers<E extends ElectedMaster.EpochRecord> implements Serve
   private final ConnectionFactory connections;
   private volatile Current current;
 
-  /**
-   * @param firstRefusalAt when the master was first found sealed, by {@link System#nanoTime}
-   */
-  private record Current(long epoch, RedisServer master, AtomicReference<Long> firstRefusalAt) {}
+  private record Current(long epoch, RedisServer master, SuccessorWait successorWait) {}
 
   ElectedServers(ElectedMaster<E> elected, ConnectionFactory connections) {
     this.elected = elected;
@@ -32,24 +29,30 @@ final class ElectedServers<E extends ElectedMaster.EpochRecord> implements Serve
     return masterOf(elected.awaitServing());
   }
 
-  /**
-   * A node may learn late that an epoch has ended, so it waits for that if the master is sealed.
-   */
   @Override
-  public boolean isReplaced(RedisServer server, boolean isReadOnly) {
+  public boolean isReplaced(RedisServer server) {
+    return server.hasEnded();
+  }
+
+  /** A node may find the master sealed or stopped before it learns that the epoch has ended. */
+  @Override
+  public boolean awaitReplacement(RedisServer server) {
     Current known = current;
-    if (isReadOnly && !server.hasEnded()) {
-      awaitSuccessor(known);
+    if (!server.hasEnded()) {
+      Duration left = known.successorWait().afterFailureAt(System.nanoTime());
+      elected.awaitSuccessor(known.epoch(), left);
     }
     return server.hasEnded();
   }
 
-  private void awaitSuccessor(Current sealed) {
-    sealed.firstRefusalAt().compareAndSet(null, System.nanoTime());
-    Duration left =
-        ElectedMaster.CHANGE_MAX.minusNanos(System.nanoTime() - sealed.firstRefusalAt().get());
-    elected.suspect();
-    elected.awaitSuccessor(sealed.epoch(), left);
+  @Override
+  public boolean isElected() {
+    return true;
+  }
+
+  @Override
+  public boolean isElecting() {
+    return !elected.record().isServing();
   }
 
   /** While the master changes, this is the former one. */
@@ -80,7 +83,7 @@ final class ElectedServers<E extends ElectedMaster.EpochRecord> implements Serve
       var majority = new MajorityAcknowledgement<>(elected, serving, connections.timeout());
       RedisServer master =
           connections.server(HostAndPort.from(serving.master()), new PolledReplies(majority));
-      current = new Current(serving.epoch(), master, new AtomicReference<>());
+      current = new Current(serving.epoch(), master, new SuccessorWait());
       if (before != null) {
         before.master().close();
       }

@@ -1,11 +1,13 @@
 package selaras.store.redis;
 
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -14,6 +16,7 @@ import redis.clients.jedis.exceptions.JedisRedirectionException;
 import selaras.store.MasterUsage;
 import selaras.store.StaleVersionException;
 import selaras.store.StoreUnavailableException;
+import selaras.store.retry.AttemptOutcome;
 
 /**
  * Translates exceptions of Jedis: a transient failure becomes a {@link StoreUnavailableException},
@@ -72,21 +75,20 @@ final class FailureTranslator {
 
   private RuntimeException translated(JedisException failure) {
     if (failure instanceof JedisDataException && isDenial(failure)) {
-      return new StoreUnavailableException(
-          "Redis denies access: " + failure.getMessage(), false, failure);
+      return unavailable("Redis denies access: " + failure.getMessage(), failure);
     }
     return switch (failure) {
       case JedisConnectionException e -> {
         suspect.run();
-        yield new StoreUnavailableException(
-            "Redis does not answer", !(e instanceof RedisServer.NotConnectedException), e);
+        yield unavailable("Redis does not answer", e);
       }
       case Acknowledgement.MissingException e -> {
         suspect.run();
-        yield new StoreUnavailableException(e.getMessage(), true, e);
+        yield unavailable(e.getMessage(), e);
       }
       case JedisDataException e -> isTransient(e) ? refusedForNow(e) : ofScript(e);
-      default -> noFreeConnection(failure);
+      case RedisServer.NoFreeConnectionException e -> noFreeConnection(e);
+      default -> unavailable(failure.getMessage(), failure);
     };
   }
 
@@ -97,8 +99,7 @@ final class FailureTranslator {
 
   private StoreUnavailableException refusedForNow(JedisDataException e) {
     suspect.run();
-    return new StoreUnavailableException(
-        "Redis cannot serve the call now: " + e.getMessage() + remedy(e), false, e);
+    return unavailable("Redis cannot serve the call now: " + e.getMessage() + remedy(e), e);
   }
 
   private String remedy(JedisDataException e) {
@@ -109,7 +110,12 @@ final class FailureTranslator {
   }
 
   private static StoreUnavailableException noFreeConnection(Exception e) {
-    return new StoreUnavailableException("no connection to Redis is free", false, e);
+    return unavailable("no connection to Redis is free", e);
+  }
+
+  private static StoreUnavailableException unavailable(String message, Exception cause) {
+    return new StoreUnavailableException(
+        message, outcomeOf(cause) == AttemptOutcome.UNKNOWN, cause);
   }
 
   /** Returns whether a server refuses the login, or the lack of one. */
@@ -117,11 +123,37 @@ final class FailureTranslator {
     return failure instanceof JedisAccessControlException || beginsWith(NEEDS_NO_PASSWORD, failure);
   }
 
-  /** Returns whether a command has failed before it left this node. */
-  static boolean isUnsent(Throwable failure) {
-    return failure instanceof TimeoutException
-        || failure instanceof RedisServer.NoFreeConnectionException
-        || failure instanceof RedisServer.NotConnectedException;
+  /** Classifies a transient failure. Anything unexpected may have taken effect. */
+  static AttemptOutcome outcomeOf(Throwable failure) {
+    return switch (failure) {
+      case TimeoutException e -> AttemptOutcome.NOT_SENT;
+      case RedisServer.NoFreeConnectionException e -> AttemptOutcome.NOT_SENT;
+      case RedisServer.NotConnectedException e -> AttemptOutcome.NOT_SENT;
+      case RedisServer.ReplacedException e -> AttemptOutcome.NOT_SENT;
+      case StoreUnavailableException e ->
+          e.mayHaveHappened() ? AttemptOutcome.UNKNOWN : AttemptOutcome.NOT_SENT;
+      case Acknowledgement.MissingException e -> AttemptOutcome.UNKNOWN;
+      case JedisDataException e -> AttemptOutcome.REFUSED;
+      default -> AttemptOutcome.UNKNOWN;
+    };
+  }
+
+  /** Returns whether the server is sealed or stopped. One that is only slow may stay the master. */
+  static boolean isMasterGone(Throwable failure) {
+    return switch (failure) {
+      case RedisServer.NotConnectedException e -> !isTimeout(e);
+      case Acknowledgement.MissingException e -> isReadOnly(e.getCause());
+      default -> isReadOnly(failure);
+    };
+  }
+
+  /** Jedis reports the failure for each address of a host as a suppressed exception. */
+  private static boolean isTimeout(Throwable failure) {
+    return failure != null
+        && (failure instanceof SocketTimeoutException
+            || isTimeout(failure.getCause())
+            || Stream.of(failure.getSuppressed())
+                .anyMatch(SocketTimeoutException.class::isInstance));
   }
 
   /** Returns whether a server has refused a command before its first write, as a replica does. */

@@ -13,14 +13,20 @@ import selaras.store.redis.lua.LuaLibrary;
  * @param digest SHA-1 of the text in hexadecimal, as {@code EVALSHA} expects it
  * @param function the name for {@code FCALL}; empty for a script that is not in the library
  * @param isExpendable see {@link #expendable}
+ * @param isRepeatable see {@link #repeatable}
  */
 public record LuaScript(
-    String name, String source, String digest, String function, boolean isExpendable) {
+    String name,
+    String source,
+    String digest,
+    String function,
+    boolean isExpendable,
+    boolean isRepeatable) {
   private static final String ALLOW_OOM = "#!lua flags=allow-oom";
 
   /** Creates a script that is not in the library. */
   LuaScript(String name, String source, String digest, boolean isExpendable) {
-    this(name, source, digest, "", isExpendable);
+    this(name, source, digest, "", isExpendable, false);
   }
 
   /** Returns the script {@code selaras/<name>.lua}. */
@@ -28,13 +34,14 @@ public record LuaScript(
     if (!LuaLibrary.SCRIPTS.contains(name)) {
       throw new IllegalStateException("selaras/scripts.txt does not list " + name);
     }
-    return of(name, "\n" + LuaLibrary.standalone(name), false);
+    return of(name, "\n" + LuaLibrary.standalone(name), false, false);
   }
 
-  private static LuaScript of(String name, String source, boolean isExpendable) {
+  private static LuaScript of(
+      String name, String source, boolean isExpendable, boolean isRepeatable) {
     String function = LuaLibrary.function(name, source.startsWith(ALLOW_OOM));
     String digest = LuaLibrary.sha1(source.getBytes(StandardCharsets.UTF_8));
-    return new LuaScript(name, source, digest, function, isExpendable);
+    return new LuaScript(name, source, digest, function, isExpendable, isRepeatable);
   }
 
   /**
@@ -44,7 +51,7 @@ public record LuaScript(
    * href="https://redis.io/docs/latest/develop/programmability/eval-intro/">script flags</a>).
    */
   public LuaScript alsoWhenFull() {
-    return of(name, ALLOW_OOM + source, isExpendable);
+    return of(name, ALLOW_OOM + source, isExpendable, isRepeatable);
   }
 
   /** Returns a call of this script, which has no keys and arguments yet. */
@@ -61,6 +68,15 @@ public record LuaScript(
    * nodes repeat its changes by themselves. Each script that an idle node runs must be such a one.
    */
   public LuaScript expendable() {
-    return new LuaScript(name, source, digest, function, true);
+    return new LuaScript(name, source, digest, function, true, isRepeatable);
+  }
+
+  /**
+   * Marks a script that writes no keys and can safely run twice. A sealed master may run it without
+   * being able to confirm the reply, so even a call without retries then goes to the next master.
+   * Such a script is also {@link #expendable}.
+   */
+  public LuaScript repeatable() {
+    return new LuaScript(name, source, digest, function, true, true);
   }
 }

@@ -82,13 +82,15 @@ final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
     List<Object> refusals = new ArrayList<>(replies);
     for (int i = 0; i < replies.size(); i++) {
       if (!(replies.get(i) instanceof JedisDataException)) {
-        refusals.set(i, isSealed && isRead(commands.get(i)) ? advanced : new MissingException(why));
+        refusals.set(
+            i,
+            isSealed && isRead(commands.get(i)) ? advanced : new MissingException(why, advanced));
       }
     }
     return refusals;
   }
 
-  private static boolean isRead(CommandArguments command) {
+  static boolean isRead(CommandArguments command) {
     return StaticCommandFlagsRegistry.registry().getFlags(command).contains(CommandFlag.READONLY);
   }
 

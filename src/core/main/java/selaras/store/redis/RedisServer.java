@@ -2,6 +2,7 @@ package selaras.store.redis;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +23,6 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import selaras.store.BulkAllowance;
-import selaras.store.Polling;
 import selaras.store.redis.RoundTrip.Poll;
 import selaras.store.redis.RoundTrip.Sending;
 
@@ -36,13 +36,26 @@ import selaras.store.redis.RoundTrip.Sending;
  * server does not reply in time, and also when the server reports that it is a replica: if several
  * servers share one address, such as a DNS name, the next connection leads to the new master.
  */
-final class RedisServer extends Combiner<Sending, Object> implements Servers {
+final class RedisServer extends Combiner<RedisServer.Request, Object> implements Servers {
   private static final System.Logger LOG = System.getLogger(RedisServer.class.getName());
   private static final CommandArguments ASKING = new CommandArguments(Command.ASKING);
   private static final int BATCH_MAX = 64;
 
   /** The bytes that the operating system always buffers for a connection without unsent data. */
   private static final int ALWAYS_BUFFERED = 16 << 10;
+
+  /** A call that is queued for a round trip. */
+  interface Request {
+    /** Ends the wait at the given time, and returns what to send. */
+    Sending takeTurn(long nanoTime);
+  }
+
+  /** Thrown instead of sending commands to a master whose epoch has ended. */
+  static final class ReplacedException extends JedisException {
+    ReplacedException() {
+      super("the Redis master is being replaced");
+    }
+  }
 
   /** Thrown when no connection could be opened, so that the command was not sent. */
   static final class NotConnectedException extends JedisConnectionException {
@@ -128,23 +141,25 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
   }
 
   @Override
-  Object run(Sending what, Duration timeout) throws TimeoutException {
-    return super.run(
-        Polling.isActive() && !(what instanceof Poll) ? new Poll(what) : what,
-        allowance.extend(timeout));
+  Object run(Request request, Duration timeout) throws TimeoutException {
+    return super.run(request, allowance.extend(timeout));
   }
 
   @Override
-  List<CompletableFuture<Object>> begin(List<? extends Sending> all, Duration timeout) {
-    return super.begin(
-        Polling.isActive() ? all.stream().map(Poll::new).toList() : all, allowance.extend(timeout));
+  List<CompletableFuture<Object>> begin(List<? extends Request> all, Duration timeout) {
+    return super.begin(all, allowance.extend(timeout));
   }
 
   @Override
-  List<Object> runBatch(List<Sending> all) {
+  List<Object> runBatch(List<Request> requests) {
+    long now = System.nanoTime();
+    List<Sending> all = new ArrayList<>(requests.size());
+    for (Request request : requests) {
+      all.add(request.takeTurn(now));
+    }
     if (hasEnded()) {
       // the seal could come in the middle of the round trip, and leave its outcome unknown
-      throw new JedisDataException("READONLY The master is being replaced.");
+      throw new ReplacedException();
     }
     boolean arePolls =
         all.getFirst() instanceof Poll && all.stream().allMatch(Poll.class::isInstance);
@@ -188,13 +203,16 @@ final class RedisServer extends Combiner<Sending, Object> implements Servers {
   }
 
   /** Sends a command for a slot that is moving to this server. */
-  Object ask(CommandArguments command) {
-    return withConnection(
-            connection -> send(connection, List.of(command), all -> ask(connection, all)))
-        .get(0);
+  Object ask(Sending what) {
+    return RoundTrip.make(List.of(what), this::sendAsking).getFirst();
   }
 
-  private List<Object> ask(Connection connection, List<CommandArguments> commands) {
+  private List<Object> sendAsking(List<CommandArguments> commands) {
+    return withConnection(
+        connection -> send(connection, commands, all -> askEach(connection, all)));
+  }
+
+  private List<Object> askEach(Connection connection, List<CommandArguments> commands) {
     List<Object> replies =
         replies(connection, commands.stream().flatMap(each -> Stream.of(ASKING, each)).toList());
     return IntStream.range(0, commands.size()).mapToObj(i -> replies.get(2 * i + 1)).toList();

@@ -31,9 +31,9 @@ import selaras.store.TripsFile;
  * StoreUnavailableException}s.
  *
  * <p>Thread-safe. The configured timeout bounds each part of a call: the connect, the write and the
- * reply. See {@link Combiner} for the wait for a free connection, and {@link RedisScripts#send} for
- * the redirections of a cluster. With {@code redis.wait_replicas}, the wait for the replicas can
- * take one more timeout. Calls to a server that does not answer fail, immediately if it refuses
+ * reply. See {@link Combiner} for the wait for a free connection, and {@link RedisCall} for
+ * retries, failovers and redirections. With {@code redis.wait_replicas}, the wait for the replicas
+ * can take one more timeout. Calls to a server that does not answer fail, immediately if it refuses
  * connections. Another thread then looks for the new master, which the next call uses. Connections
  * are opened on demand, so a Redis that is down at startup causes no delay, and the next call uses
  * a Redis that is up again.
@@ -143,7 +143,7 @@ public final class RedisStore implements Store, AutoCloseable {
 
   /** Runs a command that is no script, and blocks until its result is there. */
   public <T> T call(Function<CommandObjects, CommandObject<T>> command) {
-    return failures.translating(() -> scripts.send(command.apply(COMMANDS)));
+    return scripts.send(command.apply(COMMANDS));
   }
 
   /**

@@ -25,6 +25,10 @@ final class RoundTrip {
   /** A command or a call to be sent. */
   sealed interface Sending permits Plain, Poll, ScriptCall {
     CommandArguments command();
+
+    default List<Object> keys() {
+      return command().getKeys();
+    }
   }
 
   record Plain(CommandArguments command) implements Sending {}

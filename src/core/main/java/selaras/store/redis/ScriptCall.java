@@ -130,6 +130,7 @@ public record ScriptCall(
   }
 
   /** Returns the keys as Redis gets them. */
+  @Override
   public List<Object> keys() {
     return keysOf(List.of(this));
   }
@@ -213,11 +214,6 @@ public record ScriptCall(
       }
     }
     return chars;
-  }
-
-  /** Returns the result of this call from the reply to a script that has run this call alone. */
-  Object resultIn(Object reply) {
-    return isCombinable ? ((List<?>) reply).get(0) : reply;
   }
 
   @Override

@@ -53,11 +53,24 @@ interface Servers extends AutoCloseable {
   /**
    * Returns whether a server has ceased to be a master, so that {@link #serverFor} no longer names
    * it.
-   *
-   * @param isReadOnly whether the server has just refused a write, as a replica does
    */
-  default boolean isReplaced(RedisServer server, boolean isReadOnly) {
+  default boolean isReplaced(RedisServer server) {
     return !masters().contains(server);
+  }
+
+  /** Does the same, but first waits briefly if an elected successor can be expected. */
+  default boolean awaitReplacement(RedisServer server) {
+    return isReplaced(server);
+  }
+
+  /** Returns whether the nodes elect the master, so that a lost one is replaced quickly. */
+  default boolean isElected() {
+    return false;
+  }
+
+  /** Returns whether {@link #serverFor} may block because of an election. */
+  default boolean isElecting() {
+    return false;
   }
 
   /** Returns the known masters. Each has a part of the keys. */

@@ -7,7 +7,7 @@
  *
  * <p>When Redis is free, a thread makes its call itself. When Redis is busy, the call joins others
  * and releases its thread, since waking a thread costs more than most of the other work. {@code
- * RedisScripts} passes a script call to the {@code RedisServer} that has its keys, and {@code
+ * RedisCall} passes each attempt to the {@code RedisServer} that has its keys, and {@code
  * RoundTrip} builds the commands.
  */
 package selaras.store.redis;

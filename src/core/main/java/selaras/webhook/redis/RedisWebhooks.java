@@ -26,7 +26,7 @@ import selaras.webhook.Webhooks;
 public final class RedisWebhooks implements Webhooks {
   private static final LuaScript PUT = LuaScript.load("webhook/put");
   private static final LuaScript REMOVE = LuaScript.load("webhook/remove").alsoWhenFull();
-  private static final LuaScript CHANGED = LuaScript.load("webhook/changed").expendable();
+  private static final LuaScript CHANGED = LuaScript.load("webhook/changed").repeatable();
   private static final String ALL = "selaras:q:{webhooks}:all";
   private static final String VERSION = "selaras:q:{webhooks}:version";
 

@@ -37,7 +37,7 @@ public final class RedisQueueControls implements QueueControls {
   /** A call with two keys that are never written, in different hash slots. */
   private static final ScriptCall IN_TWO_SLOTS =
       LuaScript.load("store/read-hash")
-          .expendable()
+          .repeatable()
           .call()
           .key("HASH", "selaras:q:{0}:none")
           .key("OTHER", "selaras:q:{1}:none");
