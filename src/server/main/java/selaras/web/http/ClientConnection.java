@@ -1,7 +1,9 @@
 package selaras.web.http;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -50,6 +52,13 @@ public interface ClientConnection {
 
   /** Sets how long a read may wait for the client, if the server lets that be changed. */
   default void allowSilence(Duration time) {}
+
+  /**
+   * Returns the non-blocking socket of an unencrypted HTTP/1 connection, for use after an upgrade.
+   */
+  default Optional<SocketChannel> plainSocket() {
+    return Optional.empty();
+  }
 
   /** The part of the server that has the connections. */
   interface Source {

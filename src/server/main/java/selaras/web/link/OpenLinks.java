@@ -7,7 +7,9 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.WebConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +24,7 @@ import selaras.access.Places;
 import selaras.access.PrincipalShare;
 import selaras.async.ElasticExecutor;
 import selaras.async.RepeatedTask;
+import selaras.async.StandbyTask;
 import selaras.async.Throttle;
 import selaras.lifecycle.NodeState;
 import selaras.link.Frame;
@@ -34,6 +37,9 @@ import selaras.web.http.Problem;
 public class OpenLinks {
   /** How long a link may say nothing. A client pings, or closes a link that it does not use. */
   private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
+
+  /** How long a client may read nothing. The server has the same limit for its own writes. */
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration MAX_HANDSHAKE = Duration.ofSeconds(10);
 
@@ -56,14 +62,17 @@ public class OpenLinks {
   private final ScheduledExecutorService timer = RepeatedTask.timer("link-watch");
   private final Throttle refusals = new Throttle(Duration.ofMinutes(1), System.nanoTime());
 
+  /** Runs while the thread of any link serves calls. */
+  final StandbyTask watch =
+      new StandbyTask(
+          BLOCKED_AFTER.dividedBy(2), "the check for blocked links", this::relieveBlocked, timer);
+
   @Inject
   OpenLinks(LinkLimits limits, PrincipalShare share, BodyReader bodies, NodeState state) {
     this.bodies = bodies;
     this.areAllowed = limits.linksMax() > 0;
     this.places = new Places(Capacity.ofNode("links", limits.linksMax(), share));
     state.closeConnectionsBy(() -> open.forEach(ServedLink::close));
-    RepeatedTask.every(
-        BLOCKED_AFTER.dividedBy(2), "the check for blocked links", this::relieveBlocked, timer);
   }
 
   public boolean areAllowed() {
@@ -82,10 +91,12 @@ public class OpenLinks {
             });
     CompletableFuture<WebConnection> upgraded = new CompletableFuture<>();
     var handshake = LinkRequest.Handshake.of(call.request());
+    Optional<SocketChannel> channel = call.connection().plainSocket();
     CompletableFuture<Void> destroyed = new CompletableFuture<>();
     upgraded
         .orTimeout(MAX_HANDSHAKE.toSeconds(), TimeUnit.SECONDS)
-        .thenCompose(connection -> serve(connection, handshake, welcome, server, destroyed))
+        .thenCompose(
+            connection -> serve(connection, channel, handshake, welcome, server, destroyed))
         .whenComplete((ended, failure) -> places.giveBack(owner));
     call.connection().allowSilence(MAX_SILENCE);
     LinkUpgrade upgrade = call.request().upgrade(LinkUpgrade.class);
@@ -95,12 +106,17 @@ public class OpenLinks {
 
   private CompletableFuture<Void> serve(
       WebConnection connection,
+      Optional<SocketChannel> channel,
       LinkRequest.Handshake handshake,
       Frame.Welcome welcome,
       CallServer server,
       CompletableFuture<Void> destroyed) {
     try {
-      ServedLink link = new ServedLink(connection, handshake, server, this);
+      LinkSocket socket =
+          channel.isPresent()
+              ? new ChannelSocket(channel.get(), MAX_SILENCE, WRITE_TIMEOUT)
+              : new StreamSocket(connection.getInputStream(), connection.getOutputStream());
+      ServedLink link = new ServedLink(connection, socket, handshake, server, this);
       open.add(link);
       destroyed.thenRun(link::close);
       return link.start(welcome).thenRun(() -> open.remove(link));
@@ -118,9 +134,10 @@ public class OpenLinks {
     return refusals.allows(System.nanoTime());
   }
 
-  private void relieveBlocked() {
+  private boolean relieveBlocked() {
     long before = System.nanoTime() - BLOCKED_AFTER.toNanos();
     open.forEach(link -> link.relieveIfBlocked(before));
+    return open.stream().anyMatch(ServedLink::isServing);
   }
 
   @PreDestroy

@@ -1,7 +1,6 @@
 package selaras.web.link;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,13 +28,22 @@ final class Outbox {
 
   private static final int TURN_BYTES = Frame.MAX_PART_BYTES + WebSockets.MAX_HEAD_BYTES;
 
-  private final OutputStream out;
+  /** The most that a thread writes for a link which it does not belong to. */
+  private static final int MAX_DIRECT_CHARS = 8 << 10;
+
+  /** Replies that follow each other faster than this are left to a writer, which batches them. */
+  private static final long BURST_NANOS = 200_000;
+
+  private final LinkSocket socket;
   private final Executor writers;
   private final AtomicLong charsOfAllLinks;
   private final Runnable endLink;
 
-  /** Only the thread that writes uses the buffer. */
-  private final ByteBuffer buffer = ByteBuffer.allocate(2 * TURN_BYTES);
+  /** The bytes to write next, and the parcels that end with them. Only for the writing thread. */
+  private final ByteBuffer buffer = ByteBuffer.allocate(2 * TURN_BYTES).flip();
+
+  private final List<Parcel> ending = new ArrayList<>();
+  private long writtenAt = System.nanoTime() - BURST_NANOS;
 
   private final Deque<Parcel> waiting = new ArrayDeque<>();
   private long chars;
@@ -88,8 +96,8 @@ final class Outbox {
   /**
    * @param writers has a thread for each link that writes
    */
-  Outbox(OutputStream out, Executor writers, AtomicLong charsOfAllLinks, Runnable endLink) {
-    this.out = out;
+  Outbox(LinkSocket socket, Executor writers, AtomicLong charsOfAllLinks, Runnable endLink) {
+    this.socket = socket;
     this.writers = writers;
     this.charsOfAllLinks = charsOfAllLinks;
     this.endLink = endLink;
@@ -170,9 +178,32 @@ final class Outbox {
   }
 
   private void writeSoon() {
-    if (beginWriting()) {
+    if (beginWriting() && !(isLoneAndSmall() && tryWrite())) {
       writers.execute(this::write);
     }
+  }
+
+  private synchronized boolean isLoneAndSmall() {
+    return closeStatus == 0
+        && chars <= MAX_DIRECT_CHARS
+        && System.nanoTime() - writtenAt >= BURST_NANOS;
+  }
+
+  /** Saves waking a writer, without ever blocking. Returns false if one is needed after all. */
+  private boolean tryWrite() {
+    try {
+      fill();
+      socket.tryWrite(buffer);
+    } catch (IOException | RuntimeException | Error e) {
+      buffer.limit(0);
+      close();
+      writers.execute(endLink); // the caller may hold locks
+    }
+    if (buffer.hasRemaining()) {
+      return false;
+    }
+    endTurn();
+    return !goesOn();
   }
 
   private synchronized boolean beginWriting() {
@@ -191,31 +222,39 @@ final class Outbox {
   }
 
   private void write() {
-    List<Parcel> ending = new ArrayList<>();
     do {
       try {
-        int status = closeStatus();
-        boolean isLast = status != 0;
-        if (isLast) {
-          WebSockets.putOfNode(buffer.clear(), WebSockets.CLOSE, WebSockets.closing(status));
-        } else {
-          fill(ending);
-        }
-        out.write(buffer.array(), 0, buffer.position());
-        out.flush();
-        if (isLast) {
-          endLink.run();
-        }
+        writeTurn();
       } catch (IOException | RuntimeException | Error e) {
         endLink.run();
       } finally {
-        ending.forEach(this::end);
-        ending.clear();
+        endTurn();
       }
     } while (goesOn());
   }
 
-  private void fill(List<Parcel> ending) {
+  private void writeTurn() throws IOException {
+    int status = closeStatus();
+    if (buffer.hasRemaining()) {
+      socket.write(buffer);
+    } else if (status == 0) {
+      fill();
+      socket.write(buffer);
+    } else {
+      WebSockets.putOfNode(buffer.clear(), WebSockets.CLOSE, WebSockets.closing(status));
+      socket.write(buffer.flip());
+      endLink.run();
+    }
+  }
+
+  private void endTurn() {
+    buffer.limit(0);
+    ending.forEach(this::end);
+    ending.clear();
+    writtenAt = System.nanoTime();
+  }
+
+  private void fill() {
     buffer.clear();
     synchronized (this) {
       if (pong != null) {
@@ -232,6 +271,7 @@ final class Outbox {
         ending.removeLast();
       }
     }
+    buffer.flip();
   }
 
   private synchronized Parcel poll() {

@@ -1,9 +1,7 @@
 package selaras.web.link;
 
 import jakarta.servlet.http.WebConnection;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.System.Logger.Level;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
@@ -46,7 +44,8 @@ final class ServedLink {
   private static final Duration MAX_CLOSING = Duration.ofSeconds(1);
 
   private final WebConnection connection;
-  private final InputStream in;
+  private final LinkSocket socket;
+  private final ExpectedPoll expectedPoll = new ExpectedPoll();
   private final Outbox outbox;
   private final LinkRequest.Handshake handshake;
   private final CallServer server;
@@ -71,12 +70,14 @@ final class ServedLink {
   private record Serving(Together together, long since) {}
 
   ServedLink(
-      WebConnection connection, LinkRequest.Handshake handshake, CallServer server, OpenLinks links)
-      throws IOException {
+      WebConnection connection,
+      LinkSocket socket,
+      LinkRequest.Handshake handshake,
+      CallServer server,
+      OpenLinks links) {
     this.connection = connection;
-    this.in = connection.getInputStream();
-    this.outbox =
-        new Outbox(connection.getOutputStream(), links.threads, links.unwrittenChars, this::close);
+    this.socket = socket;
+    this.outbox = new Outbox(socket, links.threads, links.unwrittenChars, this::close);
     this.handshake = handshake;
     this.server = server;
     this.links = links;
@@ -97,11 +98,10 @@ final class ServedLink {
           closeWith(WebSockets.NORMAL_CLOSURE);
           return;
         } else if (arrived.isEmpty()) {
-          int count = in.read(buffer.array());
-          if (count < 0) {
-            throw new EOFException();
+          readFrames();
+          if (socket.awaitBytes(expectedPoll.waitMillis(System.nanoTime()))) {
+            readFrames();
           }
-          reader.read(buffer.clear().limit(count));
         } else if (System.nanoTime() - cautiousUntil < 0) {
           passOn();
         } else if (!serveHere()) {
@@ -118,6 +118,11 @@ final class ServedLink {
       LOG.log(Level.DEBUG, "a link has ended", e);
       close();
     }
+  }
+
+  private void readFrames() throws IOException {
+    socket.read(buffer.clear());
+    reader.read(buffer.flip());
   }
 
   /** Cancels the calls at once, and ends the link when it has said why, or has failed to. */
@@ -153,6 +158,7 @@ final class ServedLink {
       if (ended.isDone()) {
         call.hangUp();
       }
+      expectedPoll.arrived(ask);
       arrived.add(() -> serve(ask, call));
     } else {
       throw new ProtocolException("it has sent a frame of a node");
@@ -163,6 +169,7 @@ final class ServedLink {
   private boolean serveHere() {
     Serving own = new Serving(new Together(), System.nanoTime());
     serving.set(own);
+    links.watch.wake();
     outbox.hold();
     own.together()
         .run(
@@ -174,6 +181,7 @@ final class ServedLink {
                 next.run();
               }
             });
+    expectedPoll.served(System.nanoTime() - own.since());
     outbox.flush();
     return serving.compareAndSet(own, null);
   }
@@ -192,6 +200,10 @@ final class ServedLink {
         });
   }
 
+  boolean isServing() {
+    return serving.get() != null;
+  }
+
   /** Lets another thread go on if the one that reads has been serving since before this time. */
   void relieveIfBlocked(long before) {
     Serving blocked = serving.get();
@@ -208,6 +220,9 @@ final class ServedLink {
     CallServer.Replies replies =
         (reply, atEnd) -> {
           calls.remove(reply.id());
+          if (!attachments.pushed().isEmpty()) {
+            expectedPoll.delivered(ask);
+          }
           outbox.add(
               attachments.pushed(),
               isRead(ask) && reply.json().length() > Frame.MAX_PART_BYTES && outbox.isFull()
@@ -238,8 +253,8 @@ final class ServedLink {
     if (ended.complete(null)) {
       calls.values().forEach(OpenCall::hangUp);
       outbox.close();
-      try {
-        connection.close();
+      try (connection) {
+        socket.release();
       } catch (Exception e) {
         LOG.log(Level.DEBUG, "a link was not closed", e);
       }

@@ -5,7 +5,7 @@
  * most calls. The calls that it reads at once share a round trip to Redis. If it is blocked for
  * long, another thread takes over, so that no call waits for another one to time out.
  *
- * <p>Only threads that belong to a link write to it. So a client that reads nothing blocks no
- * other, and its link ends after the server's timeout for writes.
+ * <p>Only threads that belong to a link wait for its socket. So a client that reads nothing blocks
+ * no other, and its link ends after the server's timeout for writes.
  */
 package selaras.web.link;

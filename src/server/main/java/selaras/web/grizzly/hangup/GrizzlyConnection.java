@@ -110,6 +110,12 @@ public record GrizzlyConnection(Closeable exchange, NIOConnection connection, Ha
   }
 
   @Override
+  public Optional<SocketChannel> plainSocket() {
+    
+    return isEncrypted() ? Optional.empty() : unreadSocket();
+  }
+
+  @Override
   public boolean isConnected() {
     return isOpen() && unreadSocket().map(this::isNotAtEnd).orElse(true);
   }

@@ -1,0 +1,77 @@
+package selaras.web.link;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+
+/**
+ * Uses the non-blocking channel of an unencrypted connection directly. The server's streams would
+ * run its filter chain for every read and write, and register with a selector for every wait.
+ */
+final class ChannelSocket implements LinkSocket {
+  private final SocketChannel channel;
+  private final Duration readTimeout;
+  private final Duration writeTimeout;
+  private final Selector readable;
+
+  ChannelSocket(SocketChannel channel, Duration readTimeout, Duration writeTimeout)
+      throws IOException {
+    this.channel = channel;
+    this.readTimeout = readTimeout;
+    this.writeTimeout = writeTimeout;
+    this.readable = Selector.open();
+    try {
+      channel.register(readable, SelectionKey.OP_READ);
+    } catch (IOException | RuntimeException e) {
+      readable.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public void read(ByteBuffer into) throws IOException {
+    if (!awaitBytes(readTimeout.toMillis())) {
+      throw new SocketTimeoutException("the client has sent nothing for " + readTimeout);
+    }
+    if (channel.read(into) < 0) {
+      throw new EOFException();
+    }
+  }
+
+  @Override
+  public boolean awaitBytes(long millis) throws IOException {
+    return millis > 0 && readable.select(key -> {}, millis) > 0;
+  }
+
+  @Override
+  public void write(ByteBuffer bytes) throws IOException {
+    channel.write(bytes);
+    if (!bytes.hasRemaining()) {
+      return;
+    }
+    try (Selector writable = Selector.open()) {
+      channel.register(writable, SelectionKey.OP_WRITE);
+      while (bytes.hasRemaining()) {
+        if (writable.select(key -> {}, writeTimeout.toMillis()) == 0) {
+          throw new SocketTimeoutException("the client has read nothing for " + writeTimeout);
+        }
+        channel.write(bytes);
+      }
+    }
+  }
+
+  @Override
+  public void tryWrite(ByteBuffer bytes) throws IOException {
+    channel.write(bytes);
+  }
+
+  @Override
+  public void release() throws IOException {
+    readable.close();
+  }
+}

@@ -1,0 +1,22 @@
+package selaras.web.link;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/** The bytes of a link. One thread at a time reads, and one at a time writes. */
+interface LinkSocket {
+  /** Blocks until it has read some bytes, and fails if the client has left or stays silent. */
+  void read(ByteBuffer into) throws IOException;
+
+  /** Blocks until all bytes are written, and fails if the client stops reading. */
+  void write(ByteBuffer bytes) throws IOException;
+
+  /** Waits up to this long for bytes to read. Returns false at once if that is unsupported. */
+  boolean awaitBytes(long millis) throws IOException;
+
+  /** Writes as many bytes as it can without blocking, which may be none. */
+  void tryWrite(ByteBuffer bytes) throws IOException;
+
+  /** Releases its own resources. The server closes the connection. */
+  void release() throws IOException;
+}
