@@ -46,6 +46,8 @@ public final class ConsumeLoop {
   /** How long the end of the loop waits for its last poll to be withdrawn. */
   private static final Duration LAST_POLL_TIMEOUT = Duration.ofSeconds(1);
 
+  private static final int FEW_MESSAGES = 4;
+
   private final MessageSource source;
   private final LoopSettings settings;
   private final Recipient recipient;
@@ -71,9 +73,9 @@ public final class ConsumeLoop {
   private final AtomicBoolean isWakePending = new AtomicBoolean();
 
   /**
-   * Whether the next poll waits at its node for a message. Before each poll that waits there is one
-   * that does not. So a node that does not respond is detected by then, and the long poll goes to
-   * another node.
+   * Whether the next poll waits at its node for a message. It does so only after a poll has just
+   * left the queue empty. So a node that does not respond is detected by then, and the long poll
+   * goes to another node.
    */
   private boolean nextPollWaits;
 
@@ -172,8 +174,23 @@ public final class ConsumeLoop {
     if (stopped || cancellations.get() != cancelled) {
       sent.cancel();
     }
-    // not on the thread that reads all responses, since the recipient may block to start a thread
-    sent.answer().whenCompleteAsync(this::endPoll, source.delayedTasks.executor());
+    boolean wasAnswered = sent.answer().isDone();
+    sent.answer()
+        .whenComplete(
+            (answer, failure) -> {
+              if (!wasAnswered && failure == null && isQuickToHandOver(answer)) {
+                endPoll(answer, null);
+              } else {
+                source.executor().execute(() -> endPoll(answer, failure));
+              }
+            });
+  }
+
+  /** Returns whether the thread that reads all responses may take this one, saving a hand-off. */
+  private boolean isQuickToHandOver(Answer answer) {
+    return !recipient.mayBlock()
+        && !answer.pushed().isEmpty()
+        && answer.pushed().size() <= FEW_MESSAGES;
   }
 
   private void endPoll(Answer answer, Throwable failure) {
@@ -262,7 +279,7 @@ public final class ConsumeLoop {
       }
       log(Level.INFO, "consumes again");
     }
-    return messages.isEmpty() ? foundNothing() : foundMessages();
+    return messages.isEmpty() ? foundNothing() : foundMessages(messages.size());
   }
 
   private void start(Handover handover) throws Exception {
@@ -273,9 +290,9 @@ public final class ConsumeLoop {
     }
   }
 
-  private Duration foundMessages() {
+  private Duration foundMessages(int count) {
     whenEmpty.reset();
-    nextPollWaits = false;
+    nextPollWaits = !poll.isFilledBy(count);
     return Duration.ZERO;
   }
 

@@ -38,6 +38,7 @@ final class Poll {
   private final MessageSource source;
   private final PollTimeouts timeouts;
   private final Duration wait;
+  private final int max;
   private final String id = UUID.randomUUID().toString();
   private final long sent;
   private final CompletableFuture<Answer> answer;
@@ -67,6 +68,7 @@ final class Poll {
     this.source = source;
     this.timeouts = timeouts;
     this.wait = wait;
+    this.max = max;
     this.sent = source.clock.getAsLong();
     this.answer = source.consume(id, max, wait, timeouts.next(wait));
   }
@@ -77,6 +79,10 @@ final class Poll {
 
   Duration waitAtNode() {
     return wait;
+  }
+
+  boolean isFilledBy(int messages) {
+    return messages >= Math.min(max, MessageSource.MAX_BATCH);
   }
 
   long ageNanos() {

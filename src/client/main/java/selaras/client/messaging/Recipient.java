@@ -32,6 +32,11 @@ public interface Recipient {
     return false;
   }
 
+  /** Returns whether its methods may block or run code of the application after a delivery. */
+  default boolean mayBlock() {
+    return true;
+  }
+
   /**
    * Passes a message to a thread, which calls {@link Handover#run}.
    *

@@ -24,6 +24,7 @@ public final class Worker implements Recipient {
   private final ConsumeLoop loop;
   private final HandlerThreads threads;
   private final RunningHandlers running;
+  private final boolean hasOwnThreads;
 
   /** Handles a message. It may leave the message to a transaction, but not settle it otherwise. */
   public interface Handler {
@@ -41,6 +42,7 @@ public final class Worker implements Recipient {
       MessageSource source, int handlers, Executor executor, Duration timeout, Handler handler) {
     String name = "worker on " + source.queue;
     this.handler = handler;
+    this.hasOwnThreads = executor == source.delayedTasks.threads().handlers();
     this.running = new RunningHandlers(source.queue, () -> handlers);
     this.loop =
         new ConsumeLoop(
@@ -59,6 +61,11 @@ public final class Worker implements Recipient {
   @Override
   public int room(int unsettled) {
     return Math.min(threads.room(unsettled), MessageSource.MAX_BATCH);
+  }
+
+  @Override
+  public boolean mayBlock() {
+    return !hasOwnThreads;
   }
 
   @Override

@@ -238,7 +238,10 @@ final class SharedPolls {
     signal("");
   }
 
-  /** Removes the lines in which nobody waits or is about to poll again. Returns whether nothing is left to do. */
+  /**
+   * Removes the lines in which nobody waits or is about to poll again. Returns whether nothing is
+   * left to do.
+   */
   synchronized boolean removeIdleLines() {
     lines.values().removeIf(line -> line.isIdle() && !line.isJustEmptied());
     return lines.isEmpty() && returnsInFlight == 0;

@@ -341,6 +341,11 @@ final class Inbox implements Recipient {
   }
 
   @Override
+  public boolean mayBlock() {
+    return false;
+  }
+
+  @Override
   public void start(Handover handover) {
     arriving.add(handover);
   }

@@ -60,7 +60,11 @@ final class LinkWritesTest {
 
   private List<Frame> received() throws IOException {
     List<Frame> frames = new ArrayList<>();
-    WebSocketReader reader = new WebSocketReader(Frame.MAX_PART_BYTES, false, (opcode, payload) -> frames.add(FrameCodec.decode(payload)));
+    WebSocketReader reader =
+        new WebSocketReader(
+            Frame.MAX_PART_BYTES,
+            false,
+            (opcode, payload) -> frames.add(FrameCodec.decode(payload)));
     ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
     while (frames.size() < sent.size() && client.read(buffer.clear()) >= 0) {
       reader.read(buffer.flip());

@@ -111,7 +111,7 @@ public record GrizzlyConnection(Closeable exchange, NIOConnection connection, Ha
 
   @Override
   public Optional<SocketChannel> plainSocket() {
-    
+
     return isEncrypted() ? Optional.empty() : unreadSocket();
   }
 
