@@ -69,4 +69,5 @@ selaras_up
 programs_up
 echo "Sync to disk: $SYNC. The journal of Artemis is $(journal type), with a buffer timeout of" \
   "$(journal buffer-timeout) ns."
+warm_up_loads selaras artemis
 compare artemis Artemis

@@ -30,16 +30,11 @@ start_jms_program() { # NAME URLS: JmsSpeed.java with the provider of Selaras
   local jars
   jars=$(jms_jars)
   [ -e "$HOME_DIR/program/JmsSpeed.class" ] ||
-    "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$jars" "$HERE/jms"/{MessageLoads,JmsSpeed}.java
+    "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$jars" "$HERE/jms"/*.java
   start_program "$1" "$JAVA" -cp "$HOME_DIR/program:$jars" JmsSpeed selaras.jms.SelarasConnectionFactory "$2"
 }
 
-processor_micros() { # PROGRAM: the processor time of it and its servers so far; 0 without /proc
-  local file
-  for file in "$HOME_DIR/$1"{.program,/pid,/*/pid}; do
-    [ ! -s "$file" ] || cat "/proc/$(cat "$file")/stat" 2>/dev/null || true
-  done | awk -v hertz="$(getconf CLK_TCK)" '{ ticks += $14 + $15 } END { printf "%.0f", ticks * 1e6 / hertz }'
-}
+processor_micros() { cpu_micros "$HOME_DIR/$1"{.program,/pid,/*/pid}; } # PROGRAM: with its servers
 
 turn() { # LOAD PROGRAM: messages/s, and the µs of processor time for a message from its send to its acknowledgement
   local before answer
@@ -48,15 +43,19 @@ turn() { # LOAD PROGRAM: messages/s, and the µs of processor time for a message
   echo "${answer% *} $((($(processor_micros "$2") - before) / ${answer#* }))"
 }
 
-compare() { # PROGRAM TITLE: of the broker
+warm_up_loads() { # PROGRAM...
   local pass load seconds
   for ((pass = 0; pass < WARM_UP; pass++)); do
     for load in $LOADS; do
       # a JVM compiles a method after thousands of calls, of which these loads make few
       case $load in send-1 | topic-3 | request-1) seconds=4 ;; *) seconds=1 ;; esac
-      SECONDS_EACH=$seconds in_turns 1 "warm-$load" "selaras $1" turn "$load"
+      SECONDS_EACH=$seconds in_turns 1 "warm-$load" "$*" turn "$load"
     done
   done
+}
+
+compare() { # PROGRAM TITLE: of the broker
+  local load
   echo "$(machine); $TURNS turns of $SECONDS_EACH s. $SPREAD"
   echo
   echo "| messages/s | Selaras | $2 | Selaras / $2 | µs of processor: Selaras | $2 |"

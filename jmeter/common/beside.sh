@@ -32,11 +32,11 @@ selaras_leads() {                 # the first role in the answer is the node's o
 }
 selaras_pid() { cat "$SELARAS_HOME/node-$1/pid"; }
 
-jms_jars() { # the class path of the API of Jakarta Messaging, and of the provider
+jms_jars() { # the class path of the Jakarta Messaging API, and of the provider of CHECKOUT (this one)
   local target=$HERE/../target api
   api=$("$JAVA_HOME/bin/jar" tf "$target/run/payara-micro.jar" | grep jakarta.jms-api)
   [ -e "$HOME_DIR/$api" ] || (cd "$HOME_DIR" && "$JAVA_HOME/bin/jar" xf "$target/run/payara-micro.jar" "$api")
-  echo "$HOME_DIR/$api:$target/selaras-jms.jar"
+  echo "$HOME_DIR/$api:${CHECKOUT:-$HERE/..}/target/selaras-jms.jar"
 }
 
 second() { # COMMAND...: a function of Selaras, for a second cluster, whose ports are ten higher
@@ -133,10 +133,20 @@ start_program() { # NAME COMMAND...
   printf -v "$1_INPUT" %d $NEXT_DESCRIPTOR
   NEXT_DESCRIPTOR=$((NEXT_DESCRIPTOR + 2))
 }
+stop_program() { # PID_FILE
+  [ ! -s "$1" ] || kill "$(cat "$1")" 2>/dev/null || true
+  rm -f "${1%.program}".{program,in,out}
+}
 programs_down() {
   local file
-  for file in "$HOME_DIR"/*.program; do [ ! -s "$file" ] || kill "$(cat "$file")" 2>/dev/null || true; done
-  rm -f "$HOME_DIR"/*.program
+  for file in "$HOME_DIR"/*.program; do stop_program "$file"; done
+}
+
+cpu_micros() { # PID_FILE...: the CPU time so far of these processes and their finished children; 0 without /proc
+  local file
+  for file; do
+    [ ! -s "$file" ] || cat "/proc/$(<"$file")/stat" 2>/dev/null || true
+  done | awk -v hertz="$(getconf CLK_TCK)" '{ ticks += $14 + $15 + $16 + $17 } END { printf "%.0f", ticks * 1e6 / hertz }'
 }
 
 ask() { # NAME SECONDS LINE: the answer, which may take so long

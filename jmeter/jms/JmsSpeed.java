@@ -57,6 +57,19 @@ final class JmsSpeed implements MessageLoads.Broker {
   }
 
   @Override
+  public MessageLoads.TextSender textSender(String queue) {
+    JMSContext context = open(JMSContext.AUTO_ACKNOWLEDGE);
+    Destination destination = context.createQueue(queue);
+    return text -> context.createProducer().send(destination, text);
+  }
+
+  @Override
+  public void handle(String queue, boolean isSlow, Consumer<String> handler) {
+    JMSContext context = open(JMSContext.AUTO_ACKNOWLEDGE);
+    context.createConsumer(context.createQueue(queue)).setMessageListener(reading(handler));
+  }
+
+  @Override
   public void subscribe(String name, Consumer<String> onText) {
     JMSContext context = open(JMSContext.AUTO_ACKNOWLEDGE);
     context

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * <p>The load is {@code send}, {@code transact} (sends 100 at a time), {@code listen} (takes a
  * backlog), {@code topic} (one publisher, and a durable subscriber for each session) or {@code
  * request} (each request waits for its reply). The program ends with an error if a message does not
- * arrive.
+ * arrive. Lines that start with {@code everyday} are for {@link EverydayLoad}.
  */
 final class MessageLoads {
   static final String TEXT = "message ".repeat(128);
@@ -32,6 +32,11 @@ final class MessageLoads {
     void run() throws Exception;
   }
 
+  /** Sends one message, and returns when the broker has confirmed it. */
+  interface TextSender {
+    void send(String text) throws Exception;
+  }
+
   /** The sessions of one load. Each step returns when the broker has confirmed it. */
   interface Broker {
     /** Returns a step that sends messages to the queue. */
@@ -39,6 +44,11 @@ final class MessageLoads {
 
     /** Adds a listener to the queue, and returns a step that starts it. */
     Step listener(Consumer<String> onText) throws Exception;
+
+    TextSender textSender(String queue) throws Exception;
+
+    /** Starts a listener that acknowledges each message after its handler has returned. */
+    void handle(String queue, boolean isSlow, Consumer<String> handler) throws Exception;
 
     void subscribe(String name, Consumer<String> onText) throws Exception;
 
@@ -70,9 +80,14 @@ final class MessageLoads {
               failure.printStackTrace();
               System.exit(1);
             });
+    EverydayLoad everyday = new EverydayLoad(broker);
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
     for (String line; (line = input.readLine()) != null; ) {
       String[] words = line.split(" ");
+      if (words[0].equals("everyday")) {
+        System.out.println(everyday.respond(words[1], List.of(words).subList(2, words.length)));
+        continue;
+      }
       var turn = new MessageLoads(broker, TimeUnit.SECONDS.toNanos(Long.parseLong(words[2])));
       try {
         double rate = turn.rate(words[0], Integer.parseInt(words[1]));

@@ -49,6 +49,30 @@ final class RabbitSpeed implements MessageLoads.Broker {
   }
 
   @Override
+  public MessageLoads.TextSender textSender(String queue) throws Exception {
+    Channel channel = openFor(queue);
+    channel.confirmSelect();
+    return text -> {
+      channel.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, text.getBytes(UTF_8));
+      channel.waitForConfirmsOrDie(MessageLoads.MAX_WAIT_SECONDS * 1000);
+    };
+  }
+
+  @Override
+  public void handle(String queue, boolean isSlow, Consumer<String> handler) throws Exception {
+    Channel channel = openFor(queue);
+    channel.basicQos(isSlow ? 1 : PREFETCH); // or messages would wait behind a slow handler
+    channel.basicConsume(
+        queue,
+        false,
+        (tag, message) -> {
+          handler.accept(new String(message.getBody(), UTF_8));
+          channel.basicAck(message.getEnvelope().getDeliveryTag(), false);
+        },
+        tag -> {});
+  }
+
+  @Override
   public void subscribe(String name, Consumer<String> onText) throws Exception {
     Channel channel = openFor(name);
     channel.exchangeDeclare(TOPIC, "fanout", true);

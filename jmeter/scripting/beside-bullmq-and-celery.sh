@@ -2,9 +2,10 @@
 # Measures the package for Node.js beside BullMQ, and that for Python beside Celery. Selaras has one Redis, and the
 # peers have another with the same settings, so both sides sync each write. The same loads (loads.mjs, loads.py) run in
 # short turns that alternate, with messages of 1 KB and handlers that do nothing. The part `jobs` measures
-# jobs and joins from Node.js, whose handlers return a small result. The tables are on stdout.
+# jobs and joins from Node.js, whose handlers return a small result. The part `everyday` measures the time from submit
+# to result at 100 jobs a second (../common/everyday.sh). The tables are on stdout.
 #
-# shellcheck source-path=SCRIPTDIR
+# shellcheck source-path=SCRIPTDIR source-path=SCRIPTDIR/..
 set -euo pipefail
 
 usage() {
@@ -12,7 +13,7 @@ usage() {
 usage: jmeter/scripting/beside-bullmq-and-celery.sh >table.md
 needs wrk, curl, redis-server, Node.js with npm, a Python with celery and redis, and what payara/cluster.sh needs
 environment (default)
-  PARTS (node python)  or jobs
+  PARTS (node python)  also jobs and everyday
   PYTHON (python3)
   SECONDS_EACH (1)  about how long each load lasts
   WARM_UP (8)       how many turns of Selaras come before, since the code of its nodes has to be compiled
@@ -20,9 +21,11 @@ environment (default)
   JOIN_PARTS (100000)  JOIN_TURNS (2): the size of the large join, and how often that is measured
   HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399): the first of each. The peers use the next port for Redis
 EOF
+  everyday_usage
 }
 
 . "$(dirname "${BASH_SOURCE[0]}")/../common/beside.sh"
+. "$HERE/common/everyday.sh"
 PARTS=${PARTS:-node python} PYTHON=${PYTHON:-python3} SECONDS_EACH=${SECONDS_EACH:-1}
 export REDIS_OPTS='--appendfsync always'
 PEER_PORT=$((REDIS_PORT + 1)) PLACE=$HERE/../target/scripting
@@ -30,19 +33,20 @@ LOADS=('send 1' 'send 50' 'work 1' 'work 50')
 declare -A TITLES=(['send 1']='send, 1 caller' ['send 50']='send, 50 callers' ['work 1']='a worker, 1 handler'
   ['work 50']='a worker, 50 handlers')
 
-install_packages() {
-  mkdir -p "$PLACE"
-  cp "$HERE"/scripting/{package.json,loads.mjs,loads.py} "$PLACE"
-  "$HERE/../payara/release/clients.sh" "$PLACE" >&2
-  (cd "$PLACE" && npm install --no-save --no-audit --no-fund --no-update-notifier --loglevel=error ./selaras-*.tgz >&2)
+install_packages() { # CHECKOUT DIRECTORY
+  mkdir -p "$2"
+  cp "$HERE"/scripting/{package.json,*.mjs,loads.py} "$2"
+  "$1/payara/release/clients.sh" "$2" >&2
+  (cd "$2" && npm install --no-save --no-audit --no-fund --no-update-notifier --loglevel=error ./selaras-*.tgz >&2)
 }
 
 peer_up() {
-  mkdir "$HOME_DIR/peer"
+  mkdir -p "$HOME_DIR/peer/redis"
   redis-server --appendonly yes --appendfsync always --save '' --bind 127.0.0.1 --port $PEER_PORT \
-    --dir "$HOME_DIR/peer" --daemonize yes --pidfile "$HOME_DIR/peer.pid" >&2
+    --dir "$HOME_DIR/peer/redis" --daemonize yes --pidfile "$HOME_DIR/peer/redis/pid" >&2
 }
-peer_down() { [ ! -s "$HOME_DIR/peer.pid" ] || kill "$(cat "$HOME_DIR/peer.pid")"; }
+peer_down() { [ ! -s "$HOME_DIR/peer/redis/pid" ] || kill "$(cat "$HOME_DIR/peer/redis/pid")"; }
+peer_redis_ports() { echo $PEER_PORT; }
 
 run() { ask "$2" 120 "$1 $SECONDS_EACH"; } # LOAD PROGRAM: messages a second, and the program's µs for each
 
@@ -117,6 +121,17 @@ part_jobs() {
   done
 }
 
+part_everyday() {
+  if [ -n "${RELEASE:-}" ]; then
+    install_packages "$RELEASE" "$PLACE-release"
+    release_up
+    start_program release node "$PLACE-release/loads.mjs" selaras "$(second selaras_urls)"
+  fi
+  start_program selaras node "$PLACE/loads.mjs" selaras "$(selaras_urls)"
+  start_program peer node "$PLACE/loads.mjs" bullmq $PEER_PORT
+  everyday peer BullMQ 100 10
+}
+
 part_python() {
   local load kind
   export PYTHONPATH=$HERE/../src/python C_FORCE_ROOT=yes
@@ -132,11 +147,13 @@ part_python() {
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 for part in $PARTS; do declare -F "part_$part" >/dev/null || fail "unknown part: $part"; done
+if [[ $PARTS == *everyday* ]]; then check_everyday; else RELEASE=''; fi
+[ -z "${RELEASE:-}" ] || PARTS="everyday ${PARTS/everyday/}" # first, so that both clusters have had the same load
 need redis-server redis-server
 need npm npm
 [[ $PARTS != *python* ]] || "$PYTHON" -c 'import celery, redis' || fail 'Debian: apt install python3-celery python3-redis'
-prepare beside-bullmq-and-celery programs peer selaras
-install_packages
+prepare beside-bullmq-and-celery programs peer selaras release
+install_packages "$HERE/.." "$PLACE"
 peer_up
 selaras_up
 machine
@@ -144,5 +161,6 @@ warm_up=${WARM_UP:-8}
 for part in $PARTS; do
   "part_$part"
   programs_down
-  NEXT_DESCRIPTOR=4 warm_up=1 # the nodes are warm now
+  NEXT_DESCRIPTOR=4
+  [ "$part" = everyday ] || warm_up=1 # the nodes have run at full load now
 done

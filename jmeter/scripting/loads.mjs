@@ -1,7 +1,8 @@
 // The loads of Node.js, for Selaras or for BullMQ. Each line of the input is a load, the number of its callers, handlers
 // or parts, and its seconds. Unless a load says otherwise, the answer has its messages a second, and the µs of this
-// program's processor time for each.
+// program's processor time for each. Lines that start with "everyday" are for everyday.mjs.
 import { createInterface } from "node:readline";
+import { EverydayLoad } from "./everyday.mjs";
 
 const [system, address] = process.argv.slice(2);
 const BODY = { text: "x".repeat(1000) };
@@ -17,7 +18,8 @@ async function inBatches(count, add) {
 }
 
 async function selarasQueues() {
-  const selaras = new (await import("selaras")).Selaras({ nodes: address });
+  const { Selaras } = await import("selaras");
+  const selaras = new Selaras({ nodes: address });
   const start = (name, concurrency, handler, onDone = () => {}) => {
     const worker = selaras.worker(name, handler, { concurrency }).on("completed", onDone);
     return () => worker.stop();
@@ -28,7 +30,12 @@ async function selarasQueues() {
     return {
       send: () => selaras[keepsResults ? "submit" : "send"](name, BODY),
       fill: (count) => selaras[keepsResults ? "submitAll" : "sendAll"](name, new Array(count).fill({ body: BODY })),
-      ask: async () => (await selaras.submit(name, BODY)).result(),
+      ask: async (fields) => (await selaras.submit(name, { ...BODY, ...fields })).result(),
+      serve(concurrency, handler) {
+        const client = new Selaras({ nodes: address });
+        const worker = client.worker(name, (job) => handler(job.body), { concurrency });
+        return () => worker.stop().then(() => client.close());
+      },
       submit: (count) => inBatches(count, (parts) => Promise.all(parts.map((it) => selaras.submit(name, it)))),
       join: (count) =>
         selaras.join({ then: last(), message: {} }, async (join) => {
@@ -51,15 +58,17 @@ async function bullmqQueues() {
   };
   return async (name, keepsResults) => {
     const queue = new Queue(name, { connection, defaultJobOptions: { removeOnComplete: !keepsResults } });
+    queue.setMaxListeners(0); // each wait for a result adds one
     await queue.waitUntilReady();
     let events, flows; // only the loads that need them pay for these
     return {
       send: () => queue.add("job", BODY),
       fill: (count) => queue.addBulk(new Array(count).fill({ name: "job", data: BODY })),
-      async ask() {
+      async ask(fields) {
         if (!events) await (events = new QueueEvents(name, { connection })).waitUntilReady();
-        return (await queue.add("job", BODY)).waitUntilFinished(events, 60_000);
+        return (await queue.add("job", { ...BODY, ...fields })).waitUntilFinished(events, 60_000);
       },
+      serve: (concurrency, handler) => start(name, concurrency, (job) => handler(job.data)),
       join(count) {
         const children = partsOf(count).map((data) => ({ name: "part", queueName: name, data }));
         return (flows ??= new FlowProducer({ connection })).add({ name: "last", queueName: `${name}-last`, children });
@@ -179,10 +188,26 @@ const OF_JOBS = { submit: send, results: (...given) => work(...given, RESULT), t
 
 const open = await { selaras: selarasQueues, bullmq: bullmqQueues }[system]();
 let turn = 0;
-for await (const line of createInterface({ input: process.stdin })) {
-  const [load, number, seconds] = line.split(" ");
-  const queue = await open(`speed-${process.pid}-${turn++}`, load in OF_JOBS);
+const newQueue = (keepsResults) => open(`speed-${process.pid}-${turn++}`, keepsResults);
+
+async function measure(load, [number, seconds]) {
+  const queue = await newQueue(load in OF_JOBS);
   const figures = await (OF_MESSAGES[load] ?? OF_JOBS[load])(queue, Number(number), Number(seconds));
   await queue.remove();
-  console.log(figures.map(Math.round).join(" "));
+  return figures.map(Math.round).join(" ");
+}
+
+let everyday;
+const EVERYDAY_COMMANDS = {
+  async open([handlers]) {
+    everyday = new EverydayLoad(await newQueue(true), Number(handlers));
+    return everyday.play(["0,0"]); // connects before the first turn
+  },
+  play: (arrivals) => everyday.play(arrivals),
+  close: () => everyday.close().then(() => "closed"),
+};
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const [load, ...words] = line.split(" ");
+  console.log(await (load === "everyday" ? EVERYDAY_COMMANDS[words[0]](words.slice(1)) : measure(load, words)));
 }
