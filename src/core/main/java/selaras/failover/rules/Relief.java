@@ -47,7 +47,7 @@ public final class Relief {
     for (int servers = 1; servers <= reach; servers++) {
       reachedAt.put(servers, now.now());
     }
-    if (reach > before || now.likelyWinner().isEmpty() || !wantsSteering(now)) {
+    if (reach > before || !wantsSteering(now) || now.likelyWinner().isEmpty()) {
       quietUntil = now.now() + patience;
     }
   }
