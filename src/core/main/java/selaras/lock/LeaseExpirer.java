@@ -33,6 +33,11 @@ public final class LeaseExpirer implements AutoCloseable {
    */
   static final long CHECK_MILLIS = 25;
 
+  /** The same while nothing is due within {@link #SOON_MILLIS}. */
+  private static final Duration LOOK_AHEAD_INTERVAL = Duration.ofMillis(250);
+
+  private static final long SOON_MILLIS = 300;
+
   private static final long LOG_TIME_AT_LEAST_EVERY_MILLIS = 1_000;
 
   /** The same while there are only remembered outcomes, which do no harm by staying longer. */
@@ -66,8 +71,10 @@ public final class LeaseExpirer implements AutoCloseable {
     var checks =
         new StandbyTask(
             Duration.ofMillis(CHECK_MILLIS), "the check of the leases", this::checkAndGoOn, timer);
-    locks.whenChanged(checks::wake);
+    var lookAhead = new StandbyTask(LOOK_AHEAD_INTERVAL, "the search for leases that end soon", () -> lookAhead(checks), timer);
+    locks.whenChanged(() -> { checks.wake(); lookAhead.wake(); });
     checks.wake();
+    lookAhead.wake();
     RepeatedTask.every(
         ABANDONED_CHECK,
         "the check for disconnected callers",
@@ -75,12 +82,23 @@ public final class LeaseExpirer implements AutoCloseable {
         timer);
   }
 
-  /** A follower goes on too, so that it is not late when it becomes the leader. */
+  /** Wakes the frequent checks in time. Returns whether anything will become due. */
+  private boolean lookAhead(StandbyTask checks) {
+    if (isDueSoon()) {
+      checks.wake();
+    }
+    return locks.nextDeadline().isPresent() || locks.look(LockViews::nextForgetting).isPresent();
+  }
+
   private boolean checkAndGoOn() {
     check();
-    return locks.nextDeadline().isPresent()
-        || locks.look(LockViews::nextForgetting).isPresent()
-        || !locks.limits().equals(limits);
+    return isDueSoon();
+  }
+
+  /** A follower uses the last logged time, from which it would continue as the leader. */
+  private boolean isDueSoon() {
+    return !locks.limits().equals(limits)
+        || isTimeToLog(consensus.leaderMillis().orElseGet(locks::now) + SOON_MILLIS);
   }
 
   void check() {

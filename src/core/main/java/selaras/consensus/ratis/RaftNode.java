@@ -301,6 +301,7 @@ final class RaftNode implements AutoCloseable {
     @Override
     public void notifyLeaderReady() {
       background.execute(commands::leaderChanged);
+      background.execute(this::leaderMillis); // the first reading starts the clock of this term
     }
 
     @Override
