@@ -13,6 +13,8 @@ import selaras.lock.table.LockCommand;
 import selaras.lock.table.LockLimits;
 import selaras.lock.table.LockOutcome;
 import selaras.lock.table.LockTerms;
+import selaras.testing.Eventually;
+import selaras.testing.Pause;
 
 /** A table that is full of remembered outcomes recovers by itself, and its holders lose nothing. */
 final class FullTableTest {
@@ -58,6 +60,20 @@ final class FullTableTest {
   }
 
   @Test
+  void expirer_afterItsFrequentChecksHaveStopped_stillEndsALease() {
+    try (var expirer = new LeaseExpirer(SELF, consensus, copy, pending, LockLimits.DEFAULT)) {
+      consensus.leads();
+      expirer.start();
+      acquire("1", "r", false);
+      Pause.millis(8 * LeaseExpirer.CHECK_MILLIS);
+      assertThat(copy.nextDeadline()).isPresent();
+
+      consensus.clockMillis = 2 * LEASE.toMillis();
+      Eventually.holds("the lease has ended", () -> copy.nextDeadline().isEmpty());
+    }
+  }
+
+  @Test
   void holder_whenNoMoreRequestsAreRemembered_renewsAndReleases() {
     var lock = (LockOutcome.Granted) acquire("1", "r", false);
     var session =
@@ -98,7 +114,8 @@ final class FullTableTest {
     consensus.leads();
     try (var expirer = new LeaseExpirer(SELF, consensus, copy, pending, LockLimits.DEFAULT)) {
       while (consensus.clockMillis < millis) {
-        consensus.clockMillis += LeaseExpirer.CHECK_MILLIS;
+        long next = consensus.clockMillis + LeaseExpirer.CHECK_MILLIS;
+        consensus.clockMillis = next;
         expirer.check();
       }
     }

@@ -23,7 +23,7 @@ public final class ImmediateConsensus implements Consensus {
   public volatile boolean cutOff;
 
   /** The time on the leader's clock. The log time follows it when a command is logged. */
-  public long clockMillis;
+  public volatile long clockMillis;
 
   private ConsensusView view = view(ConsensusView.Role.FOLLOWER, List.of());
 

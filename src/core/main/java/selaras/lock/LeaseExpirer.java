@@ -71,8 +71,17 @@ public final class LeaseExpirer implements AutoCloseable {
     var checks =
         new StandbyTask(
             Duration.ofMillis(CHECK_MILLIS), "the check of the leases", this::checkAndGoOn, timer);
-    var lookAhead = new StandbyTask(LOOK_AHEAD_INTERVAL, "the search for leases that end soon", () -> lookAhead(checks), timer);
-    locks.whenChanged(() -> { checks.wake(); lookAhead.wake(); });
+    var lookAhead =
+        new StandbyTask(
+            LOOK_AHEAD_INTERVAL,
+            "the search for leases that end soon",
+            () -> lookAhead(checks),
+            timer);
+    locks.whenChanged(
+        () -> {
+          checks.wake();
+          lookAhead.wake();
+        });
     checks.wake();
     lookAhead.wake();
     RepeatedTask.every(

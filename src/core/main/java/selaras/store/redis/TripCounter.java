@@ -12,7 +12,8 @@ import selaras.store.AcknowledgedTrips.Count;
 /**
  * Ends each round trip that has a script with {@code count-trip.lua}, so that {@link DataLossWatch}
  * notices if the trip is lost; see {@link AcknowledgedTrips}. Without a Redis Cluster, this also
- * raises the {@code counter} of {@code selaras:position}, which shows which server has the most.
+ * raises the {@code counter} of {@code selaras:position}, which shows which server has the most. An
+ * expendable {@linkplain #poll poll} may be left out, since the nodes repeat what it writes.
  *
  * <p>In a Redis Cluster, a shard is a hash slot. One slot counts the trips of all slots of its
  * master, and takes its counters along if it moves. During the move, Redis refuses the script,

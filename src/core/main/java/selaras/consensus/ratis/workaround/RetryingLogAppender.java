@@ -86,7 +86,8 @@ public final class RetryingLogAppender extends GrpcLogAppender {
       throws RaftLogIOException {
     sendAgainWhatHasNoAnswer(System.nanoTime());
     AppendEntriesRequestProto request = nextRequest(callId, heartbeat);
-    if (request != null) {
+    // a follower whose disk is slow to confirm entries must still get heartbeats to reply to
+    if (request != null && (request.getEntriesCount() == 0 || !hasPendingDataRequests())) {
       sentMillis = nowMillis();
     }
     return request;
