@@ -2,17 +2,16 @@ package selaras.page;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
+import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
-import java.util.zip.InflaterInputStream;
+import java.util.zip.Inflater;
 
 /**
  * The bytes of a page, whose checksum is known to be right. Numbers are big-endian.
@@ -35,6 +34,9 @@ public final class PageFile {
   private static final int LENGTH_AT = NAME_AT + NAME_BYTES;
   private static final int TEXTS_AT = LENGTH_AT + Integer.BYTES;
   private static final int BYTES_BESIDE_A_TEXT = Long.BYTES + 2 * Integer.BYTES;
+
+  /** The output of one call to zlib, which can delay a garbage collection while it runs. */
+  private static final int CHUNK_BYTES = 64 << 10;
 
   private final PageName name;
   private final byte[] bytes;
@@ -77,7 +79,7 @@ public final class PageFile {
       deflater.setInput(plain);
       deflater.finish();
       var out = new ByteArrayOutputStream(plain.length / 2);
-      byte[] buffer = new byte[64 << 10];
+      byte[] buffer = new byte[CHUNK_BYTES];
       while (!deflater.finished()) {
         out.write(buffer, 0, deflater.deflate(buffer));
       }
@@ -120,9 +122,8 @@ public final class PageFile {
           "page %s has version %d, which needs a later release"
               .formatted(name, bytes[MAGIC.length]));
     }
-    var compressed = new ByteArrayInputStream(bytes, TEXTS_AT, bytes.length - TEXTS_AT);
-    try (InputStream in = new InflaterInputStream(compressed)) {
-      ByteBuffer plain = ByteBuffer.wrap(in.readNBytes(textBytes()));
+    ByteBuffer plain = uncompressed();
+    try {
       List<PagedText> texts = new ArrayList<>();
       while (plain.hasRemaining()) {
         texts.add(new PagedText(plain.getLong(), next(plain), next(plain)));
@@ -130,6 +131,25 @@ public final class PageFile {
       return texts;
     } catch (BufferUnderflowException e) {
       throw new DamagedPageException(name, "its last message body is incomplete");
+    }
+  }
+
+  private ByteBuffer uncompressed() throws IOException {
+    var inflater = new Inflater();
+    try {
+      inflater.setInput(bytes, TEXTS_AT, bytes.length - TEXTS_AT);
+      byte[] plain = new byte[textBytes()];
+      for (int at = 0, count; at < plain.length; at += count) {
+        count = inflater.inflate(plain, at, Math.min(CHUNK_BYTES, plain.length - at));
+        if (count == 0) {
+          throw new DamagedPageException(name, "its last message body is incomplete");
+        }
+      }
+      return ByteBuffer.wrap(plain);
+    } catch (DataFormatException e) {
+      throw new IOException("page " + name + " cannot be decompressed", e);
+    } finally {
+      inflater.end();
     }
   }
 

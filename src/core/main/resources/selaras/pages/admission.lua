@@ -53,13 +53,23 @@ function admission.obstacle(p, args, seq, page, meta)
   return needed and needed .. ' ' .. pages.locate(p, wanted, BYTES) or nil
 end
 
--- Returns the values of stand_in.reference for a new message; or nil if it is not paged, or something is in the way.
-function admission.reference(p, args, seq)
-  local page, place = pages.find(p, seq)
-  if page and not preparation(args, page, seq) and has_memory(p, args) and is_among_first(p, page) then
-    return require('pages/stand-in').reference(p, seq, page, place)
+-- Returns a function from a new message to the values of stand_in.reference; or to nil if it is not paged, or something
+-- is in the way. It looks up and admits each page once, so the catalog must not change while it is in use.
+function admission.references(p, args)
+  local index, stand_in = require 'pages/index', require 'pages/stand-in'
+  local admitted
+  return function(seq)
+    local page, place = admitted, admitted and index.place(admitted, tonumber(seq))
+    if not place or pages.kind(page, place) ~= pages.MESSAGE then
+      page, place = pages.find(p, seq)
+    end
+    if page and not preparation(args, page, seq)
+      and (page == admitted or has_memory(p, args) and is_among_first(p, page)) then
+      admitted = page
+      return stand_in.reference(p, seq, page, place)
+    end
+    return nil
   end
-  return nil
 end
 
 -- Returns a ready message that was delivered before, and its score in AGAIN; or nil. That is the first one, unless very

@@ -3,7 +3,7 @@
 --         the name of a page in whose range the first candidate is, or ''. Nothing is chosen then, since ranges
 --         must not overlap
 -- The arguments:
---   seqs         the candidates, between spaces and in ascending order
+--   seqs         the candidates in ascending order, as a JSON array of strings
 --   page_bytes   the size after which a page ends
 local pages = require 'pages/pages'
 local texts = require 'queue/texts'
@@ -15,12 +15,14 @@ if not require('queue/bytes').usage(p).is_exact then -- a recount reads the text
   return {tonumber(redis.call('HGET', p.COUNTS, 'sequence') or 0), '', 0, p.now, ''}
 end
 
-local chosen, bytes, last, next_page = {}, 0, 0, nil
-for seq in string.gmatch(args.seqs, '%d+') do
-  if bytes >= args.page_bytes or next_page and tonumber(seq) >= next_page then
+local seqs = cjson.decode(args.seqs)
+local size_at, chosen, bytes, last, next_page = texts.resident_sizes(p, seqs), {}, 0, 0, nil
+for i = 1, #seqs do
+  local seq = seqs[i]
+  if bytes >= args.page_bytes or next_page and next_page < math.huge and tonumber(seq) >= next_page then
     break
   end
-  local size = texts.resident_size(p, seq)
+  local size = size_at(i)
   if size and size <= MESSAGE_BYTES_MAX then
     local page = not next_page and pages.at(p, seq)
     if page then
@@ -28,6 +30,6 @@ for seq in string.gmatch(args.seqs, '%d+') do
     end
     chosen[#chosen + 1], bytes, next_page = seq, bytes + size, next_page or pages.next_first(p, tonumber(seq))
   end
-  last = tonumber(seq)
+  last = seq
 end
-return {last, table.concat(chosen, ' '), bytes, p.now, ''}
+return {tonumber(last), table.concat(chosen, ' '), bytes, p.now, ''}

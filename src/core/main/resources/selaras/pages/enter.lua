@@ -19,22 +19,30 @@ if p.now > args.deadline or is_taken or not require('queue/bytes').usage(p).is_e
   return 0
 end
 
-local leaving, bytes = {}, 0
+local seqs = {}
 for place = 1, page.count do
-  local seq = integer(index.sequence(page, place))
-  local size, head = texts.resident_size(p, seq)
+  seqs[place] = integer(index.sequence(page, place))
+end
+
+local size_at, leaving, places, heads, count, bytes = texts.resident_sizes(p, seqs), {}, {}, {}, 0, 0
+for place = 1, page.count do
+  local size, head = size_at(place)
   if size == index.size(page, place) then
-    leaving[#leaving + 1], bytes = {seq = seq, place = place, head = head}, bytes + size
+    count, bytes = count + 1, bytes + size
+    leaving[count], places[count] = seqs[place], place
+    if head then
+      heads[seqs[place]] = head
+    end
   end
 end
 
 -- A sequence is given again after Redis has lost its latest writes, or after the queue was deleted. If the last
 -- message is the same, so are those before it.
-local last = leaving[#leaving]
-local packed = last and (last.head and texts.letter(p, last.seq).packed or texts.head(p, last.seq))
-if not last or not index.has_random(page, last.place, (message.unpack(packed))) then
+local last = leaving[count]
+local packed = last and (heads[last] and texts.letter(p, last).packed or texts.head(p, last))
+if not last or not index.has_random(page, places[count], (message.unpack(packed))) then
   return 0
 end
 pages.enter(p, page)
-texts.page_out(p, page, leaving)
+texts.page_out(p, page, leaving, places, heads)
 return bytes

@@ -13,48 +13,62 @@
 local index = {}
 
 local HEAD = '^(%d+) (%d+) (%d+) (%d+) (%d+) (%d+) (%d)(%d)(%d)(%d)(%d)()'
-local GAP, SIZE, TIME, NOTE = 1, 2, 3, 4
+local GAP, SIZE, TIME, NOTE = 1, 2, 3, 4 -- where a page keeps the reader of each column
+local byte = string.byte
 
 local function number_in(text, from, to)
   local number = 0
   for at = from, to do
-    number = number * 256 + string.byte(text, at)
+    number = number * 256 + byte(text, at)
   end
   return number
 end
 
-local function number_at(page, place, column)
-  local columns_at = page.columns_at
-  local row_at = page.rows_at + (place - 1) * columns_at[NOTE + 1]
-  return number_in(page.text, row_at + columns_at[column], row_at + columns_at[column + 1] - 1)
+-- Returns a function from a place to its number in a column, plus a base. It runs several times for each message, so
+-- the usual widths need no loop.
+-- at  where the column starts in the first row
+local function column(text, at, width, row_bytes, base)
+  at = at - row_bytes
+  if width == 0 then
+    return function() return base end
+  elseif width == 1 then
+    return function(place) return base + byte(text, at + place * row_bytes) end
+  end
+  return function(place)
+    local from = at + place * row_bytes
+    return base + number_in(text, from, from + width - 1)
+  end
 end
 
 -- Returns a page, with the fields name, count, first, last, bytes, has_extras and is_complete.
 function index.open(name, text)
   local count, first, last, bytes, least_size, earliest, gap, size, time, note, has_extras, rows_at =
     string.match(text, HEAD)
+  local row_bytes = gap + size + time + note
   local page = {
     name = name, count = tonumber(count), first = tonumber(first), last = tonumber(last), bytes = tonumber(bytes),
-    has_extras = has_extras == '1', least_size = tonumber(least_size), earliest = tonumber(earliest),
-    text = text, rows_at = rows_at, columns_at = {0, gap + 0, gap + size, gap + size + time, gap + size + time + note}
+    has_extras = has_extras == '1', text = text, notes_at = rows_at + count * row_bytes,
+    [GAP] = column(text, rows_at, tonumber(gap), row_bytes, 0),
+    [SIZE] = column(text, rows_at + gap, tonumber(size), row_bytes, tonumber(least_size)),
+    [TIME] = column(text, rows_at + gap + size, tonumber(time), row_bytes, tonumber(earliest)),
+    [NOTE] = column(text, rows_at + gap + size + time, tonumber(note), row_bytes, 0)
   }
-  page.notes_at = rows_at + page.count * page.columns_at[NOTE + 1]
-  page.hashes_at = page.notes_at + number_at(page, page.count, NOTE)
+  page.hashes_at = page.notes_at + page[NOTE](page.count)
   page.is_complete = #text >= page.hashes_at
   return page
 end
 
 function index.sequence(page, place)
-  return page.first + place - 1 + number_at(page, place, GAP)
+  return page.first + place - 1 + page[GAP](place)
 end
 
 -- Returns the place of a message, or nil if the page does not have it.
 -- seq  a number
 function index.place(page, seq)
-  local low, high = math.max(1, page.count - (page.last - seq)), math.min(page.count, seq - page.first + 1)
-  if low == high and page.last - page.first < page.count then -- most pages skip no sequence
-    return low
+  if page.last - page.first < page.count then -- most pages skip no sequence
+    return seq >= page.first and seq <= page.last and seq - page.first + 1 or nil
   end
+  local low, high = math.max(1, page.count - (page.last - seq)), math.min(page.count, seq - page.first + 1)
   while low <= high do
     local middle = math.floor((low + high) / 2)
     local found = index.sequence(page, middle)
@@ -70,16 +84,17 @@ function index.place(page, seq)
 end
 
 function index.size(page, place)
-  return page.least_size + number_at(page, place, SIZE)
+  return page[SIZE](place)
 end
 
 function index.produced(page, place)
-  return page.earliest + number_at(page, place, TIME)
+  return page[TIME](place)
 end
 
 -- Returns the options and the key of a message, each perhaps ''.
 function index.note(page, place)
-  local from, to = place > 1 and number_at(page, place - 1, NOTE) or 0, number_at(page, place, NOTE)
+  local to = page[NOTE](place)
+  local from = to > 0 and place > 1 and page[NOTE](place - 1) or 0
   if from == to then
     return '', ''
   end
@@ -99,7 +114,7 @@ function index.has_random(page, place, random)
 end
 
 function index.is_in_group(page, place)
-  return string.byte(page.text, hashes_at(page, place) + 3) % 2 == 1
+  return byte(page.text, hashes_at(page, place) + 3) % 2 == 1
 end
 
 -- Returns the first digits of the digest of the extras, for a page with has_extras.

@@ -148,18 +148,30 @@ local function add_to_totals(p, page, kind, count, bytes)
   end
 end
 
+-- Most lists are in order already, and table.sort is no faster for those.
+local function sort(places)
+  for i = 2, #places do
+    if places[i] < places[i - 1] then
+      return table.sort(places)
+    end
+  end
+end
+
 -- Changes the kind of some places, which all have the same one. A page of which nothing is out leaves the catalog.
 function pages.mark(p, page, places, kind)
   if not places[1] then
     return
   end
-  table.sort(places)
+  sort(places)
   local before, parts, done, bytes = page.out or string.rep(pages.MESSAGE, page.count), {}, 0, 0
-  for _, place in ipairs(places) do
-    if place > done + 1 then
-      parts[#parts + 1] = string.sub(before, done + 1, place - 1)
+  local run_start = places[1]
+  for i = 1, #places do
+    local place = places[i]
+    bytes = bytes + index.size(page, place)
+    if places[i + 1] ~= place + 1 then
+      parts[#parts + 1] = string.sub(before, done + 1, run_start - 1) .. string.rep(kind, place - run_start + 1)
+      done, run_start = place, places[i + 1]
     end
-    parts[#parts + 1], done, bytes = kind, place, bytes + index.size(page, place)
   end
   add_to_totals(p, page, pages.kind(page, places[1]), 0 - #places, 0 - bytes)
   add_to_totals(p, page, kind, #places, bytes)

@@ -36,6 +36,7 @@ return function(p, args, plan, tokens, most)
       return nil
     end
     local answer, count, bytes = {'done', 0, 0, token, '', '1', p.now_text, '', ''}, 0, 0
+    local reference_to
     while count < max and bytes < bytes_max and seqs[taken + count + 1] do
       if taken + count == read then
         read_more(bytes_max - bytes, math.max(1, count > 0 and bytes / count or #(bodies and bodies[#bodies] or '')))
@@ -43,8 +44,9 @@ return function(p, args, plan, tokens, most)
       count = count + 1
       local packed, extras = bodies[taken + count - before], all_extras[taken + count - before]
       local size = packed and #packed - message.HEAD_BYTES + (extras and #extras or 0)
-      if not packed and p:has('PAGES') then
-        packed, extras, size = '', require('pages/admission').reference(p, args, seqs[taken + count])
+      if not packed and (reference_to or p:has('PAGES')) then
+        reference_to = reference_to or require('pages/admission').references(p, args)
+        packed, extras, size = '', reference_to(seqs[taken + count])
       end
       if not size or extras and args.groups and message.is_in_group(extras) then
         return nil

@@ -205,14 +205,16 @@ function texts.move_to_letters(p, seq, reason, meta)
   return true
 end
 
+-- Returns the sequences that were not paged.
 local function drop_paged(p, seqs, are_letters)
   local index, pages = require 'pages/index', require 'pages/pages'
-  local from, kind = 1, are_letters and pages.LETTER or pages.MESSAGE
+  local from, kind, others = 1, are_letters and pages.LETTER or pages.MESSAGE, {}
   while seqs[from] do
     local page, place = pages.find(p, seqs[from], kind)
-    local its, places, sizes = {}, {}, {}
-    while place and (not places[1] or place > places[#places]) do -- the next ones of this page go together
-      its[#its + 1], places[#places + 1], sizes[#sizes + 1] = seqs[from], place, index.size(page, place)
+    local its, places, sizes, count = {}, {}, {}, 0
+    while place and place > (places[count] or 0) do -- the next ones of this page go together
+      count = count + 1
+      its[count], places[count], sizes[count] = seqs[from], place, index.size(page, place)
       from = from + 1
       place = seqs[from] and index.place(page, tonumber(seqs[from]))
       place = place and pages.kind(page, place) == kind and place
@@ -222,14 +224,18 @@ local function drop_paged(p, seqs, are_letters)
       bytes.subtract(p, its, sizes, are_letters)
       pages.mark(p, page, places, pages.NOT_OUT)
     else
-      from = from + 1
+      others[#others + 1], from = seqs[from], from + 1
     end
   end
+  return others
 end
 
 -- Removes the texts of messages, but for their errors.
 function texts.drop(p, seqs)
-  local AT_ONCE = 1000
+  local AT_ONCE, MANY = 1000, 8
+  if #seqs >= MANY and p:has('PAGES') then -- this saves looking for each paged body in Redis
+    seqs = drop_paged(p, seqs, false)
+  end
   local found, sizes, has_extras, missing = {}, {}, false, nil
   for from = 1, #seqs, AT_ONCE do
     local to = math.min(from + AT_ONCE - 1, #seqs)
@@ -309,29 +315,38 @@ function texts.scan_residents(p, cursor)
   return part[1], seqs
 end
 
--- Returns the size of a message or dead letter whose text is in Redis, or false; and the head of a dead letter.
-function texts.resident_size(p, seq)
-  local length, head = redis.call('HSTRLEN', p.BODY, seq), nil
-  local stored = length == 0 and p:has('LETTERS') and redis.call('HGET', p.LETTERS, seq)
-  if stored then
-    head = string.sub(stored, 1, select(6, string.match(stored, LETTER_HEAD)) - 1)
-    length = #stored - #head
+-- Returns a function that takes the positions of a list of sequences, in ascending order. It returns the size of a
+-- message or dead letter whose text is in Redis, or false; and the head of a dead letter.
+function texts.resident_sizes(p, seqs)
+  local AT_ONCE, call, BODY, has_extras = 32, redis.call, p.BODY, p:has('EXTRAS')
+  local all_extras, before, read = {}, 0, 0 -- the extras of the positions after before, up to read
+  return function(i)
+    local length, head = call('HSTRLEN', BODY, seqs[i]), nil
+    local stored = length == 0 and p:has('LETTERS') and call('HGET', p.LETTERS, seqs[i])
+    if stored then
+      head = string.sub(stored, 1, select(6, string.match(stored, LETTER_HEAD)) - 1)
+      length = #stored - #head
+    end
+    if has_extras and i > read then
+      before, read = i - 1, math.min(i - 1 + AT_ONCE, #seqs)
+      all_extras = call('HMGET', p.EXTRAS, unpack(seqs, i, read))
+    end
+    return length > 0 and size_of(length, all_extras[i - before]), head
   end
-  return length > 0 and message.OVERHEAD + length + (p:has('EXTRAS') and redis.call('HSTRLEN', p.EXTRAS, seq) or 0),
-    head
 end
 
 -- Drops texts that a page of the catalog has.
--- leaving  tables with seq and place; that of a dead letter also has its head
-function texts.page_out(p, page, leaving)
+-- seqs, all_places  of the messages and dead letters
+-- head_of           the head of each dead letter, by its sequence
+function texts.page_out(p, page, seqs, all_places, head_of)
   local pages = require 'pages/pages'
-  local seqs, places, heads, letter_places = {}, {}, {}, {}
-  for i, it in ipairs(leaving) do
-    seqs[i] = it.seq
-    if it.head then
-      heads[#heads + 1], heads[#heads + 2], letter_places[#letter_places + 1] = it.seq, it.head, it.place
+  local places, heads, letter_places = {}, {}, {}
+  for i = 1, #seqs do
+    local head = head_of[seqs[i]]
+    if head then
+      heads[#heads + 1], heads[#heads + 2], letter_places[#letter_places + 1] = seqs[i], head, all_places[i]
     else
-      places[#places + 1] = it.place
+      places[i - #letter_places] = all_places[i]
     end
   end
   pages.mark(p, page, places, pages.MESSAGE)

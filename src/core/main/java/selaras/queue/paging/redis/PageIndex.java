@@ -111,7 +111,8 @@ final class PageIndex {
     out.write(ofId, 0, 4);
     if (hasExtras) {
       String extras = it.hasMore() ? it.moreExtras() : it.note().split(":", 2)[0];
-      out.write(sha1.digest(NAME.matcher(extras).replaceFirst("$1").getBytes(ISO_8859_1)), 0, 2);
+      String unnamed = extras.startsWith("!") ? NAME.matcher(extras).replaceFirst("$1") : extras;
+      out.write(sha1.digest(unnamed.getBytes(ISO_8859_1)), 0, 2);
     }
   }
 

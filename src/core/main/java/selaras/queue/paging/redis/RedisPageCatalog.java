@@ -168,7 +168,9 @@ public final class RedisPageCatalog implements PageCatalog {
         CHOOSE
             .call()
             .with("page_bytes", rules.pageBytes())
-            .data("seqs", sequences.stream().map(String::valueOf).collect(joining(" ")));
+            .data(
+                "seqs",
+                sequences.stream().map(it -> "\"" + it + "\"").collect(joining(",", "[", "]")));
     List<?> reply = (List<?>) run(partition, call);
     return new Choice(
         (Long) reply.get(0),
