@@ -15,6 +15,7 @@ import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Converts between JSON text and maps, lists, strings, numbers, booleans and null. It serves the
@@ -38,9 +39,12 @@ public final class PlainJson {
 
   /** Returns the JSON text of a value, whose numbers must be finite. */
   public static String write(Object value) {
-    return value instanceof String text && needsNoEscape(text)
+    if (!(value instanceof String text)) {
+      return GSON.toJson(value);
+    }
+    return needsNoEscape(text)
         ? '"' + text + '"'
-        : GSON.toJson(value);
+        : ShortEscapes.quote(text).orElseGet(() -> GSON.toJson(text));
   }
 
   /** Returns the text of parsed JSON. Gson would take longer for a long string. */
@@ -102,6 +106,10 @@ public final class PlainJson {
   public static Object read(String json) {
     if (isStringWithoutEscapes(json)) {
       return json.substring(1, json.length() - 1);
+    }
+    Optional<String> text = ShortEscapes.unquote(json);
+    if (text.isPresent()) {
+      return text.get();
     }
     try {
       return GSON.fromJson(json, Object.class);

@@ -407,9 +407,11 @@ public final class Body extends Members {
         throw invalid(member, "is the index of a content that another message has");
       }
       Content content = contents.get(index);
-      // only an escape can make half of a surrogate pair
-      boolean mayHaveHalf =
-          content.bytes().isEmpty() && link.contents().get(index).json().contains("\\u");
+      Content sent = link.contents().get(index);
+      // only a Unicode escape can make half of a surrogate pair, and a content with one is
+      // rewritten
+      @SuppressWarnings("ReferenceEquality")
+      boolean mayHaveHalf = content != sent && sent.json().contains("\\u");
       return mayHaveHalf
           ? checkValue(prefix + member, content, mayBeLarger)
           : checkSize(prefix + member, content, mayBeLarger);

@@ -14,14 +14,27 @@ final class JsonStrings {
     if (end < 1 || json.charAt(0) != '"' || json.charAt(end) != '"' || hasControlCharacter(json)) {
       return false;
     }
+    int firstEscape = json.indexOf('\\');
     int quote = json.indexOf('"', 1);
-    for (int at = json.indexOf('\\'); at >= 0; at = json.indexOf('\\', at + 2)) {
-      if (quote < at || SHORT_ESCAPES.indexOf(json.charAt(at + 1)) < 0) {
+    return firstEscape < 0 ? quote == end : quote > firstEscape && isEscaped(json, firstEscape);
+  }
+
+  /**
+   * JSON inside a string has an escape every few characters, so a loop beats searching for each.
+   */
+  private static boolean isEscaped(String json, int from) {
+    char[] chars = json.toCharArray();
+    int at = from;
+    for (; at < chars.length - 1 && chars[at] != '"'; at++) {
+      if (chars[at] == '\\' && !isShortEscape(chars[++at])) {
         return false;
       }
-      quote = quote == at + 1 ? json.indexOf('"', at + 2) : quote;
     }
-    return quote == end;
+    return at == chars.length - 1;
+  }
+
+  private static boolean isShortEscape(char c) {
+    return c == '"' || SHORT_ESCAPES.indexOf(c) >= 0;
   }
 
   /** The loop has no branch, so that it is compiled to look at many characters at once. */
