@@ -13,7 +13,13 @@ import selaras.jms.SelarasConnectionFactory;
  */
 record JmsBacklog(ConnectionFactory factory) implements DeepBacklog.Broker {
   public static void main(String[] arguments) {
-    DeepBacklog.serve(new JmsBacklog(new SelarasConnectionFactory(arguments[0])));
+    var factory = new SelarasConnectionFactory(arguments[0]);
+    // Without an open connection, each phase would get a new client, which picks a random node.
+    // The measurement would then usually run on a node that the warm-up has not reached.
+    JMSContext keepsClient = factory.createContext();
+    try (keepsClient) {
+      DeepBacklog.serve(new JmsBacklog(factory));
+    }
   }
 
   @Override
