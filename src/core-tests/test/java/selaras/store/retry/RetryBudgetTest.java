@@ -40,6 +40,18 @@ class RetryBudgetTest {
   }
 
   @Test
+  void repetition_thatHasQueuedUntilRedisMayForgetTheCall_isNotSent() {
+    begin(true);
+    fail(UNKNOWN, 1_000, 100);
+    fail(UNKNOWN, 2_000, 100);
+
+    millis = 6_000;
+    assertThat(budget.isTooLateToRepeat()).isFalse();
+    millis++;
+    assertThat(budget.isTooLateToRepeat()).isTrue();
+  }
+
+  @Test
   void reroute_afterTheDeadline_isAllowedOnlyOnce() {
     begin(false);
     fail(REFUSED, 0, 2_000);

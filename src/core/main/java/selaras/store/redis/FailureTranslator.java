@@ -42,6 +42,7 @@ final class FailureTranslator {
 
   private static final Pattern OUT_OF_MEMORY = Pattern.compile("OOM");
   private static final Pattern STALE_VERSION = Pattern.compile("STALEVERSION (\\d+)");
+  private static final Pattern LOADING = Pattern.compile("LOADING");
   private static final Pattern READ_ONLY = Pattern.compile("READONLY");
 
   private final Runnable suspect;
@@ -138,12 +139,15 @@ final class FailureTranslator {
     };
   }
 
-  /** Returns whether the server is sealed or stopped. One that is only slow may stay the master. */
+  /**
+   * Returns whether the server is sealed, demoted or stopped. One that is only slow may stay the
+   * master.
+   */
   static boolean isMasterGone(Throwable failure) {
     return switch (failure) {
       case RedisServer.NotConnectedException e -> !isTimeout(e);
-      case Acknowledgement.MissingException e -> isReadOnly(e.getCause());
-      default -> isReadOnly(failure);
+      case Acknowledgement.MissingException e -> beginsWith(REPLICA, e.getCause());
+      default -> beginsWith(REPLICA, failure) || beginsWith(LOADING, failure);
     };
   }
 

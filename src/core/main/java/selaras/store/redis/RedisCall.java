@@ -9,16 +9,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import redis.clients.jedis.exceptions.JedisAskDataException;
-import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 import selaras.async.Futures;
 import selaras.async.Together;
+import selaras.store.ElectedMaster;
 import selaras.store.Polling;
 import selaras.store.StaleVersionException;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RoundTrip.Poll;
 import selaras.store.redis.RoundTrip.Sending;
+import selaras.store.retry.AttemptOutcome;
 import selaras.store.retry.FailoverQueue;
 import selaras.store.retry.RetryBudget;
 
@@ -67,7 +69,7 @@ final class RedisCall implements RedisServer.Request {
   /**
    * Returns the decoded result of a script, or the raw reply to any other command.
    *
-   * @param blocking whether this thread does all the waiting, up to the first pause
+   * @param blocking whether this thread does the waiting; after a pause, a callback thread does
    */
   CompletableFuture<Object> start(boolean blocking) {
     isBlocking = blocking;
@@ -106,6 +108,21 @@ final class RedisCall implements RedisServer.Request {
     return isPoll ? new Poll(what) : what;
   }
 
+  @Override
+  public boolean isExpired(long nanoTime) {
+    return (budget != null && budget.isTooLateToRepeat())
+        || (usedFailoverQueue && nanoTime - readyAt > maxFailoverWait().toNanos());
+  }
+
+  /** Allows for hearing of an election, for the election, and for getting a connection. */
+  private Duration maxFailoverWait() {
+    return ElectedMaster.CHANGE_MAX.multipliedBy(2).plus(maxConnectionWait());
+  }
+
+  private Duration maxConnectionWait() {
+    return context.timeout.multipliedBy(Combiner.TIMEOUTS_OF_A_BATCH);
+  }
+
   private void attempt() {
     if (context.servers.isElecting()) {
       waitForMaster(this::send);
@@ -125,6 +142,9 @@ final class RedisCall implements RedisServer.Request {
   }
 
   private CompletableFuture<Object> sendTo(RedisServer target) {
+    if (isExpired(System.nanoTime())) {
+      return CompletableFuture.failedFuture(new TimeoutException("has queued for too long"));
+    }
     return isBlocking
         ? target.runBlocking(this, context.timeout)
         : target.begin(List.of(this), context.timeout).getFirst();
@@ -134,7 +154,7 @@ final class RedisCall implements RedisServer.Request {
     try {
       if (failure != null) {
         failed(Futures.causeOf(failure));
-      } else if (reply instanceof JedisDataException error) {
+      } else if (reply instanceof Exception error) {
         failed(error);
       } else {
         finish(
@@ -163,8 +183,7 @@ final class RedisCall implements RedisServer.Request {
 
   private void recordFailure(Throwable cause) {
     if (budget == null) {
-      Duration connectionWait = context.timeout.multipliedBy(Combiner.TIMEOUTS_OF_A_BATCH);
-      budget = new RetryBudget(isIdempotent, readyAt, connectionWait, System::nanoTime);
+      budget = new RetryBudget(isIdempotent, readyAt, maxConnectionWait(), System::nanoTime);
     }
     budget.failed(FailureTranslator.outcomeOf(cause), queuedNanos);
     queuedNanos = 0;
@@ -185,9 +204,15 @@ final class RedisCall implements RedisServer.Request {
 
   private boolean mayHaveSuccessor(Throwable cause) {
     Servers servers = context.servers;
-    return server != null
-        && (servers.isReplaced(server)
-            || (servers.isElected() && FailureTranslator.isMasterGone(cause)));
+    if (server == null) {
+      return false;
+    }
+    // a new member of a Redis Cluster looks replaced, and its other refusals call for a pause
+    boolean isGone = FailureTranslator.isMasterGone(cause);
+    boolean isRefused = FailureTranslator.outcomeOf(cause) == AttemptOutcome.REFUSED;
+    return servers.isElected()
+        ? isGone || servers.isReplaced(server)
+        : (isGone || !isRefused) && servers.isReplaced(server);
   }
 
   /** Reads change nothing, and a polling task would repeat its expendable script anyway. */
@@ -220,7 +245,6 @@ final class RedisCall implements RedisServer.Request {
   }
 
   private void retryAfter(Duration pause) {
-    isBlocking = false;
     long nanos = pause.toNanos();
     readyAt = System.nanoTime() + nanos;
     runOn(

@@ -48,6 +48,9 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
   interface Request {
     /** Ends the wait at the given time, and returns what to send. */
     Sending takeTurn(long nanoTime);
+
+    /** Returns whether it is too late to send it. Its reply is then a {@link TimeoutException}. */
+    boolean isExpired(long nanoTime);
   }
 
   /** Thrown instead of sending commands to a master whose epoch has ended. */
@@ -154,9 +157,20 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
   List<Object> runBatch(List<Request> requests) {
     long now = System.nanoTime();
     List<Sending> all = new ArrayList<>(requests.size());
+    List<Integer> expired = new ArrayList<>();
     for (Request request : requests) {
-      all.add(request.takeTurn(now));
+      if (request.isExpired(now)) {
+        expired.add(all.size() + expired.size());
+      } else {
+        all.add(request.takeTurn(now));
+      }
     }
+    List<Object> replies = new ArrayList<>(all.isEmpty() ? List.of() : roundTrip(all));
+    expired.forEach(place -> replies.add(place, new TimeoutException("has queued for too long")));
+    return replies;
+  }
+
+  private List<Object> roundTrip(List<Sending> all) {
     if (hasEnded()) {
       // the seal could come in the middle of the round trip, and leave its outcome unknown
       throw new ReplacedException();

@@ -11,7 +11,8 @@ import selaras.store.ElectedMaster;
  *
  * <p>Both share one deadline, 900 ms after the call began. Time spent queueing for a connection or
  * a master postpones it, unless the wait itself timed out. With the default timeout of 500 ms, an
- * idempotent call therefore fails after about 1 s if Redis hangs, and after 350 ms if it is down.
+ * idempotent call therefore fails after about 1 s if Redis hangs, and after 350 ms if it is down,
+ * plus any queueing.
  *
  * <p>Not thread-safe: the attempts of a call are sequential.
  */
@@ -19,6 +20,9 @@ public final class RetryBudget {
   private static final Duration WINDOW = Duration.ofMillis(900);
   private static final int[] PAUSES_MILLIS = {50, 100, 200};
   private static final int MAX_REROUTES = 4;
+
+  /** Half the time for which Redis remembers its response to a call without a request id. */
+  private static final Duration REPEAT_LIMIT = Duration.ofSeconds(5);
 
   private final boolean isIdempotent;
   private final LongSupplier nanoTime;
@@ -28,6 +32,8 @@ public final class RetryBudget {
   private int reroutes;
   private AttemptOutcome latest = AttemptOutcome.NOT_SENT;
   private boolean mayHaveBeenApplied;
+  private long repeatableUntil;
+  private long previousEnd;
 
   /**
    * @param start when the call began, on the given clock
@@ -38,6 +44,7 @@ public final class RetryBudget {
       boolean isIdempotent, long start, Duration connectionWait, LongSupplier nanoTime) {
     this.isIdempotent = isIdempotent;
     this.nanoTime = nanoTime;
+    this.previousEnd = start;
     this.deadline = start + WINDOW.toNanos();
     this.extensionLeft = connectionWait.plus(ElectedMaster.CHANGE_MAX).toNanos();
   }
@@ -52,7 +59,19 @@ public final class RetryBudget {
     extensionLeft -= extension;
     deadline += extension;
     latest = outcome;
-    mayHaveBeenApplied |= outcome == AttemptOutcome.UNKNOWN;
+    if (outcome == AttemptOutcome.UNKNOWN && !mayHaveBeenApplied) {
+      mayHaveBeenApplied = true;
+      repeatableUntil = previousEnd + queuedNanos + REPEAT_LIMIT.toNanos();
+    }
+    previousEnd = nanoTime.getAsLong();
+  }
+
+  /**
+   * Returns whether Redis may soon forget an attempt that could have taken effect. Another attempt
+   * must then not be sent, however long it has queued.
+   */
+  public boolean isTooLateToRepeat() {
+    return mayHaveBeenApplied && nanoTime.getAsLong() - repeatableUntil > 0;
   }
 
   /**
@@ -85,6 +104,6 @@ public final class RetryBudget {
   }
 
   private boolean isLate() {
-    return nanoTime.getAsLong() - deadline > 0;
+    return nanoTime.getAsLong() - deadline > 0 || isTooLateToRepeat();
   }
 }
