@@ -14,6 +14,9 @@ import org.junit.jupiter.api.Test;
 import selaras.access.Capacity;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
+import selaras.queue.Produce;
+import selaras.queue.ProduceOutcome;
+import selaras.queue.redis.JobNode;
 import selaras.store.StoreUnavailableException;
 import selaras.testing.Eventually;
 
@@ -27,6 +30,8 @@ class JobWaitsTest {
 
   private final AtomicInteger reads = new AtomicInteger();
   private volatile boolean isDown;
+  private volatile CompletableFuture<Void> response = CompletableFuture.completedFuture(null);
+  private Optional<String> address = Optional.of("here");
   private JobWaits waits = waitsThatReadEvery(HOUR);
 
   private static Optional<Job> job(JobState state) {
@@ -48,7 +53,8 @@ class JobWaitsTest {
       if (isDown) {
         throw new StoreUnavailableException("no master", false, null);
       }
-      return CompletableFuture.completedFuture(stored.get());
+      Optional<Job> job = stored.get();
+      return response.thenApply(arrived -> job);
     }
 
     @Override
@@ -64,7 +70,11 @@ class JobWaitsTest {
 
   private JobWaits waitsThatReadEvery(Duration interval) {
     return new JobWaits(
-        new Store(), Capacity.ofNode("waiters", 1, PrincipalShare.WHOLE), interval, Runnable::run);
+        new Store(),
+        Capacity.ofNode("waiters", 1, PrincipalShare.WHOLE),
+        interval,
+        Runnable::run,
+        () -> address);
   }
 
   private CompletableFuture<JobWaits.Outcome> await(Duration time) {
@@ -74,6 +84,70 @@ class JobWaitsTest {
   @AfterEach
   void close() {
     waits.close();
+  }
+
+  /** Submits the job after an earlier wait, and returns the node that its record names. */
+  private String submitAs(ProduceOutcome outcome) {
+    await(HOUR).cancel(false);
+    reads.set(0);
+    var node = new AtomicReference<String>();
+    var command = new Produce(List.of(JobNode.job("a")), Optional.empty(), Optional.empty());
+    waits
+        .submit(
+            "reports",
+            command,
+            it -> {
+              node.set(it.waitingNode());
+              return CompletableFuture.completedFuture(List.of(outcome));
+            })
+        .join();
+    return node.get();
+  }
+
+  @Test
+  void expectedWait_readsOnce_andShowsTheOutcomeOnlyWhenThatReadIsConfirmed() {
+    assertThat(submitAs(new ProduceOutcome.Produced("0-1-j"))).isEqualTo("here");
+    var wait = await(HOUR);
+    stored.set(job(JobState.SUCCEEDED));
+    response = new CompletableFuture<>();
+
+    waits.acknowledging(List.of("0-1-j.1.token"));
+    assertThat(reads).hasValue(1);
+    waits.ended("reports", "a");
+    assertThat(wait).isNotDone();
+    response.complete(null);
+
+    assertThat(wait).isCompletedWithValue(new JobWaits.Seen(job(JobState.SUCCEEDED)));
+    assertThat(reads).hasValue(1);
+  }
+
+  @Test
+  void duplicate_isReadAtOnce_sinceItMayHaveEndedLongAgo() {
+    submitAs(new ProduceOutcome.Duplicate("0-1-j"));
+    stored.set(job(JobState.SUCCEEDED));
+
+    assertThat(await(HOUR)).isCompleted();
+  }
+
+  @Test
+  void rollingUpgrade_namesNoNodeInARecord() {
+    address = Optional.empty();
+
+    assertThat(submitAs(new ProduceOutcome.Produced("0-1-j"))).isEmpty();
+    assertThat(await(HOUR)).isNotDone();
+    assertThat(reads).hasValue(1);
+  }
+
+  @Test
+  void notification_duringAnEarlierRead_causesAnother() {
+    response = new CompletableFuture<>();
+    var wait = await(HOUR);
+    stored.set(job(JobState.FAILED));
+
+    waits.ended("reports", "a");
+    response.complete(null);
+
+    assertThat(wait).isCompletedWithValue(new JobWaits.Seen(job(JobState.FAILED)));
   }
 
   @Test

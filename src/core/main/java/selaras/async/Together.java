@@ -3,6 +3,7 @@ package selaras.async;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Lets a thread begin several calls before any of them is sent, so that they share a round trip.
@@ -36,6 +37,24 @@ public final class Together {
       work.run();
     } else {
       new Together().run(work);
+    }
+  }
+
+  /**
+   * Like {@link #include}, except that a new run ends as soon as the calls of the work are sent.
+   * Whatever their callbacks start is left to other threads, so it cannot hold up this one.
+   */
+  public static <T> T inOneRoundTrip(Supplier<T> work) {
+    if (isActive()) {
+      return work.get();
+    }
+    Together own = new Together();
+    CURRENT.set(own);
+    try {
+      return work.get();
+    } finally {
+      CURRENT.remove();
+      own.runDeferred();
     }
   }
 

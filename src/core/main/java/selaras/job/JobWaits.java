@@ -1,6 +1,7 @@
 package selaras.job;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,13 +14,20 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import selaras.access.Capacity;
 import selaras.access.LimitReached;
 import selaras.access.Owner;
 import selaras.access.Places;
 import selaras.async.Futures;
+import selaras.async.StandbyTask;
+import selaras.queue.NewMessage;
+import selaras.queue.Produce;
+import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueBusyException;
+import selaras.queue.Receipt;
 import selaras.store.Polling;
 import selaras.store.StoreUnavailableException;
 
@@ -28,14 +36,25 @@ import selaras.store.StoreUnavailableException;
  * read when a notification names it, and at an interval, since notifications may be lost. A wait
  * goes on through a fail-over of the store.
  *
+ * <p>A job that is submitted, acknowledged and awaited on this node needs no extra round trip. The
+ * submission marks it as awaited ({@link ExpectedWaits}), and it is read right behind its
+ * acknowledgement. An outcome always comes from a read that began after the wait did, so it is as
+ * durable as any other.
+ *
  * <p>Thread-safe.
  */
 public final class JobWaits implements AutoCloseable {
+  private static final int CHECKS_PER_INTERVAL = 4;
+
   private final Jobs jobs;
   private final Places places;
   private final Duration interval;
   private final Executor threads;
   private final Map<JobName, Set<Wait>> waits = new ConcurrentHashMap<>();
+  private final Map<String, JobName> awaitedByMessageId = new ConcurrentHashMap<>();
+  private final ExpectedWaits expected = new ExpectedWaits(System::nanoTime);
+  private final Supplier<Optional<String>> address;
+  private final StandbyTask polls;
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("job-waits").factory());
 
@@ -52,13 +71,64 @@ public final class JobWaits implements AutoCloseable {
   /**
    * @param interval the time between two reads of a job without a notification
    * @param threads begin the reads, which may block while the store changes its master
+   * @param address the name under which the store can notify just this node; empty while some node
+   *     does not support that
    */
-  public JobWaits(Jobs jobs, Capacity capacity, Duration interval, Executor threads) {
+  public JobWaits(
+      Jobs jobs,
+      Capacity capacity,
+      Duration interval,
+      Executor threads,
+      Supplier<Optional<String>> address) {
     this.jobs = jobs;
     this.places = new Places(capacity);
     this.interval = interval;
     this.threads = threads;
+    this.address = address;
+    this.polls =
+        new StandbyTask(
+            interval.dividedBy(CHECKS_PER_INTERVAL),
+            "the poll for awaited jobs",
+            this::pollDue,
+            timer);
     timer.setRemoveOnCancelPolicy(true);
+  }
+
+  /** Stores messages, and marks them as awaited if they are jobs that are likely to be. */
+  public CompletableFuture<List<ProduceOutcome>> submit(
+      String queue,
+      Produce command,
+      Function<Produce, CompletableFuture<List<ProduceOutcome>>> store) {
+    List<NewMessage> messages = command.messages();
+    boolean isExpected = areJobs(messages) && expected.predicts(queue, messages.size());
+    Optional<String> node = isExpected ? address.get() : Optional.empty();
+    if (node.isEmpty()) {
+      return store.apply(command);
+    }
+    List<ExpectedWaits.Submission> submissions = new ArrayList<>();
+    for (NewMessage job : messages) {
+      submissions.add(expected.submitting(new JobName(queue, job.terms().jobId().orElseThrow())));
+    }
+    return store.apply(command.awaitedAt(node.get())).thenApply(it -> noteStored(submissions, it));
+  }
+
+  private static boolean areJobs(List<NewMessage> messages) {
+    for (NewMessage message : messages) {
+      if (message.terms().jobId().isEmpty()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static List<ProduceOutcome> noteStored(
+      List<ExpectedWaits.Submission> submissions, List<ProduceOutcome> outcomes) {
+    for (int i = 0; i < outcomes.size(); i++) {
+      if (outcomes.get(i) instanceof ProduceOutcome.Produced stored) {
+        submissions.get(i).storedAs(stored.messageId());
+      }
+    }
+    return outcomes;
   }
 
   /**
@@ -86,7 +156,32 @@ public final class JobWaits implements AutoCloseable {
 
   /** Takes the notification that a job has ended. Does not block. */
   public void ended(String queue, String id) {
-    waits.getOrDefault(new JobName(queue, id), Set.of()).forEach(it -> it.soon(it::read));
+    JobName name = new JobName(queue, id);
+    expected.ended(name); // first, so that a wait that begins now either reads or is notified
+    waits.getOrDefault(name, Set.of()).forEach(Wait::notified);
+  }
+
+  /**
+   * Reads the awaited jobs among messages whose acknowledgement this thread has just begun, so that
+   * both share a round trip.
+   */
+  public void acknowledging(List<String> receipts) {
+    if (awaitedByMessageId.isEmpty()) {
+      return;
+    }
+    for (String receipt : receipts) {
+      JobName name = awaitedByMessageId.get(Receipt.messageIdOf(receipt));
+      if (name != null) {
+        waits.getOrDefault(name, Set.of()).forEach(Wait::readUnlessReading);
+      }
+    }
+  }
+
+  /** Returns whether callers still wait. */
+  private boolean pollDue() {
+    long nextCheck = System.nanoTime() + interval.toNanos() / CHECKS_PER_INTERVAL;
+    waits.values().forEach(all -> all.forEach(it -> it.pollIfDueBefore(nextCheck)));
+    return !waits.isEmpty();
   }
 
   /** Ends all waits, whose callers go on at other nodes. */
@@ -100,8 +195,13 @@ public final class JobWaits implements AutoCloseable {
     final JobName name;
     final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
 
-    /** The reads in flight, so that a slow store does not get more and more of them. */
-    private final AtomicInteger reads = new AtomicInteger();
+    /** One read at a time, so that a slow store does not get more and more of them. */
+    private final AtomicBoolean isReading = new AtomicBoolean();
+
+    /** Whether a notification has arrived since the latest read began. */
+    private volatile boolean isNotified;
+
+    private volatile long pollAt = System.nanoTime() + interval.toNanos();
 
     Wait(JobName name) {
       this.name = name;
@@ -114,18 +214,12 @@ public final class JobWaits implements AutoCloseable {
     }
 
     void begin(Duration time) {
-      long pause = interval.toNanos();
       try {
-        Future<?> polls =
-            timer.scheduleWithFixedDelay(this::poll, pause, pause, TimeUnit.NANOSECONDS);
         Future<?> end =
             timer.schedule(() -> soon(this::readLast), time.toNanos(), TimeUnit.NANOSECONDS);
-        outcome.whenComplete(
-            (any, failure) -> {
-              polls.cancel(false);
-              end.cancel(false);
-            });
-        read();
+        outcome.whenComplete((any, failure) -> end.cancel(false));
+        polls.wake();
+        expected.awaited(name).ifPresentOrElse(this::watchMessage, this::readUnlessReading);
       } catch (RejectedExecutionException closed) {
         stop();
       }
@@ -139,22 +233,51 @@ public final class JobWaits implements AutoCloseable {
       }
     }
 
-    private void poll() {
-      if (reads.get() == 0) {
-        soon(() -> Polling.run(this::read));
+    private void watchMessage(String messageId) {
+      if (!messageId.isEmpty() && awaitedByMessageId.putIfAbsent(messageId, name) == null) {
+        outcome.whenComplete((any, failure) -> awaitedByMessageId.remove(messageId));
       }
     }
 
-    void read() {
-      reads.incrementAndGet();
-      Futures.begun(() -> jobs.read(name, true))
-          .whenComplete(
-              (job, failure) -> {
-                reads.decrementAndGet();
-                if (failure == null ? isFinal(job) : !isPassing(Futures.causeOf(failure))) {
-                  end(job, failure);
-                }
-              });
+    void pollIfDueBefore(long time) {
+      if (pollAt - time < 0) {
+        pollAt = System.nanoTime() + interval.toNanos();
+        if (isReading.compareAndSet(false, true)) {
+          soon(() -> Polling.run(this::read));
+        }
+      }
+    }
+
+    void notified() {
+      isNotified = true;
+      if (isReading.compareAndSet(false, true)) {
+        soon(this::read);
+      }
+    }
+
+    void readUnlessReading() {
+      if (isReading.compareAndSet(false, true)) {
+        read();
+      }
+    }
+
+    private void read() {
+      isNotified = false;
+      Futures.begun(() -> jobs.read(name, true)).whenComplete(this::afterRead);
+    }
+
+    private void afterRead(Optional<Job> job, Throwable failure) {
+      if (failure == null ? isFinal(job) : !isPassing(Futures.causeOf(failure))) {
+        end(job, failure);
+        return;
+      }
+      if (failure == null) {
+        watchMessage(job.orElseThrow().run().messageId());
+      }
+      isReading.set(false);
+      if (isNotified) {
+        notified();
+      }
     }
 
     void readLast() {

@@ -18,6 +18,7 @@ import selaras.store.Fence;
  * @param join the join that has entered the messages as its parts; all of them are jobs then
  * @param basis the cached definition from which the messages were made, if they depend on it; the
  *     outcome is {@link ProduceOutcome.NoSuchQueue} if the queue has another by now
+ * @param waitingNode the node to notify when one of these jobs ends, or an empty string
  */
 public record Produce(
     List<NewMessage> messages,
@@ -26,7 +27,8 @@ public record Produce(
     Owner owner,
     boolean createsQueue,
     Optional<JoinLink> join,
-    Optional<QueueDefinition> basis) {
+    Optional<QueueDefinition> basis,
+    String waitingNode) {
 
   /**
    * How the record of a job names a join of which it is a part.
@@ -44,7 +46,7 @@ public record Produce(
       Owner owner,
       boolean createsQueue,
       Optional<JoinLink> join) {
-    this(messages, requestId, fence, owner, createsQueue, join, Optional.empty());
+    this(messages, requestId, fence, owner, createsQueue, join, Optional.empty(), "");
   }
 
   /** Creates a command whose messages are no parts of a join. */
@@ -70,6 +72,12 @@ public record Produce(
 
   /** Returns this command for an existing queue with exactly this definition. */
   public Produce basedOn(QueueDefinition definition) {
-    return new Produce(messages, requestId, fence, owner, false, join, Optional.of(definition));
+    return new Produce(
+        messages, requestId, fence, owner, false, join, Optional.of(definition), waitingNode);
+  }
+
+  /** Returns this command with its jobs marked as awaited at a node. */
+  public Produce awaitedAt(String node) {
+    return new Produce(messages, requestId, fence, owner, createsQueue, join, basis, node);
   }
 }

@@ -19,6 +19,11 @@ public record Receipt(MessageId messageId, int delivery, String token) {
     return text.substring(text.lastIndexOf('.') + 1);
   }
 
+  /** Returns the message id in a text that may be a receipt. */
+  public static String messageIdOf(String text) {
+    return text.substring(0, Math.max(0, text.indexOf('.')));
+  }
+
   /** Parses a receipt. Returns empty for a text that cannot be one. */
   public static Optional<Receipt> parse(String text) {
     int tokenAt = text.lastIndexOf('.') + 1;

@@ -64,4 +64,9 @@ public interface WorkQueue {
    */
   CompletableFuture<List<LeaseOutcome>> ackAll(
       String queue, List<String> receipts, Map<String, String> results, Optional<String> requestId);
+
+  /** Returns whether the queue had several partitions when it was last seen. Does not block. */
+  default boolean isKnownAsPartitioned(String queue) {
+    return false;
+  }
 }

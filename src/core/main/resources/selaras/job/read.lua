@@ -5,7 +5,7 @@ local jobs = require 'job/jobs'
 local p, out = require('queue/partition').open(args), {}
 for call, id in ipairs(args.ids) do
   local job = jobs.find(p, id)
-  if job and args.is_awaited and job.state == 'open' and not job.is_awaited then
+  if job and args.is_awaited and job.state == 'open' and job.is_awaited ~= true then
     job.is_awaited = true
     require('job/records').save(p, {job})
   end

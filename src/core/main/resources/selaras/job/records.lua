@@ -21,7 +21,7 @@
 --   owner       the fingerprint of its sender
 --   links       <queue>:<partition>:<ms when created>:<id>; of each join of which an open job is a part, or nil
 --   adopted_by  the link of the join that has submitted an open job again. No other join cancels it
---   is_awaited  whether a caller has asked to be told of its end
+--   is_awaited  who is notified when it ends: true for all nodes, or the name of one
 --   created, started, ended, deliveries, reason, progress
 --   value       its result if it has succeeded, and else its latest error
 --   more        nil, or a table of the strings that few jobs have: attempts (job/attempts); last_started, the ms of the
@@ -232,7 +232,8 @@ function records.close(p, jobs)
       redis.call('HINCRBY', p.COUNTS, 'attempt_bytes', integer(-#job.more.attempts))
     end
     if job.is_awaited then
-      redis.call('PUBLISH', 'selaras:q:job-ended', job.id .. ':' .. string.match(p.prefix, '{(.+)}'))
+      local node = job.is_awaited == true and '' or ':' .. job.is_awaited
+      redis.call('PUBLISH', 'selaras:q:job-ended' .. node, job.id .. ':' .. string.match(p.prefix, '{(.+)}'))
     end
     added, freed = added + (job.links and add_notices(p, notices, job, job.links) or 0), freed + job.size
     job.links, job.adopted_by, job.is_awaited, job.ended = nil, nil, nil, job.ended or p.now

@@ -1,5 +1,6 @@
 -- Makes the records for the jobs among the messages of queue/produce, which has these arguments for it:
 --   owner        the fingerprint of the sender, if it has one
+--   awaited_at   the node to notify when these jobs end, if any
 --   link         that of the join of which the jobs are parts, if any; and may_read (job/jobs)
 --   link_until   the ms after which that join may have given them up
 --   heads        of each message that returns from a dead-letter queue: = and the head of its job (rerun/reruns).
@@ -52,7 +53,7 @@ return function(p, args)
     elseif ids[i] ~= '' then
       reuse.free_id(p, ids[i], by_id[ids[i]])
       new[#new + 1] = records.new(p, ids[i], message_id, args.owner, args.link)
-      by_id[ids[i]] = new[#new]
+      by_id[ids[i]], new[#new].is_awaited = new[#new], args.awaited_at
     end
   end
 

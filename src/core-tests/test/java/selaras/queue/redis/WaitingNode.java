@@ -9,8 +9,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import selaras.access.Capacity;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
+import selaras.job.JobWaits;
+import selaras.job.redis.FormerQueues;
+import selaras.job.redis.RedisJobs;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.WorkQueue;
@@ -30,6 +34,7 @@ final class WaitingNode implements AutoCloseable {
 
   final RedisQueues redis;
   final LongPolls longPolls;
+  final JobWaits jobWaits;
   private final Settlements settlements = new Settlements(System::nanoTime);
   private final QueueNotifications messages;
   private final ExecutorService answers = Executors.newFixedThreadPool(4);
@@ -62,6 +67,17 @@ final class WaitingNode implements AutoCloseable {
             PrincipalShare.WHOLE,
             answers);
     longPolls.start();
+    jobWaits =
+        new JobWaits(
+            new RedisJobs(
+                redis.catalog,
+                redis.calls,
+                new FormerQueues(redis.store, redis.catalog, redis.work)),
+            Capacity.ofNode("waiters", waitersOfQueue, PrincipalShare.WHOLE),
+            poll,
+            answers,
+            () -> Optional.of(messages.address()));
+    messages.onJobEnded(jobWaits::ended);
   }
 
   /** Starts the subscription to notifications. */
@@ -107,6 +123,7 @@ final class WaitingNode implements AutoCloseable {
   @Override
   public void close() {
     longPolls.close();
+    jobWaits.close();
     messages.close();
     answers.shutdown();
     redis.close();

@@ -202,11 +202,13 @@ public final class LongPolls implements AutoCloseable {
 
   /**
    * Lets a poll for the waiting consumers follow a call that is about to store messages, in the
-   * same round trip. They then get the messages as soon as their sender gets its response.
+   * same round trip. They then get the messages as soon as their sender gets its response. A poll
+   * of several partitions takes several round trips, which would delay the sender.
    */
   public void messagesComing(String name) {
-    if (Together.isActive()) {
-      Optional.ofNullable(awaited.get(name)).ifPresent(SharedPolls::pollNow);
+    SharedPolls its = awaited.get(name);
+    if (its != null && Together.isActive() && !queue.isKnownAsPartitioned(name)) {
+      its.pollNow();
     }
   }
 

@@ -334,7 +334,10 @@ final class ProduceCall {
 
   /** Adds the arguments of {@code job/submit.lua}. */
   private ScriptCall withJobs(ScriptCall call) {
-    ScriptCall jobs = call.with("has_jobs", true).with("owner", command.owner().fingerprint());
+    ScriptCall jobs =
+        call.with("has_jobs", true)
+            .with("owner", command.owner().fingerprint())
+            .with("awaited_at", command.waitingNode());
     return command.join().map(link -> PartitionCalls.linked(jobs, link)).orElse(jobs);
   }
 

@@ -426,6 +426,11 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   }
 
   @Override
+  public boolean isKnownAsPartitioned(String queue) {
+    return catalog.lastKnown(queue).filter(it -> it.partitions() > 1).isPresent();
+  }
+
+  @Override
   public boolean hasSingleConsumer(String queue) {
     return catalog.lastKnown(queue).filter(it -> it.policy().hasSingleConsumer()).isPresent();
   }

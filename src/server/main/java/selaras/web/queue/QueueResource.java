@@ -26,11 +26,14 @@ import selaras.access.Role;
 import selaras.access.rules.NameKind;
 import selaras.access.rules.Right;
 import selaras.async.Futures;
+import selaras.async.Together;
 import selaras.input.NumberedId;
+import selaras.job.JobWaits;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
 import selaras.queue.LeaseOutcome;
+import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.WorkQueue;
 import selaras.queue.consumer.LongPolls;
@@ -63,6 +66,7 @@ public class QueueResource {
   @Inject private QueueRequests requests;
   @Inject private Sending sending;
   @Inject private JobMembers jobs;
+  @Inject private JobWaits jobWaits;
   @Inject private ForeignJobs foreignJobs;
   @Inject private ConsumerNotes consumers;
   @Inject private ConsumerHeartbeats heartbeats;
@@ -80,11 +84,19 @@ public class QueueResource {
         body,
         QueueAnswers.success(queue),
         false,
-        command -> {
+        command ->
+            jobWaits
+                .submit(queue, command, it -> store(queue, it))
+                .thenCompose(it -> foreignJobs.refuseAmong(body.call(), command.messages(), it)));
+  }
+
+  /** Stores messages, and fetches them for the consumers that wait on this node. */
+  private CompletableFuture<List<ProduceOutcome>> store(String queue, Produce command) {
+    return Together.inOneRoundTrip(
+        () -> {
           CompletableFuture<List<ProduceOutcome>> stored = queues.produce(queue, command);
           longPolls.messagesComing(queue);
-          return stored.thenCompose(
-              it -> foreignJobs.refuseAmong(body.call(), command.messages(), it));
+          return stored;
         });
   }
 
@@ -210,7 +222,7 @@ public class QueueResource {
     BatchEntries<String> receipts = withResults(requests.receipts(body), body, values);
     Optional<String> requestId = body.requestId();
     Supplier<CompletableFuture<List<LeaseOutcome>>> call =
-        () -> queues.ackAll(queue, receipts.values(REFUSED), values, requestId);
+        () -> ackAll(queue, receipts.values(REFUSED), values, requestId);
     if (body.flag("brief") && !receipts.hasRefused()) {
       return call.get()
           .thenCompose(
@@ -228,14 +240,27 @@ public class QueueResource {
     }
     String receipt = requests.receipt(body);
     String result = jobs.result(body, queue, receipt);
-    return queues
-        .ackAll(
+    return ackAll(
             queue,
             List.of(receipt),
             result.isEmpty() ? Map.of() : Map.of(receipt, result),
             body.requestId())
         .thenApply(
             all -> QueueAnswers.settled(QueueAnswers.success(queue), receipt, all.getFirst()));
+  }
+
+  /** Acknowledges messages, and reads the outcomes for the callers that wait on this node. */
+  private CompletableFuture<List<LeaseOutcome>> ackAll(
+      String queue,
+      List<String> receipts,
+      Map<String, String> results,
+      Optional<String> requestId) {
+    return Together.inOneRoundTrip(
+        () -> {
+          var outcomes = queues.ackAll(queue, receipts, results, requestId);
+          jobWaits.acknowledging(receipts);
+          return outcomes;
+        });
   }
 
   /**

@@ -20,10 +20,11 @@ import selaras.store.redis.pubsub.SubscriptionSettings;
  * Receives the notifications that the Lua scripts of the queue publish. Each queue has a channel
  * for ready messages, on which a number says in how many milliseconds the queue may deliver again,
  * and # comes before the id of a new message. Each node has a channel for the receipts of messages
- * that it has pushed to subscribers. All topics share a channel, on which one is named when it gets
- * work, and all partitions one for their growth, one for the ends of awaited jobs, and one for the
- * notices of joins. One connection receives all. A node subscribes only to queues that its own
- * consumers wait for, so publishing for other queues has no receiver and costs little.
+ * that it has pushed to subscribers, and one for the jobs that only it awaits. All topics share a
+ * channel, on which one is named when it gets work, and all partitions one for their growth, one
+ * for the ends of awaited jobs, and one for the notices of joins. One connection receives all. A
+ * node subscribes only to queues that its own consumers wait for, so publishing for other queues
+ * has no receiver and costs little.
  *
  * <p>Thread-safe.
  */
@@ -52,8 +53,19 @@ public final class QueueNotifications
             "queue",
             store,
             settings,
-            Set.of(SETTLED + settlements.watcher(), PUBLISHED, GROWN, JOB_ENDED, NOTICES),
+            Set.of(
+                SETTLED + settlements.watcher(),
+                PUBLISHED,
+                GROWN,
+                JOB_ENDED,
+                JOB_ENDED + ":" + address(),
+                NOTICES),
             this);
+  }
+
+  /** Returns the name in the channels that only this node subscribes to. */
+  public String address() {
+    return settlements.watcher();
   }
 
   /** Starts the subscription for the long polls of this node. Must be called only once. */
@@ -112,7 +124,7 @@ public final class QueueNotifications
       growthListener.accept(partitionOf(message));
     } else if (channel.equals(NOTICES)) {
       noticeListener.accept(partitionOf(message));
-    } else if (channel.equals(JOB_ENDED)) {
+    } else if (channel.startsWith(JOB_ENDED)) {
       String[] idAndTag = message.split(":", 2);
       jobListener.accept(partitionOf(idAndTag[1]).queue(), PartitionCalls.nameOf(idAndTag[0]));
     } else if (message.isEmpty() || message.startsWith("#")) {
