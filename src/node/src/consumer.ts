@@ -15,6 +15,8 @@ import { query, segment } from "./values";
 
 const POLL_MS = 5000;
 const SHORT_CALL_MS = 2000;
+/** A poll that brings this many messages shows a backlog, where throughput counts for more than latency. */
+const BULK_MESSAGES = 10;
 /** So often the lease of a job is extended, which reports its progress and tells of a cancellation. */
 const JOB_BEAT_MS = 1000;
 
@@ -57,6 +59,8 @@ export class Consumer {
   private endWriting = () => {};
   private unanswered?: string;
   private withdrawn?: string;
+  /** The queue, unless it has a backlog. Workers then spread over all nodes instead of meeting at its home node. */
+  private homeQueue?: string;
 
   constructor(
     readonly transport: Transport,
@@ -66,6 +70,7 @@ export class Consumer {
     private readonly selector: string | undefined,
   ) {
     this.segment = segment(queue);
+    this.homeQueue = queue;
     this.name = `${worker}#${randomUUID()}`;
     setMaxListeners(0, this.abandoned);
     this.acks = new SharedCalls<Ack>(transport, {
@@ -105,11 +110,15 @@ export class Consumer {
     const id = (this.unanswered = randomUUID());
     const parameters = query({ max, wait_ms: waitMs, visibility_ms: this.leaseMs, poll_id: id, consumer: this.name });
     const call = this.call("consume", { selector: this.selector }, POLL_MS, signal);
+    if (this.homeQueue) this.acks.hurry(); // they can share the round trip of this poll
     const [sent, load] = [now(), performance.eventLoopUtilization()];
     try {
-      const answer = await this.transport.send({ ...call, path: `${call.path}?${parameters}`, waitMs, once: true });
+      const [path, queue] = [`${call.path}?${parameters}`, this.homeQueue];
+      const poll = Object.assign(call, { path, queue, waitMs, once: true, isPoll: true });
+      const answer = await this.transport.send<Partial<Polled>>(poll);
+      this.homeQueue = (answer.messages?.length ?? 0) < BULK_MESSAGES ? this.queue : undefined;
       this.unanswered = undefined;
-      return { ...answer, sent, arrived: now() - performance.eventLoopUtilization(load).active };
+      return Object.assign(answer, { sent, arrived: now() - performance.eventLoopUtilization(load).active });
     } catch (failure) {
       if (failure instanceof SelarasError && !failure.mayHaveBeenApplied) this.unanswered = undefined;
       throw failure;
@@ -228,7 +237,8 @@ export class Consumer {
   }
 
   private ackOf(body: Body, receipts: string[]): Call {
-    return { ...this.settlement("ack", body), onWritten: () => this.noteWritten(receipts) };
+    const onWritten = () => this.noteWritten(receipts);
+    return Object.assign(this.settlement("ack", body), { queue: this.homeQueue, onWritten });
   }
 
   private noteWritten(receipts: string[]): void {
@@ -255,7 +265,7 @@ export class Consumer {
   }
 
   private settlement(verb: string, body: Body): Call {
-    return { ...this.call(verb, body, this.transport.timeoutMs, this.abandoned), isRepeatable: false };
+    return Object.assign(this.call(verb, body, this.transport.timeoutMs, this.abandoned), { isRepeatable: false });
   }
 
   private async withdraw(timeoutMs: number, signal?: AbortSignal): Promise<void> {

@@ -159,7 +159,7 @@ export class Jobs {
 
   /** Makes a call whose repetition does no harm. */
   ask<T = JobRecord>(call: Call): Promise<T> {
-    return this.transport.send<T>({ ...call, isRepeatable: true });
+    return this.transport.send<T>(Object.assign({ isRepeatable: true }, call));
   }
 
   async submit<R>(queue: string, body: unknown, options: JobOptions & { fence?: Fence }): Promise<Job<R>> {
@@ -234,7 +234,16 @@ export class Jobs {
         Math.min(this.transport.timeoutMs, ANSWER_MS),
       ];
       return statusOf(
-        await this.ask({ method: "GET", path, waitMs, timeoutMs, once: waitMs > 0, isUrgent: true, signal }),
+        await this.ask({
+          method: "GET",
+          path,
+          waitMs,
+          timeoutMs,
+          once: waitMs > 0,
+          isUrgent: true,
+          signal,
+          queue: job.queue,
+        }),
       );
     } catch (failure) {
       signal.throwIfAborted();

@@ -1,12 +1,17 @@
 import { createSecureContext } from "node:tls";
 import { type Address, Connection, NoResponse, TIMED_OUT } from "./connection";
 import { type Problem, UnavailableError } from "./errors";
+import { LINK_PROTOCOL } from "./frames";
 import { parse } from "./json";
-import type { ResponseReader } from "./response";
+import { LinkOpener } from "./link-opener";
+import type { RawResponse } from "./response";
 import { after, now, onAbort } from "./time";
 
+const COMMON_HEADERS = "User-Agent: selaras-node\r\nContent-Type: application/json\r\n";
 const IDLE_MAX = 64;
 const PROBE_MS = 3000;
+/** The status with which a link returns a request that it has not executed. */
+const DECLINED = 0;
 
 export interface Request {
   readonly method: string;
@@ -16,6 +21,17 @@ export interface Request {
   /** Whether the call may wait so long that the node is probed meanwhile. */
   readonly waits?: boolean;
   readonly onWritten?: () => void;
+  /** Whether to send it over the link, which has to take it. */
+  readonly isLinked?: boolean;
+  readonly isPoll?: boolean;
+}
+
+/** A request that has been sent. */
+export interface Exchange {
+  readonly response: Promise<RawResponse>;
+  /** Its HTTP connection, which can be reused after the response. */
+  readonly connection?: Connection;
+  readonly fail: (why: string) => void;
 }
 
 export interface Response {
@@ -23,6 +39,7 @@ export interface Response {
   /** A problem only if the status is 300 or more. */
   readonly body: Problem;
   readonly retryAfterMs: number;
+  readonly offersLink?: boolean;
 }
 
 /** Returns whether a call has failed at the certificate of a node. */
@@ -31,11 +48,12 @@ export function isUntrusted(failure: unknown): failure is UnavailableError {
 }
 
 /** What answers the attempts of calls. */
-export type Endpoint = Pick<Node, "address" | "ask" | "closeIdle">;
+export type Endpoint = Pick<Node, "address" | "ask" | "closeIdle"> & { readonly links?: LinkOpener };
 
 /** One node of the cluster, and the connections to it. */
 export class Node {
   readonly address: string;
+  readonly links: LinkOpener;
   private readonly target: Address;
   private readonly hostHeader: string;
   private readonly basePath: string;
@@ -58,11 +76,14 @@ export class Node {
       port: Number(url.port || (hasTls ? 443 : 80)),
       secureContext: hasTls ? createSecureContext({ ca: authority && Buffer.from(authority) }) : undefined,
     };
+    this.links = new LinkOpener(this.target, this.basePath);
   }
 
   /** Makes one attempt of a call. Throws NoResponse unless the node itself has answered. */
   async ask(request: Request, timeoutMs: number, signal?: AbortSignal): Promise<Response> {
-    const { status, text, retryAfterSeconds } = await this.exchange(request, timeoutMs, signal);
+    const end = now() + timeoutMs;
+    const { status, text, retryAfterSeconds, link } = await this.exchange(request, timeoutMs, signal);
+    if (status === DECLINED) return this.ask({ ...request, isLinked: false }, end - now(), signal);
     let body: unknown;
     try {
       body = parse(text);
@@ -72,34 +93,39 @@ export class Node {
     if (typeof body !== "object" || body === null || (status >= 300 && !("title" in body))) {
       throw new NoResponse(`status ${status}, but not from Selaras`, true);
     }
-    return { status, body: body as Problem, retryAfterMs: 1000 * retryAfterSeconds };
+    return {
+      status,
+      body: body as Problem,
+      retryAfterMs: 1000 * retryAfterSeconds,
+      offersLink: link === LINK_PROTOCOL,
+    };
   }
 
   closeIdle(): void {
     for (const connection of this.idle.splice(0)) connection.fail("closed");
   }
 
-  private async exchange(request: Request, timeoutMs: number, signal?: AbortSignal): Promise<ResponseReader> {
+  private async exchange(request: Request, timeoutMs: number, signal?: AbortSignal): Promise<RawResponse> {
     signal?.throwIfAborted();
-    const method = request.method.toUpperCase();
-    const text = this.encode(method, request);
-    const connection = this.reuse() ?? new Connection(this.target);
-    const exchanged = connection.exchange(method, text, request.onWritten);
+    checkHead(request);
+    const link = request.isLinked ? this.links.link : undefined;
+    const exchange = link ? link.exchange(request) : this.overHttp(request);
     let isOpen = true;
-    const fail = (why: string) => isOpen && connection.fail(why);
+    const fail = (why: string) => isOpen && exchange.fail(why);
     // After a blocked event loop, timers run before the sockets are read. So let these have their turn first.
     const limit = after(timeoutMs, () => setImmediate(fail, TIMED_OUT));
     const watch = async () => (await this.isAlive()) || fail("the node has fallen silent");
     const watching = request.waits ? setInterval(() => void watch(), PROBE_MS) : undefined;
     const forget = onAbort(signal, () => fail("aborted"));
     try {
-      const response = await exchanged;
+      const response = await exchange.response;
       this.heard = now();
-      if (this.idle.push(connection) > IDLE_MAX) this.idle.shift()!.fail("closed");
+      if (exchange.connection && this.idle.push(exchange.connection) > IDLE_MAX) this.idle.shift()!.fail("closed");
       return response;
     } catch (failure) {
       signal?.throwIfAborted();
       this.closeIdle(); // what has ended this connection has probably ended the idle ones too
+      this.links.link?.retire();
       throw failure;
     } finally {
       isOpen = false;
@@ -109,6 +135,13 @@ export class Node {
     }
   }
 
+  private overHttp(request: Request): Exchange {
+    const method = request.method.toUpperCase();
+    const connection = this.reuse() ?? new Connection(this.target);
+    const response = connection.exchange(method, this.encode(method, request), request.onWritten);
+    return { response, connection, fail: (why) => connection.fail(why) };
+  }
+
   private reuse(): Connection | undefined {
     for (let connection; (connection = this.idle.pop());) {
       if (connection.isUsable) return connection;
@@ -116,14 +149,10 @@ export class Node {
     }
   }
 
-  /** Refuses what could end a line of the head. */
   private encode(method: string, { path, body = "", token }: Request): string {
-    if (!/^[A-Z]+$/.test(method)) throw new TypeError(`${JSON.stringify(method)} is no method of HTTP`);
-    if (/[^!-~]/.test(path)) throw new TypeError(`the path ${JSON.stringify(path)} must be percent-encoded`);
-    if (token && /[^ -~]/.test(token)) throw new TypeError("the token must be one line of ASCII");
     const authorization = token ? `Authorization: Bearer ${token}\r\n` : "";
     const length = body || method !== "GET" ? `Content-Length: ${Buffer.byteLength(body)}\r\n` : "";
-    const headers = `Host: ${this.hostHeader}\r\nContent-Type: application/json\r\n${authorization}${length}`;
+    const headers = `Host: ${this.hostHeader}\r\n${COMMON_HEADERS}${authorization}${length}`;
     return `${method} ${this.basePath}${path} HTTP/1.1\r\n${headers}\r\n${body}`;
   }
 
@@ -138,4 +167,11 @@ export class Node {
       .finally(() => (this.probe = undefined));
     return this.probe;
   }
+}
+
+/** Refuses what could end a line of the head. */
+function checkHead({ method, path, token }: Request): void {
+  if (!/^[A-Z]+$/i.test(method)) throw new TypeError(`${JSON.stringify(method)} is no method of HTTP`);
+  if (/[^!-~]/.test(path)) throw new TypeError(`the path ${JSON.stringify(path)} must be percent-encoded`);
+  if (token && /[^ -~]/.test(token)) throw new TypeError("the token must be one line of ASCII");
 }

@@ -6,10 +6,19 @@ const NOTHING = Buffer.alloc(0);
 
 type Expected = "head" | "body" | "chunk size" | "chunk" | "chunk end" | "trailer" | "close" | "nothing";
 
+export interface RawResponse {
+  readonly status: number;
+  readonly text: string;
+  readonly retryAfterSeconds: number;
+  /** The link protocol that the node offers, if any. */
+  readonly link?: string;
+}
+
 /** Reads one response of HTTP/1.1, as its parts arrive. Throws if they are none. */
-export class ResponseReader {
+export class ResponseReader implements RawResponse {
   status = 0;
   retryAfterSeconds = 0;
+  link?: string;
   /** Whether its connection can take another request. */
   isReusable = false;
   /** For how long the other side says that it keeps an idle connection. */
@@ -73,6 +82,7 @@ export class ResponseReader {
     this.status = Number(status);
     if (this.status < 200) return; // the final response follows
     this.retryAfterSeconds = Number(/^retry-after:[ \t]*(\d+)[ \t]*$/im.exec(head)?.[1] ?? 0);
+    this.link = /^selaras-link:[ \t]*(\S+)/im.exec(head)?.[1];
     this.keptSeconds = Number(/^keep-alive:.*\btimeout=(\d+)/im.exec(head)?.[1] ?? Infinity);
     this.isReusable = minor === "1" && !/^connection:.*close/im.test(head);
     if (this.method === "HEAD" || this.status === 204 || this.status === 304) this.expected = "nothing";

@@ -8,6 +8,7 @@ import { givenOrCurrent } from "./traces";
 import type { Call, Transport } from "./transport";
 import { checkOptions, type Fence, fenceMember, optionalMillis, segment } from "./values";
 
+const PRODUCE = "/queue/produce/";
 const BATCH_MAX = 100;
 export const BATCH_MAX_BYTES = 900_000;
 
@@ -127,9 +128,16 @@ export class Sender {
     const key = token === undefined ? path : `${path} ${token}`;
     let calls = this.shared.get(key);
     if (!calls) {
+      const queue = queueIn(path);
       calls = new SharedCalls<Entry>(this.transport, {
-        alone: (entry) => ({ ...this.alone(path, entry), token }),
-        together: (all) => ({ method: "POST", path, body: `{"messages":[${all.map((it) => it.json).join()}]}`, token }),
+        alone: (entry) => Object.assign(this.alone(path, entry), { token, queue }),
+        together: (all) => ({
+          method: "POST",
+          path,
+          body: `{"messages":[${all.map((it) => it.json).join()}]}`,
+          token,
+          queue,
+        }),
         onIdle: () => this.shared.delete(key),
       });
       this.shared.set(key, calls);
@@ -145,7 +153,11 @@ export class Sender {
 }
 
 function pathOf(kind: Kind, name: string): string {
-  return `${kind === "queue" ? "/queue/produce" : "/topic/publish"}/${segment(name)}`;
+  return `${kind === "queue" ? PRODUCE : "/topic/publish/"}${segment(name)}`;
+}
+
+function queueIn(path: string): string | undefined {
+  return path.startsWith(PRODUCE) ? decodeURIComponent(path.slice(PRODUCE.length)) : undefined;
 }
 
 export function entriesOf<T extends Outgoing>(

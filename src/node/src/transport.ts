@@ -40,6 +40,9 @@ export interface Call {
   readonly onWritten?: () => void;
   readonly signal?: AbortSignal;
   readonly series?: Series;
+  /** The queue whose home node should get the call, over its link. */
+  readonly queue?: string;
+  readonly isPoll?: boolean;
 }
 
 export interface TokenSource {
@@ -62,6 +65,8 @@ export class Series {
 export class Transport {
   readonly pending = new Pending();
   private current: number;
+  private readonly sortedNodes: Endpoint[];
+  private isLinkOffered = false;
   private lastSuccess = -Infinity;
   private readonly idleSeries: Series[] = [];
   private readonly slots = new Slots();
@@ -74,6 +79,7 @@ export class Transport {
     private readonly logger: Logger,
   ) {
     if (!nodes.length) throw new TypeError("nodes must name at least one node");
+    this.sortedNodes = [...nodes].sort((one, other) => (one.address < other.address ? -1 : 1));
     this.current = Math.floor(Math.random() * nodes.length);
   }
 
@@ -104,7 +110,10 @@ export class Transport {
   }
 
   closeIdle(): void {
-    this.nodes.forEach((node) => node.closeIdle());
+    for (const node of this.nodes) {
+      node.closeIdle();
+      node.links?.close();
+    }
   }
 
   /** Lends a series that has no open call. */
@@ -155,17 +164,33 @@ export class Transport {
     let request = encode(call, body, series);
     let index = this.current;
     let forgotten = Infinity;
-    for (let given = call.token; ; given = undefined) {
-      const node = this.nodes[index]!;
+    for (let given = call.token, home = this.homeOf(call); ; given = home = undefined) {
+      let node = this.nodes[index]!;
       if (!attempts.mayHaveBeenApplied) forgotten = now() + (call.waitMs ?? 0) + REPEAT_MAX_MS;
       else if (series && now() > forgotten) throw attempts.error();
       const response = await this.awaitToken(Math.min(timeoutMs, end - now()), call.signal, given)
-        .then((token) =>
-          node.ask({ ...request, token, waits, onWritten: call.onWritten }, attempts.timeForNext(end), call.signal),
-        )
+        .then((token) => {
+          // Spreading objects is slow in Node.js 20, so the paths of frequent calls avoid it.
+          const { method, path, body } = request;
+          const attempt = {
+            method,
+            path,
+            body,
+            token,
+            waits,
+            onWritten: call.onWritten,
+            isPoll: call.isPoll,
+            isLinked: false,
+          };
+          if (home?.links?.link?.takes(attempt)) [node, attempt.isLinked] = [home, true];
+          const asked = node.ask(attempt, attempts.timeForNext(end), call.signal);
+          if (this.isLinkOffered) home?.links?.want(token);
+          return asked;
+        })
         .catch((failure: unknown) => attempts.unanswered(node, failure));
       if (response && response.status < 300) {
         this.lastSuccess = now();
+        this.isLinkOffered ||= response.offersLink === true;
         return response.body;
       }
       if (response?.status === 503) this.noteUnavailable(call);
@@ -176,12 +201,23 @@ export class Transport {
         // the old id would get the same refusal
         if (!attempts.mayHaveBeenApplied) request = encode(call, body, series);
       } else {
-        index = this.current = (index + 1) % this.nodes.length;
+        if (node === this.nodes[index]) index = this.current = (index + 1) % this.nodes.length;
         if (!call.once) await sleep(Math.min(attempts.pauseAfterFailure(), end - now()), call.signal);
       }
       // a timer can fire a millisecond early
       if (call.once || now() + 2 >= end) throw attempts.error();
     }
+  }
+
+  /**
+   * Returns the node that all clients prefer for a queue. When senders and workers meet there, a message is stored and
+   * delivered in one round trip to Redis. The hash is that of Java's strings.
+   */
+  private homeOf({ queue }: Call): Endpoint | undefined {
+    if (queue === undefined) return undefined;
+    let hash = 0;
+    for (let i = 0; i < queue.length; i++) hash = (31 * hash + queue.charCodeAt(i)) | 0;
+    return this.sortedNodes.at(hash % this.nodes.length);
   }
 
   private noteUnavailable({ path, isShared }: Call): void {

@@ -12,13 +12,20 @@ import selaras.link.Frame;
 import selaras.link.WebSockets;
 import selaras.web.http.Call;
 import selaras.web.http.Problem;
+import selaras.web.link.CallServer;
 import selaras.web.link.OpenLinks;
 
-/** Offers the link to the Java client, and answers the handshake of WebSocket. Thread-safe. */
+/**
+ * Offers the link to the Java and Node.js clients, and answers the handshake of WebSocket.
+ * Thread-safe.
+ */
 @Singleton
 class LinkEntrance {
   private static final String PROTOCOLS = "Sec-WebSocket-Protocol";
   private static final String KEY = "Sec-WebSocket-Key";
+
+  /** The subprotocol without attachments, whose replies are exactly those of HTTP. */
+  private static final String JSON_PROTOCOL = "selaras.json.v1";
 
   @Inject private OpenLinks links;
   @Inject private LinkCalls calls;
@@ -34,20 +41,35 @@ class LinkEntrance {
       return false;
     }
     if (!call.path().equals(Frame.PATH)) {
-      if ("selaras-java".equals(request.getHeader("User-Agent"))) {
+      String client = request.getHeader("User-Agent");
+      if ("selaras-java".equals(client)) {
         response.setHeader(Frame.OFFER, Frame.PROTOCOL);
+      } else if ("selaras-node".equals(client)) {
+        response.setHeader(Frame.OFFER, JSON_PROTOCOL);
       }
       return false;
     }
     checkHandshake(request);
-    links.open(call, new Frame.Welcome(fastPath.operations(), true), calls);
+    boolean isJson = !asksFor(request, Frame.PROTOCOL);
+    links.open(
+        call, new Frame.Welcome(fastPath.operations(), !isJson), isJson ? this::serveJson : calls);
     response.setStatus(HttpServletResponse.SC_SWITCHING_PROTOCOLS);
     response.setHeader("Upgrade", "websocket");
     response.setHeader("Connection", "Upgrade");
     response.setHeader("Sec-WebSocket-Accept", WebSockets.accept(request.getHeader(KEY)));
-    response.setHeader(PROTOCOLS, Frame.PROTOCOL);
+    response.setHeader(PROTOCOLS, isJson ? JSON_PROTOCOL : Frame.PROTOCOL);
     response.flushBuffer();
     return true;
+  }
+
+  private void serveJson(int id, Call call, CallServer.Replies replies) {
+    call.detach();
+    calls.serve(id, call, replies);
+  }
+
+  private static boolean asksFor(HttpServletRequest request, String protocol) {
+    return Collections.list(request.getHeaders(PROTOCOLS)).stream()
+        .anyMatch(line -> List.of(line.split("\\s*,\\s*")).contains(protocol));
   }
 
   private static void checkHandshake(HttpServletRequest request) {
@@ -59,8 +81,7 @@ class LinkEntrance {
             && "websocket".equalsIgnoreCase(request.getHeader("Upgrade"))
             && WebSockets.VERSION.equals(request.getHeader("Sec-WebSocket-Version"))
             && request.getHeader(KEY) != null
-            && Collections.list(request.getHeaders(PROTOCOLS)).stream()
-                .anyMatch(line -> List.of(line.split("\\s*,\\s*")).contains(Frame.PROTOCOL));
+            && (asksFor(request, Frame.PROTOCOL) || asksFor(request, JSON_PROTOCOL));
     if (!isHandshake) {
       throw Problem.of(
               426,

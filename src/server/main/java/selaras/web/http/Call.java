@@ -374,6 +374,11 @@ public final class Call {
     attachments = its;
   }
 
+  /** Makes the call carry its messages in its JSON, as it does over HTTP. */
+  public void detach() {
+    attachments = null;
+  }
+
   /** Returns the attachments, if the call has come over the link. */
   public Optional<Attachments> attachments() {
     return Optional.ofNullable(attachments);

@@ -1,0 +1,79 @@
+// The frames of the link protocol, as docs/reference/link.md specifies them.
+import type { RawResponse } from "./response";
+
+export const LINK_PROTOCOL = "selaras.json.v1";
+
+const [WELCOME, ASK, CANCEL, REPLY, PART, LAST_PART] = [1, 2, 3, 5, 6, 7];
+const HEAD_BYTES = 5;
+/** The list of contents, the credit and the features, which are all zero. */
+const ASK_TAIL_BYTES = 12;
+const MAX_PENDING_BYTES = 256 << 20;
+
+/** The status 0 means that the request was not executed, and has to be sent over HTTP. */
+export interface Reply extends RawResponse {
+  readonly id: number;
+  readonly isLeaving: boolean;
+}
+
+export function askFrame(id: number, ...fields: [method: string, path: string, authorization: string, body: string]) {
+  const size = fields.reduce((sum, it) => sum + 4 + Buffer.byteLength(it), HEAD_BYTES + ASK_TAIL_BYTES);
+  const frame = newFrame(ASK, id, size);
+  let at = HEAD_BYTES;
+  for (const field of fields) {
+    const length = frame.write(field, at + 4);
+    at = frame.writeUInt32BE(length, at) + length;
+  }
+  return frame.fill(0, at);
+}
+
+export function cancelFrame(id: number): Buffer {
+  return newFrame(CANCEL, id, HEAD_BYTES);
+}
+
+function newFrame(type: number, id: number, size: number): Buffer {
+  const frame = Buffer.allocUnsafe(size);
+  frame[0] = type;
+  frame.writeInt32BE(id, 1);
+  return frame;
+}
+
+/** Decodes the frames from a node, and reassembles those that arrive in parts. Throws if one is malformed. */
+export class FrameReader {
+  private readonly parts = new Map<number, Buffer[]>();
+  private pendingBytes = 0;
+
+  /** Returns nothing if more parts follow. */
+  read(frame: Buffer): Reply | "welcome" | undefined {
+    if (frame[0] !== PART && frame[0] !== LAST_PART) return decode(frame);
+    const id = frame.readInt32BE(1);
+    const parts = this.parts.get(id) ?? [];
+    parts.push(frame.subarray(HEAD_BYTES));
+    this.parts.set(id, parts);
+    this.pendingBytes += frame.length;
+    if (this.pendingBytes > MAX_PENDING_BYTES) throw new Error("the response is too long");
+    if (frame[0] === PART) return undefined;
+    const whole = Buffer.concat(parts);
+    this.parts.delete(id);
+    this.pendingBytes -= whole.length + parts.length * HEAD_BYTES;
+    return decode(whole);
+  }
+}
+
+function decode(frame: Buffer): Reply | "welcome" {
+  if (frame[0] === WELCOME) return "welcome";
+  if (frame[0] !== REPLY) throw new Error(`a link frame has the unexpected type ${frame[0]}`);
+  let at = 1;
+  const number = () => frame.readInt32BE((at += 4) - 4);
+  const text = () => {
+    const length = number();
+    if (length < 0 || at + length > frame.length) throw new Error("a link frame is shorter than its fields");
+    return frame.toString("utf8", at, (at += length));
+  };
+  return {
+    id: number(),
+    status: number(),
+    retryAfterSeconds: Number(text()) || 0,
+    isLeaving: !!number(),
+    text: text(),
+  };
+}
