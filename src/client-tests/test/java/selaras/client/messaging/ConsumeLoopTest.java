@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import selaras.client.InMemoryCluster;
 import selaras.client.Selaras;
@@ -83,6 +84,39 @@ final class ConsumeLoopTest {
         new ConsumeLoop(client.messaging().source("orders"), settings, new Failing(step));
     loop.wake();
     assertThat(List.of(handled.take(), handled.take())).containsExactlyInAnyOrder("1", "2");
+    loop.stop();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "2, 30000"})
+  void pollAfterADelivery_waitsIfTheQueueWasEmptied(int room, long waitMillis)
+      throws InterruptedException {
+    BlockingQueue<Duration> waits = new LinkedBlockingQueue<>();
+    Recipient recipient =
+        new Recipient() {
+          @Override
+          public int room(int unsettled) {
+            return room;
+          }
+
+          @Override
+          public Duration pollWait(Duration proposed) {
+            waits.add(proposed);
+            return proposed;
+          }
+
+          @Override
+          public void start(Handover handover) {
+            handover.run(MessageLease::acknowledge);
+          }
+        };
+    client.sendAll("orders", List.of(1));
+    LoopSettings settings =
+        new LoopSettings("test", System.getLogger("selaras.client"), room, WAIT, WAIT, false);
+    ConsumeLoop loop = new ConsumeLoop(client.messaging().source("orders"), settings, recipient);
+    loop.wake();
+    assertThat(waits.take()).hasMillis(1);
+    assertThat(waits.take()).hasMillis(waitMillis);
     loop.stop();
   }
 

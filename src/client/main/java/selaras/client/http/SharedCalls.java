@@ -124,7 +124,8 @@ public final class SharedCalls<T> {
       waiting.add(entry);
       if (waiting.size() < LARGEST) {
         if (gathered == null) {
-          gathered = delayedTasks.afterOrAtClose(GATHERING, this::sendUnlessMoreCome);
+          gathered =
+              delayedTasks.afterOrAtClose(Duration.ofNanos(quietNanos()), this::sendUnlessMoreCome);
         }
         return entry.answer();
       }
@@ -140,12 +141,12 @@ public final class SharedCalls<T> {
     lock.lock();
     try {
       long now = System.nanoTime();
-      long quiet = Math.max(GATHERING.toNanos(), GATHERED_CALLS * latestCallNanos);
+
       long left =
           waiting.isEmpty()
               ? 0
               : Math.min(
-                  waiting.getLast().arrived() - now + quiet,
+                  waiting.getLast().arrived() - now + quietNanos(),
                   waiting.getFirst().arrived() - now + MAX_GATHERING.toNanos());
       if (left > 0 && !delayedTasks.isClosed()) {
         cancelled(gathered);
@@ -156,6 +157,12 @@ public final class SharedCalls<T> {
       lock.unlock();
     }
     sendWaiting();
+  }
+
+  /** Returns how long entries wait for the next one. The caller holds the lock. */
+  private long quietNanos() {
+    long nanos = Math.max(GATHERING.toNanos(), GATHERED_CALLS * latestCallNanos);
+    return Math.min(nanos, MAX_GATHERING.toNanos());
   }
 
   /** Sends the entries that wait, if there are any. */
