@@ -15,7 +15,27 @@ public final class Together {
   private static final ThreadLocal<Together> CURRENT = new ThreadLocal<>();
 
   private final Deque<Runnable> deferred = new ArrayDeque<>();
+  private final Runnable onRoundTrip;
   private boolean isReleased;
+
+  public Together() {
+    this(() -> {});
+  }
+
+  /**
+   * @param onRoundTrip runs before each round trip of deferred calls, and must not block
+   */
+  public Together(Runnable onRoundTrip) {
+    this.onRoundTrip = onRoundTrip;
+  }
+
+  /** Announces that the calling thread is about to send deferred calls and wait for them. */
+  public static void beforeRoundTrip() {
+    Together current = CURRENT.get();
+    if (current != null) {
+      current.onRoundTrip.run();
+    }
+  }
 
   /** Runs the work, and then all that was deferred, also by the deferred tasks. */
   public void run(Runnable work) {

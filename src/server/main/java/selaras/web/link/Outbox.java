@@ -167,6 +167,12 @@ final class Outbox {
     }
   }
 
+  /** Starts to write what has been held so far, and keeps holding. Does not block. */
+  void writeHeld() {
+    release();
+    hold();
+  }
+
   /** Ends the hold of a thread that is blocked. */
   void release() {
     endHold();

@@ -167,7 +167,7 @@ final class ServedLink {
 
   /** Returns false if this thread was blocked for so long that another one reads now. */
   private boolean serveHere() {
-    Serving own = new Serving(new Together(), System.nanoTime());
+    Serving own = new Serving(new Together(outbox::writeHeld), System.nanoTime());
     serving.set(own);
     links.watch.wake();
     outbox.hold();

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import selaras.async.Together;
 import selaras.link.Frame;
 import selaras.link.FrameCodec;
 import selaras.link.WebSocketReader;
@@ -78,6 +79,18 @@ final class LinkWritesTest {
     assertThat(writers).isEmpty();
     assertThat(received()).isEqualTo(sent);
     assertThat(unwritten).hasValue(0);
+  }
+
+  @Test
+  void heldReply_isWrittenBeforeTheNextRoundTrip() throws IOException {
+    outbox.hold();
+    reply();
+    assertThat(unwritten).hasPositiveValue();
+    new Together(outbox::writeHeld).run(Together::beforeRoundTrip);
+    assertThat(received()).isEqualTo(sent);
+    reply();
+    assertThat(unwritten).hasPositiveValue();
+    assertThat(writers).isEmpty();
   }
 
   @Test
