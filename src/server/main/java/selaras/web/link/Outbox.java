@@ -146,7 +146,7 @@ final class Outbox {
     writeSoon();
   }
 
-  private synchronized int closeStatus() {
+  synchronized int closeStatus() {
     return closeStatus;
   }
 

@@ -67,6 +67,9 @@ final class ServedLink {
   /** The calls before a Close are still begun, and nothing after it counts. */
   private volatile boolean isClosedByClient;
 
+  /** Whether no reply can reach the client any more. Its acknowledgements still count. */
+  private volatile boolean isHungUp;
+
   private record Serving(Together together, long since) {}
 
   ServedLink(
@@ -77,7 +80,7 @@ final class ServedLink {
       OpenLinks links) {
     this.connection = connection;
     this.socket = socket;
-    this.outbox = new Outbox(socket, links.threads, links.unwrittenChars, this::close);
+    this.outbox = new Outbox(socket, links.threads, links.unwrittenChars, this::endWriting);
     this.handshake = handshake;
     this.server = server;
     this.links = links;
@@ -114,10 +117,42 @@ final class ServedLink {
             Level.WARNING, "the link of {0} is closed: {1}", handshake.address(), e.getMessage());
       }
       closeWith(WebSockets.PROTOCOL_ERROR);
+      return;
     } catch (IOException | InterruptedException | RuntimeException | Error e) {
       LOG.log(Level.DEBUG, "a link has ended", e);
+    }
+    serveRestAndClose();
+  }
+
+  private void serveRestAndClose() {
+    try {
+      hangUp();
+      new Together()
+          .run(
+              () -> {
+                for (Runnable next = arrived.poll(); next != null; next = arrived.poll()) {
+                  next.run();
+                }
+              });
+    } finally {
       close();
     }
+  }
+
+  /** After a failed write, gives the reader time for the frames that are still in the socket. */
+  private void endWriting() {
+    if (outbox.closeStatus() != 0) {
+      close();
+    } else {
+      hangUp();
+      closeSoon();
+    }
+  }
+
+  private void hangUp() {
+    isHungUp = true;
+    calls.values().forEach(OpenCall::hangUp);
+    outbox.close();
   }
 
   private void readFrames() throws IOException {
@@ -129,6 +164,10 @@ final class ServedLink {
   private void closeWith(int status) {
     outbox.writeClose(status);
     calls.values().forEach(OpenCall::hangUp);
+    closeSoon();
+  }
+
+  private void closeSoon() {
     CompletableFuture.delayedExecutor(MAX_CLOSING.toSeconds(), TimeUnit.SECONDS, links.threads)
         .execute(this::close);
   }
@@ -155,7 +194,7 @@ final class ServedLink {
       if (!unwritten.tryAcquire() || calls.putIfAbsent(ask.id(), call) != null) {
         throw new ProtocolException("it has over " + MAX_CALLS + " open calls, or two with one id");
       }
-      if (ended.isDone()) {
+      if (isHungUp) {
         call.hangUp();
       }
       expectedPoll.arrived(ask);
@@ -233,13 +272,21 @@ final class ServedLink {
                 atEnd.run();
               });
         };
-    if (!open.isOpen() || outbox.isFull() || links.areFull()) {
+    if ((!open.isOpen() || outbox.isFull() || links.areFull()) && !isAcknowledgement(ask)) {
       replies.send(Frame.Reply.declined(ask.id()), () -> {});
       return;
     }
     Call call = new Call(new LinkRequest(handshake, ask), open, links.bodies);
     call.attach(attachments);
     server.serve(ask.id(), call, replies);
+  }
+
+  /**
+   * An acknowledgement is always executed: a worker starts its next handler once it has written
+   * one, and may not live to repeat it.
+   */
+  private static boolean isAcknowledgement(Frame.Ask ask) {
+    return ask.target().startsWith("/queue/ack/");
   }
 
   /** Returns whether a call changes nothing, so that it can be declined after it was served. */
@@ -251,8 +298,7 @@ final class ServedLink {
   /** Ends the link, and cancels the calls that wait. */
   void close() {
     if (ended.complete(null)) {
-      calls.values().forEach(OpenCall::hangUp);
-      outbox.close();
+      hangUp();
       try (connection) {
         socket.release();
       } catch (Exception e) {
