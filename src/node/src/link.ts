@@ -1,11 +1,17 @@
 import type { Socket } from "node:net";
+import timers from "node:timers";
 import { NoResponse } from "./connection";
 import { askFrame, cancelFrame, FrameReader, type Reply } from "./frames";
 import type { Exchange, Request } from "./node";
 import { after, now } from "./time";
 import { BINARY, CLOSE, encodeMessage, MessageReader, PING, PONG } from "./websocket";
 
+// Kept from load time, so that the fake timers of an application's tests cannot stall its workers.
+const { setImmediate } = timers;
+
 const IDLE_MS = 20_000;
+/** A node that takes this long for a send or an acknowledgement stops being preferred for a while. */
+const SLOW_MS = 1000;
 const CLOSING_MS = 1000;
 /** Half of what a node accepts, since it also counts cancelled calls for a while. */
 const MAX_CALLS = 1000;
@@ -15,6 +21,7 @@ const NORMAL_CLOSURE = Buffer.of(0x03, 0xe8);
 
 interface OpenCall {
   readonly isPoll?: boolean;
+  readonly slowAfter: number;
   readonly resolve: (reply: Reply) => void;
   readonly reject: (failure: NoResponse) => void;
 }
@@ -59,8 +66,11 @@ export class Link {
   exchange({ method, path, token, body = "", isPoll, onWritten }: Request): Exchange {
     const id = (this.lastId = (this.lastId % 0x7fffffff) + 1);
     const message = encodeMessage(BINARY, askFrame(id, method, path, token ? `Bearer ${token}` : "", body));
-    const response = new Promise<Reply>((resolve, reject) => this.calls.set(id, { isPoll, resolve, reject }));
     this.lastUsed = now();
+    const slowAfter = isPoll || method === "GET" ? Infinity : this.lastUsed + SLOW_MS;
+    const response = new Promise<Reply>((resolve, reject) =>
+      this.calls.set(id, { isPoll, slowAfter, resolve, reject }),
+    );
     if (!isPoll) this.write([message], onWritten);
     else if (this.heldPolls.push(message) === 1) setImmediate(() => this.write([]));
     return { response, fail: (why) => this.cancel(id, why) };
@@ -119,7 +129,7 @@ export class Link {
     if (call?.isPoll && this.hasDeliveredFromChunk) setImmediate(call.resolve, reply);
     else call?.resolve(reply);
     this.hasDeliveredFromChunk ||= call?.isPoll === true;
-    if (reply.isLeaving || reply.status >= 500 || reply.status === 429 || this.state === "retired") this.retire();
+    if (showsTrouble(reply) || (call && now() > call.slowAfter) || this.state === "retired") this.retire();
   }
 
   private fail(why: string): void {
@@ -135,4 +145,9 @@ export class Link {
     if (this.socket.writable) this.socket.end(encodeMessage(CLOSE, NORMAL_CLOSURE));
     after(CLOSING_MS, () => this.socket.destroy()).unref();
   }
+}
+
+/** Returns whether another node or a new handshake may do better. A full queue is full on every node. */
+function showsTrouble({ status, isLeaving, text }: Reply): boolean {
+  return isLeaving || status >= 500 || status === 401 || (status === 429 && !text.includes('"queue full"'));
 }

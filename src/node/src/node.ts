@@ -83,7 +83,9 @@ export class Node {
   async ask(request: Request, timeoutMs: number, signal?: AbortSignal): Promise<Response> {
     const end = now() + timeoutMs;
     const { status, text, retryAfterSeconds, link } = await this.exchange(request, timeoutMs, signal);
-    if (status === DECLINED) return this.ask({ ...request, isLinked: false }, end - now(), signal);
+    // After a 401, a gateway may add a newer token than it did to the handshake.
+    const needsHttp = request.isLinked && (status === DECLINED || status === 401);
+    if (needsHttp) return this.ask({ ...request, isLinked: false }, end - now(), signal);
     let body: unknown;
     try {
       body = parse(text);

@@ -95,6 +95,7 @@ for (const [what, serve] of Object.entries({
   "falls silent": () => block(3000),
   "declines it": ({ id }, link) => link.send(reply(id, { status: 0 })),
   "answers 503": ({ id }, link) => link.send(reply(id, problem(503, "store unavailable"))),
+  "has an expired token": ({ id }, link) => link.send(reply(id, problem(401, "invalid token"))),
   "truncates its reply": ({ id }, link) => link.send(reply(id, { message_id: "link" }).subarray(0, -1)),
   "sends text": (_, link) => link.send("hello"),
 })) {
@@ -103,6 +104,24 @@ for (const [what, serve] of Object.entries({
     node.serve = serve;
     assert.equal(await client.send("q", "é😀"), "http");
     assert.deepEqual(node.requests[0].body, node.frames[0].body);
+  });
+}
+
+for (const [what, delayMs, answer, next] of [
+  ["a full queue keeps the link", 0, problem(429, "queue full"), "link"],
+  ["an overloaded node loses its link", 0, problem(429, "too many waiters"), "http"],
+  ["a slow node loses its link", 1500, { message_id: "late" }, "http"],
+]) {
+  test(what, async (t) => {
+    const { node, client } = await linked(t);
+    const usual = node.serve;
+    node.serve = ({ id }, link) => {
+      node.serve = usual;
+      block(delayMs);
+      link.send(reply(id, answer));
+    };
+    await client.send("q", 1);
+    assert.equal(await client.send("q", 2), next);
   });
 }
 
