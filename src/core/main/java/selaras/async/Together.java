@@ -15,7 +15,7 @@ public final class Together {
   private static final ThreadLocal<Together> CURRENT = new ThreadLocal<>();
 
   private final Deque<Runnable> deferred = new ArrayDeque<>();
-  private final Runnable onRoundTrip;
+  private final Runnable heldReplies;
   private boolean isReleased;
 
   public Together() {
@@ -23,17 +23,17 @@ public final class Together {
   }
 
   /**
-   * @param onRoundTrip runs before each round trip of deferred calls, and must not block
+   * @param heldReplies sends the replies that the thread has finished so far, without blocking
    */
-  public Together(Runnable onRoundTrip) {
-    this.onRoundTrip = onRoundTrip;
+  public Together(Runnable heldReplies) {
+    this.heldReplies = heldReplies;
   }
 
-  /** Announces that the calling thread is about to send deferred calls and wait for them. */
-  public static void beforeRoundTrip() {
+  /** Sends the replies that the calling thread has held back, such as before a round trip. */
+  public static void sendHeldReplies() {
     Together current = CURRENT.get();
     if (current != null) {
-      current.onRoundTrip.run();
+      current.heldReplies.run();
     }
   }
 

@@ -128,7 +128,7 @@ abstract class Combiner<C, R> {
       all.add(next);
     }
     if (!all.isEmpty()) {
-      Together.beforeRoundTrip();
+      Together.sendHeldReplies();
       var begun = beginNow(all.stream().map(Deferred::what).toList(), timeout).iterator();
       for (Deferred<C, R> each : all) {
         CompletableFuture<R> result = begun.next();

@@ -12,7 +12,7 @@ import selaras.link.Frame;
  */
 final class ExpectedPoll {
   private static final String PRODUCE = "/queue/produce/";
-  private static final String CONSUME = "/queue/consume/";
+  static final String CONSUME = "/queue/consume/";
   private static final long MAX_WAIT_MILLIS = 2;
 
   /** After this many useless waits in a row the consumer counts as slow, and waiting is paused. */

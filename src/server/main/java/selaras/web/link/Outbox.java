@@ -167,6 +167,10 @@ final class Outbox {
     }
   }
 
+  synchronized boolean isHeldByThisThread() {
+    return holder == Thread.currentThread();
+  }
+
   /** Starts to write what has been held so far, and keeps holding. Does not block. */
   void writeHeld() {
     release();

@@ -262,6 +262,10 @@ final class ServedLink {
           if (!attachments.pushed().isEmpty()) {
             expectedPoll.delivered(ask);
           }
+          if (ask.target().startsWith(ExpectedPoll.CONSUME) && !outbox.isHeldByThisThread()) {
+            // the sender hears first, so that its wait for a job arrives before the acknowledgement
+            Together.sendHeldReplies();
+          }
           outbox.add(
               attachments.pushed(),
               isRead(ask) && reply.json().length() > Frame.MAX_PART_BYTES && outbox.isFull()

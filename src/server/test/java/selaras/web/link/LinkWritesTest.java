@@ -86,7 +86,7 @@ final class LinkWritesTest {
     outbox.hold();
     reply();
     assertThat(unwritten).hasPositiveValue();
-    new Together(outbox::writeHeld).run(Together::beforeRoundTrip);
+    new Together(outbox::writeHeld).run(Together::sendHeldReplies);
     assertThat(received()).isEqualTo(sent);
     reply();
     assertThat(unwritten).hasPositiveValue();
