@@ -192,7 +192,7 @@ final class RedisCall implements RedisServer.Request {
 
   private void follow(JedisRedirectionException redirection, StoreUnavailableException failure) {
     server = context.servers.redirected(redirection);
-    if (!budget.tryReroute(false)) {
+    if (budget.isTooLateToRepeat() || !budget.tryReroute(false)) {
       retryOrFail(failure);
     } else if (redirection instanceof JedisAskDataException) {
       Futures.begun(() -> CompletableFuture.completedFuture(server.ask(what)))

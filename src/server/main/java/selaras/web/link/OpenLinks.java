@@ -35,6 +35,8 @@ import selaras.web.http.Problem;
 /** All links of this node, with their limits and their threads. Thread-safe. */
 @Singleton
 public class OpenLinks {
+  private static final System.Logger LOG = System.getLogger(OpenLinks.class.getName());
+
   /** How long a link may say nothing. A client pings, or closes a link that it does not use. */
   private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
 
@@ -112,17 +114,27 @@ public class OpenLinks {
       CallServer server,
       CompletableFuture<Void> destroyed) {
     try {
-      LinkSocket socket =
-          channel.isPresent()
-              ? new ChannelSocket(channel.get(), MAX_SILENCE, WRITE_TIMEOUT)
-              : new StreamSocket(connection.getInputStream(), connection.getOutputStream());
-      ServedLink link = new ServedLink(connection, socket, handshake, server, this);
+      ServedLink link =
+          new ServedLink(connection, socketOf(connection, channel), handshake, server, this);
       open.add(link);
       destroyed.thenRun(link::close);
       return link.start(welcome).thenRun(() -> open.remove(link));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static LinkSocket socketOf(WebConnection connection, Optional<SocketChannel> channel)
+      throws IOException {
+    try {
+      if (channel.isPresent()) {
+        return new ChannelSocket(channel.get(), MAX_SILENCE, WRITE_TIMEOUT);
+      }
+    } catch (IOException e) {
+      LOG.log(
+          System.Logger.Level.DEBUG, "a link has no selector, and uses the server's streams", e);
+    }
+    return new StreamSocket(connection.getInputStream(), connection.getOutputStream());
   }
 
   /** Returns whether so much is not written that no link takes further calls. */

@@ -102,7 +102,7 @@ final class ServedLink {
           return;
         } else if (arrived.isEmpty()) {
           readFrames();
-          if (socket.awaitBytes(expectedPoll.waitMillis(System.nanoTime()))) {
+          if (!isClosedByClient && socket.awaitBytes(expectedPoll.waitMillis(System.nanoTime()))) {
             readFrames();
           }
         } else if (System.nanoTime() - cautiousUntil < 0) {
