@@ -20,6 +20,7 @@ async function inBatches(count, add) {
 async function selarasQueues() {
   const { Selaras } = await import("selaras");
   const selaras = new Selaras({ nodes: address });
+  const workers = new Selaras({ nodes: address });
   const start = (name, concurrency, handler, onDone = () => {}) => {
     const worker = selaras.worker(name, handler, { concurrency }).on("completed", onDone);
     return () => worker.stop();
@@ -32,9 +33,8 @@ async function selarasQueues() {
       fill: (count) => selaras[keepsResults ? "submitAll" : "sendAll"](name, new Array(count).fill({ body: BODY })),
       ask: async (fields) => (await selaras.submit(name, { ...BODY, ...fields })).result(),
       serve(concurrency, handler) {
-        const client = new Selaras({ nodes: address });
-        const worker = client.worker(name, (job) => handler(job.body), { concurrency });
-        return () => worker.stop().then(() => client.close());
+        const worker = workers.worker(name, (job) => handler(job.body), { concurrency });
+        return () => worker.stop();
       },
       submit: (count) => inBatches(count, (parts) => Promise.all(parts.map((it) => selaras.submit(name, it)))),
       join: (count) =>
@@ -187,8 +187,8 @@ const OF_MESSAGES = { send, work };
 const OF_JOBS = { submit: send, results: (...given) => work(...given, RESULT), trip, last, joined, unjoined };
 
 const open = await { selaras: selarasQueues, bullmq: bullmqQueues }[system]();
-let turn = 0;
-const newQueue = (keepsResults) => open(`speed-${process.pid}-${turn++}`, keepsResults);
+// The name determines the home node, so a new name would move the load to a node that has not warmed up.
+const newQueue = (keepsResults) => open(`speed-${process.pid}`, keepsResults);
 
 async function measure(load, [number, seconds]) {
   const queue = await newQueue(load in OF_JOBS);
