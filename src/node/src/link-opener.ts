@@ -59,13 +59,16 @@ export class LinkOpener {
     const response = await this.get("/link", { ...headers, ...authorization }, signal);
     if (response.statusCode !== 101 || !isAccepted(response.headers)) return void response.socket.destroy();
     const opened = now();
-    this.link = new Link(response.socket, "Authorization" in authorization, () => this.pause(opened));
+    this.link = new Link(response.socket, "Authorization" in authorization, (wasIdle) => {
+      this.link = undefined;
+      if (wasIdle) this.pauseMs = FIRST_PAUSE_MS;
+      else this.pause(opened);
+    });
   }
 
   /** The pause grows for as long as links fail to open, or end soon after. */
   private pause(opened: number): void {
     if (now() - opened >= 4 * FIRST_PAUSE_MS) this.pauseMs = FIRST_PAUSE_MS;
-    this.link = undefined;
     this.pausedUntil = now() + this.pauseMs * (0.7 + 0.3 * Math.random());
     this.pauseMs = Math.min(2 * this.pauseMs, MAX_PAUSE_MS);
   }

@@ -9,7 +9,10 @@ import { BINARY, CLOSE, encodeMessage, MessageReader, PING, PONG } from "./webso
 // Kept from load time, so that the fake timers of an application's tests cannot stall its workers.
 const { setImmediate } = timers;
 
-const IDLE_MS = 20_000;
+/** Outlasts the pauses between bursts, which would otherwise start on a node whose JVM is not warm. */
+const IDLE_MS = 300_000;
+const PING_MS = 10_000;
+const MAX_SILENCE_MS = 25_000;
 /** A node that takes this long for a send or an acknowledgement stops being preferred for a while. */
 const SLOW_MS = 1000;
 const CLOSING_MS = 1000;
@@ -35,19 +38,20 @@ export class Link {
   private readonly calls = new Map<number, OpenCall>();
   private readonly frames = new FrameReader();
   private readonly messages = new MessageReader((opcode, payload) => this.received(opcode, payload));
-  private readonly idleCheck = setInterval(() => this.isIdle && this.retire(), IDLE_MS / 2).unref();
+  private readonly keepAlive = setInterval(() => this.pingOrRetire(), PING_MS).unref();
   /** Polls wait until the end of this turn of the event loop, so that they can follow an acknowledgement. */
   private heldPolls: Buffer[] = [];
   private hasDeliveredFromChunk = false;
   private state: "opening" | "open" | "retired" | "closed" = "opening";
   private lastUsed = now();
+  private lastHeard = now();
   private lastId = 0;
 
   /** @param hasToken whether the handshake had a token, which the node would apply to a call without one */
   constructor(
     private readonly socket: Socket,
     private readonly hasToken: boolean,
-    private readonly onRetired: () => void,
+    private readonly onRetired: (wasIdle: boolean) => void,
   ) {
     socket
       .on("data", (data) => this.read(data))
@@ -60,7 +64,7 @@ export class Link {
   takes({ path, body = "", token = "" }: Request): boolean {
     const hasCapacity = this.calls.size < MAX_CALLS && !this.socket.writableNeedDrain;
     const isSmall = path.length + body.length + token.length <= MAX_REQUEST_CHARS;
-    return this.state === "open" && hasCapacity && isSmall && (token !== "" || !this.hasToken) && !this.isIdle;
+    return this.state === "open" && hasCapacity && isSmall && (token !== "" || !this.hasToken) && !this.isSilent;
   }
 
   exchange({ method, path, token, body = "", isPoll, onWritten }: Request): Exchange {
@@ -76,15 +80,20 @@ export class Link {
     return { response, fail: (why) => this.cancel(id, why) };
   }
 
-  retire(): void {
+  retire(wasIdle = false): void {
     if (this.state === "closed") return;
-    if (this.state !== "retired") this.onRetired();
+    if (this.state !== "retired") this.onRetired(wasIdle);
     this.state = "retired";
     if (!this.calls.size) this.close();
   }
 
-  private get isIdle(): boolean {
-    return now() - this.lastUsed >= IDLE_MS;
+  private get isSilent(): boolean {
+    return now() - this.lastHeard >= MAX_SILENCE_MS;
+  }
+
+  private pingOrRetire(): void {
+    if (this.isSilent || now() - this.lastUsed >= IDLE_MS) this.retire(!this.calls.size);
+    if (!this.socket.writableNeedDrain) this.write([encodeMessage(PING, Buffer.alloc(0))]);
   }
 
   /** Writes these messages, followed by the held polls. */
@@ -106,6 +115,7 @@ export class Link {
 
   private read(data: Buffer): void {
     try {
+      this.lastHeard = now();
       this.hasDeliveredFromChunk = false;
       this.messages.add(data);
     } catch (failure) {
@@ -141,7 +151,7 @@ export class Link {
   /** Sends a close frame, since gateways log an error for a connection that ends without one. */
   private close(): void {
     this.state = "closed";
-    clearInterval(this.idleCheck);
+    clearInterval(this.keepAlive);
     if (this.socket.writable) this.socket.end(encodeMessage(CLOSE, NORMAL_CLOSURE));
     after(CLOSING_MS, () => this.socket.destroy()).unref();
   }

@@ -170,6 +170,31 @@ test("a worker writes its acknowledgement ahead of its next poll, and cancels th
   );
 });
 
+/** Lets ten seconds pass, and waits until the client has read the reply to its ping. */
+async function nextPing(link) {
+  block(10_000);
+  await once(link, "ping");
+  link.ping();
+  await once(link, "pong");
+}
+
+test("a link stays open through a pause of minutes", async (t) => {
+  const { node, client } = await linked(t);
+  for (let n = 0; n < 20; n++) await nextPing([...node.links.clients][0]);
+  assert.equal(await client.send("q", 1), "link");
+});
+
+test("a link that was closed as unused reopens without a pause", async (t) => {
+  const { node, client } = await linked(t);
+  const [link] = node.links.clients;
+  for (let n = 0; n < 29; n++) await nextPing(link);
+  block(10_000);
+  await once(link, "close");
+  const closedAt = performance.now();
+  await awaitLink(client);
+  assert.ok(performance.now() - closedAt < 1000);
+});
+
 test("a link that the node may have dropped while the event loop was blocked is closed unused", async (t) => {
   const { node, client } = await linked(t);
   const closed = once([...node.links.clients][0], "close");
