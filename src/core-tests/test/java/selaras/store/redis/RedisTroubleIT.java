@@ -12,12 +12,18 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol.Command;
 import selaras.async.Futures;
 import selaras.queue.ProduceOutcome.Produced;
 import selaras.store.StoreUnavailableException;
@@ -58,6 +64,38 @@ class RedisTroubleIT {
   private static void demote(RealRedis server, RealRedis master) {
     try (Jedis client = new Jedis(server.uri())) {
       client.replicaof("127.0.0.1", master.port());
+    }
+  }
+
+  @Test
+  void request_expiresWhileConnecting_isNotSent() {
+    try (RealRedis redis = RealRedis.inMemory();
+        var connections =
+            new ConnectionFactory(
+                RedisBackedNode.settings(Map.of("redis.uri", redis.uri().toString())),
+                Runnable::run,
+                new DataLossWatch(Optional.empty()));
+        RedisServer server = connections.server(new HostAndPort("127.0.0.1", redis.port()))) {
+      List<Object> replies =
+          server.runBatch(
+              List.of(
+                  new Increment(() -> server.connections().getCreatedCount() > 0),
+                  new Increment(() -> false)));
+
+      assertThat(replies.get(0)).isInstanceOf(TimeoutException.class);
+      assertThat(replies.get(1)).isEqualTo(1L);
+    }
+  }
+
+  private record Increment(BooleanSupplier isLate) implements RedisServer.Request {
+    @Override
+    public RoundTrip.Sending takeTurn(long nanoTime) {
+      return new RoundTrip.Plain(new CommandArguments(Command.INCR).key("counter"));
+    }
+
+    @Override
+    public boolean isExpired(long nanoTime) {
+      return isLate.getAsBoolean();
     }
   }
 

@@ -156,43 +156,54 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
   @Override
   List<Object> runBatch(List<Request> requests) {
     long now = System.nanoTime();
-    List<Sending> all = new ArrayList<>(requests.size());
-    List<Integer> expired = new ArrayList<>();
-    for (Request request : requests) {
-      if (request.isExpired(now)) {
-        expired.add(all.size() + expired.size());
-      } else {
-        all.add(request.takeTurn(now));
-      }
-    }
-    List<Object> replies = new ArrayList<>(all.isEmpty() ? List.of() : roundTrip(all));
-    expired.forEach(place -> replies.add(place, new TimeoutException("has queued for too long")));
-    return replies;
-  }
-
-  private List<Object> roundTrip(List<Sending> all) {
+    List<Sending> all = requests.stream().map(request -> request.takeTurn(now)).toList();
     if (hasEnded()) {
       // the seal could come in the middle of the round trip, and leave its outcome unknown
       throw new ReplacedException();
     }
-    boolean arePolls =
-        all.getFirst() instanceof Poll && all.stream().allMatch(Poll.class::isInstance);
-    return RoundTrip.make(all, arePolls ? this::poll : this::send);
+    return withConnection(connection -> sendUnexpired(connection, requests, all));
   }
 
-  private List<Object> poll(List<CommandArguments> commands) {
-    return withConnection(
-        connection ->
-            scripts.send(
-                commands,
-                all -> exchange(connection, all),
-                all -> acknowledgement.poll(all, polls -> replies(connection, polls))));
+  /** Checks the deadlines only now, because opening the connection may have taken a while. */
+  private List<Object> sendUnexpired(
+      Connection connection, List<Request> requests, List<Sending> all) {
+    long now = System.nanoTime();
+    List<Sending> timely = new ArrayList<>(all.size());
+    List<Integer> expired = new ArrayList<>();
+    for (int place = 0; place < all.size(); place++) {
+      if (requests.get(place).isExpired(now)) {
+        expired.add(place);
+      } else {
+        timely.add(all.get(place));
+      }
+    }
+    List<Object> replies =
+        new ArrayList<>(timely.isEmpty() ? List.of() : roundTrip(connection, timely));
+    expired.forEach(place -> replies.add(place, new TimeoutException("has queued for too long")));
+    return replies;
+  }
+
+  private List<Object> roundTrip(Connection connection, List<Sending> all) {
+    boolean arePolls =
+        all.getFirst() instanceof Poll && all.stream().allMatch(Poll.class::isInstance);
+    return RoundTrip.make(
+        all, commands -> arePolls ? poll(connection, commands) : send(connection, commands));
+  }
+
+  private List<Object> poll(Connection connection, List<CommandArguments> commands) {
+    return scripts.send(
+        commands,
+        all -> exchange(connection, all),
+        all -> acknowledgement.poll(all, polls -> replies(connection, polls)));
   }
 
   /** Sends the commands in one round trip. Returns the reply to each, which may be an error. */
   List<Object> send(List<CommandArguments> commands) {
-    return withConnection(
-        connection -> send(connection, commands, all -> replies(connection, all)));
+    return withConnection(connection -> send(connection, commands));
+  }
+
+  private List<Object> send(Connection connection, List<CommandArguments> commands) {
+    return send(connection, commands, all -> replies(connection, all));
   }
 
   private List<Object> send(
