@@ -26,6 +26,7 @@ final class BrokenLinkTest {
   private static final String ACK = "/queue/ack/orders";
   private static final String POLL = "/queue/consume/orders";
   private static final String SEND = "/queue/produce/orders";
+  private static final String CLOSE = "a close frame";
 
   private final OpenLinks links =
       new OpenLinks(new LinkLimits(1), PrincipalShare.WHOLE, null, new NodeState());
@@ -49,6 +50,11 @@ final class BrokenLinkTest {
         throw new EOFException();
       }
       for (String target : reads.get(next++)) {
+        if (target.equals(CLOSE)) {
+          into.put(
+              WebSockets.ofClient(WebSockets.CLOSE, WebSockets.closing(WebSockets.NORMAL_CLOSURE)));
+          continue;
+        }
         Frame ask = new Frame.Ask(++ids, "POST", target, "", "", List.of(), 0, true);
         into.put(WebSockets.ofClient(WebSockets.BINARY, FrameCodec.encode(ask)));
       }
@@ -95,6 +101,12 @@ final class BrokenLinkTest {
         };
     return new ServedLink(unused(WebConnection.class), socket, handshake, server, links)
         .start(new Frame.Welcome(List.of(), true));
+  }
+
+  @Test
+  void sendJustBeforeACloseFrame_stillRuns() throws Exception {
+    serve(new DeadClient(List.of(List.of(SEND, CLOSE)), true)).get();
+    assertThat(served).containsExactly(SEND);
   }
 
   @Test
