@@ -21,6 +21,8 @@ public record ApiCall(String method, Target target, Payload payload, boolean nee
   /** A call that any running node decides. */
   public static final ApiCall ROLE = get(Target.of("/role"));
 
+  private static final int BULK_CHARS = 64 << 10;
+
   public ApiCall(String method, Target target, Payload payload) {
     this(method, target, payload, false, 0);
   }
@@ -71,7 +73,11 @@ public record ApiCall(String method, Target target, Payload payload, boolean nee
 
   /** A consumer without credit reads its messages as JSON, and a link would push them. */
   Lane lane() {
-    return route() == Route.CONSUME && credit == 0 ? Lane.NONE : route().lane;
+    if (route() == Route.CONSUME) {
+      return credit == 0 ? Lane.NONE : route().lane;
+    }
+    boolean hasMessages = route().lane == Lane.MESSAGES || route().lane == Lane.TOPICS;
+    return hasMessages && payload.length() > BULK_CHARS ? Lane.BULK : route().lane;
   }
 
   /** Returns whether a second attempt has no effect of its own. A consume leases more messages. */

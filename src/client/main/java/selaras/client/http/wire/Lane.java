@@ -8,6 +8,8 @@ public enum Lane {
   LOCKS,
   CACHE,
   MESSAGES,
+  /** Large sends and commits, behind which small ones would wait for milliseconds. */
+  BULK,
   RECEIPTS,
   TOPICS,
 
