@@ -68,6 +68,15 @@ measure() { # SYSTEM RESULT LINE: of DeepBacklog.java
   say "$1, $3: $(cat "$RESULTS/$1-$2")"
 }
 
+# SYSTEM: the deep queue must be empty. A short queue would leave the code that writes and reads pages uncompiled.
+warm_with_backlogs() {
+  local end=$((SECONDS + WARM_UP))
+  while ((SECONDS < end)); do
+    measure "$1" warm "fill 100000 $WARM_UP"
+    measure "$1" warm "drain $MAX_SECONDS"
+  done
+}
+
 warm() { measure "$1" warm "short $WARM_UP"; }                      # SYSTEM
 measure_short() { measure "$1" "short-$2" "short $SHORT_SECONDS"; } # SYSTEM fill|drain
 
@@ -93,7 +102,7 @@ heaps() { # the live megabytes of each node
 backlog_of_selaras() {
   local before with redis disk
   if has_part rates; then
-    warm selaras
+    warm_with_backlogs selaras
     measure_short selaras fill
   fi
   before=$(heaps)
@@ -119,7 +128,7 @@ backlog_of_rabbitmq() {
   rabbitmq_up
   jars=$(rabbitmq_jars)
   start_load rabbitmq RabbitBacklog "$jars" $((EPMD_PORT + 1))
-  warm rabbitmq
+  warm_with_backlogs rabbitmq
   measure_short rabbitmq fill
   measure rabbitmq fill "fill $MESSAGES $MAX_SECONDS"
   disk=$(du -sm "$HOME_DIR/rabbitmq/1/data" 2>/dev/null | cut -f1) || true # files go while it counts
