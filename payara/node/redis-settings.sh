@@ -6,6 +6,7 @@
 redis_settings() {
   sed -n '/^# Defaults:/,$p' "$HERE/redis.conf"
   replication_buffers "$(operators_value maxmemory)"
+  rewrite_threshold "$(operators_value maxmemory)"
   [ -z "${API_BIND_HOST:-}" ] || say "bind $(addresses_of "${API_BIND_HOST//[][]/}")"
   say "dir $(quoted "$1")"
   if has_redis_tls; then
@@ -37,6 +38,14 @@ replication_buffers() {
   backlog=$((memory / 16)) changes=$((memory / 2))
   say "repl-backlog-size $((backlog > 256 * megabyte ? 256 * megabyte : backlog))"
   say "client-output-buffer-limit replica $((changes < 256 * megabyte ? 256 * megabyte : changes)) 0 0"
+}
+
+# rewrite_threshold MAXMEMORY: lowers that of redis.conf for a small server, whose disk may hold only three times its memory
+rewrite_threshold() {
+  local memory megabyte=$((1 << 20))
+  memory=$(bytes_of "$1")
+  ((memory > 0 && memory < 256 * megabyte)) || return 0
+  say "auto-aof-rewrite-min-size $((memory < 64 * megabyte ? 64 * megabyte : memory))"
 }
 
 # bytes_of SIZE: as Redis reads it, or 0 if it is no size

@@ -117,6 +117,20 @@ final class SupervisorTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "maxmemory 32mb, 64",
+    "maxmemory 100mb, 100",
+    "maxmemory 1gb, 256",
+    "maxmemory 32mb;auto-aof-rewrite-min-size 8mb, 8"
+  })
+  void rewriteThreshold_followsTheMemory_unlessTheOperatorSetsIt(String lines, long megabytes)
+      throws IOException {
+    configureRedis(lines.replace(';', '\n'));
+    start();
+    assertThat(setting("auto-aof-rewrite-min-size")).isEqualTo("" + (megabytes << 20));
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =

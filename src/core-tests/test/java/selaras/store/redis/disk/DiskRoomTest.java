@@ -2,6 +2,7 @@ package selaras.store.redis.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,7 +21,13 @@ final class DiskRoomTest {
           2048   | 2048  | 1024 | 1024 | fits
           """)
   void shortage_isFoundBeforeACopyFails(long free, long files, long data, long max, String text) {
-    var room = new DiskRoom(free << 20, files << 20, data << 20, max << 20);
+    var room = new DiskRoom(free << 20, files << 20, data << 20, max << 20, 64 << 20);
     assertThat(room.shortage().orElse("fits")).contains(text);
+  }
+
+  @Test
+  void smallDataset_needsRoomToReachTheRewriteThreshold() {
+    var room = new DiskRoom(150 << 20, 10 << 20, 5 << 20, 0, 256 << 20);
+    assertThat(room.shortage().orElseThrow()).contains("has 150 MB free, and needs 251 MB");
   }
 }

@@ -11,12 +11,13 @@ import java.util.Optional;
  * @param fileBytes the size of its append-only files
  * @param dataBytes the memory that its keys take
  * @param maxBytes its {@code maxmemory}, or 0
+ * @param minRewriteBytes the size below which it does not rewrite its files
  */
-record DiskRoom(long freeBytes, long fileBytes, long dataBytes, long maxBytes) {
+record DiskRoom(
+    long freeBytes, long fileBytes, long dataBytes, long maxBytes, long minRewriteBytes) {
   private static final int COPIES = 3;
 
-  /** Redis rewrites no smaller files. */
-  private static final long MIN_REWRITE_BYTES = 64 << 20;
+  private static final long MARGIN_BYTES = 64 << 20;
 
   /** Returns what is wrong and what to do, or empty if there is room. */
   Optional<String> shortage() {
@@ -38,7 +39,7 @@ record DiskRoom(long freeBytes, long fileBytes, long dataBytes, long maxBytes) {
     return Optional.empty();
   }
 
-  private static long roomFor(long bytes) {
-    return COPIES * bytes + MIN_REWRITE_BYTES;
+  private long roomFor(long bytes) {
+    return Math.max(COPIES * bytes + MARGIN_BYTES, bytes + minRewriteBytes);
   }
 }

@@ -28,6 +28,7 @@ import selaras.store.redis.ServerInfo;
 public final class OwnDiskWatch implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(OwnDiskWatch.class.getName());
   private static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final String MIN_REWRITE = "auto-aof-rewrite-min-size";
 
   private final String own;
   private final JedisClientConfig config;
@@ -38,7 +39,8 @@ public final class OwnDiskWatch implements AutoCloseable {
   private Jedis connection;
   private Figures latest;
 
-  private record Figures(Path files, long fileBytes, long dataBytes, long maxBytes) {}
+  private record Figures(
+      Path files, long fileBytes, long dataBytes, long maxBytes, long minRewriteBytes) {}
 
   /**
    * @param own the address of this node's server
@@ -76,24 +78,26 @@ public final class OwnDiskWatch implements AutoCloseable {
     if (connection == null) {
       connection = new Jedis(HostAndPort.from(own), config);
     }
-    Map<String, String> names = connection.configGet("dir", "appenddirname");
+    Map<String, String> settings = connection.configGet("dir", "appenddirname", MIN_REWRITE);
     ServerInfo info = ServerInfo.parse(connection.info());
     if (info.is("aof_enabled", "1") && info.is("loading", "0")) {
       latest =
           new Figures(
-              Path.of(names.get("dir"), names.get("appenddirname")),
+              Path.of(settings.get("dir"), settings.get("appenddirname")),
               info.number("aof_current_size"),
               info.number("used_memory")
                   - info.number("used_memory_startup")
                   - info.number("mem_total_replication_buffers"),
-              info.number("maxmemory"));
+              info.number("maxmemory"),
+              Long.parseLong(settings.get(MIN_REWRITE)));
     }
   }
 
   private static Optional<DiskRoom> room(Figures it) {
     try {
       long free = Files.getFileStore(it.files()).getUsableSpace();
-      return Optional.of(new DiskRoom(free, it.fileBytes(), it.dataBytes(), it.maxBytes()));
+      return Optional.of(
+          new DiskRoom(free, it.fileBytes(), it.dataBytes(), it.maxBytes(), it.minRewriteBytes()));
     } catch (IOException e) {
       LOG.log(Level.DEBUG, "this node does not see the directory of its Redis", e);
       return Optional.empty();
