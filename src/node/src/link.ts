@@ -115,7 +115,8 @@ export class Link {
 
   private read(data: Buffer): void {
     try {
-      this.lastHeard = now();
+      // what is read after a long silence may have arrived before the process was suspended
+      if (this.state !== "opening" && !this.isSilent) this.lastHeard = now();
       this.hasDeliveredFromChunk = false;
       this.messages.add(data);
     } catch (failure) {

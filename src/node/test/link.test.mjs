@@ -195,6 +195,18 @@ test("a link that was closed as unused reopens without a pause", async (t) => {
   assert.ok(performance.now() - closedAt < 1000);
 });
 
+test("a reply that was buffered during a long freeze does not make the link trusted again", async (t) => {
+  const { node, client } = await linked(t);
+  const usual = node.serve;
+  node.serve = ({ id }, link) => {
+    node.serve = usual;
+    link.send(reply(id, delivery(1)));
+    block(30_000);
+  };
+  const sent = new Promise((resolve) => client.worker("q", () => resolve(client.send("q", 1))));
+  assert.equal(await sent, "http");
+});
+
 test("a link that the node may have dropped while the event loop was blocked is closed unused", async (t) => {
   const { node, client } = await linked(t);
   const closed = once([...node.links.clients][0], "close");
