@@ -68,7 +68,7 @@ class RedisTroubleIT {
   }
 
   @Test
-  void request_expiresWhileConnecting_isNotSent() {
+  void request_expiresBeforeOrWhileConnecting_isNotSent() {
     try (RealRedis redis = RealRedis.inMemory();
         var connections =
             new ConnectionFactory(
@@ -76,6 +76,11 @@ class RedisTroubleIT {
                 Runnable::run,
                 new DataLossWatch(Optional.empty()));
         RedisServer server = connections.server(new HostAndPort("127.0.0.1", redis.port()))) {
+      assertThat(server.runBatch(List.of(new Increment(() -> true))))
+          .singleElement()
+          .isInstanceOf(TimeoutException.class);
+      assertThat(server.connections().getCreatedCount()).isZero();
+
       List<Object> replies =
           server.runBatch(
               List.of(

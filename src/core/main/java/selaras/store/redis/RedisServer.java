@@ -156,17 +156,29 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
   @Override
   List<Object> runBatch(List<Request> requests) {
     long now = System.nanoTime();
-    List<Sending> all = requests.stream().map(request -> request.takeTurn(now)).toList();
-    if (hasEnded()) {
-      // the seal could come in the middle of the round trip, and leave its outcome unknown
-      throw new ReplacedException();
+    if (requests.stream().allMatch(request -> request.isExpired(now))) {
+      return requests.stream().<Object>map(request -> expiry()).toList();
     }
+    List<Sending> all = requests.stream().map(request -> request.takeTurn(now)).toList();
+    requireCurrentEpoch();
     return withConnection(connection -> sendUnexpired(connection, requests, all));
   }
 
-  /** Checks the deadlines only now, because opening the connection may have taken a while. */
+  private static TimeoutException expiry() {
+    return new TimeoutException("has queued for too long");
+  }
+
+  /** The seal could come in the middle of the round trip, and leave its outcome unknown. */
+  private void requireCurrentEpoch() {
+    if (hasEnded()) {
+      throw new ReplacedException();
+    }
+  }
+
+  /** Checks again, because opening the connection may have taken a while. */
   private List<Object> sendUnexpired(
       Connection connection, List<Request> requests, List<Sending> all) {
+    requireCurrentEpoch();
     long now = System.nanoTime();
     List<Sending> timely = new ArrayList<>(all.size());
     List<Integer> expired = new ArrayList<>();
@@ -179,7 +191,7 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
     }
     List<Object> replies =
         new ArrayList<>(timely.isEmpty() ? List.of() : roundTrip(connection, timely));
-    expired.forEach(place -> replies.add(place, new TimeoutException("has queued for too long")));
+    expired.forEach(place -> replies.add(place, expiry()));
     return replies;
   }
 
