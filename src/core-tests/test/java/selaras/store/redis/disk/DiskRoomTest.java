@@ -27,7 +27,7 @@ final class DiskRoomTest {
 
   @Test
   void smallDataset_needsRoomToReachTheRewriteThreshold() {
-    var room = new DiskRoom(150 << 20, 10 << 20, 5 << 20, 0, 256 << 20);
-    assertThat(room.shortage().orElseThrow()).contains("has 150 MB free, and needs 251 MB");
+    var room = new DiskRoom(270 << 20, 10 << 20, 5 << 20, 0, 256 << 20);
+    assertThat(room.shortage().orElseThrow()).contains("min-size of 256 MB needs 325 MB");
   }
 }

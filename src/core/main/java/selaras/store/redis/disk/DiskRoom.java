@@ -17,6 +17,7 @@ record DiskRoom(
     long freeBytes, long fileBytes, long dataBytes, long maxBytes, long minRewriteBytes) {
   private static final int COPIES = 3;
 
+  /** For the writes during a rewrite. It also covers the default rewrite threshold of Redis. */
   private static final long MARGIN_BYTES = 64 << 20;
 
   /** Returns what is wrong and what to do, or empty if there is room. */
@@ -36,10 +37,17 @@ record DiskRoom(
                   + " not return from a restart. Enlarge the disk, or lower maxmemory.")
               .formatted((freeBytes + fileBytes) >> 20, maxBytes >> 20, roomFor(maxBytes) >> 20));
     }
+    long logBytes = minRewriteBytes + copyBytes + MARGIN_BYTES;
+    if (minRewriteBytes > MARGIN_BYTES && freeBytes + fileBytes < logBytes) {
+      return Optional.of(
+          ("The disk has %d MB for Redis, and an auto-aof-rewrite-min-size of %d MB needs %d MB."
+                  + " Enlarge the disk, or lower that setting.")
+              .formatted((freeBytes + fileBytes) >> 20, minRewriteBytes >> 20, logBytes >> 20));
+    }
     return Optional.empty();
   }
 
-  private long roomFor(long bytes) {
-    return Math.max(COPIES * bytes + MARGIN_BYTES, bytes + minRewriteBytes);
+  private static long roomFor(long bytes) {
+    return COPIES * bytes + MARGIN_BYTES;
   }
 }
