@@ -126,7 +126,7 @@ backlog_of_rabbitmq() {
   local jars disk
   need_disk 4
   rabbitmq_up
-  jars=$(rabbitmq_jars)
+  jars=$(libraries_of rabbitmq)
   start_load rabbitmq RabbitBacklog "$jars" $((EPMD_PORT + 1))
   warm_with_backlogs rabbitmq
   measure_short rabbitmq fill

@@ -21,7 +21,11 @@ environment (default)
 EOF
 }
 
-. "$(dirname "${BASH_SOURCE[0]}")/common/beside-broker.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/common/beside.sh"
+. "$HERE/common/loads.sh"
+ALL_LOADS='send-1 send-16 transact-1 listen-1 listen-16 topic-3 request-1'
+if [ -n "${QUICK:-}" ]; then WARM_UP=1 TURNS=2; fi
+SECONDS_EACH=${SECONDS_EACH:-1} WARM_UP=${WARM_UP:-10} TURNS=${TURNS:-5} LOADS=${LOADS:-$ALL_LOADS}
 SYNC=${SYNC:-yes}
 ARTEMIS_PORT=$((REDIS_PORT + 1))
 
@@ -51,9 +55,45 @@ artemis_down() { [ ! -s "$HOME_DIR/artemis/pid" ] || kill -9 "$(cat "$HOME_DIR/a
 journal() { sed -n "s/.*<journal-$1>\(.*\)<.*/\1/p" "$HOME_DIR/artemis/broker/etc/broker.xml"; } # SETTING
 
 programs_up() {
-  start_jms_program selaras "$(selaras_urls)"
+  local jars
+  jars=$(jms_jars)
+  "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$jars" "$HERE/jms"/*.java
+  start_program selaras "$JAVA" -cp "$HOME_DIR/program:$jars" JmsSpeed selaras.jms.SelarasConnectionFactory "$(selaras_urls)"
   start_program artemis "$JAVA" --enable-native-access=ALL-UNNAMED -cp "$HOME_DIR/program:$(downloaded jar)" JmsSpeed \
     org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory "tcp://127.0.0.1:$ARTEMIS_PORT"
+}
+
+processor_micros() { cpu_micros "$HOME_DIR/$1"{.program,/pid,/*/pid}; } # PROGRAM: with its servers
+
+turn() { # LOAD PROGRAM: messages/s, and the µs of processor time for a message from its send to its acknowledgement
+  local before answer
+  before=$(processor_micros "$2")
+  answer=$(run_load "$1" "$SECONDS_EACH" "$2") || exit
+  echo "${answer% *} $((($(processor_micros "$2") - before) / ${answer#* }))"
+}
+
+warm_up_loads() { # PROGRAM...
+  local pass load seconds
+  for ((pass = 0; pass < WARM_UP; pass++)); do
+    for load in $LOADS; do
+      # a JVM compiles a method after thousands of calls, of which these loads make few
+      case $load in send-1 | topic-3 | request-1) seconds=4 ;; *) seconds=1 ;; esac
+      SECONDS_EACH=$seconds in_turns 1 "warm-$load" "$*" turn "$load"
+    done
+  done
+}
+
+compare() { # PROGRAM TITLE: of the broker
+  local load
+  echo "$(machine); $TURNS turns of $SECONDS_EACH s. $SPREAD"
+  echo
+  echo "| messages/s | Selaras | $2 | Selaras / $2 | µs of processor: Selaras | $2 |"
+  echo '|---|---|---|---|---|---|'
+  for load in $LOADS; do
+    in_turns "$TURNS" "$load" "selaras $1" turn "$load"
+    echo "| $(title "$load") | $(figure "$load-selaras") | $(figure "$load-$1") | $(ratio "$load-selaras" "$load-$1") |" \
+      "$(figure "$load-selaras" 2 '%.0f!') | $(figure "$load-$1" 2 '%.0f!') |"
+  done
 }
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
@@ -62,7 +102,8 @@ case $SYNC in
   no) export REDIS_OPTS='--appendfsync no' ;;
   *) fail "SYNC must be yes or no: $SYNC" ;;
 esac
-check_loads
+check_loads "$ALL_LOADS"
+[ -e "$HERE/../target/selaras-jms.jar" ] || fail 'build first: mvn -DskipTests package'
 prepare beside-artemis programs artemis selaras
 artemis_up
 selaras_up

@@ -4,11 +4,11 @@
 # Selaras, with TLS for callers and between its nodes and with tokens, shows what these cost. The table is on stdout.
 #
 # Selaras is an HTTP/JSON API, so etcd is called through its JSON gateway: the comparison is between two
-# HTTP clients. The gateway is a gRPC client inside etcd, whose cost a gRPC caller would not have; the
-# part from_java measures that too. The rest favours etcd: each connection has one lease for the whole run, granted before the
-# measurement, and nothing renews it; a caller without a lease needs two more calls for a lock. The lock
-# call is etcd's own; a transaction that creates a key has no queue, and was not clearly faster in short
-# runs. Both write their log with fsync, to the same disk.
+# HTTP clients. The gateway is a gRPC client inside etcd, whose cost a gRPC caller would not have;
+# deployed.sh uses gRPC. The rest favours etcd: each connection has one lease for the whole run, granted
+# before the measurement, and nothing renews it; a caller without a lease needs two more calls for a lock.
+# The lock call is etcd's own; a transaction that creates a key has no queue, and was not clearly faster in
+# short runs. Both write their log with fsync, to the same disk.
 #
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
@@ -16,13 +16,13 @@ set -euo pipefail
 usage() {
   cat <<EOF
 usage: jmeter/beside-etcd.sh >table.md
-needs wrk, etcd (Debian: apt install wrk etcd-server), curl, openssl, Maven, a JDK >= 21, and what payara/cluster.sh needs
+needs wrk, etcd (Debian: apt install wrk etcd-server), curl, openssl, a JDK >= 21, and what payara/cluster.sh needs
 environment (default)
   QUICK=1     two minutes instead of twenty, to see that it works; the figures mean little
   TURNS (7)  SECONDS_EACH (3)  of each load
   CONNECTIONS ('50 10 1')  PLACES ('leader follower')  to which node the calls go
   ROUNDS (5)  how often the leader is killed, paused and stopped
-  PARTS (cold throughput from_java protection switches hand_over neighbour fail_overs)  what to measure
+  PARTS (cold throughput protection switches hand_over neighbour fail_overs)  what to measure
   NEIGHBOUR   a command that keeps the machine busy until it gets SIGTERM; without one, that part is left out
   HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399)  ETCD_PORT (23791): the first of each; the
               second cluster uses the ports from ten higher, and HTTPS from twenty higher
@@ -30,16 +30,15 @@ EOF
 }
 
 . "$(dirname "${BASH_SOURCE[0]}")/common/beside.sh"
-ETCD_PORT=${ETCD_PORT:-23791}     # the members talk to each other ten ports higher
+. "$HERE/common/etcd.sh"
 if [ -z "${QUICK:-}" ]; then
   ROUNDS=${ROUNDS:-5} TURNS=${TURNS:-7} MEASURE=${SECONDS_EACH:-3} WARM_UPS=10 FIRST_LOAD=150 CHAINS=20 COLD_QUARTERS=16
 else
   ROUNDS=${ROUNDS:-1} TURNS=2 MEASURE=1 WARM_UPS=1 FIRST_LOAD=0 CHAINS=2 COLD_QUARTERS=1
 fi
-CALLERS=51                        # BesideEtcd: 50 waiters and a holder
 CONNECTIONS=${CONNECTIONS:-50 10 1} PLACES=${PLACES:-leader follower}
 WARM_UP_SECONDS=6
-PARTS=${PARTS:-cold throughput from_java protection switches hand_over neighbour fail_overs}
+PARTS=${PARTS:-cold throughput protection switches hand_over neighbour fail_overs}
 
 # --- the systems: up, down, url N, leads N, pid N, start N --------------------------------------
 
@@ -63,46 +62,6 @@ protected_up() {
 protected_down() { second selaras_down; }
 protected_url() { echo "https://127.0.0.1:$((HTTP_PORT + $1 + 19))"; }
 protected_leads() { TOKEN=$PROTECTED_TOKEN second selaras_leads "$1"; }
-
-etcd_pids=()
-etcd_up() {
-  local n caller
-  for n in $NODES; do etcd_launch "$n"; done
-  for n in $NODES; do etcd_await "$n"; done
-  for caller in $(seq $CALLERS); do
-    post "$(etcd_url 1)/v3/lease/grant" "{\"ID\":$caller,\"TTL\":86400}" | grep -q '"ID"' ||
-      fail 'etcd grants no lease'
-  done
-}
-etcd_down() {
-  [ ${#etcd_pids[@]} = 0 ] || kill -9 "${etcd_pids[@]}" 2>/dev/null || true   # their data goes too
-  etcd_pids=()
-}
-etcd_url() { echo "http://127.0.0.1:$((ETCD_PORT + $1 - 1))"; }
-etcd_leads() {
-  post "$(etcd_url "$1")/v3/maintenance/status" '{}' | grep -q '"member_id":"\([0-9]*\)".*"leader":"\1"'
-}
-etcd_pid() { echo "${etcd_pids[$1]}"; }
-etcd_start() { etcd_launch "$1" && etcd_await "$1"; }
-etcd_peer() { echo "http://127.0.0.1:$((ETCD_PORT + $1 + 9))"; }
-etcd_launch() {
-  local dir=$HOME_DIR/etcd/$1
-  mkdir -p "$dir"
-  etcd --name "$1" --data-dir "$dir/data" --logger zap --log-level error \
-    --listen-client-urls "$(etcd_url "$1")" --advertise-client-urls "$(etcd_url "$1")" \
-    --listen-peer-urls "$(etcd_peer "$1")" --initial-advertise-peer-urls "$(etcd_peer "$1")" \
-    --initial-cluster "1=$(etcd_peer 1),2=$(etcd_peer 2),3=$(etcd_peer 3)" >"$dir/log" 2>&1 &
-  etcd_pids[$1]=$!
-  disown $!
-}
-etcd_await() {
-  local tries=100
-  until post "$(etcd_url "$1")/v3/maintenance/status" '{}' | grep -q '"leader":"[1-9]'; do
-    kill -0 "${etcd_pids[$1]}" 2>/dev/null || fail "etcd ended: $(tail -1 "$HOME_DIR/etcd/$1/log")"
-    ((tries-- > 0)) || fail 'etcd does not answer'
-    sleep 0.1
-  done
-}
 
 # --- what is measured -------------------------------------------------------------------------------
 
@@ -136,21 +95,6 @@ cold() { # calls/s in each quarter of a minute after the start; it has to be the
   for ((quarter = 0; quarter < COLD_QUARTERS; quarter++)); do
     MAY_FAIL=100 locks selaras "$(leader selaras)" 50 15 | cut -d' ' -f1 >>"$RESULTS/cold"
   done
-}
-
-java_turn() { ask "$2" 120 "$1 $MEASURE"; }           # THREADS SYSTEM: calls/s
-
-from_java() {
-  local jars system threads
-  mvn -q -f "$HERE/etcd/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$HOME_DIR/jars" >&2
-  jars=$HOME_DIR/program:$HERE/../target/selaras-client.jar:$(cat "$HOME_DIR/jars")
-  "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$jars" "$HERE/etcd/LockSpeed.java"
-  for system in selaras etcd; do
-    start_program $system "$JAVA" -cp "$jars" LockSpeed $system "$("${system}_url" "$(leader $system)")"
-  done
-  in_turns "$WARM_UPS" warm-java 'selaras etcd' java_turn 50
-  for threads in 50 1; do in_turns "$TURNS" java-$threads 'selaras etcd' java_turn $threads; done
-  programs_down
 }
 
 protection() {
@@ -244,7 +188,7 @@ spread_row() { # WHAT RESULT P: see spread
 
 table() {
   local place c worst="longest time without a grant, median and max of $ROUNDS"
-  echo "$(machine), etcd $(etcd --version | sed -n 's/^etcd Version: //p'), fsync on; all nodes and the clients on one" \
+  echo "$(machine), etcd $(etcd_version), fsync on; all nodes and the clients on one" \
     "machine; $TURNS turns of $MEASURE s. $SPREAD"
   echo
   echo '| | Selaras calls/s | p50 ms | p99 ms | etcd calls/s | p50 ms | p99 ms | Selaras / etcd |'
@@ -255,11 +199,6 @@ table() {
         row "lock and unlock on the $place, connections: $c" "$(figures "$place-$c-selaras")" \
           "$(figures "$place-$c-etcd")" "$(ratio "$place-$c-selaras" "$place-$c-etcd")"
     done
-  done
-  for c in 50 1; do
-    [ ! -e "$RESULTS/java-$c-selaras" ] ||
-      row "from Java, on the leader, threads: $c" "$(figure "java-$c-selaras") | – | –" \
-        "$(figure "java-$c-etcd") | – | –" "$(ratio "java-$c-selaras" "java-$c-etcd")"
   done
   [ ! -e "$RESULTS/neighbour-selaras" ] ||
     row 'beside a busy neighbour, on the leader, connections: 1' "$(figures neighbour-selaras)" \
@@ -292,7 +231,7 @@ threads_table() { # RESULT WHERE
 
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 need etcd etcd-server
-prepare beside-etcd programs neighbour etcd selaras protected
+prepare beside-etcd neighbour etcd selaras protected
 etcd_up
 selaras_up
 if [[ $PARTS = cold* ]]; then cold; FIRST_LOAD=0 PARTS=${PARTS#cold}; fi

@@ -31,16 +31,14 @@ selaras_down() { installed_down selaras; }
 
 programs_up() {
   local jars
-  mkdir -p "$HOME_DIR/rabbitmq"
-  jars=$HOME_DIR/program:$HOME_DIR/selaras.release/clients/selaras-client.jar:$(rabbitmq_jars)
+  jars=$HOME_DIR/program:$HOME_DIR/selaras.release/clients/selaras-client.jar:$(libraries_of rabbitmq)
   "$JAVA_HOME/bin/javac" -d "$HOME_DIR/program" -cp "$jars" "$HERE"/overload/*.java
   ROLE=operator with_credentials selaras start_program selaras "$JAVA" -cp "$jars" SelarasTarget \
     "$(installed_urls)" "$(selaras_url 1)"
   [ "$PEER" = rabbitmq ] || return 0
   RABBIT_TLS=$HOME_DIR/selaras/node-1/node rabbitmq_up
-  "$JAVA_HOME/bin/keytool" -importcert -noprompt -file "$HOME_DIR/selaras/ca.crt" -keystore "$HOME_DIR/trust" -storepass public
-  start_program rabbitmq "$JAVA" "-Djavax.net.ssl.trustStore=$HOME_DIR/trust" -Djavax.net.ssl.trustStorePassword=public \
-    -cp "$jars" RabbitTarget $((EPMD_PORT + 1))
+  trust_installed selaras
+  start_program rabbitmq "$JAVA" "${TRUST[@]}" -cp "$jars" RabbitTarget $((EPMD_PORT + 1))
 }
 
 elections() { echo $(($(installed_status selaras epoch) + $(installed_status selaras term))); }

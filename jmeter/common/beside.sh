@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Functions of all comparisons, which source this file after their usage(). A system NAME has the functions
-# NAME_up, NAME_down and NAME_url N, and NAME_leads N for leader(). Everything runs on 127.0.0.1, under a new
+# NAME_up, NAME_down and NAME_url N, and NAME_leads N for leader(). Everything runs on this host, under a new
 # directory of target/ which is removed at the end, also when interrupted.
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)     # the folder jmeter
 NODES='1 2 3'
@@ -9,9 +9,21 @@ export LUA_PATH="$HERE/common/?.lua"
 
 say() { printf '%s\n' "$*" >&2; }
 fail() { say "error: $*"; exit 1; }
-post() { curl -s -m 5 "$1" -d "$2" || true; }
 need() { # COMMAND, PACKAGE of Debian
   command -v "$1" >/dev/null || fail "$1 is missing; Debian: apt install $2"
+}
+
+# --- machines: those of cloud.sh if it runs this script, or else all on 127.0.0.1 ---------------------
+
+CLOUD_SUBNET=10.77.0
+
+address_of() { if [ -n "${CLOUD_DIR:-}" ]; then echo "$CLOUD_SUBNET.$1"; else echo 127.0.0.1; fi; } # MACHINE
+on_machine() { exec ${CLOUD_DIR:+nsenter "--net=$CLOUD_DIR/$1"} "${@:2}"; } # MACHINE COMMAND...: replaces this shell
+cloud_delays() { "$CLOUD_DIR/probe" "$HERE/../target" "$CLOUD_DIR/1" "$(address_of 1)"; }
+
+for_machines() { # 'MACHINE...' FUNCTION: its results, separated by commas
+  local n
+  for n in $1; do "$2" "$n"; done | paste -sd, -
 }
 
 # --- this system ------------------------------------------------------------------------------------
@@ -36,11 +48,11 @@ selaras_leads() {                 # the first role in the answer is the node's o
 }
 selaras_pid() { cat "$SELARAS_HOME/node-$1/pid"; }
 
-jms_jars() { # the class path of the Jakarta Messaging API, and of the jar PROVIDER (this build's)
+jms_jars() { # the class path of the Jakarta Messaging API, and of this build's provider
   local target=$HERE/../target api
   api=$("$JAVA_HOME/bin/jar" tf "$target/run/payara-micro.jar" | grep jakarta.jms-api)
   [ -e "$HOME_DIR/$api" ] || (cd "$HOME_DIR" && "$JAVA_HOME/bin/jar" xf "$target/run/payara-micro.jar" "$api")
-  echo "$HOME_DIR/$api:${PROVIDER:-$target/selaras-jms.jar}"
+  echo "$HOME_DIR/$api:$target/selaras-jms.jar"
 }
 
 second() { # COMMAND...: a function of Selaras, for a second cluster, whose ports are ten higher
@@ -124,9 +136,14 @@ warm_up() { # SECONDS of a pass, PASSES at most, NAME, COMMAND... as load
 
 # --- programs ---------------------------------------------------------------------------------------
 
-# At most three programs run for the whole time, so that their code stays compiled. Each answers a line with a line.
+libraries_of() { # FOLDER: the class path of the dependencies in its pom.xml
+  local file=$HERE/../target/$1.classpath
+  mvn -q -f "$HERE/$1/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$file" >&2 && cat "$file"
+}
+
+# Programs run for the whole time, so that their code stays compiled. Each answers a line with a line.
 # NAME_INPUT is the file descriptor of its input, and the next one that of the output.
-NEXT_DESCRIPTOR=4
+NEXT_DESCRIPTOR=20
 start_program() { # NAME COMMAND...
   local pipe=$HOME_DIR/$1
   mkfifo "$pipe.in" "$pipe.out"
@@ -144,7 +161,7 @@ stop_program() { # PID_FILE
 programs_down() {
   local file
   for file in "$HOME_DIR"/*.program; do stop_program "$file"; done
-  NEXT_DESCRIPTOR=4
+  NEXT_DESCRIPTOR=20
 }
 
 cpu_micros() { # PID_FILE...: the CPU time so far of these processes and their finished children; 0 without /proc

@@ -1,7 +1,8 @@
 # shellcheck shell=bash
 # Everyday load, for the comparisons that have sourced beside.sh. ../README.md#everyday-load-beside-other-systems has the
 # method. A SIDE is a program of that name, whose servers have their pid files in $HOME_DIR/SIDE/*/. If it uses Redis,
-# the function SIDE_redis_ports lists the ports. The program takes three commands, and all times are in milliseconds:
+# the function SIDE_redis_servers lists the servers for redis_call.
+# The program takes three commands, and all times are in milliseconds:
 #
 #   everyday open HANDLERS KIND   starts the handlers, whose KIND is instant or slow
 #   everyday play DUE,WORK ...    sends each message at its time DUE, for a handler that takes WORK. The response has
@@ -34,33 +35,34 @@ check_everyday() {
 
 # --- rewrites of the append-only file ---------------------------------------------------------------
 
-selaras_redis_ports() {
+selaras_redis_servers() {
   if [ "${REDIS_FAILOVER:-}" = yes ]; then seq "$REDIS_PORT" $((REDIS_PORT + 2)); else echo "$REDIS_PORT"; fi
 }
-release_redis_ports() { second selaras_redis_ports; }
-redis_ports() { if declare -F "$1_redis_ports" >/dev/null; then "$1_redis_ports"; fi; } # SIDE
+release_redis_servers() { second selaras_redis_servers; }
+redis_servers() { if declare -F "$1_redis_servers" >/dev/null; then "$1_redis_servers"; fi; } # SIDE
 
-persistence() { timeout 10 redis-cli -p "$1" info persistence | tr -d '\r' | sed -n "s/^$2://p"; } # PORT FIELD
+redis_call() { timeout 10 redis-cli -p "${@:2}"; } # SIDE SERVER COMMAND...: unless this is redefined, a server is a port
+persistence() { redis_call "$1" "$2" info persistence | tr -d '\r' | sed -n "s/^$3://p"; } # SIDE SERVER FIELD
 
 rewrites() { # SIDE: how many its Redis servers have started so far
-  local port count=0
-  for port in $(redis_ports "$1"); do count=$((count + $(persistence "$port" aof_rewrites))); done
+  local server count=0
+  for server in $(redis_servers "$1"); do count=$((count + $(persistence "$1" "$server" aof_rewrites))); done
   echo $count
 }
 
 start_rewrites() { # SIDE
-  local port
-  for port in $(redis_ports "$1"); do timeout 10 redis-cli -p "$port" bgrewriteaof >/dev/null; done
+  local server
+  for server in $(redis_servers "$1"); do redis_call "$1" "$server" bgrewriteaof >/dev/null; done
 }
 
 await_rewrites() { # SIDE: so that none runs into another side's turn
-  local port tries=600
-  for port in $(redis_ports "$1"); do
-    until [ "$(persistence "$port" aof_rewrite_in_progress)" = 0 ]; do
-      ((tries-- > 0)) || fail "the Redis on port $port is still rewriting its append-only file"
+  local server tries=600
+  for server in $(redis_servers "$1"); do
+    until [ "$(persistence "$1" "$server" aof_rewrite_in_progress)" = 0 ]; do
+      ((tries-- > 0)) || fail "Redis $server of $1 is still rewriting its append-only file"
       sleep 0.1
     done
-    [ "$(persistence "$port" aof_last_bgrewrite_status)" = ok ] || fail "the rewrite on port $port has failed"
+    [ "$(persistence "$1" "$server" aof_last_bgrewrite_status)" = ok ] || fail "the rewrite of Redis $server of $1 has failed"
   done
 }
 
@@ -157,33 +159,36 @@ everyday_figures() { # RESULT SECONDS HANDLERS: the numbers of a row
     }' "$RESULTS/$1"
 }
 
-everyday_table() { # TITLE NAME of the other side: from the figures of Selaras and of the other side on stdin
+everyday_table() { # TITLE NAME,NAME...: from the figures of these sides on stdin, of which Selaras is the first
   echo
   echo "| $1 | messages | p50 ms | p99 | p99.9 | p99 of the median turn | CPU ms per message: application |" \
     'nodes | Redis | handlers busy, % of ideal | AOF rewrites | idle sides, % of a core |'
   echo '|---|---|---|---|---|---|---|---|---|---|---|---|'
-  awk -v other="$2" '
+  awk -v names="$2" '
+    BEGIN { split(names, name, ",") }
     function cell(value) { printf " %s |", value ? sprintf("%.2f", value) : "–" }
     {
-      printf "| %s | %d |", NR == 1 ? "Selaras" : other, $1
+      printf "| %s | %d |", name[NR], $1
       for (i = 2; i <= 9; i++) cell(figure[NR, i] = $i)
       printf " %d | %d |\n", $10, $11 + 0.5
     }
     END {
-      printf "| Selaras / %s | |", other
-      for (i = 2; i <= 9; i++) cell(figure[2, i] ? figure[1, i] / figure[2, i] : 0)
-      print " | |"
+      for (side = 2; side <= NR; side++) {
+        printf "| Selaras / %s | |", name[side]
+        for (i = 2; i <= 9; i++) cell(figure[side, i] ? figure[1, i] / figure[side, i] : 0)
+        print " | |"
+      }
     }'
 }
 
-everyday_beside() { # SIDE NAME TURNS RATE HANDLERS KIND
-  local sides="selaras $1" row=$6-beside-$1 seconds=$EVERYDAY_SECONDS rewrite_turn=$(($3 / 2 + 1)) side
+everyday_beside() { # 'SIDE...' NAME,NAME... TURNS RATE HANDLERS KIND
+  local sides=$1 row=$6-${1// /-} seconds=$EVERYDAY_SECONDS rewrite_turn=$(($3 / 2 + 1)) side
   [ "$6" = instant ] || seconds=$((2 * seconds)) rewrite_turn=none
   tell_sides "$sides" "open $5 $6"
   in_turns "$3" "$row" "$sides" everyday_turn "$row" "$4" "$seconds" "$6" "$rewrite_turn"
   tell_sides "$sides" close
   for side in $sides; do
-    [[ $rewrite_turn == none || -z $(redis_ports "$side") || $(total "$row-$side" 5) != 0 ]] ||
+    [[ $rewrite_turn == none || -z $(redis_servers "$side") || $(total "$row-$side" 5) != 0 ]] ||
       fail "the Redis of $side has not rewritten its append-only file in the measured turns"
   done
   for side in $sides; do everyday_figures "$row-$side" "$seconds" "$5"; done |
@@ -196,11 +201,11 @@ everyday() { # SIDE NAME RATE HANDLERS
   everyday_warm_up "selaras${RELEASE:+ release}" "$EVERYDAY_WARM_UP" "$3" "$4"
   if [ -n "${RELEASE:-}" ]; then
     ln -s "$RELEASE/target/measured" "$HOME_DIR/release"
-    everyday_beside release 'the release' "$RELEASE_TURNS" "$3" "$4" instant
+    everyday_beside 'selaras release' 'Selaras,the release' "$RELEASE_TURNS" "$3" "$4" instant
     stop_program "$HOME_DIR/release.program"
     release_down
   fi
   everyday_warm_up "$1" $(((EVERYDAY_WARM_UP + 4) / 5)) "$3" "$4"
-  everyday_beside "$1" "$2" "$EVERYDAY_TURNS" "$3" "$4" instant
-  everyday_beside "$1" "$2" "$SLOW_TURNS" $SLOW_RATE $SLOW_HANDLERS slow
+  everyday_beside "selaras $1" "Selaras,$2" "$EVERYDAY_TURNS" "$3" "$4" instant
+  everyday_beside "selaras $1" "Selaras,$2" "$SLOW_TURNS" $SLOW_RATE $SLOW_HANDLERS slow
 }

@@ -12,29 +12,37 @@ own_archive() {
 
 # The environment would override the settings that init has written.
 installed() { # NAME NODE ARGUMENT...: replaces this shell with bin/selaras
-  exec env -u HTTP_PORT -u RAFT_PORT -u REDIS_PORT -u REDIS_FAILOVER -u SELARAS_HOME SELARAS_RECORD=no \
+  on_machine "$2" env -u HTTP_PORT -u RAFT_PORT -u REDIS_PORT -u REDIS_FAILOVER -u SELARAS_HOME SELARAS_RECORD=no \
     SELARAS_CONF="$HOME_DIR/$1/node-$2/selaras.conf" SELARAS_DATA="$HOME_DIR/$1/data-$2" \
     "$HOME_DIR/$1.release/bin/selaras" "${@:3}"
 }
 
 installed_up() { # NAME ARCHIVE
-  local home=$HOME_DIR/$1 n process
+  local home=$HOME_DIR/$1 n
   mkdir "$home.release"
   tar xzf "$2" -C "$home.release" --strip-components 1
-  "$home.release/bin/selaras" init --nodes 127.0.0.1,127.0.0.1,127.0.0.1 --out "$home" --http-port "$HTTP_PORT" \
+  "$home.release/bin/selaras" init --nodes "$(for_machines "$NODES" address_of)" --out "$home" --http-port "$HTTP_PORT" \
     --https-port $((HTTP_PORT + HTTPS_SHIFT)) --raft-port "$RAFT_PORT" --redis-port "$REDIS_PORT" >"$home.log" 2>&1 ||
     fail "$(<"$home.log")"
   for n in $NODES; do
     installed "$1" "$n" run >"$home/log-$n" 2>&1 &
     echo $! >>"$home/services"
   done
-  (installed "$1" 1 wait-ready --timeout 5m >&2)
-  for n in $NODES; do
-    for process in "$home/data-$n"/*.pid; do     # where processor_micros looks for them
-      mkdir -p "$home/$(basename "$process" .pid)-$n"
-      ln -s "$process" "$home/$(basename "$process" .pid)-$n/pid"
-    done
+  (installed "$1" 1 wait-ready --timeout 5m >&2) || fail "$1 has not started: $(tail -n 15 "$home"/log-*)"
+  for n in $NODES; do list_processes "$home" "$n"; done
+}
+
+list_processes() { # HOME NODE: puts their ids where the measurements look for them
+  local process file
+  for process in node redis; do
+    mkdir -p "$1/$process-$2"
+    ln -s "$1/data-$2/$process.pid" "$1/$process-$2/pid"
   done
+  for file in "$1/data-$2"/*/keeper.pid; do      # names the keeper's parent; release 0.8 has no keeper
+    process=$(pgrep -P "$(cat "$file")") || continue
+    mkdir "$1/redis-keeper-$2"
+    echo "$process" >"$1/redis-keeper-$2/pid"
+  done 2>/dev/null
 }
 
 installed_down() { # NAME
@@ -45,12 +53,32 @@ installed_down() { # NAME
   wait "${services[@]}"
 }
 
-installed_url() { echo "https://127.0.0.1:$((HTTP_PORT + HTTPS_SHIFT + $1 - 1))"; } # NODE
-installed_urls() { echo "$(installed_url 1),$(installed_url 2),$(installed_url 3)"; }
+installed_address() { # NODE FIRST_PORT: init counts the ports up if the nodes share an address
+  if [ -n "${CLOUD_DIR:-}" ]; then echo "$(address_of "$1"):$2"; else echo "127.0.0.1:$(($2 + $1 - 1))"; fi
+}
+installed_url() { echo "https://$(installed_address "$1" $((HTTP_PORT + HTTPS_SHIFT)))"; } # NODE
+installed_urls() { for_machines "$NODES" installed_url; }
 
-installed_status() { # NAME FIELD: the first value of that field of /status
-  curl -sf -m 20 --oauth2-bearer "$(<"$HOME_DIR/$1/operator.token")" "$(selaras_url 1)/status" |
+installed_status() { # NAME FIELD [NODE]: the first value of that field of /status
+  curl -sf -m 20 --cacert "$HOME_DIR/$1/ca.crt" --oauth2-bearer "$(<"$HOME_DIR/$1/operator.token")" \
+    "$(installed_url "${3:-1}")/status" |
     grep -o "\"$2\":[^,}]*" | sed -n '1{s/^[^:]*://;s/"//g;p}'
+}
+
+installed_leader() { CLUSTER=$1 leader raft; } # NAME: the node that leads
+installed_master() { CLUSTER=$1 leader redis; } # NAME: the node beside the Redis master
+raft_leads() { [ "$(installed_status "$CLUSTER" role "$1")" = leader ]; }
+redis_leads() { [ "$(installed_status "$CLUSTER" master)" = "$(installed_address "$1" "$REDIS_PORT")" ]; }
+
+installed_redis() { # NAME NODE COMMAND...
+  REDISCLI_AUTH=$(<"$HOME_DIR/$1/node-$2/redis.password") timeout 10 redis-cli --cacert "$HOME_DIR/$1/ca.crt" \
+    -u "rediss://$(installed_address "$2" "$REDIS_PORT")" "${@:3}"
+}
+
+trust_installed() { # NAME: sets TRUST to the options with which a JVM trusts its CA
+  "$JAVA_HOME/bin/keytool" -importcert -noprompt -file "$HOME_DIR/$1/ca.crt" -keystore "$HOME_DIR/trust" -storepass public
+  # shellcheck disable=SC2034 # for the caller
+  TRUST=("-Djavax.net.ssl.trustStore=$HOME_DIR/trust" -Djavax.net.ssl.trustStorePassword=public)
 }
 
 with_credentials() { # NAME COMMAND...: for the programs that it starts, with the token of ROLE (app)

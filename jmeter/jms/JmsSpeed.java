@@ -7,6 +7,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -26,31 +27,25 @@ final class JmsSpeed implements MessageLoads.Broker {
     var factory =
         (ConnectionFactory)
             Class.forName(arguments[0]).getConstructor(String.class).newInstance(arguments[1]);
-    setFromEnvironment(factory, "setToken", "SELARAS_TOKEN");
-    setFromEnvironment(factory, "setAuthority", "SELARAS_AUTHORITY");
+    serve(factory, Map.of());
+  }
+
+  static void serve(ConnectionFactory factory, Map<String, CallLoads.Call> calls) throws Exception {
     // with a connection that stays open, the provider keeps its threads and its server
     JMSContext lasting = factory.createContext();
     try (lasting) {
-      MessageLoads.serve(new JmsSpeed(factory));
-    }
-  }
-
-  private static void setFromEnvironment(ConnectionFactory factory, String setter, String variable)
-      throws ReflectiveOperationException {
-    String value = System.getenv(variable);
-    if (value != null && factory.getClass().getName().startsWith("selaras.")) {
-      factory.getClass().getMethod(setter, String.class).invoke(factory, value);
+      CallLoads.serve(calls, MessageLoads.on(new JmsSpeed(factory)));
     }
   }
 
   @Override
-  public MessageLoads.Step sender(int atOnce) {
+  public MessageLoads.Step sender(String text, int atOnce) {
     JMSContext context =
         open(atOnce > 1 ? JMSContext.SESSION_TRANSACTED : JMSContext.AUTO_ACKNOWLEDGE);
     Destination queue = context.createQueue("speed");
     return () -> {
       for (int i = 0; i < atOnce; i++) {
-        context.createProducer().send(queue, MessageLoads.TEXT);
+        context.createProducer().send(queue, text);
       }
       if (atOnce > 1) {
         context.commit();

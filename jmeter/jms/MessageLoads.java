@@ -1,11 +1,6 @@
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -15,17 +10,19 @@ import java.util.function.Consumer;
  * a load, a number of sessions and a number of seconds, and gets one line with the messages a
  * second and their number. Each session has its own connection.
  *
- * <p>The load is {@code send}, {@code transact} (sends 100 at a time), {@code listen} (takes a
- * backlog), {@code topic} (one publisher, and a durable subscriber for each session) or {@code
- * request} (each request waits for its reply). The program ends with an error if a message does not
- * arrive. Lines that start with {@code everyday} are for {@link EverydayLoad}.
+ * <p>The load is {@code send}, {@code large} (sends 256 KB), {@code transact} (sends 100 at a
+ * time), {@code listen} (takes a backlog), {@code topic} (one publisher, and a durable subscriber
+ * for each session) or {@code request} (each request waits for its reply). The program ends with an
+ * error if a message does not arrive. Lines that start with {@code everyday} are for {@link
+ * EverydayLoad}.
  */
 final class MessageLoads {
   static final String TEXT = "message ".repeat(128);
   static final long MAX_WAIT_SECONDS = 120;
 
   private static final int AT_A_TIME = 100;
-  private static final int BACKLOG = 30_000;
+  private static final int BACKLOG = Integer.getInteger("backlog", 30_000);
+  private static final String LARGE_TEXT = TEXT.repeat(256);
 
   /** Something that a load repeats. */
   interface Step {
@@ -40,7 +37,7 @@ final class MessageLoads {
   /** The sessions of one load. Each step returns when the broker has confirmed it. */
   interface Broker {
     /** Returns a step that sends messages to the queue. */
-    Step sender(int atOnce) throws Exception;
+    Step sender(String text, int atOnce) throws Exception;
 
     /** Adds a listener to the queue, and returns a step that starts it. */
     Step listener(Consumer<String> onText) throws Exception;
@@ -62,45 +59,41 @@ final class MessageLoads {
   }
 
   private final Broker broker;
+  private final String body;
   private final long nanos;
   private final LongAdder arrived = new LongAdder();
   private int counted;
 
-  private MessageLoads(Broker broker, long nanos) {
+  private MessageLoads(Broker broker, String body, long nanos) {
     this.broker = broker;
+    this.body = body;
     this.nanos = nanos;
   }
 
-  /** Answers the lines of the input, until it ends. */
-  static void serve(Broker broker) throws Exception {
-    // the threads of a client would keep a program alive that has failed
-    Thread.currentThread()
-        .setUncaughtExceptionHandler(
-            (thread, failure) -> {
-              failure.printStackTrace();
-              System.exit(1);
-            });
+  static CallLoads.OtherLoads on(Broker broker) {
     EverydayLoad everyday = new EverydayLoad(broker);
-    BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
-    for (String line; (line = input.readLine()) != null; ) {
-      String[] words = line.split(" ");
-      if (words[0].equals("everyday")) {
-        System.out.println(everyday.respond(words[1], List.of(words).subList(2, words.length)));
-        continue;
-      }
-      var turn = new MessageLoads(broker, TimeUnit.SECONDS.toNanos(Long.parseLong(words[2])));
-      try {
-        double rate = turn.rate(words[0], Integer.parseInt(words[1]));
-        System.out.printf("%.0f %d%n", rate, turn.counted);
-      } finally {
-        broker.closeSessions();
-      }
+    return words ->
+        words.get(0).equals("everyday")
+            ? everyday.respond(words.get(1), words.subList(2, words.size()))
+            : measure(
+                broker, words.get(0), Integer.parseInt(words.get(1)), Long.parseLong(words.get(2)));
+  }
+
+  private static String measure(Broker broker, String load, int sessions, long seconds)
+      throws Exception {
+    String body = load.equals("large") ? LARGE_TEXT : TEXT;
+    var turn = new MessageLoads(broker, body, TimeUnit.SECONDS.toNanos(seconds));
+    try {
+      double rate = turn.rate(load, sessions);
+      return CallLoads.response(rate, turn.counted);
+    } finally {
+      broker.closeSessions();
     }
   }
 
   private double rate(String load, int sessions) throws Exception {
     return switch (load) {
-      case "send" -> send(sessions, 1);
+      case "send", "large" -> send(sessions, 1);
       case "transact" -> send(sessions, AT_A_TIME);
       case "listen" -> listen(sessions);
       case "topic" -> publish(sessions);
@@ -112,23 +105,18 @@ final class MessageLoads {
   private double send(int sessions, int atOnce) throws Exception {
     List<Callable<Integer>> senders = new ArrayList<>();
     for (int i = 0; i < sessions; i++) {
-      Step sender = broker.sender(atOnce);
+      Step sender = broker.sender(body, atOnce);
       senders.add(() -> repeat(sender) * atOnce);
     }
-    int sent = 0;
     long begun = System.nanoTime();
-    try (ExecutorService threads = Executors.newFixedThreadPool(sessions)) {
-      for (Future<Integer> count : threads.invokeAll(senders)) {
-        sent += count.get();
-      }
-    }
+    int sent = CallLoads.sumInParallel(senders);
     double rate = perSecond(sent, begun);
     take(1, sent);
     return rate;
   }
 
   private double listen(int sessions) throws Exception {
-    Step sender = broker.sender(AT_A_TIME);
+    Step sender = broker.sender(body, AT_A_TIME);
     for (int sent = 0; sent < BACKLOG; sent += AT_A_TIME) {
       sender.run();
     }
@@ -169,7 +157,7 @@ final class MessageLoads {
   }
 
   private void count(String text) {
-    if (TEXT.equals(text)) {
+    if (body.equals(text)) {
       arrived.increment();
     }
   }

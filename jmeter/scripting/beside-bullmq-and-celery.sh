@@ -46,7 +46,7 @@ peer_up() {
     --dir "$HOME_DIR/peer/redis" --daemonize yes --pidfile "$HOME_DIR/peer/redis/pid" >&2
 }
 peer_down() { [ ! -s "$HOME_DIR/peer/redis/pid" ] || kill "$(cat "$HOME_DIR/peer/redis/pid")"; }
-peer_redis_ports() { echo $PEER_PORT; }
+peer_redis_servers() { echo $PEER_PORT; }
 
 run() { ask "$2" 120 "$1 $SECONDS_EACH"; } # LOAD PROGRAM: messages a second, and the program's µs for each
 
