@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The main benchmark: Selaras as `selaras init` installs it, beside RabbitMQ's quorum queues, etcd, and optionally
 # another build. Each has three servers on the simulated machines of cloud.sh, uses TLS on every connection, and
-# confirms a write when two servers have it on disk. README.md#the-main-benchmark has the method. The tables are on
+# confirms a write when two servers have it on disk. jmeter/README.md has the method. The tables are on
 # stdout, and each turn's rate is on stderr.
 #
 # shellcheck source-path=SCRIPTDIR
