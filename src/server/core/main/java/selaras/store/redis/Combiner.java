@@ -15,7 +15,6 @@ import java.util.concurrent.locks.LockSupport;
 import selaras.async.BatchRunner;
 import selaras.async.CallBatch;
 import selaras.async.Futures;
-import selaras.store.scheduling.Bursts;
 import selaras.store.scheduling.CallCosts;
 import selaras.store.scheduling.FairQueue;
 import selaras.store.scheduling.Flow;
@@ -23,8 +22,7 @@ import selaras.store.scheduling.Flow;
 /**
  * Combines the calls of many threads into batches. Calls that arrive while no further batch may
  * start wait, and one thread then runs all of them as the next batch. A call that arrives alone
- * does not wait, except among {@link Bursts}. The technique is flat combining (Hendler, Incze,
- * Shavit, Tzafrir, SPAA 2010).
+ * does not wait. The technique is flat combining (Hendler, Incze, Shavit, Tzafrir, SPAA 2010).
  *
  * <p>Thread-safe. A {@link FairQueue} chooses the calls of a batch, which run in the order of their
  * arrival. If a batch fails, each of its calls fails with the same exception.
@@ -56,7 +54,6 @@ abstract class Combiner<C, R> {
       new FairQueue<>(call -> flowOf(call.what), call -> call.isDropped() ? 0 : costOf(call.what));
   private final AtomicInteger asyncWaiting = new AtomicInteger();
   private final AtomicInteger failedBatches = new AtomicInteger();
-  private final Bursts bursts = new Bursts();
   private final CallBatch.Store<Asked<C, R>> store = this::execute;
 
   private record Asked<C, R>(C what, Duration timeout, CompletableFuture<R> result) {
@@ -93,7 +90,7 @@ abstract class Combiner<C, R> {
    */
   R run(C what, Duration timeout) throws TimeoutException {
     Call call = new Call(new Asked<>(what, timeout), true, new Object());
-    enqueue(List.of(call));
+    waiting.addAll(List.of(call));
     boolean interrupted = false;
     try {
       while (!call.result.isDone()) {
@@ -140,7 +137,7 @@ abstract class Combiner<C, R> {
       return;
     }
     Object owner = runner.isPresent() ? runner.get() : new Object();
-    enqueue(all.stream().map(it -> new Call(it, false, owner)).toList());
+    waiting.addAll(all.stream().map(it -> new Call(it, false, owner)).toList());
     if (batches.availablePermits() > 0) { // or else a batch in flight wakes them when it ends
       runner.ifPresentOrElse(it -> it.execute(() -> runNextIfFree(it)), () -> runNextIfFree(owner));
     }
@@ -151,11 +148,6 @@ abstract class Combiner<C, R> {
         .whenComplete(
             (with, failure) ->
                 CallBatch.later(() -> Futures.end(asked.result, with, failure), Runnable::run));
-  }
-
-  private void enqueue(List<Call> calls) {
-    bursts.arrived(System.nanoTime());
-    waiting.addAll(calls);
   }
 
   /** Does the same as {@link #run}, and returns the outcome as a completed future. */
@@ -180,7 +172,6 @@ abstract class Combiner<C, R> {
   private void carryOutNext(Object owner) {
     List<Call> calls;
     try {
-      waiting.peek().ifPresent(this::awaitEndOfBurst);
       calls = next();
       if (!calls.isEmpty()) {
         carryOut(calls);
@@ -190,14 +181,6 @@ abstract class Combiner<C, R> {
       wakeFirst();
     }
     reply(calls, owner);
-  }
-
-  private void awaitEndOfBurst(Call first) {
-    long nanos;
-    while (waiting.size() < batchMax
-        && (nanos = bursts.hold(first.arrivedAt, System.nanoTime())) > 0) {
-      LockSupport.parkNanos(this, nanos);
-    }
   }
 
   private List<Call> next() {
@@ -219,7 +202,6 @@ abstract class Combiner<C, R> {
   }
 
   private void carryOut(List<Call> calls) {
-    long start = System.nanoTime();
     try {
       var results = runBatch(calls.stream().map(call -> call.what).toList()).iterator();
       calls.forEach(call -> call.value = results.next());
@@ -227,7 +209,6 @@ abstract class Combiner<C, R> {
       failedBatches.incrementAndGet();
       calls.forEach(call -> call.failure = e);
     }
-    bursts.tripTook(System.nanoTime() - start);
   }
 
   private void reply(List<Call> calls, Object owner) {
