@@ -11,6 +11,7 @@ import selaras.queue.HiddenQueue;
 import selaras.queue.Partition;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueBusyException;
+import selaras.store.Polling;
 import selaras.store.outage.Sweep;
 import selaras.temporary.TemporaryName;
 
@@ -49,7 +50,7 @@ public final class QueueHistory {
         () ->
             Sweep.each(
                 owned.get().stream().filter(QueueHistory::isSampled).toList(),
-                it -> sample(it, admin));
+                it -> Polling.run(() -> sample(it, admin)));
     RepeatedTask.every(interval, "the history of queues", round, timer);
   }
 

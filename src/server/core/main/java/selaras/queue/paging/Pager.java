@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import selaras.async.RepeatedTask;
 import selaras.async.ReportedFailure;
 import selaras.queue.Partition;
+import selaras.store.Polling;
 import selaras.store.StoreUnavailableException;
 
 /**
@@ -66,7 +67,8 @@ public final class Pager implements AutoCloseable {
   }
 
   public void start(Duration interval) {
-    RepeatedTask.every(interval, "the search for deep queues", this::lookAtAll, threads);
+    RepeatedTask.every(
+        interval, "the search for deep queues", () -> Polling.run(this::lookAtAll), threads);
     RepeatedTask.every(
         interval.multipliedBy(LOOKS_PER_DISSOLVING),
         "the merging of thin pages",

@@ -107,13 +107,22 @@ public final class RedisMessageMoves implements MoveTasks, MessageMover {
     RepeatedTask.every(
         interval,
         "the move of dead letters",
-        () -> Polling.run(() -> Sweep.each(owned.get(), this::moveAllDeadLetters)),
+        () -> Polling.run(() -> Sweep.each(owned.get(), this::moveAnyDeadLetters)),
         timer);
     RepeatedTask.every(
         interval,
         "the move of messages",
         () -> continueTasks(it -> owned.get().contains(it)),
         timer);
+  }
+
+  /** Looks first, since an expired definition would take a durable round trip for each queue. */
+  private void moveAnyDeadLetters(Partition from) {
+    boolean mayHaveTarget =
+        catalog.lastKnown(from.queue()).map(it -> it.deadLetterQueue().isPresent()).orElse(true);
+    if (mayHaveTarget && store.call(redis -> redis.exists(PartitionKeys.part(from, "dead")))) {
+      moveAllDeadLetters(from);
+    }
   }
 
   void moveAllDeadLetters(Partition from) {
