@@ -129,15 +129,23 @@ public final class CallBatch {
 
   /** Passes on all that is pending, at the end of the work or because its thread blocks. */
   void drain(Executor executor) {
-    for (Runnable task = next(runner); task != null; task = next(runner)) {
-      executor.execute(task);
-    }
+    passOn(runner, executor);
   }
 
   /** Does the same without the runner, whose threads could otherwise all wait for each other. */
   void finishHere() {
-    for (Runnable task; (task = next(Optional.empty())) != null; ) {
-      task.run();
+    passOn(Optional.empty(), Runnable::run);
+  }
+
+  /** A task that throws must not strand the rest, which may belong to other callers. */
+  private void passOn(Optional<BatchRunner> executedBy, Executor executor) {
+    for (Runnable task = next(executedBy); task != null; task = next(executedBy)) {
+      try {
+        executor.execute(task);
+      } catch (RuntimeException | Error e) {
+        passOn(executedBy, executor);
+        throw e;
+      }
     }
   }
 

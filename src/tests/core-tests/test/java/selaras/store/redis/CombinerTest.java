@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import selaras.async.BatchRunner;
+import selaras.async.CallBatch;
 import selaras.async.Futures;
 import selaras.store.scheduling.CallCosts;
 import selaras.store.scheduling.Flow;
@@ -302,6 +303,23 @@ class CombinerTest {
 
       assertThat(second).succeedsWithin(LONG).isEqualTo(4);
     }
+  }
+
+  @Test
+  void include_withAStepThatThrows_stillExecutesTheCalls() {
+    firstMayEnd.countDown();
+    Runnable broken =
+        () -> {
+          throw new IllegalStateException("broken");
+        };
+    Runnable work =
+        () -> {
+          begin(answering(), 1);
+          CallBatch.later(broken, threads);
+        };
+
+    assertThatThrownBy(() -> CallBatch.include(work)).hasMessage("broken");
+    assertThat(batches).containsExactly(List.of(1));
   }
 
   private Combiner<Integer, Integer> answering() {
