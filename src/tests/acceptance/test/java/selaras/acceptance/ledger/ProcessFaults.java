@@ -52,12 +52,10 @@ final class ProcessFaults {
     return Strike.lossOfMachine(scene.name(victim));
   }
 
-  /** The other nodes must take over both tasks before their owner returns. */
+  /** The master's node forwards. Others must take over both tasks before their owner returns. */
   static Strike killForwarderAndScheduler(Scene scene) {
     List<Machine> owners =
-        Stream.of(
-                nodeThat(scene, FeatureWorkload::forwardsTheTopic),
-                nodeThat(scene, FeatureWorkload::runsTheSchedules))
+        Stream.of(scene.master(), nodeThat(scene, FeatureWorkload::runsTheSchedules))
             .distinct()
             .toList();
     for (Machine owner : owners) {

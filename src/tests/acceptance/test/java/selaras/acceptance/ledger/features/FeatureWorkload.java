@@ -39,11 +39,6 @@ public final class FeatureWorkload implements AutoCloseable {
     all.forEach(it -> it.start(producers, consumers));
   }
 
-  public static boolean forwardsTheTopic(Scrape node) {
-    return node.series().stream()
-        .anyMatch(it -> it.contains("topic=\"" + TopicTraffic.TOPIC + "\""));
-  }
-
   public static boolean runsTheSchedules(Scrape node) {
     return node.value("selaras_schedules") > 0;
   }

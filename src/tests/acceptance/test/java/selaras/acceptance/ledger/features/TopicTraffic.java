@@ -20,7 +20,7 @@ import selaras.testing.Eventually;
 /** Publishes to five subscriptions. No copy may be lost, stored twice or out of order. */
 final class TopicTraffic implements FeatureTraffic {
   /** This name hashes to the node that runs the schedules, so that one kill hits both. */
-  static final String TOPIC = "counts";
+  private static final String TOPIC = "counts";
 
   private static final List<String> KEYS = List.of("a", "b", "c", "d");
   private static final List<String> QUEUES =
