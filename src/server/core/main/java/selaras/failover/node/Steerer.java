@@ -78,11 +78,11 @@ final class Steerer implements AutoCloseable {
       return Optional.of(state);
     } catch (RuntimeException e) {
       release(server);
-      boolean isRepeated = String.valueOf(e.getMessage()).equals(failures.get(server));
-      if (!isRepeated) {
-        failures.put(server, String.valueOf(e.getMessage()));
+      String earlier = failures.put(server, String.valueOf(e.getMessage()));
+      if (!String.valueOf(e.getMessage()).equals(earlier)) {
         LOG.log(Level.INFO, "Redis at {0} was not steered: {1}", server, e.getMessage());
-      } else if (step instanceof Step.Hold) {
+      }
+      if (earlier != null && step instanceof Step.Hold) {
         lookout.reconnect(server);
       }
       return Optional.empty();
