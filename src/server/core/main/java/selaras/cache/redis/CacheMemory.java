@@ -41,8 +41,24 @@ public final class CacheMemory {
   }
 
   Optional<MemoryRefusal> admit(Put put) {
-    long bytes = BYTES_PER_ENTRY + (long) put.key().length() + put.value().length();
-    return policy.admit(Account.CACHE, put.owner(), Map.of(masterOf(put), bytes));
+    return policy.admit(Account.CACHE, put.owner(), Map.of(masterOf(put), bytesOf(put)));
+  }
+
+  /**
+   * Evicts in exchange for an admitted recomputable value, if Redis is over half full and {@link
+   * #shrink} would do so anyway. By then, such values could have put the queues under pressure.
+   */
+  Optional<CompletableFuture<Boolean>> evictAheadOf(Put put) {
+    if (!put.isRecomputable()) {
+      return Optional.empty();
+    }
+    return Optional.of(policy.on(masterOf(put)))
+        .filter(master -> master.spareBytes() < 0 && excessOn(master) > 0)
+        .map(any -> makeSpace(put, bytesOf(put)));
+  }
+
+  private static long bytesOf(Put put) {
+    return BYTES_PER_ENTRY + (long) put.key().length() + put.value().length();
   }
 
   private String masterOf(Put put) {

@@ -119,6 +119,14 @@ public final class RedisOrigin implements Origin, AutoCloseable {
     return memory
         .admit(put)
         .map(refusal -> writeWhenFull(call, put, refusal))
+        .orElseGet(() -> writeAdmitted(call, put));
+  }
+
+  private CompletableFuture<Answer> writeAdmitted(ScriptCall call, Put put) {
+    return memory
+        .evictAheadOf(put)
+        .map(eviction -> eviction.exceptionally(failure -> false))
+        .map(eviction -> eviction.thenComposeAsync(any -> send(call, put), scripts.callbacks()))
         .orElseGet(() -> send(call, put));
   }
 

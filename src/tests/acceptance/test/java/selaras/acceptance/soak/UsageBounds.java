@@ -11,7 +11,7 @@ record UsageBounds(int roundsPerStage, long redisBytes) {
   /** An acquisition and a release with the shop's long names. */
   private static final int LOG_BYTES_PER_LOCK = 620;
 
-  /** A healthy heap still grows by about 11 MB in the second half of the short form. */
+  /** In the short form, the cache of recently read pages is still filling, by about 11 MB. */
   private static final int HEAP_GROWTH = 14 << 20;
 
   /**

@@ -149,6 +149,18 @@ class CacheMemoryIT {
   }
 
   @Test
+  void recomputableValues_besideLargeQueues_causeNoPressureBetweenTwoSweeps() {
+    for (int i = 0; usedBytes() < MAX_BYTES * 4 / 10; i++) {
+      direct.set("queue-" + i, VALUE);
+    }
+
+    load(300, Owner.NOBODY);
+
+    assertThat(policy.overview().isUnderPressure()).isFalse();
+    assertThat(keys("loaded:")).hasSizeGreaterThan(20);
+  }
+
+  @Test
   void principalOverItsShare_evictsOnlyItsOwnValues() {
     load(10, SHOP);
     load(400, BILLING);
