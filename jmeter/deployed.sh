@@ -21,12 +21,12 @@ environment (default)
   LOADS             ($USUAL_LOADS)
                     also: $MORE_LOADS
   TURNS (5)         how often each load is measured
-  SECONDS_EACH (1)  how long a turn lasts; three times as long for everyday, and six times for slow
+  SECONDS_EACH (2)  how long a turn lasts; three times as long for everyday, and six times for slow
   WARM_UP (8)       how many passes over all loads come before, since the code has to be compiled
   BACKLOG (10000)   how many messages the listeners drain in a turn
   ACK_EVERY (100)   how many of them RabbitMQ's listeners acknowledge together
-  CONNECT (all)     clients get the addresses of all machines; leader: only that of the leader or the Redis master
-  PEER_CONNECT      the same for RabbitMQ and etcd alone (CONNECT)
+  CONNECT (all)     Selaras's clients get all addresses; leader: only that of the leader or the Redis master
+  PEER_CONNECT (leader)  the same for RabbitMQ and etcd, whose clients do not look for the leader
   SYNC_MS (2)  ROUND_TRIP_MS (1)  the simulated delays
   MACHINES (cloud)  loopback: everything on 127.0.0.1 without delays, which needs no root but counts no syncs
   HTTP_PORT (8101)  RAFT_PORT (9101)  REDIS_PORT (6399)  EPMD_PORT (5770)  ETCD_PORT (23791): the first of each
@@ -34,8 +34,8 @@ EOF
 }
 
 if [ -n "${QUICK:-}" ]; then WARM_UP=1 TURNS=2; fi
-: "${BASELINE:=}" "${PEERS:=yes}" "${LOADS:=$USUAL_LOADS}" "${TURNS:=5}" "${SECONDS_EACH:=1}" "${WARM_UP:=8}"
-: "${BACKLOG:=10000}" "${ACK_EVERY:=100}" "${CONNECT:=all}" "${PEER_CONNECT:=$CONNECT}" "${MACHINES:=cloud}"
+: "${BASELINE:=}" "${PEERS:=yes}" "${LOADS:=$USUAL_LOADS}" "${TURNS:=5}" "${SECONDS_EACH:=2}" "${WARM_UP:=8}"
+: "${BACKLOG:=10000}" "${ACK_EVERY:=100}" "${CONNECT:=all}" "${PEER_CONNECT:=leader}" "${MACHINES:=cloud}"
 EVERYDAY_RATE=200
 
 . "$(dirname "${BASH_SOURCE[0]}")/common/beside.sh"

@@ -1,4 +1,5 @@
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -21,6 +22,9 @@ final class EverydayLoad {
 
   /** A send blocks, so it takes several sessions to keep a slow one from delaying the next. */
   private static final int SENDERS = 8;
+
+  /** These create the queue before the first turn, and let a new consumer begin to prefetch. */
+  private static final int FIRST_MESSAGES = 20;
 
   private static final long LATE_DUPLICATES_MILLIS = 300;
   private static final double NANOS_PER_MILLI = 1e6;
@@ -55,7 +59,7 @@ final class EverydayLoad {
     for (int i = 0; i < SENDERS; i++) {
       senders.add(broker.textSender(QUEUE));
     }
-    return play(List.of("0,0")); // creates the queue before the first turn
+    return play(Collections.nCopies(FIRST_MESSAGES, "0,0"));
   }
 
   private String play(List<String> words) throws Exception {
