@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import selaras.client.http.routing.Spreading;
 
 /**
  * Finds the node that serves a call without a further network hop: the leader for locks, and the

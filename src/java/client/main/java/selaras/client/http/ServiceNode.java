@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import selaras.client.http.routing.Cooldown;
 import selaras.client.http.socket.Address;
 import selaras.client.http.wire.Lane;
 

@@ -1,4 +1,4 @@
-package selaras.client.http;
+package selaras.client.http.routing;
 
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * and only until the machine has recovered. They return only when all machines are calm, since the
  * master's may be calm just because they have left. Not thread-safe.
  */
-final class Spreading {
+public final class Spreading {
   private static final int SATURATED_PERCENT = 85;
   private static final int CALM_PERCENT = 50;
 
@@ -25,12 +25,12 @@ final class Spreading {
   /** How many more observations in a row must call for a change, or 0 before the first. */
   private int remaining;
 
-  boolean isOn() {
+  public boolean isOn() {
     return isOn;
   }
 
   /** Takes the CPU usage of the master's machine and of all machines, in percent. */
-  void observe(long master, List<Long> all) {
+  public void observe(long master, List<Long> all) {
     boolean callsForChange =
         isOn
             ? all.stream().allMatch(it -> it < CALM_PERCENT)

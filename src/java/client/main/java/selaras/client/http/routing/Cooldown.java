@@ -1,4 +1,4 @@
-package selaras.client.http;
+package selaras.client.http.routing;
 
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * node fails again soon. A success does not end it, since a node may fail only some calls, or only
  * under load. Safe for use by many threads.
  */
-final class Cooldown {
+public final class Cooldown {
   private static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(160);
   private static final long RELAPSE_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -16,11 +16,11 @@ final class Cooldown {
   private volatile long length;
   private volatile long end;
 
-  boolean isOver(long now) {
+  public boolean isOver(long now) {
     return length == 0 || now - end >= 0;
   }
 
-  synchronized void begin(long now) {
+  public synchronized void begin(long now) {
     if (isOver(now)) {
       boolean isRelapse = length > 0 && now - end < RELAPSE_NANOS;
       long next = isRelapse ? Math.min(2 * length, LONGEST_NANOS) : FIRST_NANOS;

@@ -1,4 +1,4 @@
-package selaras.client.http;
+package selaras.client.http.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
