@@ -25,7 +25,9 @@ import selaras.store.Polling;
  */
 public final class Forwarders implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Forwarders.class.getName());
-  private static final int THREADS = 8;
+
+  /** One node may forward for the whole cluster. */
+  private static final int THREADS = 16;
 
   private final TopicLog log;
   private final CopyRule.Factory rules;

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import selaras.async.CallBatch;
@@ -34,12 +35,16 @@ public final class RedisTopicLog implements TopicLog {
 
   private static final LuaScript SIFT = LuaScript.load("topic/sift").alsoWhenFull().expendable();
 
+  /** A step that waits for a send blocks its thread, which other topics may need. */
+  private static final int MAX_RIDERS = 4;
+
   private final RedisStore store;
   private final TopicCatalog catalog;
   private final TemporaryCatalog temporaries;
   private final TopicQueues queues;
   private final Consumer<String> copiesComing;
   private final Piggyback piggyback;
+  private final Semaphore riders;
   private final boolean mayWait;
 
   /** Creates a log that shares its round trips with neither publishers nor consumers. */
@@ -53,7 +58,7 @@ public final class RedisTopicLog implements TopicLog {
    */
   public RedisTopicLog(
       RedisStore store, TopicQueues queues, Consumer<String> copiesComing, Piggyback piggyback) {
-    this(store, queues, copiesComing, piggyback, false);
+    this(store, queues, copiesComing, piggyback, new Semaphore(MAX_RIDERS), false);
   }
 
   private RedisTopicLog(
@@ -61,6 +66,7 @@ public final class RedisTopicLog implements TopicLog {
       TopicQueues queues,
       Consumer<String> copiesComing,
       Piggyback piggyback,
+      Semaphore riders,
       boolean mayWait) {
     this.store = store;
     this.catalog = new TopicCatalog(store);
@@ -68,17 +74,25 @@ public final class RedisTopicLog implements TopicLog {
     this.queues = queues;
     this.copiesComing = copiesComing;
     this.piggyback = piggyback;
+    this.riders = riders;
     this.mayWait = mayWait;
   }
 
   @Override
   public TopicLog unhurried() {
-    return new RedisTopicLog(store, queues, copiesComing, piggyback, true);
+    return new RedisTopicLog(store, queues, copiesComing, piggyback, riders, true);
   }
 
   /** The periodic look at an idle topic costs no sync, so waiting would gain nothing. */
   private <T> T run(Supplier<CompletableFuture<T>> step) {
-    return Futures.await(mayWait && !Polling.isActive() ? piggyback.ride(step) : step.get());
+    if (!mayWait || Polling.isActive() || !riders.tryAcquire()) {
+      return Futures.await(step.get());
+    }
+    try {
+      return Futures.await(piggyback.ride(step));
+    } finally {
+      riders.release();
+    }
   }
 
   @Override

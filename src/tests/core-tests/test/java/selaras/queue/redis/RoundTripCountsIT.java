@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
@@ -85,12 +86,10 @@ class RoundTripCountsIT {
   private final RedisTopics topics =
       new RedisTopics(
           queues.store, queues.work, copies, new TopicLimits(2, 5), PrincipalShare.WHOLE);
+  private final RedisTopicLog log =
+      new RedisTopicLog(queues.store, copies, node.longPolls::messagesComing, piggyback);
   private final Forwarder forwarder =
-      new Forwarder(
-          TOPIC,
-          new RedisTopicLog(queues.store, copies, node.longPolls::messagesComing, piggyback),
-          CopyRule.Factory.BY_FILTER,
-          nanos::get);
+      new Forwarder(TOPIC, log, CopyRule.Factory.BY_FILTER, nanos::get);
 
   @AfterEach
   void close() {
@@ -185,6 +184,22 @@ class RoundTripCountsIT {
     assertThat(get(round)).isTrue();
     assertThat(readers).extracting(WaitingNode::body).containsOnly("1");
     assertThat(get(round())).isFalse();
+  }
+
+  @Test
+  void manyForwarders_doNotAllWaitForAPublisher() {
+    waitingSubscribers();
+    publish("1");
+    publish("2");
+    Runnable step = () -> log.unhurried().advance(TOPIC, List.of());
+
+    var steps =
+        Stream.generate(() -> CompletableFuture.runAsync(step, Thread::startVirtualThread))
+            .limit(10)
+            .toList();
+
+    Eventually.holds(
+        "all but four have run", () -> steps.stream().filter(it -> !it.isDone()).count() == 4);
   }
 
   @Test
