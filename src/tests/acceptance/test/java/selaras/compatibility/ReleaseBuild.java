@@ -42,31 +42,41 @@ public enum ReleaseBuild {
         run(Path.of(""), List.of("git", "cat-file", "-e", commit + "^{commit}")) == 0;
     assumeTrue(isInHistory, "this clone has no history to build the release from");
     Path home = Path.of("target", "build-of-" + commit).toAbsolutePath();
-    Path built = home.resolve("built");
-    try (FileChannel lock = FileChannel.open(Path.of(home + ".lock"), CREATE, WRITE)) {
-      lock.lock(); // against the tests of another JVM, until it is closed
-      if (!Files.exists(built)) {
-        Files.createDirectories(home);
-        must(Path.of(""), "sh", "-c", "git archive " + commit + " | tar -x -C '" + home + "'");
-        must(home, "mvn", "-B", "-q", "-Dquick", "package");
-        Files.createFile(built);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    once(
+        home.resolve("built"),
+        () -> {
+          must(Path.of(""), "sh", "-c", "git archive " + commit + " | tar -x -C '" + home + "'");
+          must(home, "mvn", "-B", "-q", "-Dquick", "package");
+        });
     return home;
   }
 
   /** Returns the directory of the unpacked release, which it assembles if necessary. */
   public Path assemble() {
     Path home = build();
-    Path release = home.resolve("target/release/selaras-" + version);
-    if (!Files.exists(release.resolve("docker"))) {
-      // Writes the POMs for the archive without rebuilding the jars, which other tests may use.
-      must(home, "mvn", "-B", "-q", "-Dquick", "-Dflatten.phase=validate", "validate");
-      must(home, "bash", "payara/release/archive.sh", version);
+    once(
+        home.resolve("assembled"),
+        () -> {
+          // Writes the POMs for the archive without rebuilding the jars, which other tests may use.
+          must(home, "mvn", "-B", "-q", "-Dquick", "-Dflatten.phase=validate", "validate");
+          must(home, "bash", "payara/release/archive.sh", version);
+        });
+    return home.resolve("target/release/selaras-" + version);
+  }
+
+  /** Runs a step unless its marker file exists. Tests in other JVMs wait for it. */
+  private static void once(Path marker, Runnable step) {
+    Path home = marker.getParent();
+    try (FileChannel lock = FileChannel.open(Path.of(home + ".lock"), CREATE, WRITE)) {
+      lock.lock();
+      if (!Files.exists(marker)) {
+        Files.createDirectories(home);
+        step.run();
+        Files.createFile(marker);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    return release;
   }
 
   private static void must(Path directory, String... command) {
