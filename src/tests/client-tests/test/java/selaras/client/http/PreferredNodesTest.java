@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import selaras.client.http.routing.Cooldown;
 import selaras.client.http.wire.Payload;
 import selaras.client.http.wire.ScriptedServer;
 import selaras.testing.Eventually;
