@@ -45,18 +45,40 @@ public final class LinkPool implements AutoCloseable {
   private final Map<Lane, LaneLink> lanes = new EnumMap<>(Lane.class);
   private volatile boolean isClosed;
 
-  /** The link of one lane. */
+  /**
+   * The link of one lane. An old link serves until its successor does, since every concurrent call
+   * would otherwise open a connection, each with a TLS handshake.
+   */
   private static final class LaneLink {
-    volatile NodeLink link;
+    private volatile NodeLink link;
+    private volatile NodeLink replaced;
     private int offers;
     private boolean isOpening;
     private long pauseNanos;
     private long lastAttempt;
 
+    boolean send(Exchange exchange) {
+      NodeLink current = link;
+      NodeLink former = replaced;
+      if (current == null || !current.send(exchange)) {
+        return former != null && former.send(exchange);
+      }
+      if (former != null && former != current) {
+        former.retire();
+      }
+      return true;
+    }
+
+    boolean isOld() {
+      NodeLink current = link;
+      return current != null && current.isOld();
+    }
+
     synchronized boolean beginOpening() {
       long now = System.nanoTime();
       offers = Math.min(offers + 1, FIRST_OFFERS);
-      boolean isNeeded = !isOpening && offers == FIRST_OFFERS && (link == null || link.isRetired());
+      boolean isDue = link == null || link.isRetired() || link.isOld();
+      boolean isNeeded = !isOpening && offers == FIRST_OFFERS && isDue;
       if (!isNeeded
           || (pauseNanos > 0
               && now - lastAttempt < (link == null ? pauseNanos : FIRST_PAUSE_NANOS))) {
@@ -75,6 +97,10 @@ public final class LinkPool implements AutoCloseable {
      * @param opened null after a failure
      */
     synchronized void endOpening(NodeLink opened) {
+      if (opened == null && link != null) {
+        link.retire(); // its name may lead elsewhere by now, or the node has too many links
+      }
+      replaced = link;
       link = opened;
       isOpening = false;
     }
@@ -90,13 +116,14 @@ public final class LinkPool implements AutoCloseable {
   /** Sends an exchange over a link if one is open that takes it, and else by HTTP. */
   public void send(Exchange exchange, Urgency urgency, boolean mayReuse) {
     LaneLink lane = mayReuse ? lanes.get(exchange.request().lane()) : null;
-    NodeLink link = lane == null ? null : lane.link;
-    if (link == null || !link.send(exchange)) {
+    if (lane == null || !lane.send(exchange)) {
       pool.send(exchange, urgency, mayReuse);
+    } else if (lane.isOld()) {
+      offered(exchange.request());
     }
   }
 
-  /** Notes that the response to a request has offered the link. */
+  /** Notes that the node offers the link for a request, and opens one if that is due. */
   private void offered(Request request) {
     LaneLink lane = lanes.get(request.lane());
     if (lane != null && lane.beginOpening()) {

@@ -38,8 +38,8 @@ import selaras.link.WebSockets;
  * the thread of {@link SocketWatch} reads all replies.
  *
  * <p>A link is never closed under open calls, since the node would end their waits. One that is
- * silent or old is retired instead: it gets no new calls, and is closed after its last one. Safe
- * for use by many threads.
+ * silent or replaced is retired instead: it gets no new calls, and is closed after its last one.
+ * Safe for use by many threads.
  */
 final class NodeLink implements Carrier {
   /** A larger request has a connection of its own, and delays no other. */
@@ -78,6 +78,7 @@ final class NodeLink implements Carrier {
   private volatile boolean isInDoubt = true;
 
   private volatile long doubtedSince = opened;
+  private volatile boolean isOld;
   private volatile boolean isRetired;
   private volatile boolean isClosed;
   private volatile Exception writeFailure;
@@ -101,6 +102,15 @@ final class NodeLink implements Carrier {
 
   boolean isRetired() {
     return isRetired;
+  }
+
+  /** Returns whether it is due for replacement. It takes calls until it is retired. */
+  boolean isOld() {
+    return isOld;
+  }
+
+  void retire() {
+    isRetired = true;
   }
 
   /** Returns false if the exchange has to be sent by HTTP. */
@@ -303,7 +313,8 @@ final class NodeLink implements Carrier {
     }
     boolean isIdle = calls.isEmpty() && now - lastUsed >= MAX_IDLE_NANOS;
     boolean isSilent = isInDoubt && now - doubtedSince >= MAX_SILENCE_NANOS;
-    if (isIdle || isSilent || now - opened >= MAX_AGE_NANOS) {
+    isOld = now - opened >= MAX_AGE_NANOS;
+    if (isSilent || (isOld && isIdle)) {
       isRetired = true;
     }
     if (isRetired && calls.isEmpty()) {

@@ -1,5 +1,6 @@
 package selaras.client.http.link;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import selaras.client.http.socket.Dialer;
 import selaras.client.http.socket.PlainConduit;
 import selaras.client.http.socket.SocketWatch;
@@ -79,6 +82,14 @@ final class NodeLinkTest {
     assertThat(link.isRetired()).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, false", "4, false", "6, true"})
+  void unusedLink_staysUntilItIsOld(int minutes, boolean isRetired) {
+    link.sweep(System.nanoTime() + MINUTES.toNanos(minutes));
+
+    assertThat(link.isRetired()).isEqualTo(isRetired);
+  }
+
   @Test
   void closeOfTheNode_isAnswered() throws IOException {
     ByteBuffer close = ofNode(WebSockets.CLOSE, ByteBuffer.allocate(0));
@@ -98,7 +109,7 @@ final class NodeLinkTest {
     return exchange;
   }
 
-  private static ByteBuffer ofNode(int opcode, ByteBuffer payload) {
+  static ByteBuffer ofNode(int opcode, ByteBuffer payload) {
     ByteBuffer message = ByteBuffer.allocate(WebSockets.MAX_HEAD_BYTES + payload.remaining());
     WebSockets.putOfNode(message, opcode, payload);
     return message.flip();
