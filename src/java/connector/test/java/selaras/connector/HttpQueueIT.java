@@ -111,8 +111,8 @@ class HttpQueueIT {
   @Test
   @Timeout(20)
   void ack_firstNodeHasRefusedToGiveMessages_isSentToTheOneThatGaveThem() throws Exception {
-    int stranger = node("/", 401, problem("unauthorized"));
-    int other = node("/", 200, MESSAGE);
+    int stranger = node("/queue/", 401, problem("unauthorized"));
+    int other = node("/queue/", 200, MESSAGE);
     SinglePolls polls = polls(stranger, other);
     MessageLease message = polls.next().message();
     Pause.of(FIRST_REST);
