@@ -1,7 +1,7 @@
 package selaras.acceptance.ledger;
 
 import java.time.Duration;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -58,12 +58,20 @@ final class Ledger {
     count("acks");
   }
 
-  /** Waits until the messages that are acknowledged by now have been delivered. */
+  /**
+   * Waits until the messages that are acknowledged by now have been delivered.
+   *
+   * @param patience the longest time without any of them, since the backlog grows with a fault's
+   *     length
+   */
   void awaitDeliveries(Duration patience) {
-    Set<Copy> due = Set.copyOf(owed);
-    long end = System.nanoTime() + patience.toNanos();
-    while (!Collections.disjoint(owed, due) && System.nanoTime() < end) {
+    Set<Copy> due = new HashSet<>(owed);
+    long lastDelivery = System.nanoTime();
+    while (!due.isEmpty() && System.nanoTime() - lastDelivery < patience.toNanos()) {
       Pause.millis(20);
+      if (due.retainAll(owed)) {
+        lastDelivery = System.nanoTime();
+      }
     }
     due.stream().filter(owed::remove).forEach(copy -> violation("lost: " + copy));
   }
