@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import selaras.testing.Eventually;
+import selaras.testing.Pause;
 import selaras.testing.cluster.DiskFiller;
 import selaras.testing.http.Api;
 
@@ -118,6 +119,28 @@ final class Cluster implements AutoCloseable {
         () ->
             api.post(leader().number(), "/cluster/leader", successor).status() == 200
                 && leader() == machine);
+  }
+
+  /** Leaves the election a choice between this machine and one that has missed some writes. */
+  void makeMaster(Machine machine) {
+    Eventually.holds(
+        machine + " has the master",
+        RECOVERY_PATIENCE.multipliedBy(3),
+        () -> {
+          Machine master = restore().master();
+          if (master != machine) {
+            RedisServer behind = first(it -> it != machine && it != master).redis();
+            behind.kill();
+            Pause.millis(1_000);
+            master.redis().kill();
+            behind.start();
+            Eventually.holds(
+                "a new master serves",
+                RECOVERY_PATIENCE,
+                () -> api.get(machine.number(), "/queues").status() == 200);
+          }
+          return master == machine;
+        });
   }
 
   private Machine first(Predicate<Machine> condition) {

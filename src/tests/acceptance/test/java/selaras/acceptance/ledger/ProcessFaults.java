@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import selaras.acceptance.ledger.features.FeatureWorkload;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
@@ -54,16 +53,14 @@ final class ProcessFaults {
 
   /** The master's node forwards. Others must take over both tasks before their owner returns. */
   static Strike killForwarderAndScheduler(Scene scene) {
-    List<Machine> owners =
-        Stream.of(scene.master(), nodeThat(scene, FeatureWorkload::runsTheSchedules))
-            .distinct()
-            .toList();
-    for (Machine owner : owners) {
-      scene.cluster().restore();
-      owner.killNode();
-      scene.awaitFeatures().run();
-    }
-    return Strike.lossOfMachine(owners.toString());
+    Machine owner = nodeThat(scene, FeatureWorkload::runsTheSchedules);
+    scene.cluster().makeMaster(owner);
+    scene.awaitFeatures().run();
+    owner.killNode();
+    scene.awaitFeatures().run();
+    return owner == scene.master()
+        ? Strike.lossOfMachine(scene.name(owner))
+        : Strike.outage(owner + ", after it was made the master");
   }
 
   private static Machine nodeThat(Scene scene, Predicate<Scrape> ownsTask) {

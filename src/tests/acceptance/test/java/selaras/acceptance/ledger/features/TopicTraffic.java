@@ -19,7 +19,6 @@ import selaras.testing.Eventually;
 
 /** Publishes to five subscriptions. No copy may be lost, stored twice or out of order. */
 final class TopicTraffic implements FeatureTraffic {
-  /** This name hashes to the node that runs the schedules, so that one kill hits both. */
   private static final String TOPIC = "counts";
 
   private static final List<String> KEYS = List.of("a", "b", "c", "d");
