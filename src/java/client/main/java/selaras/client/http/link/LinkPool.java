@@ -69,16 +69,15 @@ public final class LinkPool implements AutoCloseable {
       return true;
     }
 
-    boolean isOld() {
+    boolean needsNewLink() {
       NodeLink current = link;
-      return current != null && current.isOld();
+      return current == null || current.isRetired() || current.isOld();
     }
 
     synchronized boolean beginOpening() {
       long now = System.nanoTime();
       offers = Math.min(offers + 1, FIRST_OFFERS);
-      boolean isDue = link == null || link.isRetired() || link.isOld();
-      boolean isNeeded = !isOpening && offers == FIRST_OFFERS && isDue;
+      boolean isNeeded = !isOpening && offers == FIRST_OFFERS && needsNewLink();
       if (!isNeeded
           || (pauseNanos > 0
               && now - lastAttempt < (link == null ? pauseNanos : FIRST_PAUSE_NANOS))) {
@@ -97,10 +96,12 @@ public final class LinkPool implements AutoCloseable {
      * @param opened null after a failure
      */
     synchronized void endOpening(NodeLink opened) {
-      if (opened == null && link != null) {
-        link.retire(); // its name may lead elsewhere by now, or the node has too many links
+      if (link != null && !link.isRetired()) {
+        replaced = link;
       }
-      replaced = link;
+      if (opened == null && replaced != null) {
+        replaced.retire(); // its name may lead elsewhere by now, or the node has too many links
+      }
       link = opened;
       isOpening = false;
     }
@@ -118,7 +119,7 @@ public final class LinkPool implements AutoCloseable {
     LaneLink lane = mayReuse ? lanes.get(exchange.request().lane()) : null;
     if (lane == null || !lane.send(exchange)) {
       pool.send(exchange, urgency, mayReuse);
-    } else if (lane.isOld()) {
+    } else if (lane.needsNewLink()) {
       offered(exchange.request());
     }
   }

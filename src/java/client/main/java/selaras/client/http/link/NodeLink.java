@@ -50,6 +50,7 @@ final class NodeLink implements Carrier {
 
   private static final int MAX_PUSHED = 10_000;
   private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long MAX_UNUSED_NANOS = TimeUnit.MINUTES.toNanos(5);
   private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(6);
 
   private final Dialer.Route route;
@@ -311,10 +312,10 @@ final class NodeLink implements Carrier {
     if (key == null) {
       return;
     }
-    boolean isIdle = calls.isEmpty() && now - lastUsed >= MAX_IDLE_NANOS;
+    boolean isIdle = calls.isEmpty() && now - lastUsed >= MAX_UNUSED_NANOS;
     boolean isSilent = isInDoubt && now - doubtedSince >= MAX_SILENCE_NANOS;
     isOld = now - opened >= MAX_AGE_NANOS;
-    if (isSilent || (isOld && isIdle)) {
+    if (isSilent || isIdle) {
       isRetired = true;
     }
     if (isRetired && calls.isEmpty()) {

@@ -48,6 +48,7 @@ final class LinkPoolTest {
   private final AtomicInteger newestLink = new AtomicInteger(HTTP);
   private final CompletableFuture<Boolean> allowsSecondLink = new CompletableFuture<>();
   private volatile int closedLink;
+  private volatile boolean dropsSecondLink;
 
   LinkPoolTest() throws IOException {
     server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
@@ -94,6 +95,14 @@ final class LinkPoolTest {
     Eventually.holds("HTTP is used", () -> call() == HTTP);
   }
 
+  @Test
+  void successorDiesBeforeItsFirstCall_anotherOneIsOpened() {
+    dropsSecondLink = true;
+    allowsSecondLink.complete(true);
+
+    Eventually.holds("a third link is used", () -> callOverALink() > SECOND_LINK);
+  }
+
   private int callOverALink() {
     return assertThat(call()).isNotEqualTo(HTTP).actual();
   }
@@ -120,7 +129,9 @@ final class LinkPoolTest {
       if (link == FIRST_LINK || allowsSecondLink.join()) {
         String key = head.replaceAll("(?s).*Sec-WebSocket-Key: (\\S+).*", "$1");
         respond(socket, "101 Switching\r\nSec-WebSocket-Accept: " + WebSockets.accept(key));
-        serveLink(socket, link);
+        if (link != SECOND_LINK || !dropsSecondLink) {
+          serveLink(socket, link);
+        }
         closedLink = link;
       }
     } catch (IOException closed) {

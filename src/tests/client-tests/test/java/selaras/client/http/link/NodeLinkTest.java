@@ -84,7 +84,7 @@ final class NodeLinkTest {
 
   @ParameterizedTest
   @CsvSource({"1, false", "4, false", "6, true"})
-  void unusedLink_staysUntilItIsOld(int minutes, boolean isRetired) {
+  void unusedLink_staysForFiveMinutes(int minutes, boolean isRetired) {
     link.sweep(System.nanoTime() + MINUTES.toNanos(minutes));
 
     assertThat(link.isRetired()).isEqualTo(isRetired);
