@@ -8,6 +8,7 @@ import selaras.acceptance.ledger.features.FeatureWorkload;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
 import selaras.testing.cluster.Scrape;
+import selaras.testing.http.Api;
 
 /** Pauses, kills and stops processes. Those that stay dead are started again after the fault. */
 final class ProcessFaults {
@@ -65,13 +66,16 @@ final class ProcessFaults {
 
   private static Machine nodeThat(Scene scene, Predicate<Scrape> ownsTask) {
     Cluster cluster = scene.cluster();
+    // a scrape makes many round trips to Redis, so the timeout of a single call does not fit
+    var api =
+        new Api(node -> cluster.machines().get(node - 1).httpAddress(), Duration.ofSeconds(30));
     return Eventually.found(
         "one node owns the task",
         Duration.ofMinutes(1),
         () -> {
           List<Machine> owners =
               cluster.machines().stream()
-                  .filter(it -> ownsTask.test(Scrape.of(cluster.api(), it.number())))
+                  .filter(it -> ownsTask.test(Scrape.of(api, it.number())))
                   .toList();
           return owners.stream().filter(any -> owners.size() == 1).findAny();
         });
