@@ -4792,7 +4792,7 @@ components:
         unavailable: {$ref: "#/components/schemas/Unavailable"}
         queues:
           type: array
-          description: a queue that is unavailable, or too busy for its figures to be read, has only its name
+          description: a queue that is unavailable has only its name
           items:
             anyOf:
               - {$ref: "#/components/schemas/QueueStats"}

@@ -66,7 +66,8 @@ public final class Futures {
   public static <A, T> Stream<T> inGroups(List<A> items, Function<A, CompletableFuture<T>> call) {
     return IntStream.iterate(0, from -> from < items.size(), from -> from + GROUP_SIZE)
         .mapToObj(from -> items.subList(from, Math.min(from + GROUP_SIZE, items.size())))
-        .flatMap(group -> group.stream().map(call).toList().stream().map(Futures::await));
+        .map(group -> CallBatch.inOneRoundTrip(() -> group.stream().map(call).toList()))
+        .flatMap(begun -> begun.stream().map(Futures::await));
   }
 
   /** Ends a future with a failure, or with the result if the failure is null. */

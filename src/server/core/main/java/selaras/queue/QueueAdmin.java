@@ -2,7 +2,9 @@ package selaras.queue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import selaras.selector.Selector;
+import selaras.store.outage.Gaps;
 
 /**
  * The operations for administrators of a queue: read its state, purge it, and redrive dead letters.
@@ -15,8 +17,11 @@ import selaras.selector.Selector;
 public interface QueueAdmin {
   QueueStats stats(String queue);
 
-  /** Returns the statistics of one partition. */
-  QueueStats stats(Partition partition);
+  /**
+   * Returns the statistics of many partitions, summed by queue, in few round trips. It also reads
+   * busy queues, but leaves out a queue with an unavailable partition.
+   */
+  SortedMap<String, QueueStats> stats(List<Partition> partitions, Gaps gaps);
 
   /**
    * Returns how many handlers a queue could keep busy: its leased messages, plus those that its

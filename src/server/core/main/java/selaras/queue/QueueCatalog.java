@@ -1,7 +1,9 @@
 package selaras.queue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -107,8 +109,17 @@ public interface QueueCatalog {
         .orElse(List.of());
   }
 
-  /** Rereads all definitions in one round trip, for a request that shows many of them. */
-  void refresh();
+  /** Returns what {@link #latest} would for each queue, by name. It takes one round trip. */
+  SortedMap<String, QueueDefinition> latestOfAll();
+
+  /** Returns the current partitions of many queues in one round trip. */
+  default List<Partition> partitionsOfAll(List<String> queues) {
+    Map<String, QueueDefinition> all = queues.isEmpty() ? Map.of() : latestOfAll();
+    return queues.stream()
+        .filter(all::containsKey)
+        .flatMap(queue -> all.get(queue).partitionsOf(queue).stream())
+        .toList();
+  }
 
   /** Returns the names of queues that follow the given name, in order, at most {@code max}. */
   List<String> names(String after, int max);

@@ -76,6 +76,9 @@ public interface Topics {
 
   Optional<TopicStats> stats(String topic);
 
+  /** Does the same for many topics in few round trips, and leaves out those that do not exist. */
+  List<TopicStats> stats(List<String> topics, Gaps gaps);
+
   /** Returns the topics whose names follow the given one, in order, at most {@code max}. */
   default List<TopicStats> list(String after, int max) {
     return list(after, max, Gaps.REFUSED);

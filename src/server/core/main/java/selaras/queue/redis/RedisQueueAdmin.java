@@ -3,7 +3,11 @@ package selaras.queue.redis;
 import com.google.gson.Gson;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import selaras.input.NumberedId;
 import selaras.queue.DeadLetter;
 import selaras.queue.MessageId;
@@ -13,6 +17,7 @@ import selaras.queue.QueueAdmin;
 import selaras.queue.QueueLimits;
 import selaras.queue.QueueStats;
 import selaras.selector.Selector;
+import selaras.store.outage.Gaps;
 
 /**
  * The operations for administrators of the queues on Redis. Each script works on one partition.
@@ -38,17 +43,28 @@ public final class RedisQueueAdmin implements QueueAdmin {
         queue,
         context ->
             context.partitions().stream()
-                .map(it -> stats(context.scripts(), it))
+                .map(it -> parseStats(context.run(it, QueueScripts.STATS.call())))
                 .reduce(QueueStats.NONE, QueueStats::plus));
   }
 
   @Override
-  public QueueStats stats(Partition partition) {
-    return stats(partitions, partition);
+  public SortedMap<String, QueueStats> stats(List<Partition> all, Gaps gaps) {
+    SortedMap<String, QueueStats> sums = new TreeMap<>();
+    gaps.readAll(all, Partition::queue, this::beginStats)
+        .forEach(it -> sums.merge(it.getKey(), it.getValue(), QueueStats::plus));
+    sums.keySet().removeAll(gaps.reasons().keySet());
+    return sums;
   }
 
-  private static QueueStats stats(PartitionScripts partitions, Partition partition) {
-    Object reply = partitions.runAndWait(partition, QueueScripts.STATS.call());
+  private CompletableFuture<Map.Entry<String, QueueStats>> beginStats(Partition partition) {
+    return catalog
+        .store()
+        .scripts()
+        .runWithRetries(PartitionKeys.add(partition, QueueScripts.STATS.call()))
+        .thenApply(reply -> Map.entry(partition.queue(), parseStats(reply)));
+  }
+
+  private static QueueStats parseStats(Object reply) {
     return GSON.fromJson((String) reply, QueueStats.class);
   }
 

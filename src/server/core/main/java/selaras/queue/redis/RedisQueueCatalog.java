@@ -5,6 +5,8 @@ import static java.util.concurrent.CompletableFuture.supplyAsync;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -496,13 +498,21 @@ public final class RedisQueueCatalog implements QueueCatalog {
   }
 
   @Override
-  public void refresh() {
-    allPartitions();
+  public SortedMap<String, QueueDefinition> latestOfAll() {
+    SortedMap<String, QueueDefinition> all = new TreeMap<>();
+    readAll().entrySet().stream()
+        .filter(it -> !it.getValue().deleting())
+        .forEach(it -> all.put(it.getKey(), it.getValue().definition()));
+    return all;
+  }
+
+  private Map<String, CatalogEntry> readAll() {
+    return cache.reload(() -> store.call(redis -> redis.hgetAll(DEFINITIONS)));
   }
 
   /** Returns the partitions of all queues, including queues that are being deleted. */
   List<Partition> allPartitions() {
-    return cache.reload(() -> store.call(redis -> redis.hgetAll(DEFINITIONS))).entrySet().stream()
+    return readAll().entrySet().stream()
         .flatMap(it -> it.getValue().definition().partitionsOf(it.getKey()).stream())
         .toList();
   }

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import selaras.access.Capacity;
 import selaras.access.LimitReached;
 import selaras.access.Owner;
@@ -275,6 +276,11 @@ public final class RedisTopics implements Topics {
     return stats(topic, (List<?>) queues.run(topic, DESCRIBE_ALL));
   }
 
+  @Override
+  public List<TopicStats> stats(List<String> names, Gaps gaps) {
+    return readStats(names, gaps).toList();
+  }
+
   private static Optional<TopicStats> stats(String topic, List<?> reply) {
     Map<String, TopicStats.Subscribed> current = byQueue(reply, false);
     Map<String, TopicStats.Subscribed> ended = byQueue(reply, true);
@@ -320,14 +326,16 @@ public final class RedisTopics implements Topics {
   public List<TopicStats> list(String after, int max, Gaps gaps) {
     List<String> names =
         catalog.names().stream().filter(it -> it.compareTo(after) > 0).sorted().toList();
+    return readStats(names, gaps).limit(max).toList();
+  }
+
+  private Stream<TopicStats> readStats(List<String> names, Gaps gaps) {
     return gaps.readAll(
             names,
             topic -> HiddenQueue.partitionOf(topic).queue(),
             topic ->
                 queues.begin(topic, DESCRIBE_ALL).thenApply(reply -> stats(topic, (List<?>) reply)))
-        .flatMap(Optional::stream)
-        .limit(max)
-        .toList();
+        .flatMap(Optional::stream);
   }
 
   /** Returns the names of all topics but the temporary ones. */

@@ -2,7 +2,6 @@ package selaras.web.cluster;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -10,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import selaras.access.Caller;
 import selaras.async.ElasticExecutor;
 import selaras.queue.QueueAdmin;
-import selaras.queue.QueueBusyException;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueStats;
 import selaras.store.StoreUnavailableException;
@@ -19,8 +17,8 @@ import selaras.web.http.JsonAnswer;
 import selaras.web.http.NameChecks;
 
 /**
- * Adds up the statistics of all queues in a separate thread, since Redis may not respond and queues
- * may be busy. Only one such sum is computed at a time, even if it takes long.
+ * Adds up the statistics of all queues in a separate thread, since Redis may not respond. Only one
+ * such sum is computed at a time, even if it takes long.
  *
  * <p>Thread-safe.
  */
@@ -55,17 +53,13 @@ class QueueTotalsReader {
     try {
       List<String> names =
           rights.page(catalog::names, rights::seesQueue, name -> name, "", limits.queues() + 1);
-      Map<String, QueueStats> each = new LinkedHashMap<>();
-      for (String name : names.subList(0, Math.min(names.size(), limits.queues()))) {
-        Gaps.allowed()
-            .read(name, () -> QueueBusyException.unlessBusy(() -> admin.stats(name)))
-            .flatMap(it -> it)
-            .ifPresent(it -> each.put(name, it));
-      }
+      List<String> counted = names.subList(0, Math.min(names.size(), limits.queues()));
+      Gaps gaps = Gaps.allowed();
+      Map<String, QueueStats> each = admin.stats(catalog.partitionsOfAll(counted), gaps);
       QueueStats sum = each.values().stream().reduce(QueueStats.NONE, QueueStats::plus);
       return new JsonAnswer()
           .with("queues", each.size())
-          .with("all", each.size() == names.size())
+          .with("all", counted.size() == names.size() && gaps.reasons().isEmpty())
           .with("depth", sum.depth())
           .with("in_flight", sum.inFlight())
           .with("delayed", sum.delayed())

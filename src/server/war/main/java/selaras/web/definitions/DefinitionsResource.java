@@ -9,12 +9,15 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import selaras.access.Role;
 import selaras.access.rules.Right;
 import selaras.queue.BlockingCallLimit;
 import selaras.queue.QueueAdmin;
-import selaras.queue.QueueBusyException;
+import selaras.queue.QueueCatalog;
+import selaras.store.outage.Gaps;
 import selaras.web.definitions.DefinitionsPlan.Step;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
@@ -35,6 +38,7 @@ public class DefinitionsResource {
   @Inject private DefinitionsExport export;
   @Inject private DefinitionsApplier applier;
   @Inject private QueueAdmin admin;
+  @Inject private QueueCatalog catalog;
 
   @GET
   @RequiresRole(Role.OPERATOR)
@@ -61,10 +65,8 @@ public class DefinitionsResource {
           NameChecks rights = body.call().rights();
           DefinitionsPlan plan = applier.plan(text, rights);
           List<JsonAnswer> unlisted =
-              plan.unlisted().stream()
-                  .filter(it -> it.allows(rights, Right.MANAGE))
-                  .map(this::unlisted)
-                  .toList();
+              unlisted(
+                  plan.unlisted().stream().filter(it -> it.allows(rights, Right.MANAGE)).toList());
           List<JsonAnswer> changes =
               isDryRun
                   ? plan.steps().stream()
@@ -79,16 +81,27 @@ public class DefinitionsResource {
         });
   }
 
-  private JsonAnswer unlisted(DefinitionName name) {
-    JsonAnswer answer = new JsonAnswer().with("subject", name.toString()).with("path", name.path());
-    if (name.kind() == DefinitionKind.QUEUE) {
-      QueueBusyException.unlessBusy(() -> admin.stats(name.names().getFirst()))
-          .ifPresent(
-              it ->
-                  answer.with(
-                      "messages",
-                      it.depth() + it.inFlight() + it.delayed() + it.waiting() + it.dead()));
-    }
-    return answer;
+  private List<JsonAnswer> unlisted(List<DefinitionName> names) {
+    List<String> queues =
+        names.stream()
+            .filter(it -> it.kind() == DefinitionKind.QUEUE)
+            .map(it -> it.names().getFirst())
+            .toList();
+    Map<DefinitionName, Long> messages = new HashMap<>();
+    admin
+        .stats(catalog.partitionsOfAll(queues), Gaps.REFUSED)
+        .forEach(
+            (queue, it) ->
+                messages.put(
+                    new DefinitionName(DefinitionKind.QUEUE, queue),
+                    it.depth() + it.inFlight() + it.delayed() + it.waiting() + it.dead()));
+    return names.stream()
+        .map(
+            it ->
+                new JsonAnswer()
+                    .with("subject", it.toString())
+                    .with("path", it.path())
+                    .with("messages", messages.get(it)))
+        .toList();
   }
 }

@@ -57,17 +57,11 @@ class StoredDefinitions {
         new TreeMap<>(
             Comparator.comparing(DefinitionName::kind)
                 .thenComparing(it -> String.join("\0", it.names())));
-    for (String queue : catalog.names("", ALL)) {
-      catalog
-          .latest(queue)
-          .ifPresent(
-              it ->
-                  add(
-                      all,
-                      DefinitionKind.QUEUE,
-                      queueResource.describe(queue, it),
-                      it.properties()));
-    }
+    catalog
+        .latestOfAll()
+        .forEach(
+            (queue, it) ->
+                add(all, DefinitionKind.QUEUE, queueResource.describe(queue, it), it.properties()));
     webhookResource.describeAll().forEach(it -> add(all, DefinitionKind.WEBHOOK, it, Map.of()));
     topics.list("", ALL).forEach(topic -> addTopic(all, topic));
     addSchedules(all);

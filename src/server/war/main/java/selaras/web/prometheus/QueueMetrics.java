@@ -2,20 +2,16 @@ package selaras.web.prometheus;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import selaras.queue.Housekeeper;
 import selaras.queue.Partition;
 import selaras.queue.QueueAdmin;
-import selaras.queue.QueueBusyException;
 import selaras.queue.QueueStats;
 import selaras.store.StoreUnavailableException;
 import selaras.store.outage.Gaps;
@@ -158,18 +154,12 @@ class QueueMetrics {
 
   private Map<String, QueueStats> read() {
     long now = System.nanoTime();
-    SortedMap<String, List<Partition>> owned =
-        housekeeper.owned().stream()
-            .collect(Collectors.groupingBy(Partition::queue, TreeMap::new, Collectors.toList()));
+    List<Partition> partitions = housekeeper.owned();
+    Set<String> owned =
+        partitions.stream().map(Partition::queue).collect(Collectors.toCollection(TreeSet::new));
     try {
-      Map<String, QueueStats> all = new HashMap<>();
-      owned.forEach(
-          (queue, partitions) ->
-              Gaps.allowed()
-                  .read(queue, () -> sum(partitions))
-                  .flatMap(it -> it)
-                  .ifPresent(it -> all.put(queue, it)));
-      Set<String> named = names.choose(owned.keySet(), all, limits.queues(), now);
+      Map<String, QueueStats> all = queues.stats(partitions, Gaps.allowed());
+      Set<String> named = names.choose(owned, all, limits.queues(), now);
       unmeasured = owned.size() - named.size();
       return all.keySet().stream()
           .collect(
@@ -177,13 +167,5 @@ class QueueMetrics {
     } catch (StoreUnavailableException e) {
       return Map.of();
     }
-  }
-
-  /**
-   * Returns the sum over the partitions of a queue, or empty if the queue is too busy to read them.
-   */
-  private Optional<QueueStats> sum(List<Partition> partitions) {
-    return QueueBusyException.unlessBusy(
-        () -> partitions.stream().map(queues::stats).reduce(QueueStats.NONE, QueueStats::plus));
   }
 }

@@ -5,7 +5,6 @@ import jakarta.inject.Inject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -111,12 +110,12 @@ class TopicMetrics {
 
   private List<TopicStats> read() {
     try {
-      return forwarders.owned().stream()
-          .filter(topic -> !TemporaryName.TOPIC.matches(topic))
-          .sorted()
-          .flatMap(topic -> Gaps.allowed().read(topic, () -> topics.stats(topic)).stream())
-          .flatMap(Optional::stream)
-          .toList();
+      return topics.stats(
+          forwarders.owned().stream()
+              .filter(topic -> !TemporaryName.TOPIC.matches(topic))
+              .sorted()
+              .toList(),
+          Gaps.allowed());
     } catch (StoreUnavailableException e) {
       return List.of();
     }

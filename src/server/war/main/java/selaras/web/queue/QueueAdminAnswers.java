@@ -3,12 +3,10 @@ package selaras.web.queue;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Supplier;
 import selaras.content.QueueOption;
 import selaras.queue.DeadLetter;
 import selaras.queue.PeekedMessage;
 import selaras.queue.PeekedPage;
-import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueStats;
 import selaras.queue.definition.OptionValues;
@@ -34,12 +32,6 @@ final class QueueAdminAnswers {
         .with("produced_per_second", roundToTenths(stats.producedPerSecond()))
         .with("delivered_per_second", roundToTenths(stats.deliveredPerSecond()))
         .with("acknowledged_per_second", roundToTenths(stats.acknowledgedPerSecond()));
-  }
-
-  /** Describes a queue by its statistics, or only names it if it is too busy to read them. */
-  static JsonAnswer entry(String queue, Supplier<QueueStats> stats) {
-    JsonAnswer entry = new JsonAnswer().with("queue", queue);
-    return QueueBusyException.unlessBusy(stats).map(its -> stats(entry, its)).orElse(entry);
   }
 
   private static double roundToTenths(double rate) {

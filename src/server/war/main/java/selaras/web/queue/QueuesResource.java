@@ -7,16 +7,23 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import selaras.access.Role;
 import selaras.content.QueueOption;
 import selaras.queue.BlockingCallLimit;
+import selaras.queue.Partition;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueLimits;
+import selaras.queue.QueueStats;
+import selaras.queue.limit.Backlog;
 import selaras.queue.limit.Backlogs;
 import selaras.store.outage.Gaps;
 import selaras.web.http.Call;
@@ -37,7 +44,7 @@ import selaras.web.http.RequiresRole;
 public class QueuesResource {
   /**
    * The maximum number of requests for lists that run at once. Each may read the statistics of
-   * thousands of partitions, one after the other.
+   * thousands of partitions.
    */
   private static final int MAX_AT_ONCE = 8;
 
@@ -59,21 +66,31 @@ public class QueuesResource {
     Optional<String> part = query.optionalName("contains");
     Gaps gaps = Gaps.allowed();
     List<JsonAnswer> page =
-        lists.run(() -> names(call.rights(), part, after, max).map(it -> entry(it, gaps)).toList());
+        lists.run(() -> entries(names(call.rights(), part, after, max).toList(), gaps));
     return PartialLists.withGaps(JsonAnswer.success().with("queues", page), call, gaps);
   }
 
-  /**
-   * An unavailable queue is listed without figures, like a busy one, so no name is ever missing.
-   */
-  private JsonAnswer entry(String queue, Gaps gaps) {
-    return gaps.read(queue, () -> entry(queue))
-        .orElseGet(() -> new JsonAnswer().with("queue", queue));
-  }
-
-  private JsonAnswer entry(String queue) {
-    JsonAnswer stats = QueueAdminAnswers.entry(queue, () -> admin.stats(queue));
-    return LimitAnswers.withBacklog(stats, backlogs.ofQueue(queue));
+  /** An unavailable queue is listed without figures, so no name is ever missing. */
+  private List<JsonAnswer> entries(List<String> queues, Gaps gaps) {
+    List<Partition> partitions = catalog.partitionsOfAll(queues);
+    Map<String, QueueStats> stats = admin.stats(partitions, gaps);
+    Map<String, Backlog> fullness = new HashMap<>();
+    backlogs.survey(partitions, gaps).backlogs().forEach(it -> fullness.put(it.queue(), it));
+    Set<String> unavailable = gaps.reasons().keySet();
+    List<JsonAnswer> entries = new ArrayList<>();
+    for (String queue : queues) {
+      JsonAnswer entry = new JsonAnswer().with("queue", queue);
+      if (!unavailable.contains(queue)) { // a queue that is being deleted has not been read
+        gaps.read(queue, () -> fullness.computeIfAbsent(queue, backlogs::ofQueue))
+            .ifPresent(
+                it ->
+                    LimitAnswers.withBacklog(
+                        QueueAdminAnswers.stats(entry, stats.getOrDefault(queue, QueueStats.NONE)),
+                        it));
+      }
+      entries.add(entry);
+    }
+    return entries;
   }
 
   /** Names the queues and topics that are full or nearly so, and limits that are too high. */

@@ -45,7 +45,7 @@ class TopicAnswers {
 
   /** Makes the following responses show which subscribed queues have just been deleted. */
   void refreshQueues() {
-    Polling.run(queues::refresh);
+    Polling.run(queues::latestOfAll);
   }
 
   JsonAnswer stats(JsonAnswer answer, TopicStats stats) {

@@ -3,7 +3,6 @@ package selaras.web.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import selaras.queue.QueueBusyException;
 import selaras.queue.QueueStats;
 import selaras.web.http.JsonAnswer;
 
@@ -35,16 +34,5 @@ class QueueAdminAnswersTest {
                 + "\"oldest_age_ms\":6,\"produced\":7,\"delivered\":8,\"acknowledged\":9,\"expired\":11,\"dropped\":12,"
                 + "\"produced_per_second\":0.0,\"delivered_per_second\":0.2,"
                 + "\"acknowledged_per_second\":10.0}");
-  }
-
-  @Test
-  void entry_tooBusy_namedWithoutFigures() {
-    var entry =
-        QueueAdminAnswers.entry(
-            "hot",
-            () -> {
-              throw new QueueBusyException("busy");
-            });
-    assertThat(entry.text()).isEqualTo("{\"queue\":\"hot\"}");
   }
 }

@@ -205,7 +205,7 @@ final class OperatorSteps {
 
     /** Allows each origin. The node asks after it has leased a batch, whose size this notes. */
     private Predicate<String> noting(Queue<Integer> batches, Trial trial) {
-      LongSupplier delivered = () -> trial.node().admin.stats(trial.partition(queue)).delivered();
+      LongSupplier delivered = () -> trial.stats(queue).delivered();
       AtomicLong known = new AtomicLong(delivered.getAsLong());
       return origin -> {
         long before = known.getAndSet(delivered.getAsLong());

@@ -34,6 +34,7 @@ import selaras.queue.Partition;
 import selaras.queue.QueueStats;
 import selaras.queue.Receipt;
 import selaras.queue.redis.QueueNode;
+import selaras.store.outage.Gaps;
 
 /**
  * One run of a list of steps, on Redis and on the model. After each step the background work is
@@ -128,6 +129,10 @@ final class Trial {
   int partFor(int queue, String key) {
     List<Integer> parts = partsOf(queue);
     return parts.get(Math.floorMod(key.hashCode(), parts.size()));
+  }
+
+  QueueStats stats(int queue) {
+    return node().admin.stats(List.of(partition(queue)), Gaps.REFUSED).get(name(queue));
   }
 
   Partition partition(int queue) {
@@ -392,7 +397,7 @@ final class Trial {
   }
 
   private void compareStatistics(int queue) {
-    QueueStats it = node().admin.stats(partition(queue));
+    QueueStats it = stats(queue);
     JsonObject expected = model(queue).statistics(now());
     expected.remove("oldest_age_ms");
     assertThat(it.running().oldestMs())

@@ -42,8 +42,10 @@ import selaras.queue.MessageCountLimit;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueLimits;
+import selaras.queue.QueueStats;
 import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.policy.ConsumerName;
+import selaras.store.outage.Gaps;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.SteadyMaster;
@@ -121,6 +123,24 @@ class RoundTripCountsIT {
 
     assertThat(get(replyAck)).containsExactly(LeaseOutcome.DONE);
     assertThat(get(requestAck)).containsExactly(LeaseOutcome.DONE);
+    assertThat(trips() - before).isEqualTo(2);
+  }
+
+  @Test
+  void statisticsOfManyQueues_shareTheirTrips() {
+    List<String> names = List.of("a", "b", "c", "d", "e", "f");
+    for (String name : names) {
+      queues.define(name, RedisQueues.DEFAULTS.placed(8, RedisQueues.DEFAULTS.ordering()));
+      get(send(name, one("1")));
+      get(send(name, one("2")));
+    }
+    queues.admin.stats("a"); // loads the script
+    long before = trips();
+
+    var stats = queues.admin.stats(queues.catalog.partitionsOfAll(names), Gaps.REFUSED);
+
+    assertThat(stats).containsOnlyKeys(names);
+    assertThat(stats.values()).extracting(QueueStats::depth).containsOnly(2L);
     assertThat(trips() - before).isEqualTo(2);
   }
 

@@ -79,15 +79,9 @@ public final class RedisJobListing implements JobListing {
   }
 
   private List<Partition> partitionsOf(List<String> queues) {
-    if (queues.size() == 1) {
-      return catalog.partitionsOf(queues.getFirst());
-    }
-    catalog.refresh();
-    return queues.stream()
-        .flatMap(
-            queue ->
-                catalog.definition(queue).stream().flatMap(it -> it.partitionsOf(queue).stream()))
-        .toList();
+    return queues.size() == 1
+        ? catalog.partitionsOf(queues.getFirst())
+        : catalog.partitionsOfAll(queues);
   }
 
   @Override
