@@ -12,8 +12,9 @@ import selaras.memory.Verdict;
 import selaras.memory.Write;
 
 /**
- * Slows workers down to the speed of the pager when their results would otherwise fill Redis. An
- * acknowledgement is never refused and takes effect at once; only its response is delayed.
+ * Slows workers down to the speed of the pager when their results or errors would otherwise fill
+ * Redis. An acknowledgement is never refused and takes effect at once; only its response is
+ * delayed.
  */
 public record ResultBackpressure(MemoryPolicy memory, String master, Executor callbacks) {
 

@@ -127,7 +127,23 @@ final class SettleCalls {
             done ->
                 receipts.keySet().stream().anyMatch(isDead)
                     ? deadLetters.move(partition, definition).thenApply(moved -> true)
-                    : CompletableFuture.completedFuture(false));
+                    : CompletableFuture.completedFuture(false))
+        .thenCompose(
+            hasLetters ->
+                paceFailures(partition, receipts.values(), command).thenApply(paced -> hasLetters));
+  }
+
+  /** The record of each failed job gets its own copy of the error. */
+  private CompletableFuture<Void> paceFailures(
+      Partition partition, Collection<Receipt> receipts, LeaseCommand command) {
+    long each =
+        switch (command) {
+          case LeaseCommand.Nack it -> it.error().length() + it.report().stackTrace().length();
+          case LeaseCommand.Reject it -> it.error().length() + it.report().stackTrace().length();
+          default -> 0;
+        };
+    long bytes = each * receipts.stream().map(Receipt::messageId).filter(JobIds::isJob).count();
+    return bytes == 0 ? CompletableFuture.completedFuture(null) : pace(partition, bytes);
   }
 
   private static LeaseOutcome[] notLatest(int count) {
@@ -158,6 +174,10 @@ final class SettleCalls {
       Partition partition, Collection<Receipt> receipts, Map<String, String> results) {
     long bytes =
         receipts.stream().mapToLong(it -> results.getOrDefault(it.toString(), "").length()).sum();
+    return pace(partition, bytes);
+  }
+
+  private CompletableFuture<Void> pace(Partition partition, long bytes) {
     return new ResultBackpressure(
             catalog.memory(), catalog.masterOf(partition), partitions::execute)
         .afterStoring(bytes, () -> isPagerBehind(partition));
