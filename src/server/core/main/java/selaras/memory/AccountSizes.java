@@ -2,16 +2,18 @@ package selaras.memory;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import selaras.access.Owner;
 
 /**
- * The census of one master, plus what this node has admitted since. A write may only replace a
- * value, so admitted bytes count no further than Redis has really grown. Thread-safe.
+ * The census of one master, plus what this node has admitted and evicted since. A write may only
+ * replace a value, so admitted bytes count no further than Redis has really grown. Thread-safe.
  */
 final class AccountSizes {
   private final MemoryCensus census;
   private final Map<Account, Long> admitted = new ConcurrentHashMap<>();
   private final Map<Owner, Long> cached = new ConcurrentHashMap<>();
+  private final AtomicLong evicted = new AtomicLong();
 
   AccountSizes(MemoryCensus census) {
     this.census = census;
@@ -25,6 +27,7 @@ final class AccountSizes {
     var kept = new AccountSizes(census.withWarning(next.warning().orElseThrow()));
     kept.admitted.putAll(admitted);
     kept.cached.putAll(cached);
+    kept.evicted.set(evicted.get());
     return kept;
   }
 
@@ -40,8 +43,17 @@ final class AccountSizes {
     cached.merge(writer, bytes, Long::sum);
   }
 
+  void addEvicted(long bytes) {
+    evicted.addAndGet(bytes);
+  }
+
   long bytesOf(Account account, Allowances now) {
-    return census.bytesOf(account) + grown(admitted.getOrDefault(account, 0L), now);
+    long gone = account.equals(Account.CACHE) ? evicted.get() : 0;
+    return Math.max(
+        0,
+        census.bytesOf(account)
+            + grown(admitted.getOrDefault(account, 0L), now.usedBytes() + gone)
+            - gone);
   }
 
   long quotaOf(Account account, Allowances now) {
@@ -49,11 +61,13 @@ final class AccountSizes {
   }
 
   long cachedBy(Owner writer, Allowances now) {
-    return census.cacheByWriter().getOrDefault(writer.fingerprint(), 0L)
-        + grown(cached.getOrDefault(writer, 0L), now);
+    long written =
+        census.cacheByWriter().getOrDefault(writer.fingerprint(), 0L)
+            + grown(cached.getOrDefault(writer, 0L), now.usedBytes());
+    return Math.min(written, bytesOf(Account.CACHE, now)); // evictions are not counted by writer
   }
 
-  private long grown(long admittedBytes, Allowances now) {
-    return Math.clamp(now.usedBytes() - census.usedBytes(), 0, admittedBytes);
+  private long grown(long admittedBytes, long usedBytes) {
+    return Math.clamp(usedBytes - census.usedBytes(), 0, admittedBytes);
   }
 }

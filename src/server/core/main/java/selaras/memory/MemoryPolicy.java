@@ -166,6 +166,11 @@ public final class MemoryPolicy {
     usage.noteSent(master, bytes);
   }
 
+  /** Takes bytes off the cache's account until the next census, or adds them back if negative. */
+  public void noteEvicted(String master, long bytes) {
+    sizesOn(master).addEvicted(bytes);
+  }
+
   /**
    * Returns the measured size of an account on a master, plus what this node has admitted since.
    */

@@ -54,7 +54,7 @@ public final class CacheMemory {
     }
     return Optional.of(policy.on(masterOf(put)))
         .filter(master -> master.spareBytes() < 0 && excessOn(master) > 0)
-        .map(any -> makeSpace(put, bytesOf(put)));
+        .map(any -> evictFor(put, bytesOf(put)));
   }
 
   private static long bytesOf(Put put) {
@@ -65,11 +65,32 @@ public final class CacheMemory {
     return evictor.masterOf(partitions.of(put.key()));
   }
 
-  /** Evicts values for a refused write. A principal that is over its share evicts only its own. */
+  /** Evicts values for a refused write. If that frees enough, the write counts as stored. */
   CompletableFuture<Boolean> makeSpace(Put put, long bytes) {
+    return evictFor(put, bytes)
+        .thenApply(
+            hasSpace -> {
+              if (hasSpace) {
+                policy.noteEvicted(masterOf(put), -bytes);
+              }
+              return hasSpace;
+            });
+  }
+
+  /** A principal that is over its share evicts only its own values. */
+  private CompletableFuture<Boolean> evictFor(Put put, long bytes) {
     boolean isOverShare = policy.overShare(Account.CACHE, put.owner()).isPresent();
-    return evictor.free(
-        masterOf(put), bytes, isOverShare ? put.owner().fingerprint() : Evictor.ANYBODY);
+    return evict(masterOf(put), bytes, isOverShare ? put.owner().fingerprint() : Evictor.ANYBODY);
+  }
+
+  private CompletableFuture<Boolean> evict(String master, long bytes, String principal) {
+    return evictor
+        .free(master, bytes, principal)
+        .thenApply(
+            freed -> {
+              policy.noteEvicted(master, freed);
+              return freed >= bytes;
+            });
   }
 
   /** Forgets expired values. Every node calls this at an interval. Blocks. */
@@ -83,7 +104,7 @@ public final class CacheMemory {
     for (Allowances master : policy.masters()) {
       long excess = excessOn(master);
       if (master.isLimited() && excess > 0) {
-        evictions.add(evictor.free(master.master(), excess, Evictor.ANYBODY));
+        evictions.add(evict(master.master(), excess, Evictor.ANYBODY));
       }
     }
     if (!evictions.isEmpty()) {

@@ -90,15 +90,18 @@ final class Evictor {
     return store.isPartitioned() ? store.masterOf(EntryKeys.partition(partition)) : "";
   }
 
-  /** Evicts a principal's values on a master. Returns whether it has freed these bytes. */
-  CompletableFuture<Boolean> free(String master, long bytes, String principal) {
-    return free(master, bytes, evict.with("principal", principal), MAX_ROUNDS);
+  /**
+   * Evicts a principal's values on a master. Returns the freed bytes, which may be more or less.
+   */
+  CompletableFuture<Long> free(String master, long bytes, String principal) {
+    return free(master, bytes, evict.with("principal", principal), MAX_ROUNDS)
+        .thenApply(missing -> bytes - missing);
   }
 
-  private CompletableFuture<Boolean> free(
-      String master, long bytes, ScriptCall call, int roundsLeft) {
+  /** Returns how many bytes are still missing. */
+  private CompletableFuture<Long> free(String master, long bytes, ScriptCall call, int roundsLeft) {
     if (bytes <= 0 || roundsLeft <= 0) {
-      return CompletableFuture.completedFuture(bytes <= 0);
+      return CompletableFuture.completedFuture(bytes);
     }
     // the first round is one call, since one large value may be enough
     int calls =

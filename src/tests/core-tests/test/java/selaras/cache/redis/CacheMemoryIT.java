@@ -149,6 +149,22 @@ class CacheMemoryIT {
   }
 
   @Test
+  void cacheThatQueuesHaveDisplaced_takesValuesBeforeTheNextCensus() {
+    load(300, Owner.NOBODY);
+    for (int i = 0; i < 400; i++) {
+      direct.set("queue-" + i, VALUE);
+      if (i % 20 == 19) {
+        node.memory().shrink();
+      }
+    }
+
+    for (int i = 0; i < 50; i++) {
+      assertThat(node.put(Put.of("cart-" + i, "1"))).isInstanceOf(Written.class);
+    }
+    assertThat(keys("loaded:")).hasSizeBetween(1, 50);
+  }
+
+  @Test
   void recomputableValues_besideLargeQueues_causeNoPressureBetweenTwoSweeps() {
     for (int i = 0; usedBytes() < MAX_BYTES * 4 / 10; i++) {
       direct.set("queue-" + i, VALUE);
