@@ -14,6 +14,8 @@ final class AccountSizes {
   private final Map<Account, Long> admitted = new ConcurrentHashMap<>();
   private final Map<Owner, Long> cached = new ConcurrentHashMap<>();
   private final AtomicLong evicted = new AtomicLong();
+  private final AtomicLong mostRecomputable = new AtomicLong();
+  private volatile long recomputable;
 
   AccountSizes(MemoryCensus census) {
     this.census = census;
@@ -45,6 +47,18 @@ final class AccountSizes {
 
   void addEvicted(long bytes) {
     evicted.addAndGet(bytes);
+  }
+
+  void sawRecomputable(long values) {
+    recomputable = values;
+    mostRecomputable.accumulateAndGet(values, Math::max);
+  }
+
+  /** Returns whether a cache that is large enough to be refused has since lost a quarter. */
+  boolean hasCacheShrunk(Allowances now) {
+    long before = bytesOf(Account.CACHE, now) + evicted.get();
+    return before > now.quota() / 2
+        && (evicted.get() > before / 4 || recomputable < mostRecomputable.get() * 3 / 4);
   }
 
   long bytesOf(Account account, Allowances now) {

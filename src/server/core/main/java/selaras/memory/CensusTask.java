@@ -59,6 +59,9 @@ public final class CensusTask implements Runnable {
     if (used == 0) { // Redis is away, or refuses INFO
       return false;
     }
+    if (policy.hasCacheShrunk(master.master())) { // queues may have grown by just as much
+      return age >= rest / 10;
+    }
     double change = Math.abs(used - policy.censusOf(master.master()).usedBytes()) / (double) used;
     return age >= (change >= LARGE_CHANGE ? rest / 10 : rest)
         && (change >= NOTICEABLE_CHANGE || age >= MAX_AGE.toNanos());

@@ -166,14 +166,21 @@ public final class MemoryPolicy {
     usage.noteSent(master, bytes);
   }
 
-  /** Takes bytes off the cache's account until the next census, or adds them back if negative. */
+  /** Takes bytes off the cache's account until the next census. */
   public void noteEvicted(String master, long bytes) {
     sizesOn(master).addEvicted(bytes);
   }
 
-  /**
-   * Returns the measured size of an account on a master, plus what this node has admitted since.
-   */
+  /** Takes the number of recomputable values on a master, which shows other nodes' evictions. */
+  public void noteRecomputable(String master, long values) {
+    sizesOn(master).sawRecomputable(values);
+  }
+
+  boolean hasCacheShrunk(String master) {
+    return sizesOn(master).hasCacheShrunk(on(master));
+  }
+
+  /** Returns the measured size of an account on a master, with the changes by this node since. */
   public long bytesOf(Account account, Allowances on) {
     return sizesOn(on.master()).bytesOf(account, on);
   }

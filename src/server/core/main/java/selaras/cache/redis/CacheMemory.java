@@ -54,7 +54,7 @@ public final class CacheMemory {
     }
     return Optional.of(policy.on(masterOf(put)))
         .filter(master -> master.spareBytes() < 0 && excessOn(master) > 0)
-        .map(any -> evictFor(put, bytesOf(put)));
+        .map(any -> evictFor(put, bytesOf(put)).thenApply(freed -> freed >= bytesOf(put)));
   }
 
   private static long bytesOf(Put put) {
@@ -65,46 +65,41 @@ public final class CacheMemory {
     return evictor.masterOf(partitions.of(put.key()));
   }
 
-  /** Evicts values for a refused write. If that frees enough, the write counts as stored. */
+  /** Evicts values for a refused write. Returns whether it may take their place. */
   CompletableFuture<Boolean> makeSpace(Put put, long bytes) {
     return evictFor(put, bytes)
         .thenApply(
-            hasSpace -> {
-              if (hasSpace) {
-                policy.noteEvicted(masterOf(put), -bytes);
-              }
-              return hasSpace;
+            freed -> {
+              policy.noteEvicted(masterOf(put), freed >= bytes ? freed - bytes : freed);
+              return freed >= bytes;
             });
   }
 
   /** A principal that is over its share evicts only its own values. */
-  private CompletableFuture<Boolean> evictFor(Put put, long bytes) {
+  private CompletableFuture<Long> evictFor(Put put, long bytes) {
     boolean isOverShare = policy.overShare(Account.CACHE, put.owner()).isPresent();
-    return evict(masterOf(put), bytes, isOverShare ? put.owner().fingerprint() : Evictor.ANYBODY);
-  }
-
-  private CompletableFuture<Boolean> evict(String master, long bytes, String principal) {
-    return evictor
-        .free(master, bytes, principal)
-        .thenApply(
-            freed -> {
-              policy.noteEvicted(master, freed);
-              return freed >= bytes;
-            });
+    return evictor.free(
+        masterOf(put), bytes, isOverShare ? put.owner().fingerprint() : Evictor.ANYBODY);
   }
 
   /** Forgets expired values. Every node calls this at an interval. Blocks. */
   public void sweep() {
     evictor.sweep();
+    policy
+        .masters()
+        .forEach(it -> policy.noteRecomputable(it.master(), evictor.valuesOn(it.master())));
   }
 
   /** Gives memory back to growing queues. One node calls this after each sweep. Blocks. */
   public void shrink() {
-    List<CompletableFuture<Boolean>> evictions = new ArrayList<>();
+    List<CompletableFuture<Void>> evictions = new ArrayList<>();
     for (Allowances master : policy.masters()) {
       long excess = excessOn(master);
       if (master.isLimited() && excess > 0) {
-        evictions.add(evict(master.master(), excess, Evictor.ANYBODY));
+        evictions.add(
+            evictor
+                .free(master.master(), excess, Evictor.ANYBODY)
+                .thenAccept(freed -> policy.noteEvicted(master.master(), freed)));
       }
     }
     if (!evictions.isEmpty()) {

@@ -86,6 +86,13 @@ final class Evictor {
         Gaps.allowed().read("cache", () -> Futures.await(reply)).orElse(List.of(List.of(0L, 0L)));
   }
 
+  long valuesOn(String master) {
+    return IntStream.range(0, counts.length())
+        .filter(it -> masterOf(it).equals(master))
+        .mapToLong(counts::get)
+        .sum();
+  }
+
   String masterOf(int partition) {
     return store.isPartitioned() ? store.masterOf(EntryKeys.partition(partition)) : "";
   }

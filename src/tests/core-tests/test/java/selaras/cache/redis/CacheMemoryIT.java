@@ -23,6 +23,9 @@ import selaras.cache.ReadOutcome;
 import selaras.cache.WriteOutcome;
 import selaras.cache.WriteOutcome.Full;
 import selaras.cache.WriteOutcome.Written;
+import selaras.memory.Account;
+import selaras.memory.CensusTask;
+import selaras.memory.MemoryCensus;
 import selaras.memory.MemoryPolicy;
 import selaras.memory.MemorySettings;
 import selaras.store.MasterUsage;
@@ -162,6 +165,27 @@ class CacheMemoryIT {
       assertThat(node.put(Put.of("cart-" + i, "1"))).isInstanceOf(Written.class);
     }
     assertThat(keys("loaded:")).hasSizeBetween(1, 50);
+  }
+
+  @Test
+  void evictionsByAnotherNode_causeACensus_thoughTheUsedMemoryIsTheSame() {
+    load(200, Owner.NOBODY);
+    long used = usedBytes();
+    policy.measured(Map.of("", new MemoryCensus(used, Map.of(Account.CACHE, 4L << 20), Map.of())));
+    var task = new CensusTask(policy, () -> Map.of("", MemoryCensus.NONE), () -> 0);
+    node.memory().sweep();
+    try (var other = new CacheNode("two", redis)) {
+      other.memory().sweep();
+      other.memory().makeSpace(Put.of("new", "1"), 2 << 20).join();
+      for (int i = 0; usedBytes() < used; i++) {
+        direct.set("queue-" + i, VALUE);
+      }
+
+      node.memory().sweep();
+      task.run();
+    }
+
+    assertThat(policy.census().bytesOf(Account.CACHE)).isZero();
   }
 
   @Test
