@@ -59,7 +59,7 @@ export function createRow(queue, refresh) {
     cell('', { className: 'actions' }, toggle, action('Purge…', `Purge ${queue}`, () => purge(queue).then(refresh), 'danger')));
 }
 
-/** The API may leave out the figures of a busy queue. */
+/** The API may leave out the figures of an unavailable queue. */
 export function updateRow(tr, queue) {
   const put = (name, text) => write(tr.querySelector(`.${name}`), text);
   put('why', [isRefusing(queue) && 'refuses messages', trouble(queue), ...slowHandlers(queue)].filter(Boolean).join(' · '));

@@ -109,7 +109,7 @@ public interface QueueCatalog {
         .orElse(List.of());
   }
 
-  /** Returns what {@link #latest} would for each queue, by name. It takes one round trip. */
+  /** Rereads all definitions in one round trip, caches them, and returns them by name. */
   SortedMap<String, QueueDefinition> latestOfAll();
 
   /** Returns the current partitions of many queues in one round trip. */

@@ -130,20 +130,30 @@ final class SettleCalls {
                     : CompletableFuture.completedFuture(false))
         .thenCompose(
             hasLetters ->
-                paceFailures(partition, receipts.values(), command).thenApply(paced -> hasLetters));
+                paceFailures(partition, command, receipts, outcomes)
+                    .thenApply(paced -> hasLetters));
   }
 
   /** The record of each failed job gets its own copy of the error. */
   private CompletableFuture<Void> paceFailures(
-      Partition partition, Collection<Receipt> receipts, LeaseCommand command) {
+      Partition partition,
+      LeaseCommand command,
+      Map<Integer, Receipt> receipts,
+      LeaseOutcome[] outcomes) {
     long each =
         switch (command) {
           case LeaseCommand.Nack it -> it.error().length() + it.report().stackTrace().length();
           case LeaseCommand.Reject it -> it.error().length() + it.report().stackTrace().length();
           default -> 0;
         };
-    long bytes = each * receipts.stream().map(Receipt::messageId).filter(JobIds::isJob).count();
-    return bytes == 0 ? CompletableFuture.completedFuture(null) : pace(partition, bytes);
+    long jobs =
+        receipts.entrySet().stream()
+            .filter(it -> outcomes[it.getKey()] == LeaseOutcome.DONE)
+            .filter(it -> JobIds.isJob(it.getValue().messageId()))
+            .count();
+    return each * jobs == 0
+        ? CompletableFuture.completedFuture(null)
+        : pace(partition, each * jobs);
   }
 
   private static LeaseOutcome[] notLatest(int count) {

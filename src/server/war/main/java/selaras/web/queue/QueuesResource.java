@@ -75,7 +75,9 @@ public class QueuesResource {
     List<Partition> partitions = catalog.partitionsOfAll(queues);
     Map<String, QueueStats> stats = admin.stats(partitions, gaps);
     Map<String, Backlog> fullness = new HashMap<>();
-    backlogs.survey(partitions, gaps).backlogs().forEach(it -> fullness.put(it.queue(), it));
+    List<Partition> available =
+        partitions.stream().filter(it -> stats.containsKey(it.queue())).toList();
+    backlogs.survey(available, gaps).backlogs().forEach(it -> fullness.put(it.queue(), it));
     Set<String> unavailable = gaps.reasons().keySet();
     List<JsonAnswer> entries = new ArrayList<>();
     for (String queue : queues) {

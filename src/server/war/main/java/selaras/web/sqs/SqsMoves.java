@@ -8,10 +8,11 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import selaras.access.rules.Right;
 import selaras.queue.QueueCatalog;
+import selaras.queue.QueueDefinition;
+import selaras.queue.QueueLimits;
 import selaras.queue.move.MoveTask;
 import selaras.queue.move.MoveTasks;
 import selaras.web.http.JsonAnswer;
@@ -29,18 +30,25 @@ public class SqsMoves {
 
   @Inject private QueueCatalog catalog;
   @Inject private MoveTasks tasks;
+  @Inject private QueueLimits limits;
 
   /** Returns the queues whose dead letters go to this queue. */
   List<String> sourcesOf(String queue) {
-    return catalog.latestOfAll().entrySet().stream()
-        .filter(it -> it.getValue().deadLetterQueue().filter(queue::equals).isPresent())
-        .map(Map.Entry::getKey)
+    return catalog.names("", limits.queuesMax()).stream()
+        .filter(
+            name ->
+                catalog
+                    .definition(name)
+                    .flatMap(QueueDefinition::deadLetterQueue)
+                    .filter(queue::equals)
+                    .isPresent())
         .toList();
   }
 
   JsonAnswer sources(SqsRequest request) {
     String queue = request.queue();
-    if (catalog.latest(queue).isEmpty()) {
+    catalog.latestOfAll(); // refreshes the cache
+    if (catalog.definition(queue).isEmpty()) {
       throw SqsException.noSuchQueue();
     }
     return new JsonAnswer()
@@ -68,6 +76,7 @@ public class SqsMoves {
             .number(
                 "MaxNumberOfMessagesPerSecond", 1, MOST_PER_SECOND, "Must be between 1 and 500.")
             .orElse(0);
+    catalog.latestOfAll(); // refreshes the cache
     if (sourcesOf(source).isEmpty()) {
       throw SqsException.invalid("Source queue must be configured as a Dead Letter Queue.");
     }
