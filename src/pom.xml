@@ -545,7 +545,7 @@
                 </goals>
                 <configuration>
                   <groups>faults</groups>
-                  <excludedGroups>release</excludedGroups>
+                  <excludedGroups>release,own-nodes</excludedGroups>
                   <forkCount>${faults.forks}</forkCount>
                   <reportsDirectory>${project.build.directory}/faults-reports</reportsDirectory>
                   <summaryFile>${project.build.directory}/faults-reports/failsafe-summary.xml</summaryFile>
@@ -565,7 +565,7 @@
       <!-- mvn verify -Prelease runs all other tests -->
       <id>release</id>
       <properties>
-        <groups>release</groups>
+        <groups>release &amp; !own-nodes</groups>
         <excludedGroups/>
         <skipUnitTests>true</skipUnitTests>
         <strict>true</strict>

@@ -14,6 +14,7 @@
   <description>The tests that need real nodes, other servers or the manual</description>
 
   <properties>
+    <own-nodes.skip>true</own-nodes.skip>
     <wildfly.version>39.0.1.Final</wildfly.version>
     <openliberty.version>25.0.0.12</openliberty.version>
     <artemis.version>2.57.0</artemis.version>
@@ -380,6 +381,29 @@
             <junit.jupiter.execution.parallel.config.fixed.max-pool-size>4</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
           </systemPropertyVariables>
         </configuration>
+        <executions>
+          <execution>
+            <!-- new JVMs, since the idle shared clusters of the others would take much of the CPU -->
+            <id>own-nodes</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <configuration>
+              <skipITs>${own-nodes.skip}</skipITs>
+              <groups>own-nodes &amp; ${own-nodes.tier}</groups>
+              <excludedGroups>none()</excludedGroups>
+              <forkCount>2</forkCount>
+              <reportsDirectory>${project.build.directory}/own-nodes-reports</reportsDirectory>
+              <summaryFile>${project.build.directory}/own-nodes-reports/failsafe-summary.xml</summaryFile>
+              <systemPropertyVariables>
+                <selaras.resting>${resting}</selaras.resting>
+                <junit.jupiter.execution.timeout.default>${own-nodes.timeout}</junit.jupiter.execution.timeout.default>
+                <junit.jupiter.execution.parallel.mode.classes.default>same_thread</junit.jupiter.execution.parallel.mode.classes.default>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -409,6 +433,9 @@
       <id>faults</id>
       <properties>
         <faults.forks>2</faults.forks>
+        <own-nodes.skip>${skipITs}</own-nodes.skip>
+        <own-nodes.tier>faults &amp; !release</own-nodes.tier>
+        <own-nodes.timeout>30m</own-nodes.timeout>
       </properties>
     </profile>
     <profile>
@@ -416,6 +443,9 @@
       <properties>
         <it.classes>same_thread</it.classes>
         <it.forks>2</it.forks>
+        <own-nodes.skip>${skipITs}</own-nodes.skip>
+        <own-nodes.tier>release</own-nodes.tier>
+        <own-nodes.timeout>${it.timeout}</own-nodes.timeout>
       </properties>
     </profile>
     <profile>

@@ -22,6 +22,7 @@ import selaras.testing.Processes;
  * own.
  */
 @Tag("release")
+@Tag("own-nodes")
 final class ManualContainersIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
   private static final Path FILES = Path.of("docker");

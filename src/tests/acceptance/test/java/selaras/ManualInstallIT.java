@@ -22,6 +22,7 @@ import selaras.testing.neighbour.RealRedis;
  * addresses than in the manual.
  */
 @Tag("release")
+@Tag("own-nodes")
 final class ManualInstallIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
   private static final ManualPage INSTALL = ManualPage.of("docs/start/install.md");

@@ -20,6 +20,7 @@ import selaras.testing.cluster.ServerProcess;
  * others, with the commands of the manual.
  */
 @Tag("release")
+@Tag("own-nodes")
 final class ManualTrialIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final ManualPage INSTALL = ManualPage.of("docs/start/install.md");

@@ -22,6 +22,7 @@ import selaras.testing.cluster.SharedServer;
  * output must be that of the page, and so must its numbers, which show that no order was lost.
  */
 @Tag("release")
+@Tag("own-nodes")
 final class TutorialIT {
   private static final String END = "-- end of a step --";
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import selaras.testing.cluster.OwnNode;
 
 @Tag("release")
+@Tag("own-nodes")
 class WrongSettingsIT {
   /** The error of a conversion would only show the value. */
   @ParameterizedTest

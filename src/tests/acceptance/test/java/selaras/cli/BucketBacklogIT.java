@@ -22,6 +22,7 @@ import selaras.testing.neighbour.RealRedis;
 
 /** Keeps a backlog that is larger than Redis in a bucket of S3. */
 @Tag("release")
+@Tag("own-nodes")
 final class BucketBacklogIT {
   private static final int MESSAGES = 10_000;
 

@@ -23,6 +23,7 @@ import selaras.testing.http.Api;
  * Destroys all disks of a cluster that chooses its master of Redis, and restores it from a backup.
  */
 @Tag("faults")
+@Tag("own-nodes")
 final class ClusterRestoreIT {
   @AutoClose
   private final ScriptedCluster cluster = ScriptedCluster.own("restored-cluster", Map.of());

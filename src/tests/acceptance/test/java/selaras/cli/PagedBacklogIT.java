@@ -44,6 +44,7 @@ import selaras.testing.http.Api;
  * one before has ended.
  */
 @Tag("release")
+@Tag("own-nodes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class PagedBacklogIT {

@@ -34,6 +34,7 @@ import selaras.testing.neighbour.RealRedis;
  * where the one before has ended.
  */
 @Tag("release")
+@Tag("own-nodes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ScalingOutIT {

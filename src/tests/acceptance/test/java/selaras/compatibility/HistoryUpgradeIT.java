@@ -23,6 +23,7 @@ import selaras.testing.neighbour.RealRedis;
 
 /** Opens the data of a 0.7 node whose finished jobs have filled the quota of their queue. */
 @Tag("release")
+@Tag("own-nodes")
 final class HistoryUpgradeIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -35,6 +35,7 @@ import selaras.testing.cluster.ServerProcess;
  * RollingUpgradeIT} runs it on its own.
  */
 @Tag("release")
+@Tag("own-nodes")
 final class LeaveSentinelsIT {
   private static final List<String> HOSTS = List.of("127.0.0.21", "127.0.0.22", "127.0.0.23");
   private static final Duration PATIENCE = Duration.ofMinutes(5);

@@ -35,6 +35,7 @@ import selaras.testing.neighbour.RealRedis;
  * fifth once.
  */
 @Tag("release")
+@Tag("own-nodes")
 final class PagedUpgradeIT {
   private static final int BACKLOG = 20_000;
   private static final int BATCH = 10;

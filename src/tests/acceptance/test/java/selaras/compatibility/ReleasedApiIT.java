@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * was written against the release must still compile, and run without being compiled again.
  */
 @Tag("faults")
+@Tag("own-nodes")
 final class ReleasedApiIT {
   /** The classes of the release that are public only for the sake of its other packages. */
   private static final Pattern INTERNAL =

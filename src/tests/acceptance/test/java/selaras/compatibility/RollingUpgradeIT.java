@@ -36,6 +36,7 @@ import selaras.testing.neighbour.RealRedis;
  * adds a third one.
  */
 @Tag("faults")
+@Tag("own-nodes")
 class RollingUpgradeIT {
   private static final Path HOME = Path.of("target", "rolling-upgrade-it").toAbsolutePath();
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -27,6 +27,7 @@ import selaras.testing.neighbour.RealRedis;
  * Tests that a node of this build can continue with the data that a node of the release has stored.
  */
 @Tag("faults")
+@Tag("own-nodes")
 class StoredStateIT {
   private static final String LOCK_ID = "13f21c5fe2586fbadca44b590ceed243";
   private static final String SESSION_ID = "13f21c5fa3b38d1f1099318286899a89";

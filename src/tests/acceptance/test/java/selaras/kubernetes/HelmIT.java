@@ -18,6 +18,7 @@ import selaras.testing.Pause;
 
 /** Runs the manual's commands for Kubernetes with real Helm, real pods and the real image. */
 @Tag("release")
+@Tag("own-nodes")
 final class HelmIT {
   private static final ManualPage GUIDE = ManualPage.of("docs/operating/kubernetes.md");
   private static final String INSTALL = ManualPage.of("docs/start/install.md").code("helm install");

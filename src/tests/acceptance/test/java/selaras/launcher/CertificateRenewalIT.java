@@ -39,6 +39,7 @@ import selaras.testing.cluster.ServerProcess;
  * {@code -Dselaras.certificates.seconds}, within which the cluster has to start.
  */
 @Tag("release")
+@Tag("own-nodes")
 final class CertificateRenewalIT {
   private static final List<String> HOSTS = List.of("127.0.0.11", "127.0.0.12", "127.0.0.13");
   private static final Duration FIRST_LIFETIME =

@@ -22,6 +22,7 @@ import selaras.testing.neighbour.RealRedis;
 
 /** Builds the Debian package, unpacks it in a scratch directory, and runs its service's command. */
 @Tag("faults")
+@Tag("own-nodes")
 final class DebianPackageIT {
   private static final Duration START = Duration.ofMinutes(5);
 

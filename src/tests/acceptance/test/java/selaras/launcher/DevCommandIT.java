@@ -32,6 +32,7 @@ import selaras.testing.http.Api;
 
 /** Tests {@code selaras dev}, and the Python and Node.js test helpers that run it. */
 @Tag("faults")
+@Tag("own-nodes")
 final class DevCommandIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final String LOCK = "{\"resource_id\":\"r\",\"holder_id\":\"ann\"}";

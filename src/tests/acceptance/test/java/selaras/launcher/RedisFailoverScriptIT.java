@@ -18,6 +18,7 @@ import selaras.testing.cluster.InstalledMachine;
 
 /** Tests the servers of {@code REDIS_FAILOVER=yes payara/cluster.sh}, without nodes. */
 @Tag("release")
+@Tag("own-nodes")
 final class RedisFailoverScriptIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

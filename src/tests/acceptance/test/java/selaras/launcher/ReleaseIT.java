@@ -23,6 +23,7 @@ import selaras.testing.neighbour.RealRedis;
 
 /** Unpacks the archive of the release and runs a node with nothing but its files. */
 @Tag("release")
+@Tag("own-nodes")
 final class ReleaseIT {
   private static final Duration START = Duration.ofMinutes(15);
 

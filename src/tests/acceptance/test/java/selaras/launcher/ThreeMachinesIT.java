@@ -40,6 +40,7 @@ import selaras.testing.cluster.ServerProcess;
  * -Dselaras.machines.off=3}, each machine is switched off in turn.
  */
 @Tag("release")
+@Tag("own-nodes")
 final class ThreeMachinesIT {
   private static final List<String> HOSTS = List.of("127.0.0.11", "127.0.0.12", "127.0.0.13");
   private static final int SWITCHED_OFF = Integer.getInteger("selaras.machines.off", 1);

@@ -19,7 +19,11 @@ import org.xml.sax.SAXException;
 final class SlowestTests {
   private static final int SHOWN = 20;
   private static final List<String> REPORTS =
-      List.of("target/surefire-reports", "target/failsafe-reports", "target/faults-reports");
+      List.of(
+          "target/surefire-reports",
+          "target/failsafe-reports",
+          "target/faults-reports",
+          "target/own-nodes-reports");
 
   private record Timed(String name, double seconds) {}
 

@@ -22,6 +22,7 @@ import selaras.testing.Seeds;
  * </ul>
  */
 @Tag("faults")
+@Tag("own-nodes")
 class LedgerIT {
   private static final int FAULTS = Integer.getInteger("selaras.ledger.faults", 0);
   private static final String KINDS = System.getProperty("selaras.ledger.kinds", "");

@@ -15,6 +15,7 @@ import selaras.testing.neighbour.RealRedis;
  * the first two machines. Each parameter is a system property that names the newer program.
  */
 @Tag("release")
+@Tag("own-nodes")
 class RedisUpgradeLedgerIT {
   @ParameterizedTest
   @ValueSource(strings = {"selaras.redis.newest", "selaras.valkey"})

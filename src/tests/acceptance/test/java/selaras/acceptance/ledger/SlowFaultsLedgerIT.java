@@ -11,6 +11,7 @@ import selaras.testing.Seeds;
 
 /** The slower faults of {@link LedgerIT}, and the proof that its ledger notices a loss. */
 @Tag("faults")
+@Tag("own-nodes")
 class SlowFaultsLedgerIT {
   private static final String SAVE =
       """

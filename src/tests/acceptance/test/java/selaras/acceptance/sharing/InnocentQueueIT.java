@@ -41,6 +41,7 @@ import selaras.testing.neighbour.RealRedis;
  * </ul>
  */
 @Tag("faults")
+@Tag("own-nodes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class InnocentQueueIT {
   private static final int REDIS_BYTES = 40 << 20;

@@ -24,6 +24,7 @@ import selaras.testing.cluster.UnpackedRelease;
  * The properties {@code selaras.sick.*} are described in docs/internals/tests.md.
  */
 @Tag("faults")
+@Tag("own-nodes")
 class SickMachineIT {
   private static final int FAULTS = Integer.getInteger("selaras.sick.faults", 0);
   private static final String FEW =

@@ -39,6 +39,7 @@ import selaras.testing.neighbour.RealRedis;
  * which has a Redis of 64 MB.
  */
 @Tag("faults")
+@Tag("own-nodes")
 final class HealthyUseIT {
   private static final int JOBS = Integer.getInteger("selaras.soak.jobs", 14_400);
   private static final long REDIS_BYTES = JOBS < 100_000 ? 16 << 20 : 64 << 20;

@@ -33,6 +33,7 @@ import selaras.testing.neighbour.RealRedis;
 
 /** Makes each kind of Redis key grow through the API until it reaches its bound. */
 @Tag("release")
+@Tag("own-nodes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class KeyBoundsIT {
   private static final int MAX_ROUNDS = 2_048;
