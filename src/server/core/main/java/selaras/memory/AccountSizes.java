@@ -29,7 +29,6 @@ final class AccountSizes {
     var kept = new AccountSizes(census.withWarning(next.warning().orElseThrow()));
     kept.admitted.putAll(admitted);
     kept.cached.putAll(cached);
-    kept.evicted.set(evicted.get());
     return kept;
   }
 
