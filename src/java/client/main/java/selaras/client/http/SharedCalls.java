@@ -118,12 +118,21 @@ public final class SharedCalls<T> {
 
   /** Does the same after a few milliseconds, unless a call is sent before or is full. */
   public CompletableFuture<Answer> sendSoon(T content) {
+    return gather(content, true);
+  }
+
+  /** Adds an entry to the next call. The caller has to {@link #sendWaiting} after its last one. */
+  public CompletableFuture<Answer> enqueue(T content) {
+    return gather(content, false);
+  }
+
+  private CompletableFuture<Answer> gather(T content, boolean needsTimer) {
     Entry<T> entry = new Entry<>(content);
     lock.lock();
     try {
       waiting.add(entry);
       if (waiting.size() < LARGEST) {
-        if (gathered == null) {
+        if (needsTimer && gathered == null) {
           gathered =
               delayedTasks.afterOrAtClose(Duration.ofNanos(quietNanos()), this::sendUnlessMoreCome);
         }

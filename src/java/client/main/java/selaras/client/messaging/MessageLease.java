@@ -230,10 +230,10 @@ public final class MessageLease extends QueuedMessage {
         : source.extensions.send(extension);
   }
 
-  /** Sends an extension together with those that follow within a few milliseconds. */
-  CompletableFuture<Answer> extendSoon() {
+  /** Adds an extension to the call that {@link JobChecks} sends at the end of its round. */
+  CompletableFuture<Answer> enqueueExtension() {
     long end = source.clock.getAsLong() + lease.left().toNanos();
-    return source.extensions.sendSoon(new Receipt(receipt, end));
+    return source.extensions.enqueue(new Receipt(receipt, end));
   }
 
   /** Sends an extension with the progress of this job. */

@@ -108,7 +108,7 @@ public final class WatchedJob {
   void check() {
     if (isWatched() && !isCancelled() && message.lease().isHeld() && !isChecking.getAndSet(true)) {
       message
-          .extendSoon()
+          .enqueueExtension()
           .whenCompleteAsync(
               (answer, failure) -> {
                 isChecking.set(false);
