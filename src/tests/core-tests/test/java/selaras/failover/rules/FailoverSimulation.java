@@ -189,13 +189,17 @@ final class FailoverSimulation {
                         && server.disk.position().epoch() == committed().epoch()
                         && (server.isMaster || (server.link != null && server.hasAppendOnlyFile)));
     Set<SimulatedServer> wanted = new HashSet<>(memberServers());
-    wanted.removeIf(
-        server -> !voters().contains(server) && server.link == null && !server.isMaster);
+    wanted.removeIf(server -> !voters().contains(server) && !isCurrent(server));
     boolean mustChange =
         wanted.size() > members.size() / 2
-            && wanted.stream().filter(it -> it.link != null || it.isMaster).count()
-                > wanted.size() / 2;
+            && wanted.stream().filter(this::isCurrent).count() > wanted.size() / 2;
     return areFilled && (!mustChange || wanted.equals(Set.copyOf(voters())));
+  }
+
+  /** A server that cannot read the master's copy also has a link, for as long as it tries. */
+  private boolean isCurrent(SimulatedServer server) {
+    return server.isMaster
+        || (server.link != null && server.memory.position().epoch() == committed().epoch());
   }
 
   private List<SimulatedServer> memberServers() {

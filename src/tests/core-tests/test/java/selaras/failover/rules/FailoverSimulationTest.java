@@ -14,6 +14,14 @@ final class FailoverSimulationTest {
     check(Seeds.fixedAndFresh(2, 2));
   }
 
+  @Test
+  void run_thatEndsWhileAnOldServerRetriesItsCopy_isHealthy() {
+    var simulation = new FailoverSimulation(138_088_354, Flaw.NONE);
+    simulation.strike();
+
+    assertThatCode(simulation::heal).doesNotThrowAnyException();
+  }
+
   static void check(Seeds seeds) {
     var epochs = new LongSummaryStatistics();
     seeds.forEach(
