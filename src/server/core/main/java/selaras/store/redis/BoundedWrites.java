@@ -14,18 +14,21 @@ import redis.clients.jedis.args.Rawable;
 /**
  * Writes commands in a bounded time. A socket has no timeout for writes: when a host disappears
  * while more data is sent to it than the buffers of the operating system hold, TCP gives up only
- * after minutes. Therefore a timer closes a connection when one command takes too long to write.
+ * after minutes. Therefore a timer closes a connection when a write takes too long.
  *
  * <p>Thread-safe.
  */
 final class BoundedWrites implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(BoundedWrites.class.getName());
 
-  /**
-   * The bytes that get one timeout to be written, and another for their replies. With TLS, Redis
-   * reads only 16 KB at a time, and may sync for other callers in between.
-   */
+  /** The bytes that Redis gets one timeout to store and replicate. */
   private static final int PART_BYTES = 1 << 20;
+
+  /**
+   * The bytes that Redis gets one timeout to read. It takes 16 KB at a time, and runs and syncs the
+   * scripts of all other clients in between.
+   */
+  private static final int TRANSFER_BYTES = 128 << 10;
 
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(
@@ -58,16 +61,17 @@ final class BoundedWrites implements AutoCloseable {
     return parts <= 1 ? timeout : timeout.multipliedBy(parts);
   }
 
-  /**
-   * Writes to a connection.
-   *
-   * @param bytes the size of what is written
-   */
-  void write(Connection connection, Duration timeout, long bytes, Runnable write) {
-    long millis = timeout.toMillis() * (1 + bytes / PART_BYTES);
-    Future<?> end = timer.schedule(() -> close(connection), millis, TimeUnit.MILLISECONDS);
+  /** Returns the extra time that a busy Redis gets to read so many bytes. */
+  static Duration timeForTransfer(long bytes, Duration timeout) {
+    return bytes < TRANSFER_BYTES ? Duration.ZERO : timeout.multipliedBy(bytes / TRANSFER_BYTES);
+  }
+
+  /** Writes the commands and flushes them, or else closes the connection after the given time. */
+  void write(Connection connection, List<CommandArguments> commands, Duration time) {
+    Future<?> end = timer.schedule(() -> close(connection), time.toMillis(), TimeUnit.MILLISECONDS);
     try {
-      write.run();
+      commands.forEach(connection::sendCommand);
+      connection.getMany(0);
     } finally {
       end.cancel(false);
     }

@@ -312,40 +312,40 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
   }
 
   private List<Object> exchange(Connection connection, List<CommandArguments> commands) {
-    write(connection, commands);
-    Duration time = allowance.extend(BoundedWrites.timeForReplies(commands, shared.timeout()));
-    return time.equals(shared.timeout())
-        ? connection.getMany(commands.size())
-        : readWithin(time, connection, commands.size());
+    long bytes = 0;
+    for (CommandArguments command : commands) {
+      bytes += BoundedWrites.bytesOf(command);
+    }
+    Duration time =
+        allowance
+            .extend(BoundedWrites.timeForReplies(commands, shared.timeout()))
+            .plus(BoundedWrites.timeForTransfer(bytes, shared.timeout()));
+    if (!time.equals(shared.timeout())) {
+      return exchangeWithin(time, connection, commands);
+    }
+    if (bytes > ALWAYS_BUFFERED) {
+      shared.writes.write(connection, commands, time);
+    } else {
+      commands.forEach(connection::sendCommand);
+    }
+    return connection.getMany(commands.size());
   }
 
-  /** After a failure the connection is not used again, so it may keep the longer timeout. */
-  private List<Object> readWithin(Duration time, Connection connection, int replies) {
+  /**
+   * The write and the replies each get the time, since a finished write may still be in the
+   * buffers. After a failure the connection is not used again, so it may keep the longer timeout.
+   */
+  private List<Object> exchangeWithin(
+      Duration time, Connection connection, List<CommandArguments> commands) {
     patient.add(connection);
     try {
+      shared.writes.write(connection, commands, time);
       connection.setSoTimeout((int) Math.min(Integer.MAX_VALUE, time.toMillis()));
-      List<Object> all = connection.getMany(replies);
+      List<Object> all = connection.getMany(commands.size());
       connection.setSoTimeout(Math.toIntExact(shared.timeout().toMillis()));
       return all;
     } finally {
       patient.remove(connection);
-    }
-  }
-
-  private void write(Connection connection, List<CommandArguments> commands) {
-    long all = 0;
-    Duration time = allowance.extend(shared.timeout());
-    for (CommandArguments command : commands) {
-      long bytes = BoundedWrites.bytesOf(command);
-      all += bytes;
-      if (all <= ALWAYS_BUFFERED) {
-        connection.sendCommand(command);
-      } else {
-        shared.writes.write(connection, time, bytes, () -> connection.sendCommand(command));
-      }
-    }
-    if (all > ALWAYS_BUFFERED) {
-      shared.writes.write(connection, time, 0, () -> connection.getMany(0)); // flushes the buffer
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -226,7 +227,9 @@ class RedisAccessIT {
           IntStream.range(0, 300)
               .mapToObj(i -> runAsync(() -> store.call(c -> c.set("selaras:a", large)), callers))
               .toArray(CompletableFuture[]::new);
-      assertThat(CompletableFuture.allOf(calls)).failsWithin(Duration.ofSeconds(4));
+      assertThat(CompletableFuture.allOf(calls))
+          .failsWithin(Duration.ofSeconds(16))
+          .withThrowableOfType(ExecutionException.class);
     } finally {
       encrypted.resume();
     }

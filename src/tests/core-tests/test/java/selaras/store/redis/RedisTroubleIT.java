@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
@@ -185,7 +186,9 @@ class RedisTroubleIT {
               .toList();
       CompletableFuture<Void> all =
           CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new));
-      assertThat(all).failsWithin(BOUND);
+      assertThat(all)
+          .failsWithin(BOUND.multipliedBy(4)) // a round trip of a megabyte gets ten timeouts
+          .withThrowableOfType(ExecutionException.class);
       redis.resume();
       Eventually.holds("small calls go on", () -> "1".equals(store.call(c -> c.get("warm"))));
     }
