@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -306,7 +307,8 @@ final class CacheAnnotationsTest {
     run(
         shop -> {
           assertThat(shop.future(CompletableFuture.failedFuture(new IllegalStateException())))
-              .failsWithin(BOUND);
+              .failsWithin(BOUND)
+              .withThrowableOfType(ExecutionException.class);
           CompletableFuture<Order> source = new CompletableFuture<>();
           CompletableFuture<Order> outdated = shop.future(source);
           Eventually.holds("it has missed", () -> shop.loads() == 2);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -269,6 +270,6 @@ interface CacheCases extends ContractCluster {
             () -> selaras.cached(name("failing"), KEPT, String.class, loader));
     Eventually.holds("begun", WAIT, () -> loads.get() == 1);
     assertThat(selaras.cached(name("failing"), KEPT, String.class, loader)).isEqualTo("x");
-    assertThat(first).failsWithin(WAIT);
+    assertThat(first).failsWithin(WAIT).withThrowableOfType(ExecutionException.class);
   }
 }

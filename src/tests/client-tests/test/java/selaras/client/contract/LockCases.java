@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import selaras.client.HeldLock;
 import selaras.client.LockChange;
@@ -61,7 +62,9 @@ interface LockCases extends ContractCluster {
 
     leaving.close();
 
-    assertThat(waiting).failsWithin(Duration.ofSeconds(5));
+    assertThat(waiting)
+        .failsWithin(Duration.ofSeconds(5))
+        .withThrowableOfType(ExecutionException.class);
     try (HeldLock next = two().lock(name, Duration.ofSeconds(10))) {
       assertThat(next.isHeld()).isTrue();
     }
