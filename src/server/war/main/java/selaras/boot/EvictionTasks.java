@@ -23,6 +23,7 @@ record EvictionTasks(Parts parts) {
   void start() {
     Map<String, FenceKeeper> keepers = new HashMap<>();
     RepeatedTask.every(INTERVAL, "cache eviction", this::evictValues, parts.queueTimer);
+    parts.cacheOrigin.memory().shrinkOnGrowth(parts.queueTimer);
     RepeatedTask.every(
         INTERVAL, "merging old fences", () -> mergeFences(keepers), parts.queueTimer);
     parts.store.clockCheck().deferExpiriesBehind(parts.upgradeGate);

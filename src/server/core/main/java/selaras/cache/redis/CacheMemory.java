@@ -1,10 +1,12 @@
 package selaras.cache.redis;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import selaras.async.Futures;
 import selaras.cache.Partitions;
 import selaras.cache.Put;
@@ -32,6 +34,10 @@ public final class CacheMemory {
   private final Evictor evictor;
   private final RedisStore store;
   private final Partitions partitions;
+  private final AtomicBoolean isShrinkDue = new AtomicBoolean();
+
+  /** Keeps two threads from evicting for the same excess. */
+  private final Lock shrinking = new ReentrantLock();
 
   CacheMemory(MemoryPolicy policy, Evictor evictor, RedisStore store, Partitions partitions) {
     this.partitions = partitions;
@@ -48,13 +54,13 @@ public final class CacheMemory {
    * Evicts in exchange for an admitted recomputable value, if Redis is over half full and {@link
    * #shrink} would do so anyway. By then, such values could have put the queues under pressure.
    */
-  Optional<CompletableFuture<Boolean>> evictAheadOf(Put put) {
+  Optional<CompletableFuture<Long>> evictAheadOf(Put put) {
     if (!put.isRecomputable()) {
       return Optional.empty();
     }
     return Optional.of(policy.on(masterOf(put)))
-        .filter(master -> master.spareBytes() < 0 && excessOn(master) > 0)
-        .map(any -> evictFor(put, bytesOf(put)).thenApply(freed -> freed >= bytesOf(put)));
+        .filter(this::isCrowded)
+        .map(any -> evictFor(put, bytesOf(put)));
   }
 
   private static long bytesOf(Put put) {
@@ -90,22 +96,47 @@ public final class CacheMemory {
         .forEach(it -> policy.noteRecomputable(it.master(), evictor.valuesOn(it.master())));
   }
 
+  /**
+   * Also shrinks whenever this node finds that writes have taken a master past half full. Before
+   * the next sweep, a burst could be refused for memory that recomputable values hold.
+   */
+  public void shrinkOnGrowth(Executor threads) {
+    store.onUsageRefreshed(
+        () -> {
+          if (policy.masters().stream().anyMatch(this::isCrowded) && !isShrinkDue.getAndSet(true)) {
+            // the periodic call makes up for a failure, and logs it
+            CompletableFuture.runAsync(this::shrink, threads)
+                .whenComplete((done, failure) -> isShrinkDue.set(false));
+          }
+        });
+  }
+
   /** Gives memory back to growing queues. One node calls this after each sweep. Blocks. */
   public void shrink() {
-    List<CompletableFuture<Void>> evictions = new ArrayList<>();
-    for (Allowances master : policy.masters()) {
-      long excess = excessOn(master);
-      if (master.isLimited() && excess > 0) {
-        evictions.add(
-            evictor
-                .free(master.master(), excess, Evictor.ANYBODY)
-                .thenAccept(freed -> policy.noteEvicted(master.master(), freed)));
+    if (shrinking.tryLock()) {
+      try {
+        var evictions = policy.masters().stream().map(this::evictExcess).toList();
+        if (Futures.await(Futures.all(evictions)).stream().anyMatch(freed -> freed > 0)) {
+          store.refreshUsage();
+        }
+      } finally {
+        shrinking.unlock();
       }
     }
-    if (!evictions.isEmpty()) {
-      Futures.await(Futures.all(evictions));
-      store.refreshUsage();
-    }
+  }
+
+  private CompletableFuture<Long> evictExcess(Allowances master) {
+    return evictor
+        .free(master.master(), master.isLimited() ? excessOn(master) : 0, Evictor.ANYBODY)
+        .thenApply(
+            freed -> {
+              policy.noteEvicted(master.master(), freed);
+              return freed;
+            });
+  }
+
+  private boolean isCrowded(Allowances master) {
+    return master.spareBytes() < 0 && excessOn(master) > 0;
   }
 
   private long excessOn(Allowances master) {

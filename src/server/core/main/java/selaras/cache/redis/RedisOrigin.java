@@ -125,7 +125,7 @@ public final class RedisOrigin implements Origin, AutoCloseable {
   private CompletableFuture<Answer> writeAdmitted(ScriptCall call, Put put) {
     return memory
         .evictAheadOf(put)
-        .map(eviction -> eviction.exceptionally(failure -> false))
+        .map(eviction -> eviction.exceptionally(failure -> 0L))
         .map(eviction -> eviction.thenComposeAsync(any -> send(call, put), scripts.callbacks()))
         .orElseGet(() -> send(call, put));
   }

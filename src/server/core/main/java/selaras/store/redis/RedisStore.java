@@ -148,6 +148,11 @@ public final class RedisStore implements Store, AutoCloseable {
     watch.refreshUsage();
   }
 
+  /** Sets what runs after each such reading. It must not block. */
+  public void onUsageRefreshed(Runnable listener) {
+    watch.onUsageRefreshed(listener);
+  }
+
   /**
    * Returns the address of the master that has a key in a Redis Cluster. Returns the empty string
    * for other deployments, and until the slots are known. Does not block.

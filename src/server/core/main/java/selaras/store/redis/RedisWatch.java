@@ -47,6 +47,7 @@ final class RedisWatch implements AutoCloseable {
   private volatile List<MasterUsage> usage = List.of();
   private volatile Supplier<List<StoreWarning>> others = List::of;
 
+  private volatile Runnable usageListener = () -> {};
   private List<StoreWarning> logged = List.of();
 
   RedisWatch(Servers servers, OutageTracker outages, RedisSettings settings) {
@@ -77,6 +78,10 @@ final class RedisWatch implements AutoCloseable {
     return usage;
   }
 
+  void onUsageRefreshed(Runnable listener) {
+    usageListener = listener;
+  }
+
   void refreshUsage() {
     try {
       if (isRefreshDue.compareAndSet(false, true)) {
@@ -95,6 +100,7 @@ final class RedisWatch implements AutoCloseable {
               .filter(it -> !outages.isDown(it.address()))
               .map(it -> info(it).usage("" + it.address(), isCluster()))
               .toList();
+      usageListener.run();
     } catch (RuntimeException e) { // the next check deals with it
       LOG.log(Level.DEBUG, "the memory of Redis could not be read", e);
     }

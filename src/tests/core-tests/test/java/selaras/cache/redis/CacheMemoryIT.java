@@ -152,6 +152,19 @@ class CacheMemoryIT {
   }
 
   @Test
+  void burst_getsThatMemoryWithoutASweep() {
+    load(400, Owner.NOBODY);
+    node.memory().shrinkOnGrowth(Thread::startVirtualThread);
+    direct.setrange("queues", 3 << 20, "x");
+    assertThat(policy.overview().isUnderPressure()).isTrue();
+
+    node.store.refreshUsage();
+
+    Eventually.holds("the pressure ends", () -> usedBytes() < MAX_BYTES * 55 / 100);
+    assertThat(keys("loaded:")).hasSizeGreaterThan(50);
+  }
+
+  @Test
   void cacheThatQueuesHaveDisplaced_takesValuesBeforeTheNextCensus() {
     load(300, Owner.NOBODY);
     for (int i = 0; i < 400; i++) {
