@@ -25,7 +25,7 @@ public abstract class ThreeNodes {
   static final Map<String, String> SETTINGS =
       Map.of(
           "API_TLS_RELOAD_MS",
-          "200",
+          "500",
           "LOCK_EVENTS_FOLLOWERS_MAX",
           "" + FOLLOWERS,
           "QUEUE_WEBHOOK_HOSTS",
