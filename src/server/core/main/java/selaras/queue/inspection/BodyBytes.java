@@ -6,6 +6,7 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 import selaras.queue.Message;
+import selaras.queue.property.Base64Digits;
 import selaras.queue.property.MessageProperty;
 
 /** Reads a body that is a string in Base64 as UTF-8. */
@@ -54,15 +55,8 @@ final class BodyBytes {
     }
     String text = json.substring(1, json.length() - 1);
     // most texts are none, and an exception for each would slow a search down
-    boolean mayBe = text.length() % 4 == 0 && text.chars().allMatch(BodyBytes::isOfBase64);
-    try {
-      return mayBe ? Optional.of(Base64.getDecoder().decode(text)) : Optional.empty();
-    } catch (IllegalArgumentException wrongPadding) {
-      return Optional.empty();
-    }
-  }
-
-  private static boolean isOfBase64(int character) {
-    return Character.isLetterOrDigit(character) || "+/=".indexOf(character) >= 0;
+    return Base64Digits.decodedSize(text).isPresent()
+        ? Optional.of(Base64.getDecoder().decode(text))
+        : Optional.empty();
   }
 }

@@ -42,19 +42,15 @@ public final class MessageSize {
 
   /** Returns the size of the bytes or the text that the inside of a JSON string stands for. */
   private static int contentBytes(String inside) {
-    int digits = inside.length() - (inside.endsWith("==") ? 2 : inside.endsWith("=") ? 1 : 0);
-    if (inside.length() % 4 == 0 && inside.chars().limit(digits).allMatch(MessageSize::isBase64)) {
-      return (int) (digits * 3L / 4);
-    }
+    return Base64Digits.decodedSize(inside).orElseGet(() -> textBytes(inside));
+  }
+
+  private static int textBytes(String inside) {
     int bytes = inside.getBytes(UTF_8).length;
     // a node writes six characters only for a control character, which has one byte
     for (int at = inside.indexOf('\\'); at >= 0; at = inside.indexOf('\\', at + 2)) {
       bytes -= inside.charAt(at + 1) == 'u' ? 5 : 1;
     }
     return bytes;
-  }
-
-  private static boolean isBase64(int letter) {
-    return (letter < 128 && Character.isLetterOrDigit(letter)) || letter == '+' || letter == '/';
   }
 }
