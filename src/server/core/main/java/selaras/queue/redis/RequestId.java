@@ -20,7 +20,9 @@ import selaras.queue.QueueLimits;
 record RequestId(String id, boolean sent, Duration rememberFor) {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final String OF_CLIENT = "c:";
-  private static final Duration OWN_ATTEMPTS = Duration.ofSeconds(10);
+
+  /** A retry starts within five seconds, but a busy Redis may take much longer to read it. */
+  private static final Duration OWN_ATTEMPTS = Duration.ofMinutes(1);
 
   /** A time that is longer than any transaction lasts, since Redis needs a number. */
   private static final Duration UNTIL_FORGOTTEN = Duration.ofDays(36_500);

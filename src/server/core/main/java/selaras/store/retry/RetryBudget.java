@@ -12,7 +12,7 @@ import selaras.store.ElectedMaster;
  * <p>Both share one deadline, 900 ms after the call began. Time spent queueing for a connection or
  * a master postpones it, unless the wait itself timed out. With the default timeout of 500 ms, an
  * idempotent call therefore fails after about 1 s if Redis hangs, and after 350 ms if it is down,
- * plus any queueing.
+ * plus any queueing. A large call has longer timeouts.
  *
  * <p>Not thread-safe: the attempts of a call are sequential.
  */
@@ -21,7 +21,7 @@ public final class RetryBudget {
   private static final int[] PAUSES_MILLIS = {50, 100, 200};
   private static final int MAX_REROUTES = 4;
 
-  /** Half the time for which Redis remembers its response to a call without a request id. */
+  /** Well below the time for which Redis remembers its response to a call without a request id. */
   private static final Duration REPEAT_LIMIT = Duration.ofSeconds(5);
 
   private final boolean isIdempotent;
