@@ -23,7 +23,7 @@ record EvictionTasks(Parts parts) {
   void start() {
     Map<String, FenceKeeper> keepers = new HashMap<>();
     RepeatedTask.every(INTERVAL, "cache eviction", this::evictValues, parts.queueTimer);
-    parts.cacheOrigin.memory().shrinkOnGrowth(parts.queueTimer);
+    parts.cacheOrigin.memory().shrinkOnGrowth(this::evictsHere, parts.queueTimer);
     RepeatedTask.every(
         INTERVAL, "merging old fences", () -> mergeFences(keepers), parts.queueTimer);
     parts.store.clockCheck().deferExpiriesBehind(parts.upgradeGate);
@@ -31,9 +31,13 @@ record EvictionTasks(Parts parts) {
     RepeatedTask.every(SWEEP_INTERVAL, "key expiry", () -> expireKeys(sweep), parts.queueTimer);
   }
 
+  private boolean evictsHere() {
+    return parts.partitionOwners.isOwnedHere(EVICTIONS);
+  }
+
   /** Before its first heartbeat, a node owns everything and finds every gate closed. */
   private void expireKeys(ExpirySweep sweep) {
-    if (parts.upgradeGate.hasDecided() && parts.partitionOwners.isOwnedHere(EVICTIONS)) {
+    if (parts.upgradeGate.hasDecided() && evictsHere()) {
       sweep.run();
     }
   }
@@ -41,13 +45,13 @@ record EvictionTasks(Parts parts) {
   private void evictValues() {
     CacheMemory cache = parts.cacheOrigin.memory();
     cache.sweep();
-    if (parts.partitionOwners.isOwnedHere(EVICTIONS)) {
+    if (evictsHere()) {
       cache.shrink();
     }
   }
 
   private void mergeFences(Map<String, FenceKeeper> keepers) {
-    if (parts.partitionOwners.isOwnedHere(EVICTIONS)) {
+    if (evictsHere()) {
       List<Allowances> masters = parts.memory.masters();
       keepers.keySet().retainAll(masters.stream().map(Allowances::master).toList());
       for (Allowances it : masters) {

@@ -7,6 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import selaras.async.Futures;
 import selaras.cache.Partitions;
 import selaras.cache.Put;
@@ -97,13 +98,17 @@ public final class CacheMemory {
   }
 
   /**
-   * Also shrinks whenever this node finds that writes have taken a master past half full. Before
-   * the next sweep, a burst could be refused for memory that recomputable values hold.
+   * Also shrinks as soon as writes have taken a master past half full. Before the next sweep, a
+   * burst could be refused for memory that recomputable values hold.
+   *
+   * @param isEvictingNode whether this is the one node that shrinks the cache; must not block
    */
-  public void shrinkOnGrowth(Executor threads) {
+  public void shrinkOnGrowth(BooleanSupplier isEvictingNode, Executor threads) {
     store.onUsageRefreshed(
         () -> {
-          if (policy.masters().stream().anyMatch(this::isCrowded) && !isShrinkDue.getAndSet(true)) {
+          if (policy.masters().stream().anyMatch(this::isCrowded)
+              && isEvictingNode.getAsBoolean()
+              && !isShrinkDue.getAndSet(true)) {
             // the periodic call makes up for a failure, and logs it
             CompletableFuture.runAsync(this::shrink, threads)
                 .whenComplete((done, failure) -> isShrinkDue.set(false));

@@ -154,7 +154,7 @@ class CacheMemoryIT {
   @Test
   void burst_getsThatMemoryWithoutASweep() {
     load(400, Owner.NOBODY);
-    node.memory().shrinkOnGrowth(Thread::startVirtualThread);
+    node.memory().shrinkOnGrowth(() -> true, Thread::startVirtualThread);
     direct.setrange("queues", 3 << 20, "x");
     assertThat(policy.overview().isUnderPressure()).isTrue();
 
