@@ -81,7 +81,9 @@ public final class Housekeeper implements AutoCloseable {
     owned = mine;
     Set<String> busy = new HashSet<>();
     Sweep.steps(
-        () -> Sweep.each(mine, partition -> sweep(partition, busy)),
+        () ->
+            Sweep.each(
+                Polling.get(() -> maintenance.skim(mine)), partition -> sweep(partition, busy)),
         () -> maintenance.finishDeletions(owners::isOwnedHere));
   }
 

@@ -19,6 +19,15 @@ public interface QueueMaintenance {
   int sweep(Partition partition);
 
   /**
+   * Sweeps many partitions briefly, in few round trips.
+   *
+   * @return those that still need a {@link #sweep}, because they had work or could not be reached
+   */
+  default List<Partition> skim(List<Partition> partitions) {
+    return partitions;
+  }
+
+  /**
    * Finishes deletions of queues that a node began and did not finish.
    *
    * @param mine whether the caller owns a partition; it finishes the deletions of queues whose

@@ -3,6 +3,9 @@ package selaras.queue.paging;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import selaras.async.CallBatch;
+import selaras.async.Futures;
 import selaras.page.PageName;
 import selaras.page.PagedText;
 import selaras.queue.Partition;
@@ -50,7 +53,12 @@ public interface PageCatalog {
   /** Returns the catalog of the pages with job history. */
   ArchiveCatalog archive();
 
-  Depth depth(Partition partition);
+  default Depth depth(Partition partition) {
+    return Futures.await(CallBatch.inOneRoundTrip(() -> readDepth(partition)));
+  }
+
+  /** Does the same without blocking, so that many partitions can share a round trip. */
+  CompletableFuture<Depth> readDepth(Partition partition);
 
   /** Returns the name of the master that has a partition. It is the same on all nodes. */
   String masterOf(Partition partition);

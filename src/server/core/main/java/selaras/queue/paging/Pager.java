@@ -3,7 +3,6 @@ package selaras.queue.paging;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,11 +76,7 @@ public final class Pager implements AutoCloseable {
   }
 
   private void lookAtAll() {
-    Set<Partition> mine = new HashSet<>(partitions.get());
-    mine.removeIf(isPagedHere.negate());
-    budget.retain(mine);
-    mine.removeIf(it -> budget.lookIfAvailable(it).filter(depth -> depth.paged() > 0).isEmpty());
-    withPages = mine;
+    withPages = budget.lookAtOnly(partitions.get().stream().filter(isPagedHere).toList());
     stepAfter(Duration.ZERO);
   }
 

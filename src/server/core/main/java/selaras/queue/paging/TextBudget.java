@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,14 +78,37 @@ public final class TextBudget {
 
   /** Reads the counts of a partition, which counts towards the budget from now on. */
   public Depth look(Partition partition) {
-    Depth depth = catalog.depth(partition);
+    return note(partition, catalog.depth(partition));
+  }
+
+  /**
+   * Looks at many partitions in few round trips. Forgets the unavailable ones, and all others.
+   *
+   * @return those that have pages
+   */
+  public Set<Partition> lookAtOnly(List<Partition> partitions) {
+    Map<Partition, Depth> depths = new HashMap<>();
+    Set<Partition> unseen = new HashSet<>(seen.keySet());
+    Gaps.allowed()
+        .readAll(
+            partitions,
+            Partition::queue,
+            it -> catalog.readDepth(it).thenApply(depth -> Map.entry(it, note(it, depth))))
+        .forEach(it -> depths.put(it.getKey(), it.getValue()));
+    unseen.removeAll(depths.keySet());
+    seen.keySet().removeAll(unseen);
+    depths.values().removeIf(it -> it.paged() == 0);
+    return depths.keySet();
+  }
+
+  private Depth note(Partition partition, Depth depth) {
     long now = nanos.getAsLong();
     seen.merge(
         partition, new Seen(depth, depth.delivered(), now, 0), (old, any) -> next(old, depth, now));
     return depth;
   }
 
-  /** Does the same, but forgets a partition whose master or hash slot is unavailable. */
+  /** Looks at a partition, or forgets it if its master or hash slot is unavailable. */
   Optional<Depth> lookIfAvailable(Partition partition) {
     Optional<Depth> depth = Gaps.allowed().read(partition.queue(), () -> look(partition));
     if (depth.isEmpty()) {
@@ -111,11 +135,6 @@ public final class TextBudget {
 
   String masterOf(Partition partition) {
     return catalog.masterOf(partition);
-  }
-
-  /** Forgets all other partitions. */
-  void retain(Set<Partition> partitions) {
-    seen.keySet().retainAll(partitions);
   }
 
   /** Moves texts out if the latest looks ask for it, and returns whether it has. Blocks. */

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -59,13 +60,18 @@ public final class MessageCounter {
     Gaps gaps = Gaps.allowed();
     Map<String, String> mine = new HashMap<>();
     Map<String, String> temporary = new TemporaryCatalog(store).creatorsOfQueues();
-    Stream.concat(
-            owned.get().stream(),
-            temporary.keySet().stream().map(queue -> new Partition(queue, 0)).filter(isOwnedHere))
-        .forEach(
-            it ->
-                gaps.read(it.queue(), () -> messages(it))
-                    .ifPresent(count -> mine.put(it.toString(), count.toString())));
+    List<Partition> partitions =
+        Stream.concat(
+                owned.get().stream(),
+                temporary.keySet().stream()
+                    .map(queue -> new Partition(queue, 0))
+                    .filter(isOwnedHere))
+            .toList();
+    gaps.readAll(
+            partitions,
+            Partition::queue,
+            it -> messages(it).thenApply(count -> Map.entry(it, count)))
+        .forEach(it -> mine.put(it.getKey().toString(), it.getValue().toString()));
     Map<String, String> depths = new HashMap<>(store.call(redis -> redis.hgetAll(DEPTHS)));
     if (!depths.entrySet().containsAll(mine.entrySet())) {
       store.call(redis -> redis.hset(DEPTHS, mine));
@@ -103,12 +109,13 @@ public final class MessageCounter {
    * script of the queue, since a busy queue may refuse scripts, and busy queues are the most
    * important ones to count.
    */
-  private long messages(Partition partition) {
-    long alive = store.call(redis -> redis.hlen(PartitionKeys.part(partition, "body")));
-    String paged =
-        store.call(redis -> redis.hget(PartitionKeys.part(partition, "counts"), "paged"));
-    return alive
-        + (paged == null ? 0 : Long.parseLong(paged))
-        + store.call(redis -> redis.zcard(PartitionKeys.part(partition, "dead")));
+  private CompletableFuture<Long> messages(Partition partition) {
+    var alive = store.begin(redis -> redis.hlen(PartitionKeys.part(partition, "body")));
+    var paged =
+        store
+            .begin(redis -> redis.hmget(PartitionKeys.part(partition, "counts"), "paged"))
+            .thenApply(it -> it.getFirst() == null ? 0 : Long.parseLong(it.getFirst()));
+    var dead = store.begin(redis -> redis.zcard(PartitionKeys.part(partition, "dead")));
+    return alive.thenCombine(paged, Long::sum).thenCombine(dead, Long::sum);
   }
 }

@@ -11,6 +11,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import selaras.async.Futures;
 import selaras.input.NumberedId;
+import selaras.input.OwnSeries;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
 import selaras.queue.definition.redis.VersionCheck;
@@ -51,7 +52,7 @@ public final class PartitionScripts {
     this.callsMax = callsMax;
     this.calls = new ConcurrentHashMap<>();
     this.finishingCalls = new ConcurrentHashMap<>();
-    this.series = new OwnSeries();
+    this.series = new OwnSeries(RequestId.random());
     this.version = VersionCheck.NONE;
   }
 

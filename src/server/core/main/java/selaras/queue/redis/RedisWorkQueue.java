@@ -38,14 +38,12 @@ import selaras.queue.WorkQueue;
 import selaras.queue.definition.redis.VersionCheck;
 import selaras.queue.limit.QueueAdmission;
 import selaras.queue.limit.QueueMemory;
-import selaras.queue.loss.redis.PartitionLosses;
 import selaras.queue.policy.ConsumerHeartbeats;
 import selaras.queue.policy.ConsumerName;
 import selaras.queue.search.Searches;
 import selaras.queue.transaction.TransactedMessage;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisStore;
-import selaras.store.redis.ScriptCall;
 import selaras.temporary.TemporaryName;
 
 /**
@@ -503,19 +501,11 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
 
   @Override
   public int sweep(Partition partition) {
-    ScriptCall call = QueueScripts.SWEEP.call().with("max", QueueScripts.DUE_AT_ONCE);
-    List<?> reply =
-        (List<?>)
-            catalog.withQueueBlocking(
-                partition.queue(), it -> it.run(partition, it.forSweep(partition, call)));
-    if (reply.get(2).equals(1L)) {
-      noticeListener.accept(partition);
-    }
-    if (reply.get(3).equals(1L)) {
-      PartitionLosses.report(
-          store(), "the queue " + partition.queue(), it -> partitions.runAndWait(partition, it));
-    }
-    catalog.usages().swept(partition, (String) reply.get(1));
-    return ((Long) reply.get(0)).intValue();
+    return new SweepCalls(catalog, noticeListener).sweep(partition);
+  }
+
+  @Override
+  public List<Partition> skim(List<Partition> all) {
+    return new SweepCalls(catalog, noticeListener).skim(all);
   }
 }

@@ -104,6 +104,12 @@ public final class RedisScripts {
     return command.getBuilder().build(Futures.await(call.start(true)));
   }
 
+  /** Does the same without waiting for other calls, so that a {@link CallBatch} can collect it. */
+  <T> CompletableFuture<T> begin(CommandObject<T> command) {
+    var call = new RedisCall(context, new Plain(command.getArguments()), false);
+    return call.start(false).thenApply(command.getBuilder()::build);
+  }
+
   /** Returns the threads that complete the futures of calls. They may block. */
   public Executor callbacks() {
     return context.callbacks();

@@ -188,6 +188,11 @@ public final class RedisStore implements Store, AutoCloseable {
     return scripts.send(command.apply(COMMANDS));
   }
 
+  /** Does the same for a small command, which may share a round trip with those of its caller. */
+  public <T> CompletableFuture<T> begin(Function<CommandObjects, CommandObject<T>> command) {
+    return scripts.begin(command.apply(COMMANDS));
+  }
+
   /**
    * Sends reads to one of the masters in {@link #setup}, and returns each reply or error. This is
    * for statistics only, since the replies may show writes that a failover will undo.

@@ -158,6 +158,13 @@ class PartialOutageIT {
           }
 
           @Override
+          public List<Partition> skim(List<Partition> all) {
+            List<Partition> left = node.work.skim(all);
+            all.stream().filter(it -> !left.contains(it)).forEach(swept::add);
+            return left;
+          }
+
+          @Override
           public int sweep(Partition partition) {
             int moved = node.work.sweep(partition);
             swept.add(partition);

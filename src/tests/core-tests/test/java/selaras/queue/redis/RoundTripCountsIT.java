@@ -39,6 +39,7 @@ import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseOutcome;
 import selaras.queue.MessageCountLimit;
+import selaras.queue.Partition;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.QueueLimits;
@@ -142,6 +143,41 @@ class RoundTripCountsIT {
     assertThat(stats).containsOnlyKeys(names);
     assertThat(stats.values()).extracting(QueueStats::depth).containsOnly(2L);
     assertThat(trips() - before).isEqualTo(2);
+  }
+
+  @Test
+  void housekeeping_skimsSixteenPartitionsInATrip_andLeavesThoseWithWorkOrDamage()
+      throws InterruptedException {
+    queues.define("idle", RedisQueues.DEFAULTS.placed(30, RedisQueues.DEFAULTS.ordering()));
+    queues.define("damaged", RedisQueues.DEFAULTS);
+    get(send("due", one("1")));
+    var due = new Partition("due", 0);
+    var damaged = new Partition("damaged", 0);
+    queues.work.sweep(due); // loads the script
+    queues.consume("due", 1, Duration.ofMillis(10));
+    Thread.sleep(20);
+    raw.set(PartitionKeys.part(damaged, "counts"), "no hash");
+    List<Partition> all = queues.work.partitions();
+    long before = trips();
+
+    assertThat(queues.work.skim(all)).containsExactlyInAnyOrder(due, damaged);
+    assertThat(trips() - before).isEqualTo(2);
+    assertThat(queues.work.skim(all)).containsExactly(damaged);
+
+    redis.kill();
+    assertThat(queues.work.skim(all)).isEqualTo(all);
+  }
+
+  @Test
+  void pager_looksAtManyPartitionsInATrip() {
+    queues.define("idle", RedisQueues.DEFAULTS.placed(30, RedisQueues.DEFAULTS.ordering()));
+    List<Partition> all = queues.work.partitions();
+    raw.hset(PartitionKeys.part(all.get(7), "counts"), "paged", "5");
+    long before = trips();
+
+    assertThat(queues.pages.budget(queues.pages.rules(1 << 20, 10), nanos::get).lookAtOnly(all))
+        .containsExactly(all.get(7));
+    assertThat(trips() - before).isOne();
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import selaras.async.Futures;
@@ -88,17 +89,19 @@ public final class RedisPageCatalog implements PageCatalog {
   }
 
   @Override
-  public Depth depth(Partition partition) {
-    long[] counts =
-        store.call(redis -> redis.hmget(PartitionKeys.part(partition, "counts"), COUNTS)).stream()
-            .mapToLong(it -> it == null ? 0 : Long.parseLong(it))
-            .toArray();
+  public CompletableFuture<Depth> readDepth(Partition partition) {
+    return store
+        .begin(redis -> redis.hmget(PartitionKeys.part(partition, "counts"), COUNTS))
+        .thenCombine(
+            store.begin(redis -> redis.hlen(PartitionKeys.part(partition, "jobs:reruns"))),
+            RedisPageCatalog::depthOf);
+  }
+
+  private static Depth depthOf(List<String> fields, long reruns) {
+    long[] counts = fields.stream().mapToLong(it -> it == null ? 0 : Long.parseLong(it)).toArray();
     long resident = counts[1] - counts[2] - counts[3];
     long history = Math.max(0, counts[7] + counts[8] - counts[9]);
-    long links =
-        history == 0
-            ? 0
-            : store.call(redis -> redis.hlen(PartitionKeys.part(partition, "jobs:reruns")));
+    long links = history == 0 ? 0 : reruns;
     return new Depth(
         counts[0], resident, counts[4] + counts[5], counts[6], history, links * LINK_BYTES);
   }

@@ -1,0 +1,87 @@
+package selaras.queue.redis;
+
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import selaras.async.CallBatch;
+import selaras.async.Futures;
+import selaras.queue.Partition;
+import selaras.queue.loss.redis.PartitionLosses;
+import selaras.store.StoreUnavailableException;
+import selaras.store.redis.ScriptCall;
+
+/** Runs {@code queue/sweep.lua} for {@link selaras.queue.QueueMaintenance}. All methods block. */
+record SweepCalls(RedisQueueCatalog catalog, Consumer<Partition> noticeListener) {
+  private static final System.Logger LOG = System.getLogger(SweepCalls.class.getName());
+
+  /** The partitions of one round trip, which together move no more messages than one full sweep. */
+  private static final int GROUP = 16;
+
+  int sweep(Partition partition) {
+    ScriptCall call = QueueScripts.SWEEP.call().with("max", QueueScripts.DUE_AT_ONCE);
+    return workIn(
+        partition,
+        catalog.withQueueBlocking(
+            partition.queue(), it -> it.run(partition, it.forSweep(partition, call))));
+  }
+
+  /** Stops at an outage, since each further group would wait for its timeout. */
+  List<Partition> skim(List<Partition> all) {
+    List<Partition> left = new ArrayList<>();
+    boolean isAvailable = true;
+    for (int from = 0; from < all.size(); from += GROUP) {
+      List<Partition> group = all.subList(from, Math.min(from + GROUP, all.size()));
+      if (isAvailable) {
+        isAvailable = skimGroup(group, left);
+      } else {
+        left.addAll(group);
+      }
+    }
+    return left;
+  }
+
+  private boolean skimGroup(List<Partition> group, List<Partition> left) {
+    var replies = CallBatch.inOneRoundTrip(() -> group.stream().map(this::begin).toList());
+    for (int i = 0; i < group.size(); i++) {
+      Partition partition = group.get(i);
+      try {
+        if (workIn(partition, Futures.await(replies.get(i))) > 0) {
+          left.add(partition);
+        }
+      } catch (StoreUnavailableException e) {
+        left.addAll(group.subList(i, group.size()));
+        return false;
+      } catch (RuntimeException e) { // the full sweep repairs or reports it
+        LOG.log(Level.DEBUG, partition + " was not skimmed", e);
+        left.add(partition);
+      }
+    }
+    return true;
+  }
+
+  private CompletableFuture<Object> begin(Partition partition) {
+    ScriptCall call = QueueScripts.SWEEP.call().with("max", QueueScripts.DUE_AT_ONCE / GROUP);
+    return Futures.begun(
+        () ->
+            catalog.withQueue(
+                partition.queue(), it -> it.begin(partition, it.forSweep(partition, call))));
+  }
+
+  /** Acts on a reply, and returns the work that it counts. */
+  private int workIn(Partition partition, Object reply) {
+    List<?> parts = (List<?>) reply;
+    if (parts.get(2).equals(1L)) {
+      noticeListener.accept(partition);
+    }
+    if (parts.get(3).equals(1L)) {
+      PartitionLosses.report(
+          catalog.store(),
+          "the queue " + partition.queue(),
+          it -> catalog.partitionScripts().runAndWait(partition, it));
+    }
+    catalog.usages().swept(partition, (String) parts.get(1));
+    return ((Long) parts.get(0)).intValue();
+  }
+}
