@@ -43,24 +43,42 @@ public final class InMemoryTransport implements Transport {
   @SuppressWarnings("UndefinedEquals") // answers are compared by identity
   public CompletableFuture<Answer> send(ApiCall call, CallTimeouts timeouts) {
     long sent = clock.getAsLong();
-    CompletableFuture<Answer> answer = new CompletableFuture<>();
+    PendingAnswer answer = new PendingAnswer();
     open.add(answer);
     if (closed) {
       answer.completeExceptionally(new NoAnswerException(call + ": the client is closed", false));
       return answer;
     }
     CompletableFuture<Reply> reply = service.call(call);
+    answer.reply = reply;
     reply.thenAcceptAsync(
         its -> answer.complete(new Answer(its.status(), its.body(), Duration.ZERO, sent, sent)),
         executor);
     answer.whenComplete(
         (its, failure) -> {
           open.remove(answer);
-          if (failure != null && reply.cancel(false)) {
-            service.callCancelled();
+          if (failure != null) {
+            answer.endCall();
           }
         });
     return answer;
+  }
+
+  /** Ends its call before the caller hears of a cancellation, so that it takes no later message. */
+  private final class PendingAnswer extends CompletableFuture<Answer> {
+    private volatile CompletableFuture<Reply> reply;
+
+    @Override
+    public boolean cancel(boolean mayInterrupt) {
+      endCall();
+      return super.cancel(mayInterrupt);
+    }
+
+    private void endCall() {
+      if (reply != null && reply.cancel(false)) {
+        service.callCancelled();
+      }
+    }
   }
 
   @Override
