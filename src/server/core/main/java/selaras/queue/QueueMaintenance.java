@@ -19,9 +19,10 @@ public interface QueueMaintenance {
   int sweep(Partition partition);
 
   /**
-   * Sweeps many partitions briefly, in few round trips.
+   * Sweeps many small partitions in few round trips.
    *
-   * @return those that still need a {@link #sweep}, because they had work or could not be reached
+   * @return those that still need a {@link #sweep}, because they are large, had work or could not
+   *     be reached
    */
   default List<Partition> skim(List<Partition> partitions) {
     return partitions;

@@ -3,6 +3,7 @@
 -- also samples the totals, from which queue/stats computes the rates, removes what belongs to no message, and checks
 -- that no text is missing.
 --   max           how many leases to end, how many delays, and how many old messages to remove
+--   skims         if set, returns an empty list at once for a partition that may have much work
 --   retention_ms  the time after which a ready message is removed; missing for never
 --   key_limits    see pace/filing
 --   least_share   see pages/memory; 0 for no limit
@@ -22,6 +23,11 @@ local counts = redis.call('HMGET', p.COUNTS, 'batched', 'batch_end', 'sequence',
   'audit', 'lost', 'lost_tails')
 local sequence, delivered, acknowledged, newer, has_lanes, counted_to, recount, count, is_paged, share, in_parts,
   has_errors, is_untidy, has_jobs, audit, has_losses, lost_tails = unpack(counts, 3)
+local SKIMMED_MESSAGES, SKIMMED_JOB_BYTES = 16, 65536
+if args.skims and (is_paged or has_lanes or is_untidy or audit or lost_tails or recount or counted_to ~= sequence
+  or tonumber(count or 0) > SKIMMED_MESSAGES or tonumber(has_jobs or 0) > SKIMMED_JOB_BYTES) then
+  return {}
+end
 p.in_parts = tonumber(in_parts or 0)
 if not sequence then
   bytes.mend_lost_counts(p)

@@ -16,15 +16,18 @@ import selaras.store.redis.ScriptCall;
 record SweepCalls(RedisQueueCatalog catalog, Consumer<Partition> noticeListener) {
   private static final System.Logger LOG = System.getLogger(SweepCalls.class.getName());
 
-  /** The partitions of one round trip, which together move no more messages than one full sweep. */
+  private static final ScriptCall SWEEP =
+      QueueScripts.SWEEP.call().with("max", QueueScripts.DUE_AT_ONCE);
+  private static final ScriptCall SKIM = SWEEP.with("skims", true);
+
+  /** The partitions of one round trip. The script declines those that may take long. */
   private static final int GROUP = 16;
 
   int sweep(Partition partition) {
-    ScriptCall call = QueueScripts.SWEEP.call().with("max", QueueScripts.DUE_AT_ONCE);
     return workIn(
         partition,
         catalog.withQueueBlocking(
-            partition.queue(), it -> it.run(partition, it.forSweep(partition, call))));
+            partition.queue(), it -> it.run(partition, it.forSweep(partition, SWEEP))));
   }
 
   /** Stops at an outage, since each further group would wait for its timeout. */
@@ -47,7 +50,8 @@ record SweepCalls(RedisQueueCatalog catalog, Consumer<Partition> noticeListener)
     for (int i = 0; i < group.size(); i++) {
       Partition partition = group.get(i);
       try {
-        if (workIn(partition, Futures.await(replies.get(i))) > 0) {
+        List<?> reply = (List<?>) Futures.await(replies.get(i));
+        if (reply.isEmpty() || workIn(partition, reply) > 0) {
           left.add(partition);
         }
       } catch (StoreUnavailableException e) {
@@ -62,11 +66,10 @@ record SweepCalls(RedisQueueCatalog catalog, Consumer<Partition> noticeListener)
   }
 
   private CompletableFuture<Object> begin(Partition partition) {
-    ScriptCall call = QueueScripts.SWEEP.call().with("max", QueueScripts.DUE_AT_ONCE / GROUP);
     return Futures.begun(
         () ->
             catalog.withQueue(
-                partition.queue(), it -> it.begin(partition, it.forSweep(partition, call))));
+                partition.queue(), it -> it.begin(partition, it.forSweep(partition, SKIM))));
   }
 
   /** Acts on a reply, and returns the work that it counts. */

@@ -164,6 +164,9 @@ class RoundTripCountsIT {
     assertThat(trips() - before).isEqualTo(2);
     assertThat(queues.work.skim(all)).containsExactly(damaged);
 
+    Stream.generate(() -> one("more")).limit(20).forEach(it -> get(send("due", it)));
+    assertThat(queues.work.skim(List.of(due))).as("a large one").containsExactly(due);
+
     redis.kill();
     assertThat(queues.work.skim(all)).isEqualTo(all);
   }
