@@ -74,13 +74,16 @@ final class ClientInApplicationIT {
   @ParameterizedTest
   @ValueSource(strings = {"selaras.client.,com.google.gson.", "selaras.client.ShortLived"})
   void close_leavesNothingOfTheApplication(String prefixes) throws Exception {
-    List<Thread> before = clientThreads();
+    Eventually.holds(
+        () -> "the clients of earlier tests are closed: " + clientThreads(),
+        WAIT,
+        () -> clientThreads().isEmpty());
     WeakReference<ClassLoader> loader = runApplication(prefixes.split(","));
     // idle threads that were merely left alone would end after ten seconds
     Eventually.holds(
         () -> "threads end: " + clientThreads(),
         Duration.ofSeconds(8),
-        () -> before.containsAll(clientThreads()));
+        () -> clientThreads().isEmpty());
     Eventually.holds(
         "the class loader is collected",
         WAIT,

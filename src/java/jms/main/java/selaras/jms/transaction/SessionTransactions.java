@@ -1,12 +1,8 @@
 package selaras.jms.transaction;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
 import selaras.client.http.DelayedTasks;
 import selaras.client.messaging.TransactionalQueues;
-import selaras.client.xa.Branch;
-import selaras.client.xa.BranchResource;
-import selaras.client.xa.Container;
+import selaras.client.xa.ResourceManager;
 import selaras.client.xa.TransactedCalls;
 import selaras.client.xa.UnansweredCalls;
 
@@ -16,7 +12,7 @@ import selaras.client.xa.UnansweredCalls;
  */
 public final class SessionTransactions {
   private final TransactedCalls calls;
-  private final ConcurrentMap<String, Branch> branches = new ConcurrentHashMap<>();
+  private final ResourceManager resourceManager;
 
   /**
    * @param tasks repeats calls in the background, until it is closed
@@ -25,6 +21,7 @@ public final class SessionTransactions {
     this.calls =
         new TransactedCalls(
             queues, () -> false, new UnansweredCalls(tasks, () -> true), () -> {}, () -> true);
+    this.resourceManager = new ResourceManager(calls);
   }
 
   /**
@@ -44,7 +41,6 @@ public final class SessionTransactions {
    *     closed
    */
   public XaSessionTransaction xa(Runnable beforeRedelivery) {
-    return new XaSessionTransaction(
-        new BranchResource(branches, () -> calls, Container.NONE), beforeRedelivery);
+    return new XaSessionTransaction(resourceManager.newResource(), beforeRedelivery);
   }
 }

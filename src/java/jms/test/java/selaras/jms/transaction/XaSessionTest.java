@@ -19,6 +19,8 @@ import jakarta.jms.TransactionInProgressException;
 import jakarta.jms.TransactionRolledBackException;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import selaras.client.messaging.MessageOptions;
+import selaras.client.messaging.TransactionalQueues.Outgoing;
 import selaras.client.xa.XidText;
 
 /** Tests what is special to sessions. The adapter's tests cover the protocol of the resource. */
@@ -137,11 +141,7 @@ class XaSessionTest {
   void recover_anotherResourceManagerCommitsAtOnce() throws Exception {
     work();
     resource.prepare(ONE);
-    var messaging = cluster.client.messaging();
-    XAResource restarted =
-        new SessionTransactions(messaging.transactions(), messaging.delayedTasks())
-            .xa(() -> {})
-            .resource();
+    XAResource restarted = newManager().xa(() -> {}).resource();
     assertThat(restarted.isSameRM(resource)).isFalse();
     assertThat(restarted.recover(TMSTARTRSCAN)).containsExactly(ONE);
     restarted.commit(ONE, false);
@@ -149,6 +149,39 @@ class XaSessionTest {
     assertThat(restarted.recover(TMSTARTRSCAN)).isEmpty();
     assertThat(cluster.sent()).containsExactly("x", "y");
     assertThat(cluster.in().acknowledged()).isEqualTo(2);
+  }
+
+  private SessionTransactions newManager() {
+    var messaging = cluster.client.messaging();
+    return new SessionTransactions(messaging.transactions(), messaging.delayedTasks());
+  }
+
+  private static XaSessionTransaction prepared(SessionTransactions manager, Xid xid)
+      throws Exception {
+    XaSessionTransaction transaction = manager.xa(() -> {});
+    transaction.resource().start(xid, TMNOFLAGS);
+    transaction.send(new Outgoing("out", false, "\"x\"", MessageOptions.defaults()));
+    transaction.resource().end(xid, TMSUCCESS);
+    transaction.resource().prepare(xid);
+    return transaction;
+  }
+
+  @Test
+  void close_waitsForAPreparedBranch_unlessAnotherResourceManagerHasEndedIt() throws Exception {
+    Xid inDoubt = XidText.parse("xa-1.Aw.AQ").orElseThrow();
+    SessionTransactions manager = newManager();
+    XaSessionTransaction waiting = prepared(manager, inDoubt);
+    CompletableFuture<Void> closed =
+        CompletableFuture.allOf(prepared(manager, ONE).close(), prepared(manager, TWO).close());
+
+    resource.commit(ONE, false);
+    resource.rollback(TWO);
+    assertThat(closed).succeedsWithin(Duration.ofMinutes(1));
+    assertThat(waiting.close()).isNotDone();
+
+    waiting.resource().commit(inDoubt, false);
+    assertThat(waiting.close()).isDone();
+    assertThat(cluster.sent()).containsExactly("x", "x");
   }
 
   @Test
