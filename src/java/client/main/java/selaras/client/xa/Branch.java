@@ -267,11 +267,11 @@ public sealed class Branch permits DeliveryBranch {
 
   /** Fails the branch unless its commit has begun. Returns whether it did. */
   synchronized boolean timeOut() {
-    if (state != State.OPEN || isClosed) {
+    if (isClosed) {
       return false;
     }
+    hasTimedOut = state == State.OPEN; // an earlier failure stays the reason
     state = State.FAILED;
-    hasTimedOut = true;
     return true;
   }
 

@@ -250,6 +250,9 @@ public final class TransactedCalls {
   void rollBack(String id) throws XAException {
     Answer answer = rollBackSoon(id);
     if (answer == null) {
+      if (unanswered.tasks.isClosed()) {
+        throw failure(XAException.XAER_RMFAIL, "rollback", id, "the client is closed");
+      }
       return;
     }
     requireNotHeuristic("rollback", id, answer);

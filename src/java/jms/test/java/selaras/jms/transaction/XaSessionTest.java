@@ -205,6 +205,22 @@ class XaSessionTest {
   }
 
   @Test
+  void timeout_alsoEndsAFailedBranchThatNobodyRollsBack() throws Exception {
+    XaSessionTransaction transaction = newManager().xa(() -> {});
+    transaction.resource().setTransactionTimeout(1);
+    transaction.resource().start(ONE, TMNOFLAGS);
+    transaction.resource().end(ONE, TMFAIL);
+    assertThat(transaction.close()).succeedsWithin(Duration.ofMinutes(1));
+  }
+
+  @Test
+  void rollback_afterTheClientIsClosed_isNotReportedAsDone() throws Exception {
+    XAResource late = prepared(newManager(), ONE).resource();
+    cluster.client.close();
+    assertFails(XAException.XAER_RMFAIL, () -> late.rollback(ONE));
+  }
+
+  @Test
   void rollbackByAnotherThread_laterWorkIsRefusedUntilTheNextTransaction() throws Exception {
     resource.start(ONE, TMNOFLAGS);
     var reaper =
