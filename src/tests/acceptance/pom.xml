@@ -441,12 +441,35 @@
     <profile>
       <id>release</id>
       <properties>
+        <groups>release &amp; !own-nodes &amp; !archive</groups>
         <it.classes>same_thread</it.classes>
         <it.forks>2</it.forks>
         <own-nodes.skip>${skipITs}</own-nodes.skip>
         <own-nodes.tier>release</own-nodes.tier>
         <own-nodes.timeout>${it.timeout}</own-nodes.timeout>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- new JVMs, so that none keeps a TestCluster beside its ScriptedCluster -->
+                <id>archive</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <groups>release &amp; archive</groups>
+                  <reportsDirectory>${project.build.directory}/archive-reports</reportsDirectory>
+                  <summaryFile>${project.build.directory}/archive-reports/failsafe-summary.xml</summaryFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>named-tests</id>

@@ -32,6 +32,7 @@ import selaras.testing.neighbour.RealRedis;
  * numbers show. This test cannot show what is lost when the machine crashes.
  */
 @Tag("release")
+@Tag("own-nodes")
 class EverySecondIT {
   private static final Duration MAY_BE_LOST = Duration.ofSeconds(2);
 

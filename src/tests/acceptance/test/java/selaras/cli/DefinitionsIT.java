@@ -23,6 +23,7 @@ import selaras.testing.cluster.OwnNode;
 
 /** Exports and applies definitions on a node of its own, which has applied a file at its start. */
 @Tag("release")
+@Tag("own-nodes")
 final class DefinitionsIT {
   private static final String FILE =
       """

@@ -26,6 +26,7 @@ import selaras.testing.neighbour.RealPostgres;
  * submit jobs and those that store results. After recovery, PostgreSQL and Selaras must agree.
  */
 @Tag("release")
+@Tag("own-nodes")
 class JobRecoveryIT {
   @AutoClose private RealPostgres database;
   @AutoClose private OwnNode node;

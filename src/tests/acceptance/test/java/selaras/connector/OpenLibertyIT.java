@@ -15,6 +15,7 @@ import selaras.testing.neighbour.RealPostgres;
 
 /** Tests the resource adapter on Open Liberty, which is configured by the file in the manual. */
 @Tag("release")
+@Tag("own-nodes")
 class OpenLibertyIT {
   private static final String LOCAL =
       """

@@ -15,6 +15,7 @@ import selaras.testing.neighbour.RealRedis;
 
 /** Tests the service, the adapter and an application that uses both on the same server. */
 @Tag("release")
+@Tag("own-nodes")
 class SameServerIT {
   private static final Duration BOUND = Duration.ofSeconds(60);
 

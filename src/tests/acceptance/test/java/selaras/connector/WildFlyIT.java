@@ -18,6 +18,7 @@ import selaras.testing.cluster.OwnNode;
 
 /** Tests the resource adapter on WildFly, which is configured by the commands in the manual. */
 @Tag("release")
+@Tag("own-nodes")
 class WildFlyIT {
   private static final Duration CONFIGURED = Duration.ofSeconds(60);
 

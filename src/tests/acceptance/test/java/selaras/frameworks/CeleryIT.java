@@ -29,6 +29,7 @@ import selaras.testing.cluster.OwnNode;
 
 /** Runs the manual's Celery recipe with the prefork pool, TLS and a limited token. */
 @Tag("release")
+@Tag("own-nodes")
 final class CeleryIT {
   private static final ManualPage GUIDE = ManualPage.of("docs/programming/celery.md");
   private static final Path PYTHON = Path.of("target/celery/bin/python").toAbsolutePath();

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 
 /** Adds the libraries to Quarkus applications that have no other extensions and no cluster. */
 @Tag("release")
+@Tag("own-nodes")
 final class QuarkusBuildIT {
   @Test
   void emptyApplication_buildsAndStartsWithoutSettings() throws Exception {

@@ -14,6 +14,7 @@ import selaras.testing.cluster.TestCluster;
 
 /** The cases in which nodes die. */
 @Tag("release")
+@Tag("archive")
 final class ClientOutagesIT extends ClientCases {
   /** The command of each driver that is open from one step to the next. */
   private final Map<Driver, Integer> open = new ConcurrentHashMap<>();

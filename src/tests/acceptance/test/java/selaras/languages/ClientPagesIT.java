@@ -12,6 +12,7 @@ import selaras.testing.cluster.TestCluster;
 
 /** Runs the manual's whole programs in Python and Node.js with the installed packages. */
 @Tag("release")
+@Tag("archive")
 final class ClientPagesIT {
   /** The shell ends the worker as a service manager would, once it has handled its message. */
   private static final String RUN =

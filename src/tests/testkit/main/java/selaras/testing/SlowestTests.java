@@ -23,6 +23,7 @@ final class SlowestTests {
           "target/surefire-reports",
           "target/failsafe-reports",
           "target/faults-reports",
+          "target/archive-reports",
           "target/own-nodes-reports");
 
   private record Timed(String name, double seconds) {}

@@ -6,6 +6,7 @@ import selaras.client.Selaras;
 
 /** Runs the contract behind a gateway that refuses links. */
 @Tag("release")
+@Tag("archive")
 final class ByHttpIT extends RealClusterIT {
   @Override
   Selaras open(Options options) {

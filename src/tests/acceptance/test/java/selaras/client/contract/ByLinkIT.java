@@ -13,6 +13,7 @@ import selaras.testing.Eventually;
 
 /** Runs the contract with clients that have opened all their links before their first call. */
 @Tag("release")
+@Tag("archive")
 final class ByLinkIT extends RealClusterIT {
   private static final List<Target> ONE_OF_EACH_LANE =
       List.of(

@@ -33,6 +33,7 @@ import software.amazon.awssdk.services.sts.StsClient;
  * token from the configuration of the SDK alone.
  */
 @Tag("release")
+@Tag("own-nodes")
 final class SqsAccessIT {
   private static Issuer issuer;
   private static OwnNode node;

@@ -43,6 +43,7 @@ import selaras.testing.neighbour.StandIn;
  * company's own authority. Only a real node shows whom it trusts, since the server has a say.
  */
 @Tag("release")
+@Tag("own-nodes")
 final class TrustedAuthoritiesIT {
   private static final Duration WAIT = Duration.ofMinutes(1);
   private static final MemoryBucket BUCKET = new MemoryBucket();
