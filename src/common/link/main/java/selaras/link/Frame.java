@@ -14,6 +14,9 @@ public sealed interface Frame {
   /** The path at which a link is opened. */
   String PATH = "/link";
 
+  /** The operation of a subscription, as a welcome names it. A 0.9 node does not have it. */
+  String RECEIVE = "POST /receive";
+
   /** The maximum size of a frame of a client. A larger call is sent by HTTP. */
   int MAX_CALL_BYTES = 1 << 20;
 
@@ -66,7 +69,13 @@ public sealed interface Frame {
   /** Asks for the reply to a consume call now, as if its time to wait were over. */
   record EndWait(int id) implements Frame {}
 
-  /** A message for a consume call. All of them come before its reply. */
+  /**
+   * JSON that either side sends within a call that stays open, which only a subscription does. It
+   * carries the client's credit and the node's results.
+   */
+  record Note(int id, String json) implements Frame {}
+
+  /** A message for a consume call. It comes before the reply or the note that describes it. */
   record Push(int id, PushedMessage message) implements Frame {}
 
   /**

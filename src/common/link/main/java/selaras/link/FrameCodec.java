@@ -27,6 +27,7 @@ public final class FrameCodec {
   private static final byte PUSH = 4;
   private static final byte REPLY = 5;
   private static final byte END_WAIT = 8;
+  private static final byte NOTE = 9;
 
   /** The bit among the features of a welcome or an ask. */
   private static final int KNOWS_BYTES = 1;
@@ -56,6 +57,8 @@ public final class FrameCodec {
       out.text(it.authorization()).text(it.json()).number(it.contents().size());
       it.contents().forEach(out::content);
       out.number(it.credit()).number(it.knowsBytes() ? KNOWS_BYTES : 0);
+    } else if (frame instanceof Frame.Note it) {
+      out = new Out(NOTE, frame, it.json().length()).text(it.json());
     } else if (frame instanceof Frame.Welcome it) {
       out = new Out(WELCOME, frame, 0).texts(it.operations());
       out.number(it.knowsBytes() ? KNOWS_BYTES : 0);
@@ -105,6 +108,7 @@ public final class FrameCodec {
                 knowsBytes(in));
         case CANCEL -> new Frame.Cancel(id);
         case END_WAIT -> new Frame.EndWait(id);
+        case NOTE -> new Frame.Note(id, text(in));
         case PUSH -> new Frame.Push(id, message(in));
         case REPLY -> new Frame.Reply(id, in.getInt(), text(in), in.getInt() != 0, text(in));
         default -> throw new ProtocolException("a frame has the unknown type " + type);
