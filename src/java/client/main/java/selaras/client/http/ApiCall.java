@@ -83,7 +83,7 @@ public record ApiCall(String method, Target target, Payload payload, boolean nee
 
   /** Returns whether a second attempt has no effect of its own. A consume leases more messages. */
   boolean isIdempotent() {
-    return route() != Route.CONSUME;
+    return route() != Route.CONSUME && route() != Route.RECEIVE;
   }
 
   /**
@@ -115,6 +115,7 @@ public record ApiCall(String method, Target target, Payload payload, boolean nee
   boolean prefersMaster() {
     return switch (target.resource()) {
       case "queue", "topic", "job", "join", "transactions", "temporaries", "subscriptions" -> true;
+      case "receive" -> true;
       case "cache" -> isChange() && "strict".equals(consistency());
       default -> false;
     };

@@ -92,6 +92,25 @@ public final class HttpTransport implements Transport {
     open.stream().filter(call -> call.endsWith(answer)).forEach(RetriedCall::endWait);
   }
 
+  @Override
+  public Dialogue open(ApiCall call, Dialogue.Listener listener) {
+    return new LinkDialogue(this, call, listener);
+  }
+
+  /** Returns the node for the first attempt of a call. */
+  ServiceNode first(ApiCall call, long now) {
+    return preferred(call, now).or(() -> nodes.next(any -> true, now)).orElseThrow();
+  }
+
+  /** Opens a dialogue with one node; see {@link WireClient#converse}. */
+  Exchange converse(ServiceNode node, ApiCall call, Exchange.Notes notes) {
+    try {
+      return wire.converse(node.address, request(call, Map.of()), notes);
+    } catch (ConnectException | IllegalArgumentException e) {
+      return Exchange.failed(e);
+    }
+  }
+
   private CompletableFuture<Answer> start(ApiCall call, CallTimeouts timeouts, Runnable atEnd) {
     if (closed) {
       String why = call + ": the client is closed";

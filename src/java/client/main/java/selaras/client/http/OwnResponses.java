@@ -29,6 +29,7 @@ final class OwnResponses {
           entry("session", List.of("session_id")),
           entry("queue", List.of("queue")),
           entry("queues", List.of("queues", "queue", "options")),
+          entry("receive", List.of("results")),
           entry("job", List.of("job_id")),
           entry("jobs", List.of("jobs", "sampled", "rerun")),
           entry("job-list", List.of("jobs", "groups")),

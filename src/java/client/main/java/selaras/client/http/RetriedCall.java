@@ -214,6 +214,10 @@ final class RetriedCall {
    * respond, waits.
    */
   private void askNext() {
+    if (firstSent != null && call.route() == Route.RECEIVE) {
+      wakeAfter(timeouts.total());
+      return;
+    }
     Optional<ServiceNode> next = next();
     if (next.isEmpty()) {
       asked.clear();
@@ -378,7 +382,10 @@ final class RetriedCall {
 
   /** Handles a failure that the next node would probably report too. */
   private void failedEverywhere(ServiceNode node, String why) {
-    if (!hasBudget() || timeouts.oneRound() || transport.afterFailure.trySpend(false)) {
+    if (call.route() == Route.RECEIVE
+        || !hasBudget()
+        || timeouts.oneRound()
+        || transport.afterFailure.trySpend(false)) {
       failed(node, why);
     } else {
       noteFailure(node, why);
@@ -417,7 +424,9 @@ final class RetriedCall {
       mayHaveBeenApplied = true;
       mayReuse = false;
       attempt.exchange.distrust();
-      if (why instanceof IOException && askedAgain.add(attempt.node)) {
+      if (why instanceof IOException
+          && call.route() != Route.RECEIVE
+          && askedAgain.add(attempt.node)) {
         // the node may have closed an idle connection just when it was used again
         ask(attempt.node);
         return;
@@ -433,7 +442,9 @@ final class RetriedCall {
 
   private void failed(ServiceNode node, String why) {
     noteFailure(node, why);
-    if (next().isPresent()) {
+    if (call.route() == Route.RECEIVE) {
+      giveUp(failure);
+    } else if (next().isPresent()) {
       askNext();
     } else if (attempts.isEmpty() && timeouts.oneRound()) {
       giveUp(failure);

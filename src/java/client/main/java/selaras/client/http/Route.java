@@ -21,6 +21,7 @@ public enum Route {
   WATCH("/cache-watch/{}", CallKind.CACHE, Lane.CACHE),
   PRODUCE("/queue/produce/{}", CallKind.SEND, Lane.MESSAGES),
   CONSUME("/queue/consume/{}", CallKind.OTHER, Lane.MESSAGES),
+  RECEIVE("/receive", CallKind.WAIT, Lane.NONE),
   TRANSACTION("/transactions/{}", CallKind.OTHER, Lane.MESSAGES),
   PUBLISH("/topic/publish/{}", CallKind.SEND, Lane.TOPICS),
   ACK("/queue/ack/{}", CallKind.RELEASE, Lane.RECEIPTS),

@@ -24,6 +24,14 @@ public interface Transport extends AutoCloseable {
   default void endWait(CompletableFuture<Answer> answer) {}
 
   /**
+   * Opens a call that stays open on a link, at the node where queue calls go first. Neither blocks
+   * nor throws.
+   */
+  default Dialogue open(ApiCall call, Dialogue.Listener listener) {
+    return Dialogue.notOffered();
+  }
+
+  /**
    * Sends a call once to every node, since only one of them has its subject. Does not block.
    *
    * @return the first success, or else a refusal if all nodes refuse. Otherwise it fails

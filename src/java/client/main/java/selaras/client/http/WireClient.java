@@ -74,6 +74,13 @@ public final class WireClient implements AutoCloseable {
     return exchange;
   }
 
+  /** Opens a call that stays open. Only a link can carry it, so it waits for one. */
+  public Exchange converse(Address node, Request request, Exchange.Notes notes) {
+    Exchange exchange = Exchange.withNotes(request, notes);
+    pools.get(node).converse(exchange);
+    return exchange;
+  }
+
   @Override
   public void close() {
     pools.values().forEach(LinkPool::close);

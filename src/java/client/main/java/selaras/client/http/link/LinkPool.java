@@ -3,12 +3,16 @@ package selaras.client.http.link;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.ConnectException;
+import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +48,7 @@ public final class LinkPool implements AutoCloseable {
   private final Set<NodeLink> all = ConcurrentHashMap.newKeySet();
   private final Map<Lane, LaneLink> lanes = new EnumMap<>(Lane.class);
   private volatile boolean isClosed;
+  private CompletableFuture<NodeLink> shared;
 
   /**
    * The link of one lane. An old link serves until its successor does, since every concurrent call
@@ -124,6 +129,46 @@ public final class LinkPool implements AutoCloseable {
     }
   }
 
+  /** Sends an exchange that needs a link, once there is one. */
+  public void converse(Exchange exchange) {
+    shared(exchange.request())
+        .whenComplete(
+            (link, failure) -> {
+              if (failure != null) {
+                exchange.response().completeExceptionally(failure);
+              } else if (!link.offers(exchange.request())) {
+                exchange.response().completeExceptionally(new NoLinkException("not offered", true));
+              } else if (!link.send(exchange)) {
+                exchange.response().completeExceptionally(new ConnectException("the link ended"));
+              }
+            });
+  }
+
+  private synchronized CompletableFuture<NodeLink> shared(Request request) {
+    if (shared == null
+        || shared.isCompletedExceptionally()
+        || (shared.isDone() && shared.join().isRetired())) {
+      CompletableFuture<NodeLink> opening = new CompletableFuture<>();
+      shared = opening;
+      try {
+        pool.dials().execute(() -> open(request, opening));
+      } catch (RejectedExecutionException e) {
+        opening.completeExceptionally(new ConnectException("the client is closed"));
+      }
+    }
+    return shared;
+  }
+
+  private void open(Request request, CompletableFuture<NodeLink> opening) {
+    try {
+      opening.complete(connect(request).welcomed().get());
+    } catch (ProtocolException e) {
+      opening.completeExceptionally(new NoLinkException(e.getMessage(), false));
+    } catch (IOException | RuntimeException | ExecutionException | InterruptedException e) {
+      opening.completeExceptionally(new ConnectException(e.toString()));
+    }
+  }
+
   /** Notes that the node offers the link for a request, and opens one if that is due. */
   private void offered(Request request) {
     LaneLink lane = lanes.get(request.lane());
@@ -138,11 +183,19 @@ public final class LinkPool implements AutoCloseable {
 
   /** Returns null if there is no link to be had. */
   private NodeLink open(Request request) {
-    NodeLink link = null;
     try {
-      Dialer.Route route = dialer.open(true);
-      link = new NodeLink(route, pool, watch, all::remove);
-      all.add(link);
+      return connect(request);
+    } catch (IOException | RuntimeException e) {
+      LOG.log(Level.DEBUG, "{0} is called by HTTP, without a link: {1}", pool.node().origin(), e);
+      return null;
+    }
+  }
+
+  private NodeLink connect(Request request) throws IOException {
+    Dialer.Route route = dialer.open(true);
+    NodeLink link = new NodeLink(route, pool, watch, all::remove);
+    all.add(link);
+    try {
       if (isClosed) {
         throw new IOException("the client is closed");
       }
@@ -150,11 +203,8 @@ public final class LinkPool implements AutoCloseable {
       link.open(early);
       return link;
     } catch (IOException | RuntimeException e) {
-      LOG.log(Level.DEBUG, "{0} is called by HTTP, without a link: {1}", pool.node().origin(), e);
-      if (link != null) {
-        link.fail(e);
-      }
-      return null;
+      link.fail(e);
+      throw e;
     }
   }
 

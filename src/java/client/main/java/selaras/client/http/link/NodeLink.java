@@ -2,6 +2,7 @@ package selaras.client.http.link;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.channels.CancelledKeyException;
@@ -13,6 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,6 +62,7 @@ final class NodeLink implements Carrier {
   private final long opened = System.nanoTime();
   private final AtomicInteger ids = new AtomicInteger();
   private final Map<Integer, Pending> calls = new ConcurrentHashMap<>();
+  private final CompletableFuture<NodeLink> welcomed = new CompletableFuture<>();
   private final FrameParts parts = new FrameParts();
   private final WebSocketReader reader =
       new WebSocketReader(Frame.MAX_PART_BYTES, false, this::received);
@@ -116,11 +119,8 @@ final class NodeLink implements Carrier {
 
   /** Returns false if the exchange has to be sent by HTTP. */
   boolean send(Exchange exchange) {
-    if (isRetired
-        || isInDoubt
-        || isBackedUp
-        || calls.size() >= MAX_CALLS
-        || !takes(exchange.request())) {
+    boolean isUnfit = isInDoubt || isBackedUp || calls.size() >= MAX_CALLS;
+    if (isRetired || (exchange.notes() == null && (isUnfit || !takes(exchange.request())))) {
       return false;
     }
     int id = ids.incrementAndGet();
@@ -132,6 +132,7 @@ final class NodeLink implements Carrier {
       return false;
     }
     write(WebSockets.BINARY, frame);
+    exchange.written(next -> write(WebSockets.BINARY, FrameCodec.encode(next.apply(id))));
     exchange
         .response()
         .whenComplete(
@@ -143,18 +144,27 @@ final class NodeLink implements Carrier {
     return true;
   }
 
+  /** Completes when the node has named its operations, and fails if the link ends before that. */
+  CompletableFuture<NodeLink> welcomed() {
+    return welcomed;
+  }
+
+  boolean offers(Request request) {
+    return welcome.operations().contains(request.operation());
+  }
+
   @Override
-  public void endWait(Exchange exchange) {
-    calls.forEach(
-        (id, call) -> {
-          if (call.exchange() == exchange) {
-            write(WebSockets.BINARY, FrameCodec.encode(new Frame.EndWait(id)));
-          }
-        });
+  public long lastHeard() {
+    return lastHeard;
+  }
+
+  @Override
+  public boolean isSuperseded() {
+    return isRetired;
   }
 
   private boolean takes(Request request) {
-    return welcome.operations().contains(request.operation())
+    return offers(request)
         && request.body().length() + request.path().length() <= MAX_REQUEST_CHARS;
   }
 
@@ -258,6 +268,13 @@ final class NodeLink implements Carrier {
     Frame frame = parts.join(payload);
     if (frame instanceof Frame.Welcome first) {
       welcome = first;
+      welcomed.complete(this);
+    } else if (frame instanceof Frame.Note note
+        && call != null
+        && call.exchange().notes() != null) {
+      List<PushedMessage> pushed = List.copyOf(call.pushed());
+      call.pushed().clear();
+      call.exchange().notes().heard(note.json(), pushed);
     } else if (frame instanceof Frame.Push push && call != null) {
       if (call.pushed().size() == MAX_PUSHED) {
         throw new ProtocolException("the node pushes more than " + MAX_PUSHED + " messages");
@@ -275,7 +292,9 @@ final class NodeLink implements Carrier {
     if (reply.status() >= Response.SERVER_ERROR) {
       avoidPeer();
     }
-    if (reply.status() == Frame.Reply.DECLINED) {
+    if (reply.status() == Frame.Reply.DECLINED && call.exchange().notes() != null) {
+      call.exchange().response().completeExceptionally(new ConnectException("declined"));
+    } else if (reply.status() == Frame.Reply.DECLINED) {
       pool.send(call.exchange(), Urgency.NORMAL, true);
     } else {
       Optional<String> retryAfter = Optional.of(reply.retryAfter()).filter(it -> !it.isEmpty());
@@ -342,6 +361,7 @@ final class NodeLink implements Carrier {
     route.conduit().close();
     watch.wakeUp(); // which releases the socket
     onClosed.accept(this);
+    welcomed.completeExceptionally(why);
     for (Integer id : List.copyOf(calls.keySet())) {
       Pending call = calls.remove(id);
       if (call != null) {

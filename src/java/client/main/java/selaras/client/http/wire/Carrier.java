@@ -18,8 +18,15 @@ public interface Carrier extends SocketWatch.Listener {
   /** Nodes and balancers close connections that were idle for a minute or so. */
   long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  /** See {@link Exchange#endWait}. */
-  default void endWait(Exchange exchange) {}
+  /** See {@link Exchange#lastHeard}. */
+  default long lastHeard() {
+    return System.nanoTime();
+  }
+
+  /** See {@link Exchange#isSuperseded}. */
+  default boolean isSuperseded() {
+    return false;
+  }
 
   /** See {@link Exchange#distrust}. */
   void distrust(long since);

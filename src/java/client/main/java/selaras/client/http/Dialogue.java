@@ -1,0 +1,106 @@
+package selaras.client.http;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import selaras.link.PushedMessage;
+
+/**
+ * A call that stays open on a link while both sides send notes. It goes to one node and is never
+ * retried. No method blocks. Safe for use by many threads.
+ */
+public interface Dialogue {
+  /** Receives the node's notes. */
+  interface Listener {
+    /**
+     * Runs on the thread that reads all responses, so it must not block.
+     *
+     * @param pushed the messages that were pushed since the previous note
+     */
+    void heard(String json, List<PushedMessage> pushed);
+  }
+
+  /** Thrown if the node cannot hold a dialogue. Nothing was sent. */
+  final class Unsupported extends RuntimeException {
+    /** Why there is no dialogue. */
+    public enum Reason {
+      /** WebSocket is blocked, or the node has too many links. The call may work over HTTP. */
+      NO_LINK,
+      /** The node is older than the call. */
+      NOT_OFFERED
+    }
+
+    private final Reason reason;
+
+    public Unsupported(Reason reason) {
+      super(reason.name(), null, false, false);
+      this.reason = reason;
+    }
+
+    public Reason reason() {
+      return reason;
+    }
+  }
+
+  /**
+   * Returns the node's reply, whatever its status. Fails with {@link NoAnswerException} or {@link
+   * Unsupported}, possibly before {@link Transport#open} has returned. Cancelling it cancels the
+   * call. Its callbacks must not block.
+   */
+  CompletableFuture<Answer> end();
+
+  /** Sends a note. Notes keep their order, even while the link is still opening. */
+  void say(String json);
+
+  /** Asks the node to reply now. */
+  void endWait();
+
+  /**
+   * Returns whether a new dialogue would use the same node and link, or this one is still waiting
+   * for its link. Call it regularly, since that keeps the client's knowledge of the roles fresh.
+   */
+  boolean isAtBestNode();
+
+  /**
+   * Returns when anything last arrived on the link, by {@link System#nanoTime}. While the link is
+   * still opening, which has a timeout of its own, that is now.
+   */
+  long lastHeardNanos();
+
+  /** Cancels the call because the node is silent, which counts against the node and its link. */
+  void abandon(String why);
+
+  /** Reports a server error inside a note, which counts against the node. */
+  void nodeFailed(String why);
+
+  /** Returns a dialogue that has ended as {@link Unsupported.Reason#NOT_OFFERED}. */
+  static Dialogue notOffered() {
+    return new Dialogue() {
+      @Override
+      public CompletableFuture<Answer> end() {
+        return CompletableFuture.failedFuture(new Unsupported(Unsupported.Reason.NOT_OFFERED));
+      }
+
+      @Override
+      public void say(String json) {}
+
+      @Override
+      public void endWait() {}
+
+      @Override
+      public boolean isAtBestNode() {
+        return true;
+      }
+
+      @Override
+      public long lastHeardNanos() {
+        return System.nanoTime();
+      }
+
+      @Override
+      public void abandon(String why) {}
+
+      @Override
+      public void nodeFailed(String why) {}
+    };
+  }
+}

@@ -1,0 +1,111 @@
+package selaras.client.http;
+
+import java.net.ConnectException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import selaras.client.http.link.NoLinkException;
+import selaras.client.http.wire.Exchange;
+import selaras.client.http.wire.Response;
+
+/** A dialogue with one node, whose failures count against that node's health. */
+final class LinkDialogue implements Dialogue {
+  private final HttpTransport transport;
+  private final ApiCall call;
+  private final ServiceNode node;
+  private final Exchange exchange;
+  private final CompletableFuture<Answer> end = new CompletableFuture<>();
+  private final long sent;
+
+  LinkDialogue(HttpTransport transport, ApiCall call, Listener listener) {
+    this.transport = transport;
+    this.call = call;
+    this.sent = transport.nanos.getAsLong();
+    this.node = transport.first(call, sent);
+    this.exchange =
+        transport.converse(
+            node,
+            call,
+            (json, pushed) -> {
+              node.answered();
+              listener.heard(json, pushed);
+            });
+    exchange.response().whenComplete(this::ended);
+    end.whenComplete((answer, failure) -> exchange.response().cancel(true));
+  }
+
+  private void ended(Response response, Throwable failure) {
+    if (end.isDone()) {
+      return;
+    }
+    if (failure instanceof NoLinkException none) {
+      end.completeExceptionally(
+          new Unsupported(
+              none.isOnlyOperationMissing()
+                  ? Unsupported.Reason.NOT_OFFERED
+                  : Unsupported.Reason.NO_LINK));
+    } else if (failure instanceof IllegalArgumentException invalidToken) {
+      end.completeExceptionally(
+          new NoAnswerException(call + ": " + invalidToken.getMessage(), false));
+    } else if (failure != null) {
+      fail(failure.toString(), !(failure instanceof ConnectException));
+    } else {
+      replied(Answer.of(call, response, sent, sent), response.status());
+    }
+  }
+
+  private void replied(Optional<Answer> answer, int status) {
+    if (answer.isEmpty()) {
+      fail("status " + status + ", but not from Selaras", true);
+      return;
+    }
+    if (!answer.get().isDecision() || answer.get().isLimitOfNode()) {
+      nodeFailed(answer.get().description());
+    }
+    end.complete(answer.get().ofOnlyAttempt());
+  }
+
+  private void fail(String why, boolean mayHaveBeenApplied) {
+    nodeFailed(why);
+    end.completeExceptionally(
+        new NoAnswerException(call + ": " + node + ": " + why, mayHaveBeenApplied));
+  }
+
+  @Override
+  public CompletableFuture<Answer> end() {
+    return end;
+  }
+
+  @Override
+  public void say(String json) {
+    exchange.say(json);
+  }
+
+  @Override
+  public void endWait() {
+    exchange.endWait();
+  }
+
+  @Override
+  public boolean isAtBestNode() {
+    return transport.first(call, transport.nanos.getAsLong()) == node && !exchange.isSuperseded();
+  }
+
+  @Override
+  public long lastHeardNanos() {
+    return exchange.lastHeard();
+  }
+
+  @Override
+  public void abandon(String why) {
+    if (!end.isDone()) {
+      exchange.distrust();
+      fail(why, true);
+    }
+  }
+
+  @Override
+  public void nodeFailed(String why) {
+    exchange.avoidPeer();
+    node.failed(transport.nanos.getAsLong(), why);
+  }
+}
