@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import selaras.client.http.routing.RepeatBudget;
 import selaras.client.http.wire.Exchange;
 import selaras.client.http.wire.Request;
 import selaras.client.http.wire.Response;

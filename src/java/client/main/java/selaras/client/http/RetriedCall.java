@@ -15,6 +15,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import selaras.client.http.routing.RepeatBudget;
+import selaras.client.http.routing.Situation.Budget;
 import selaras.client.http.wire.Response;
 
 /**
@@ -385,7 +387,7 @@ final class RetriedCall {
     if (call.route() == Route.RECEIVE
         || !hasBudget()
         || timeouts.oneRound()
-        || transport.afterFailure.trySpend(false)) {
+        || trySpend(transport.afterFailure, false)) {
       failed(node, why);
     } else {
       noteFailure(node, why);
@@ -521,9 +523,17 @@ final class RetriedCall {
     latest.wasExcused = isBusy;
     boolean isLastChance = !isBusy && now - firstSent >= timeouts.total().toNanos() - (now - begun);
     boolean isNoneLeft = transport.nodes.all().stream().allMatch(it -> isAboutToAnswer(it, now));
-    boolean may = isLastChance || isNoneLeft || transport.afterSilence.trySpend(isBusy);
+    boolean may = isLastChance || isNoneLeft || trySpend(transport.afterSilence, isBusy);
     if (may && overdue == null) {
       overdue = latest;
+    }
+    return may;
+  }
+
+  private static boolean trySpend(RepeatBudget budget, boolean isDoubtful) {
+    boolean may = isDoubtful ? budget.level() == Budget.AMPLE : budget.level() != Budget.NONE;
+    if (may) {
+      budget.spend();
     }
     return may;
   }

@@ -1,2 +1,5 @@
-/** Internal: the rules for when a client stays away from the node that it would prefer. */
+/**
+ * Internal: the rules for where a call goes and when it is repeated. They do no I/O and read no
+ * clock of their own.
+ */
 package selaras.client.http.routing;

@@ -1,6 +1,7 @@
-package selaras.client.http;
+package selaras.client.http.routing;
 
 import java.util.function.LongSupplier;
+import selaras.client.http.routing.Situation.Budget;
 
 /**
  * Limits how many calls are repeated at another node. All nodes share one Redis master and one
@@ -8,7 +9,7 @@ import java.util.function.LongSupplier;
  * succeeds quickly pays for several more. So all calls soon leave a dead node, while a slow cluster
  * gets about one extra call a second. Safe for use by many threads.
  */
-final class RepeatBudget {
+public final class RepeatBudget {
   private static final int CAPACITY = 10;
   private static final int REWARD = 8;
   private static final long SECOND = 1_000_000_000;
@@ -25,31 +26,31 @@ final class RepeatBudget {
 
   private long earnedAt;
 
-  RepeatBudget(LongSupplier nanos) {
+  public RepeatBudget(LongSupplier nanos) {
     this.nanos = nanos;
     this.updated = nanos.getAsLong();
   }
 
-  /**
-   * Takes one repetition from the budget, if there is one.
-   *
-   * @param isDoubtful whether the first node seems healthy, so that no burst is allowed
-   */
-  synchronized boolean trySpend(boolean isDoubtful) {
+  public synchronized Budget level() {
+    update();
+    if (earned > 0 || credit == CAPACITY * SECOND) {
+      return Budget.AMPLE;
+    }
+    return credit >= SECOND ? Budget.SOME : Budget.NONE;
+  }
+
+  /** Takes one repetition from the budget. */
+  public synchronized void spend() {
     update();
     if (earned > 0) {
       earned--;
-      return true;
+    } else {
+      credit = Math.max(0, credit - SECOND);
     }
-    if (credit < (isDoubtful ? CAPACITY : 1) * SECOND) {
-      return false;
-    }
-    credit -= SECOND;
-    return true;
   }
 
   /** Notes that a repetition has decided its call. A slow one only pays for itself. */
-  synchronized void helped(boolean wasQuick) {
+  public synchronized void helped(boolean wasQuick) {
     update();
     earnedAt = earned == 0 ? updated : earnedAt;
     earned += wasQuick ? REWARD : 1;
