@@ -38,7 +38,7 @@ list_processes() { # HOME NODE: puts their ids where the measurements look for t
     mkdir -p "$1/$process-$2"
     ln -s "$1/data-$2/$process.pid" "$1/$process-$2/pid"
   done
-  for file in "$1/data-$2"/*/keeper.pid; do      # names the keeper's parent; release 0.8 has no keeper
+  for file in "$1/data-$2"/*/keeper.pid; do      # names the keeper's parent
     process=$(pgrep -P "$(cat "$file")") || continue
     mkdir "$1/redis-keeper-$2"
     echo "$process" >"$1/redis-keeper-$2/pid"

@@ -4422,7 +4422,7 @@ components:
         success: {$ref: "#/components/schemas/Success"}
         queue: {type: string}
         redriven: {type: integer}
-        until: {type: integer, format: int64, description: "when the redrive began, for its further requests; omitted with message_id, and until all nodes run 0.9"}
+        until: {type: integer, format: int64, description: "when the redrive began, for its further requests; omitted with message_id"}
         message_id: {type: string, description: the new id of the one that was asked for}
         dead: {type: integer, format: int64, description: dead letters left}
         left: {type: integer, format: int64, description: "with the origin: the messages that this queue still has"}
@@ -4490,7 +4490,7 @@ components:
         retry_jitter_percent: {type: integer, minimum: 0, maximum: 100, description: "the maximum random jitter added to a delay"}
         group_order: {type: boolean, description: "whether the messages of a JMSXGroupID stay in order; by default they do unless ordering is given"}
         single_active_consumer: {type: boolean, description: whether all consumers but one stand by}
-        dead_letter_expired: {type: boolean, default: false, description: "whether messages become dead letters when their ttl_ms or the retention ends; refused until all nodes run 0.9"}
+        dead_letter_expired: {type: boolean, default: false, description: "whether messages become dead letters when their ttl_ms or the retention ends"}
         depth_max_bytes: {type: integer, format: int64, minimum: 0, description: "the approximate maximum size of a partition in bytes; by default its share of queue.memory.percent"}
         dead_letter_queue: {type: string, description: the queue that receives the dead letters}
         job_retention_ms: {type: integer, format: int64, minimum: 5000, maximum: 31622400000, default: 86400000, description: "how long a finished job is kept. Unless it is set, the oldest paged jobs are dropped when space runs out"}

@@ -9,8 +9,6 @@ import selaras.damage.Damage;
 import selaras.damage.Damages;
 import selaras.lock.table.LockCodec;
 import selaras.lock.table.LockCommand;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 
 /**
  * Moves the fencing tokens past all that the cluster has forgotten, once a rollback is reported on
@@ -22,7 +20,6 @@ import selaras.store.UpgradeLevel;
 public final class TokenJump implements Runnable {
   private final Damages damages;
   private final Consensus consensus;
-  private final UpgradeGate gate;
   private final LongSupplier passedMillis;
 
   private List<Damage> seen = List.of();
@@ -32,11 +29,9 @@ public final class TokenJump implements Runnable {
   /**
    * @param passedMillis the cluster's time, or 0 while it is unknown
    */
-  public TokenJump(
-      Damages damages, Consensus consensus, UpgradeGate gate, LongSupplier passedMillis) {
+  public TokenJump(Damages damages, Consensus consensus, LongSupplier passedMillis) {
     this.damages = damages;
     this.consensus = consensus;
-    this.gate = gate;
     this.passedMillis = passedMillis;
   }
 
@@ -47,7 +42,7 @@ public final class TokenJump implements Runnable {
     isDue |= !seen.containsAll(open) || attempt.isCompletedExceptionally();
     seen = open;
     long now = passedMillis.getAsLong();
-    if (isDue && attempt.isDone() && now > 0 && gate.isOpen(UpgradeLevel.RELEASE_0_9)) {
+    if (isDue && attempt.isDone() && now > 0) {
       long highest = Restore.highestNumberAt(now);
       attempt = consensus.submitUrgent(LockCodec.encode(new LockCommand.SkipTokens(highest)));
       isDue = false;

@@ -13,9 +13,7 @@ import selaras.rerun.OldestJobs.Position;
 /**
  * How far a bulk rerun has come, and what its current turn has done. Not thread-safe.
  *
- * <p>Between turns it travels as a {@link JobCursor} with the time at which the rerun began. A 0.8
- * node, which works back from the time of a cursor, therefore covers the same jobs. In turn, its
- * cursors read here as a rerun that began at their time.
+ * <p>Between turns it travels as a {@link JobCursor} with the time at which the rerun began.
  */
 public final class BulkProgress {
   private static final Pattern STATE =

@@ -5,10 +5,10 @@ package selaras.store;
  * needs the level of its own release, because the gates of all earlier levels are open already.
  */
 public enum UpgradeLevel {
-  RELEASE_0_9("0.9");
+  RELEASE_0_10("0.10");
 
   /** The earliest release whose nodes may run beside this one. */
-  public static final String EARLIEST_NEIGHBOUR = "0.8";
+  public static final String EARLIEST_NEIGHBOUR = "0.9";
 
   private final String release;
 
@@ -16,7 +16,7 @@ public enum UpgradeLevel {
     this.release = release;
   }
 
-  /** Returns the number of the release, such as {@code 0.9}. */
+  /** Returns the number of the release, such as {@code 0.10}. */
   public String release() {
     return release;
   }

@@ -1,7 +1,6 @@
 -- Chooses the content of the next page of the archive: the oldest finished jobs, and then results that joins have
 -- copied. A finished join leaves with all its parts; if they do not fit, they go first, one run of places per page.
 --   page_bytes, page_items  the size and the number of items at which a page ends
---   pages_links             whether all nodes can read what rerun/archived moves
 -- Returns the time in ms; the size; the chosen entries of JOBS_ENDED, whose records the node reads itself; the key and
 --         the value of each other item (ArchivePage in Java); the plan for archive/enter, as JSON; and 1 if another
 --         call may find more
@@ -13,9 +12,8 @@ local records = require 'job/records'
 
 local p = require('queue/partition').open(args)
 local JOINS_AT_ONCE = 200
-local entries, items, plan, bytes, joins_seen = {}, {}, {runs = {}, copies = {}}, 0, 0
+local entries, items, plan, bytes, joins_seen = {}, {}, {runs = {}, copies = {}, notes = {}}, 0, 0
 local notes = 0 -- these items go with their records, and do not count
-plan.notes = args.pages_links and {} or nil
 
 local function has_space()
   return bytes < args.page_bytes and #entries + #items / 2 - notes < args.page_items
@@ -26,8 +24,7 @@ local function add_item(key, value)
 end
 
 local function add_notes(id)
-  local text = plan.notes and p:has('RERUNS')
-    and require('rerun/archived').notes_of(require('rerun/entries').read(p, id))
+  local text = p:has('RERUNS') and require('rerun/archived').notes_of(require('rerun/entries').read(p, id))
   if text then
     add_item('notes:' .. id, text)
     plan.notes[id], notes = text, notes + 1

@@ -70,9 +70,7 @@ if ids[1] or page.pins > 0 then
   records.delete(p, ids, record_bytes)
   page.name, page.from, page.weight = args.page, args.ended_from, page.weight - count_job_bytes()
   records.cite_page(p, ids, page)
-  if plan.notes then
-    require('rerun/archived').move(p, ids, plan.notes, values)
-  end
+  require('rerun/archived').move(p, ids, plan.notes, values)
   catalog.append_page(p, page, ids, times, values)
   if p:has('JOB_OF') then
     p:announce() -- results may have held back the deliveries

@@ -89,9 +89,7 @@ end
 
 -- Makes a job that has ended, which may be an archived one, a part of the join in args.link.
 function jobs.link_ended(p, job, args)
-  if args.is_upgraded then
-    require('rerun/links').note_join(p, job, args.link, args)
-  end
+  require('rerun/links').note_join(p, job, args.link, args)
   records.notify(p, job, args.link)
 end
 

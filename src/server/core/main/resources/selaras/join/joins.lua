@@ -118,7 +118,7 @@ local function store_message(p, join, held, limits)
   if held then
     held.message, held.has_new_message = join.message, true
     records.save(p, {held})
-  elseif limits.is_upgraded then
+  else
     require('join/plain-steps').add(p, join)
   end
   finish()

@@ -5,7 +5,7 @@ local p = require('queue/partition').open(args)
 for i, id in ipairs(args.ids) do
   local join = require('join/holds').join_of_step(p, id, args.seqs[i])
   if join then
-    join.moved_at, join.step_copy = p.now, args.is_upgraded and args.copies and args.copies[i] or join.step_copy
+    join.moved_at, join.step_copy = p.now, args.copies and args.copies[i] or join.step_copy
     require('join/joins').save(p, join)
   end
 end

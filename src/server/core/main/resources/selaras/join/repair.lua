@@ -56,7 +56,7 @@ local join = {
   quiet_ms = source.quiet_ms, deadline_ms = source.deadline_ms,
   repair = {of = args.id, queues = args.queues, after = 0}
 }
-join.repair.began = args.is_upgraded and math.min(tonumber(args.began), p.now) or nil
+join.repair.began = math.min(tonumber(args.began), p.now)
 links.add(p, args.id, join.id, nil, args.head)
 local former = args.step_head ~= '' and links.latest(p, source.job)
 if args.omits_step or former and is_cancelled(former) then

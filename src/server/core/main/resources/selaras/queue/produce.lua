@@ -59,7 +59,7 @@ local function store(i)
     add_job(i, id)
   end
   if id and args.is_redrive then
-    require('rerun/scheduled').add(p, args.extras[i], id, args)
+    require('rerun/scheduled').add(p, args.extras[i], id)
   end
   return id or 'full', id
 end

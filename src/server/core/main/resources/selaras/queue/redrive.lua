@@ -79,7 +79,7 @@ local function revive(letters)
       ids[#ids + 1] = append(random, rerun and rerun.extras or extras, content, p.now)
       jobs[#jobs + 1] = rerun and reruns.start(p, rerun, ids[#ids], args) or nil
       require('join/holds').follow_redrive(p, extras, letter.seq, ids[#ids])
-      require('rerun/scheduled').add(p, extras, ids[#ids], args)
+      require('rerun/scheduled').add(p, extras, ids[#ids])
     end
   end
   if jobs[1] then

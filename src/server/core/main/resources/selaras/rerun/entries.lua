@@ -12,7 +12,6 @@
 --   origin          <id>:<message>:<created>:<joins> of the first earlier run that had a message
 --   joins           the links of the older joins to which it was added after it had ended
 --   is_withdrawn    whether a user has cancelled this join or final step after it had ended
--- A 0.8 node would drop the last two, so only calls with is_upgraded set them.
 local counts = require 'job/counts'
 
 local entries = {OVERHEAD = 70}

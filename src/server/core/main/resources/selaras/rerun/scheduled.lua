@@ -7,8 +7,8 @@ local scheduled = {}
 local AT_ONCE = 500
 
 -- To be called when a dead letter with these extras has become a new message.
-function scheduled.add(p, extras, message_id, args)
-  local schedule = args.is_upgraded and message.values_of(extras, 'selaras_schedule')()
+function scheduled.add(p, extras, message_id)
+  local schedule = message.values_of(extras, 'selaras_schedule')()
   if schedule then
     redis.call('ZADD', p.SCHEDULED_RERUNS, 0, schedule .. ';' .. message.sequence_in(message_id))
   end

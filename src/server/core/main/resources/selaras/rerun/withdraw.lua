@@ -4,7 +4,7 @@ local links = require 'rerun/links'
 
 local p = require('queue/partition').open_without_clock(args)
 local entry = links.get(p, args.id)
-if args.is_upgraded and not entry.next and links.has_record(p, args.id) then
+if not entry.next and links.has_record(p, args.id) then
   entry.is_withdrawn = true
   require('rerun/entries').write(p, entry)
 end

@@ -1,5 +1,5 @@
 -- The stamp that follows the arguments of a script if the cluster can outvote a clock (ClockCheck in Java): the
--- earliest and the latest time in ms that this server's clock may show, and 1 if expiries are deferred.
+-- earliest and the latest time in ms that this server's clock may show.
 -- The fields describe the current call:
 --   now, text, time  what store/clock returns throughout this call; now is false without a stamp
 --   defers           see store/lifetimes
@@ -16,8 +16,8 @@ end
 -- runs has no effect.
 function stamp.check(text)
   if text ~= parsed then
-    local from, to, defers = string.match(text or '0 0 0', '^(%S+) (%S+) (%d)$')
-    parsed, earliest, latest, stamp.now, stamp.defers = text, tonumber(from), tonumber(to), false, defers == '1'
+    local from, to = string.match(text or '0 0', '^(%S+) (%S+)$')
+    parsed, earliest, latest, stamp.now, stamp.defers = text, tonumber(from), tonumber(to), false, text ~= nil
   end
   if text then
     stamp.now, stamp.text, stamp.time = stamp.read_time()

@@ -41,8 +41,7 @@ final class DamageTasks implements AutoCloseable {
     RepeatedTask.every(Duration.ZERO, INTERVAL, "reading the damage reports", events, timer);
     var hold = new RollbackHold(parts.damages, parts.pages.needed::keepForBackup);
     RepeatedTask.every(INTERVAL, "keeping the pages of rolled-back data", hold, parts.queueTimer);
-    var jump =
-        new TokenJump(parts.damages, parts.consensus, parts.upgradeGate, parts.clock::passedMillis);
+    var jump = new TokenJump(parts.damages, parts.consensus, parts.clock::passedMillis);
     RepeatedTask.every(INTERVAL, "skipping rolled-back fencing tokens", jump, parts.queueTimer);
   }
 

@@ -26,7 +26,6 @@ record EvictionTasks(Parts parts) {
     parts.cacheOrigin.memory().shrinkOnGrowth(this::evictsHere, parts.queueTimer);
     RepeatedTask.every(
         INTERVAL, "merging old fences", () -> mergeFences(keepers), parts.queueTimer);
-    parts.store.clockCheck().deferExpiriesBehind(parts.upgradeGate);
     var sweep = new ExpirySweep(parts.store);
     RepeatedTask.every(SWEEP_INTERVAL, "key expiry", () -> expireKeys(sweep), parts.queueTimer);
   }
@@ -35,9 +34,8 @@ record EvictionTasks(Parts parts) {
     return parts.partitionOwners.isOwnedHere(EVICTIONS);
   }
 
-  /** Before its first heartbeat, a node owns everything and finds every gate closed. */
   private void expireKeys(ExpirySweep sweep) {
-    if (parts.upgradeGate.hasDecided() && evictsHere()) {
+    if (evictsHere()) {
       sweep.run();
     }
   }

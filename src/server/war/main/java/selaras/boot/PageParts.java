@@ -113,7 +113,7 @@ final class PageParts implements AutoCloseable {
     keeper = new PageKeeper(needed, folder, store, keeping, System::nanoTime);
     comparisons = new PageComparisons(keeper::round, timer);
 
-    catalog = new RedisPageCatalog(parts.store, parts.upgradeGate);
+    catalog = new RedisPageCatalog(parts.store);
     var rules =
         PagingRules.of(
             memory, settings.budgetBytes, it -> parts.queueCatalog.shareOf(it), catalog::masterOf);

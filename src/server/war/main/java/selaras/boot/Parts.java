@@ -111,7 +111,6 @@ import selaras.schedule.redis.RedisScheduleStore;
 import selaras.store.ClusterClock;
 import selaras.store.Fence;
 import selaras.store.TripsFile;
-import selaras.store.UpgradeLevel;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisMode;
 import selaras.store.redis.RedisStore;
@@ -300,7 +299,7 @@ final class Parts {
 
   @Produces @Singleton
   final RedisQueueCatalog queueCatalog =
-      new RedisQueueCatalog(store, partitions, queueLimits, share, memory, upgradeGate);
+      new RedisQueueCatalog(store, partitions, queueLimits, share, memory);
 
   /** Counts the consumed messages that have not been written to their consumers yet. */
   @Produces @Singleton
@@ -516,13 +515,10 @@ final class Parts {
 
   /**
    * Clients send to the node beside the Redis master, so forwarding can share their round trips
-   * there. A 0.8 node would not take over the topics of the others.
+   * there.
    */
   private Optional<NodeId> preferredForwarder() {
-    return ownRedis
-        .filter(any -> upgradeGate.wasOpen(UpgradeLevel.RELEASE_0_9))
-        .map(NodeFailover::record)
-        .flatMap(it -> it.nodeOf(it.master()));
+    return ownRedis.map(NodeFailover::record).flatMap(it -> it.nodeOf(it.master()));
   }
 
   /** Returns the check of callers' tokens. In the open mode it has no tokens and is never used. */

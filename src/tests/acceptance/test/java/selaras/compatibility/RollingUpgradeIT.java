@@ -76,7 +76,7 @@ class RollingUpgradeIT {
     var ofRelease = new StoredWork(1, api(0), redis);
 
     for (int node : NODES) {
-      assertThat(hasOpenedGate("0.9")).as("beside a node of the release").isFalse();
+      assertThat(hasOpenedGate("0.10")).as("beside a node of the release").isFalse();
       nodes.get(node).close();
       nodes.set(node, start(node, Path.of("")));
       NodeProcess.awaitReady(nodes);
@@ -95,11 +95,15 @@ class RollingUpgradeIT {
         ofRelease.isReadBy(api(0));
         new StoredWork(2, api(0), redis).isFinishedBy(api(1));
         changedDefinitionsApplyAtOnce();
-        newFormatsWaitForTheLastNode();
+        bothBuildsRecognizeADuplicate();
         MessagesOfTwoBuilds.exchange(release, port, port + 2);
       }
     }
-    Eventually.holds("the gate of this build opens", TIMEOUT, () -> hasOpenedGate("0.9"));
+    Eventually.holds("the gate of this build opens", TIMEOUT, () -> hasOpenedGate("0.10"));
+    Eventually.holds(
+        "the members report this release",
+        TIMEOUT,
+        () -> api(0).get(1, "/cluster/members").ok().string("release").equals("0.10"));
     jobsAndJoinsWork("upgraded");
     ofRelease.isFinishedBy(api(1));
     assertThat(send(1, "once", ONCE).json()).containsKey("duplicate");
@@ -143,7 +147,7 @@ class RollingUpgradeIT {
       api.post(1, "/queue/pace/paced", "{\"rate\":1}").ok();
       api(1 - node).post(1, "/queue/cancel/paced", "{\"name\":\"n\"}").ok();
       api.send("PUT", 1, "/schedule/paced", "application/json", schedule).ok();
-      assertThat(api.get(1, "/cluster/members").ok().string("release")).isEqualTo("0.8");
+      assertThat(api.get(1, "/cluster/members").ok().string("release")).isEqualTo("0.9");
 
       Cli cli = Cli.at(port + 2 * node);
       assertThat(cli.run("backup", "save", HOME.resolve("backup-" + node).toString()).ok())
@@ -164,16 +168,11 @@ class RollingUpgradeIT {
     }
   }
 
-  /** Only the first node is new. The release would never remove a key with a deferred expiry. */
-  private void newFormatsWaitForTheLastNode() {
+  /** Only the first node is new. */
+  private void bothBuildsRecognizeADuplicate() {
     put(0, "/queue/once", "{\"dedup_window_ms\":3600000}").ok();
     send(0, "once", ONCE).ok();
     assertThat(send(1, "once", ONCE).json()).containsKey("duplicate");
-    try (Jedis client = new Jedis(redis.uri())) {
-      assertThat(client.keys("*"))
-          .filteredOn(key -> client.ttl(key) > Duration.ofDays(365).toSeconds())
-          .isEmpty();
-    }
   }
 
   private Answer send(int node, String queue, String members) {

@@ -13,9 +13,8 @@ final class TokenJumpTest {
   private final Damages damages = new Damages();
   private final ImmediateConsensus consensus =
       new ImmediateConsensus(new ReplicatedLocks(List.of()));
-  private boolean isUpgraded = true;
   private long now = 7_000;
-  private final TokenJump jump = new TokenJump(damages, consensus, level -> isUpgraded, () -> now);
+  private final TokenJump jump = new TokenJump(damages, consensus, () -> now);
 
   private List<LockCommand> logAfterARun() {
     jump.run();
@@ -36,15 +35,13 @@ final class TokenJumpTest {
   }
 
   @Test
-  void jump_waitsForTheUpgradeTheTimeAndAMajority_evenAfterADismissal() throws Exception {
+  void jump_waitsForTheTimeAndAMajority_evenAfterADismissal() throws Exception {
     Damage rollback = Damage.of(Damage.Kind.ROLLBACK, "lost");
     damages.report(rollback);
-    isUpgraded = false;
+    now = 0;
     assertThat(logAfterARun()).isEmpty();
 
     damages.dismiss(rollback);
-    isUpgraded = true;
-    now = 0;
     assertThat(logAfterARun()).isEmpty();
 
     now = 9_000;

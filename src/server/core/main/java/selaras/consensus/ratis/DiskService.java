@@ -46,7 +46,7 @@ final class DiskService implements AutoCloseable {
   /** The question is empty, and the answer is the text of a record. */
   private static final MethodDescriptor<String, String> RECORD = method(NAME, "record");
 
-  /** The question is a node's name and its last committed entry. A 0.8 node does not respond. */
+  /** The question is a node's name and its last committed entry. */
   private static final MethodDescriptor<String, String> LOG = method(NAME, "log");
 
   private static final int ANSWER_SECONDS = 2;

@@ -25,7 +25,7 @@ final class SyncService implements DiskMonitor.Exchange {
   private static final System.Logger LOG = System.getLogger(SyncService.class.getName());
   private static final String NAME = "selaras.Syncs";
 
-  /** The request is empty. A 0.8 node does not have this method. */
+  /** The request is empty. */
   private static final MethodDescriptor<String, String> TIMES = DiskService.method(NAME, "times");
 
   private static final int RESPONSE_BYTES = 4096;

@@ -71,15 +71,9 @@ public record ErrorGroup(String key, Job newest, long count, long rerunCount, lo
     return text.length() == KEY_DIGITS && text.matches("[0-9a-f]+");
   }
 
-  /** Returns the key by which a 0.8 node finds an error, unless this node would not find it so. */
-  private static String formerKeyOf(String error) {
-    String former = digest(shapeOf(error));
-    return contains(former, error) ? former : keyOf(error);
-  }
-
-  static ErrorGroup of(Job job, boolean isUpgraded) {
+  static ErrorGroup of(Job job) {
     return new ErrorGroup(
-        isUpgraded ? keyOf(errorOf(job)) : formerKeyOf(errorOf(job)),
+        keyOf(errorOf(job)),
         job,
         1,
         job.links().next().isEmpty() ? 0 : 1,

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import selaras.job.Job;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 
 /**
  * The jobs in a part of a listing, grouped by queue and error.
@@ -20,18 +18,12 @@ public record ErrorSummary(List<ErrorGroup> groups, Optional<JobCursor> next) {
   private static final int MAX_GROUPS = 500;
 
   public static ErrorSummary of(
-      JobListing listing,
-      List<String> queues,
-      JobFilter filter,
-      JobCursor after,
-      UpgradeGate gate) {
-    boolean isUpgraded = gate.isOpen(UpgradeLevel.RELEASE_0_9);
+      JobListing listing, List<String> queues, JobFilter filter, JobCursor after) {
     Map<List<String>, ErrorGroup> groups = new LinkedHashMap<>();
     long start = System.nanoTime();
     Optional<JobCursor> next = Optional.of(after);
     do {
-      next =
-          add(listing.list(queues, filter, next.orElseThrow(), JOBS_AT_ONCE), groups, isUpgraded);
+      next = add(listing.list(queues, filter, next.orElseThrow(), JOBS_AT_ONCE), groups);
     } while (next.isPresent()
         && groups.size() < MAX_GROUPS
         && System.nanoTime() - start < JobListing.SEARCH_TIME.toNanos());
@@ -43,10 +35,9 @@ public record ErrorSummary(List<ErrorGroup> groups, Optional<JobCursor> next) {
   }
 
   /** Returns where to continue. */
-  private static Optional<JobCursor> add(
-      JobPage page, Map<List<String>, ErrorGroup> groups, boolean isUpgraded) {
+  private static Optional<JobCursor> add(JobPage page, Map<List<String>, ErrorGroup> groups) {
     for (Job job : page.jobs()) {
-      ErrorGroup single = ErrorGroup.of(job, isUpgraded);
+      ErrorGroup single = ErrorGroup.of(job);
       groups.merge(List.of(job.name().queue(), single.key()), single, ErrorGroup::plus);
       if (groups.size() == MAX_GROUPS) {
         return Optional.of(JobCursor.of(job));

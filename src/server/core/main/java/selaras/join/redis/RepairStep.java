@@ -150,8 +150,7 @@ final class RepairStep {
         .collect(Collectors.groupingBy(StoredJoin::partitionIn))
         .forEach(
             (home, its) -> {
-              ScriptCall call =
-                  calls.gated(AddPartsCall.LINK.call()).data("ids", its, StoredJoin::idIn);
+              ScriptCall call = AddPartsCall.LINK.call().data("ids", its, StoredJoin::idIn);
               List<?> words = (List<?>) calls.run(home, PartitionCalls.linked(call, link));
               IntStream.range(0, its.size())
                   .filter(i -> !words.get(i).equals("linked"))

@@ -85,6 +85,6 @@ public sealed interface LockCommand {
    */
   record StartSeries() implements LockCommand {}
 
-  /** Makes all later fencing tokens greater than a number. A 0.8 node cannot read this command. */
+  /** Makes all later fencing tokens greater than a number. */
   record SkipTokens(long through) implements LockCommand {}
 }

@@ -65,11 +65,6 @@ public final class PartitionCalls {
     return catalog.memoryOf(partition.queue(), definition).quotaOf(partition);
   }
 
-  /** See {@link RedisQueueCatalog#gated}. */
-  public ScriptCall gated(ScriptCall call) {
-    return catalog.gated(call);
-  }
-
   /** Runs an idempotent script with the keys of a partition. */
   public Object run(Partition partition, ScriptCall call) {
     return partitions.runAndWait(partition, call);

@@ -114,7 +114,7 @@ public final class PartitionContext {
 
   /** Adds the limits of {@code queue/append.lua}, which some senders may exceed. */
   ScriptCall forMessages(ScriptCall call, int depthMax, ByteLimits bytes) {
-    return QueueScripts.limited(catalog.gated(call), queue, bytes)
+    return QueueScripts.limited(call, queue, bytes)
         .with("is_topic", HiddenQueue.isOne(queue))
         .with("by_key", definition.ordering() == Ordering.KEY)
         .with("depth_max", depthMax);

@@ -264,8 +264,8 @@ public final class RedisMessageMoves implements MoveTasks, MessageMover {
             (from, steps) ->
                 partitions.runAndWait(
                     from,
-                    catalog
-                        .gated(QueueScripts.NOTE_MOVED.call())
+                    QueueScripts.NOTE_MOVED
+                        .call()
                         .data(
                             "ids",
                             steps,

@@ -33,8 +33,6 @@ import selaras.queue.definition.redis.VersionCheck;
 import selaras.queue.limit.QueueMemory;
 import selaras.queue.policy.ByteLimits;
 import selaras.store.Polling;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 import selaras.store.outage.Sweep;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
@@ -79,7 +77,6 @@ public final class RedisQueueCatalog implements QueueCatalog {
   private final DefinitionVersions versions;
   private final MemoryPolicy memory;
   private final RedisUsages usages;
-  private final UpgradeGate gate;
   private volatile Predicate<Optional<String>> makeRoom = principal -> false;
 
   /**
@@ -91,9 +88,7 @@ public final class RedisQueueCatalog implements QueueCatalog {
       PartitionScripts partitions,
       QueueLimits limits,
       PrincipalShare share,
-      MemoryPolicy memory,
-      UpgradeGate gate) {
-    this.gate = gate;
+      MemoryPolicy memory) {
     this.memory = memory;
     this.capacity = Capacity.ofCluster("queues", limits.queuesMax(), share);
     this.scripts = store.scripts();
@@ -446,9 +441,6 @@ public final class RedisQueueCatalog implements QueueCatalog {
     if (TemporaryName.QUEUE.matches(queue)) {
       throw TemporaryRefusedException.unsupported("a temporary queue cannot be defined");
     }
-    if (definition.policy().keepsExpired()) {
-      gate.require(UpgradeLevel.RELEASE_0_9, "dead letters for expired messages");
-    }
     if (expected.orElse("").isEmpty()) {
       versions.prepareCreation(definition.partitionsOf(queue));
     }
@@ -531,14 +523,5 @@ public final class RedisQueueCatalog implements QueueCatalog {
         .key("CREATORS", CREATORS)
         .key("RETIRED", RETIRED)
         .data("queue", queue);
-  }
-
-  /** Tells a script whether it may store what a 0.8 node would ignore or drop. Never blocks. */
-  ScriptCall gated(ScriptCall call) {
-    return call.with("is_upgraded", isUpgraded());
-  }
-
-  boolean isUpgraded() {
-    return gate.wasOpen(UpgradeLevel.RELEASE_0_9);
   }
 }

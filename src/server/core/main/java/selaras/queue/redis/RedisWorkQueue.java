@@ -420,7 +420,7 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   @Override
   public CompletableFuture<List<LeaseOutcome>> settleAll(
       String queue, List<LeaseCommand> commands) {
-    return doneIfEnded(queue, settling.batch(queue, commands));
+    return doneIfEnded(queue, settling.all(queue, commands, commands.getFirst().requestId()));
   }
 
   /**

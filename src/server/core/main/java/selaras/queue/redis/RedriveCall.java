@@ -115,8 +115,7 @@ final class RedriveCall {
    */
   private String run(Partition partition, ScriptCall which, String answerId) {
     ScriptCall call =
-        catalog
-            .gated(which)
+        which
             .with("by_key", definition.ordering() == Ordering.KEY)
             .rememberedIn(
                 PartitionKeys.answer(partition, "redrive", answerId), limits.rememberFor());

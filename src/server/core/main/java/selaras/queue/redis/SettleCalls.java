@@ -12,7 +12,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import selaras.async.Futures;
-import selaras.input.NumberedId;
 import selaras.memory.PartitionQuota;
 import selaras.queue.JobIds;
 import selaras.queue.LeaseCommand;
@@ -52,23 +51,6 @@ final class SettleCalls {
     this.catalog = catalog;
     this.partitions = partitions;
     this.limits = limits;
-  }
-
-  /**
-   * See {@link WorkQueue#settleAll}. A 0.8 node remembers each receipt under an id of its own, and
-   * may get the retry.
-   */
-  CompletableFuture<List<LeaseOutcome>> batch(String queue, List<LeaseCommand> commands) {
-    Optional<String> id = commands.getFirst().requestId();
-    if (catalog.isUpgraded() || id.isEmpty() || commands.getFirst() instanceof LeaseCommand.Ack) {
-      return all(queue, commands, id);
-    }
-    List<CompletableFuture<LeaseOutcome>> each = new ArrayList<>();
-    for (LeaseCommand command : commands) {
-      var ownId = Optional.of(NumberedId.ofEntry(id.get(), each.size()));
-      each.add(all(queue, List.of(command), ownId).thenApply(List::getFirst));
-    }
-    return Futures.all(each);
   }
 
   /** Runs one script for each partition. */

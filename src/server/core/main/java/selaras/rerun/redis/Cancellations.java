@@ -60,8 +60,7 @@ record Cancellations(JobRuns runs, JoinMembers members, LetterReruns letters) {
   /** Returns its latest run after cancelling that too, if it has one. */
   private Optional<Job> withdraw(Job job) {
     JobName name = job.name();
-    ScriptCall call =
-        runs.calls().gated(WITHDRAW.call()).data("id", PartitionCalls.storedName(name.id()));
+    ScriptCall call = WITHDRAW.call().data("id", PartitionCalls.storedName(name.id()));
     return Optional.of((String) runs.calls().run(runs.homeOf(name), call))
         .filter(latest -> !latest.isEmpty())
         .flatMap(latest -> cancel(new JobName(name.queue(), PartitionCalls.nameOf(latest))));

@@ -21,7 +21,6 @@ import selaras.job.listing.JobCursor;
 import selaras.job.listing.JobFilter;
 import selaras.job.listing.JobListing;
 import selaras.job.listing.JobPage;
-import selaras.store.UpgradeGate;
 import selaras.web.http.Call;
 import selaras.web.http.ChecksRights;
 import selaras.web.http.JsonAnswer;
@@ -39,7 +38,6 @@ public class JobListResource {
   private static final int MAX_JOBS = 1_000;
 
   @Inject private JobListing listing;
-  @Inject private UpgradeGate upgrade;
   @Inject private JobFilters filters;
   @Inject private LargeResponses largeResponses;
 
@@ -77,7 +75,7 @@ public class JobListResource {
     return search(
         call,
         available -> {
-          ErrorSummary summary = ErrorSummary.of(available, queues, filter, after, upgrade);
+          ErrorSummary summary = ErrorSummary.of(available, queues, filter, after);
           return answer(
               "groups", summary.groups().stream().map(JobListResource::group), summary.next());
         });

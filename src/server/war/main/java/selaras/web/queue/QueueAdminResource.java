@@ -35,8 +35,6 @@ import selaras.queue.move.LeftMessages;
 import selaras.queue.move.OriginRedrives;
 import selaras.queue.paging.LostPages;
 import selaras.selector.Selector;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
@@ -62,7 +60,6 @@ public class QueueAdminResource {
   @Inject private Backlogs backlogs;
   @Inject private LostPages lostPages;
   @Inject private OriginRedrives origins;
-  @Inject private UpgradeGate upgrade;
   @Inject private LargeResponses largeResponses;
   @Inject private QueueRequests requests;
   @Inject private DefinitionRequests definitions;
@@ -235,9 +232,7 @@ public class QueueAdminResource {
                     messageId.isPresent()
                         ? Long.MAX_VALUE
                         : admin.beginRedrive(queue, body.requestId()));
-    // a 0.8 node would refuse the next request with it
-    Long nextUntil =
-        messageId.isEmpty() && upgrade.wasOpen(UpgradeLevel.RELEASE_0_9) ? until : null;
+    Long nextUntil = messageId.isEmpty() ? until : null;
     if (body.choice("to", "queue", "origin").equals("origin")) {
       if (messageId.isPresent()) {
         throw Problem.badMember("message_id", "cannot be combined with the origin");

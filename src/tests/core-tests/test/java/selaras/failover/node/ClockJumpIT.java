@@ -49,7 +49,6 @@ final class ClockJumpIT {
         WallClocks.available() && Processes.onPath("redis-server").isPresent(),
         "libfaketime or redis-server is not installed");
     cluster = new FailoverCluster(dir, ClockJumpIT::server);
-    cluster.machines.forEach(it -> it.store().clockCheck().deferExpiriesBehind(level -> true));
   }
 
   /** The usual test server is linked statically. Preloading libc avoids a deadlock in jemalloc. */

@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import selaras.content.RerunIds;
 import selaras.job.JobName;
 import selaras.job.JobState;
-import selaras.job.listing.ErrorSummary;
 import selaras.job.listing.JobCursor;
 import selaras.job.listing.JobFilter;
 import selaras.join.NewJoin;
@@ -197,22 +196,5 @@ class BulkRerunsIT extends HistoryFixture {
 
     assertThat(moved).as("a slow call may end after its first batch").isBetween(100, 101);
     assertThat(paged.admin.stats(dead.orElseThrow()).depth()).isOne();
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void errorGroups_keepTheKeysOfRelease08_untilTheUpgrade(boolean isUpgraded) {
-    submit(0, 1);
-    paged.reject(pages, paged.take(pages), "Response code 429");
-
-    ErrorSummary summary =
-        ErrorSummary.of(
-            paged.listing,
-            List.of(pages),
-            JobFilter.of(JobState.FAILED),
-            JobCursor.START,
-            level -> isUpgraded);
-
-    assertThat(summary.groups().getFirst().key().equals("6733c50c8dfd0ea3")).isEqualTo(!isUpgraded);
   }
 }

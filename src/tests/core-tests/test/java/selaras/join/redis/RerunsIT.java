@@ -354,10 +354,8 @@ class RerunsIT extends HistoryFixture {
     assertThat(paged.read(reports, join.id()).links()).isEqualTo(RerunLinks.NONE);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void links_leaveRedisOnlyAfterAnUpgrade_andStillLeadToTheLatestRun(boolean isUpgraded) {
-    paged.pages.isUpgraded = isUpgraded;
+  @Test
+  void links_leaveRedis_andStillLeadToTheLatestRun() {
     useDeadLetterQueue();
     failNew("a");
     for (int run = 1; run <= 12; run++) {
@@ -367,7 +365,7 @@ class RerunsIT extends HistoryFixture {
     }
     archive(10);
 
-    assertThat(redis.hlen(key(pages, "jobs:reruns"))).isEqualTo(isUpgraded ? 0 : 13);
+    assertThat(redis.hlen(key(pages, "jobs:reruns"))).isZero();
     assertThat(rerun(pages, "a")).isEqualTo(new Started("{a}~rerun-1", true));
     assertThat(latest(pages, "{a}~rerun-1").name().id()).isEqualTo("{a}~rerun-12");
     assertThat(latest(pages, "a").links().first().orElseThrow().id()).isEqualTo("a");
@@ -433,10 +431,8 @@ class RerunsIT extends HistoryFixture {
     assertThat(latest(reports, join.id()).status().error()).contains("the part 200", "lost");
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void withdrawalsAndLateParts_areOnlyNotedAfterAnUpgrade(boolean isUpgraded) {
-    paged.pages.isUpgraded = isUpgraded;
+  @Test
+  void withdrawalsAndLateParts_areNoted() {
     paged.joins.create(new NewJoin(join, Optional.of(job("then")), HOUR, false, true), ANYBODY);
     List.of("a", "b").forEach(this::failNew);
     paged.joins.add(
@@ -450,14 +446,12 @@ class RerunsIT extends HistoryFixture {
 
     paged.reruns.cancel(new JobName(reports, "then"));
 
-    assertThat(redis.hlen(key(pages, "jobs:reruns"))).isEqualTo(isUpgraded ? 2 : 0);
-    assertThat(redis.exists(key(reports, "jobs:reruns"))).isEqualTo(isUpgraded);
+    assertThat(redis.hlen(key(pages, "jobs:reruns"))).isEqualTo(2);
+    assertThat(redis.exists(key(reports, "jobs:reruns"))).isTrue();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void scheduledReruns_areOnlyNotedAfterAnUpgrade(boolean isUpgraded) {
-    paged.pages.isUpgraded = isUpgraded;
+  @Test
+  void scheduledReruns_areNoted() {
     var scheduled = Map.of("selaras_schedule", MessageProperty.string("daily"));
     paged.send(
         pages, List.of(job("1").withProperties(scheduled), job("2").withProperties(scheduled)));
@@ -468,19 +462,17 @@ class RerunsIT extends HistoryFixture {
     paged.redriveToOrigins(dead);
 
     assertThat(paged.take(pages, 10)).hasSize(2);
-    assertThat(redis.zcard(key(pages, "jobs:reruns:scheduled"))).isEqualTo(isUpgraded ? 2 : 0);
+    assertThat(redis.zcard(key(pages, "jobs:reruns:scheduled"))).isEqualTo(2);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void joins_onlyGetNewFieldsAfterAnUpgrade(boolean isUpgraded) {
-    paged.pages.isUpgraded = isUpgraded;
+  @Test
+  void repairedJoins_recordTheirStartAndTheCopyOfTheirStep() {
     failJoinAndItsStep();
 
     assertThat(rerun(reports, join.id())).isInstanceOf(Started.class);
 
     String stored = String.join("", redis.hvals(key(reports, "joins")));
-    assertThat(List.of("began", "step_copy")).map(stored::contains).containsOnly(isUpgraded);
+    assertThat(stored).contains("began", "step_copy");
   }
 
   @ParameterizedTest

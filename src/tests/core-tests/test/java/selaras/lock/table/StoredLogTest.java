@@ -39,7 +39,7 @@ class StoredLogTest {
 
     commands.add("StartSeries"); // logged only when all members can read it
     outcomes.add("Superseded"); // only after that
-    commands.add("SkipTokens"); // logged only when all members run 0.9
+    commands.add("SkipTokens"); // new in 0.9
     assertThat(commands).containsExactlyInAnyOrderElementsOf(kinds(LockCommand.class));
     outcomes.add("OverShare"); // in no log, since a node refuses such a request before
     assertThat(outcomes).containsExactlyInAnyOrderElementsOf(kinds(LockOutcome.class));

@@ -1,7 +1,6 @@
 package selaras.queue.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -17,7 +16,6 @@ import selaras.queue.Ordering;
 import selaras.queue.Partition;
 import selaras.queue.QueueDefinition;
 import selaras.queue.definition.OptionValues;
-import selaras.store.UpgradePendingException;
 
 /**
  * Queues with {@code dead_letter_expired}. {@code QueueModelIT} combines it with other features.
@@ -87,13 +85,5 @@ final class ExpiredLettersIT extends HistoryFixture {
     long dead = paged.admin.stats(pages).dead();
     assertThat(dead).isBetween(1L, 600L);
     assertThat(paged.admin.stats(pages).depth()).isEqualTo(900 - dead);
-  }
-
-  @Test
-  void duringAnUpgrade_theSettingIsRefused() {
-    paged.pages.isUpgraded = false;
-
-    assertThatThrownBy(() -> keepExpired(JobNode.DEEP, BRIEF))
-        .isInstanceOf(UpgradePendingException.class);
   }
 }

@@ -100,8 +100,7 @@ final class RedisQueues implements AutoCloseable {
     store = connect.apply(answers);
     pages = new TestPages(store);
     scripts = new PartitionScripts(store.scripts(), 108, pages.reader);
-    catalog =
-        new RedisQueueCatalog(store, scripts, limits, share, memory, level -> pages.isUpgraded);
+    catalog = new RedisQueueCatalog(store, scripts, limits, share, memory);
     work =
         new RedisWorkQueue(
             catalog,

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,25 +102,5 @@ class SettleAllIT extends QueueOnOneNode {
 
     assertThat(outcomes).containsOnlyOnce(NOT_LATEST).element(7).isEqualTo(NOT_LATEST);
     assertThat(queues.admin.stats(orders).delayed()).isEqualTo(19);
-  }
-
-  @Test
-  void nackDuringAnUpgrade_isRememberedAsRelease08Does() {
-    List<Delivery> all = lease(2, 1, Leases.BATCHED);
-    IntFunction<LeaseOutcome> atOldNode =
-        i ->
-            queues.queue.settle(
-                orders,
-                new LeaseCommand.Nack(
-                    all.get(i).receipt().toString(), LONG, Optional.of(i + "\u001did")));
-    queues.pages.isUpgraded = false;
-    try {
-      assertThat(atOldNode.apply(0)).isEqualTo(DONE);
-      assertThat(settle(all, it -> new LeaseCommand.Nack(it, LONG, Optional.of("id"))))
-          .containsExactly(DONE, DONE);
-      assertThat(atOldNode.apply(1)).isEqualTo(DONE);
-    } finally {
-      queues.pages.isUpgraded = true;
-    }
   }
 }

@@ -41,16 +41,13 @@ public final class TestPages implements PageStore {
   /** Whether pages may have an index of 0.6, at which a batch of deliveries ends. */
   public boolean hasOldIndexes;
 
-  /** Whether all nodes run this release. */
-  public boolean isUpgraded = true;
-
   final PageCatalog catalog;
   final PageReader reader;
   private final RedisStore store;
 
   public TestPages(RedisStore store) {
     this.store = store;
-    catalog = new RedisPageCatalog(store, level -> isUpgraded);
+    catalog = new RedisPageCatalog(store);
     var limits = new PageReader.Limits(Runnable::run, Duration.ofMinutes(1), 0);
     reader = new PageReader(catalog, this, limits);
   }

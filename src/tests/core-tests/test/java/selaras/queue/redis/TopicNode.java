@@ -55,8 +55,7 @@ public final class TopicNode implements AutoCloseable {
     var scripts = new PartitionScripts(store.scripts(), 100, new TestPages(store).texts());
     var unlimited = new MessageCountLimit(0, PrincipalShare.WHOLE);
     catalog =
-        new RedisQueueCatalog(
-            store, scripts, RedisQueues.LIMITS, PrincipalShare.WHOLE, memory, level -> true);
+        new RedisQueueCatalog(store, scripts, RedisQueues.LIMITS, PrincipalShare.WHOLE, memory);
     work =
         new RedisWorkQueue(
             catalog,

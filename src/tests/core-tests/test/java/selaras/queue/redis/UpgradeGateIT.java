@@ -2,7 +2,7 @@ package selaras.queue.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static selaras.store.UpgradeLevel.RELEASE_0_9;
+import static selaras.store.UpgradeLevel.RELEASE_0_10;
 
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,7 @@ final class UpgradeGateIT {
   }
 
   private void heartbeatOfLastRelease(String name) {
-    heartbeat(name, 0.96875);
+    heartbeat(name, 0.984375);
   }
 
   private void heartbeat(String name, double fraction) {
@@ -53,7 +53,7 @@ final class UpgradeGateIT {
     nodes.announce();
     assertThat(nodes.hasUnsupportedNeighbour()).isFalse();
 
-    heartbeat("two", 0.9375);
+    heartbeat("two", 0.96875);
     nodes.announce();
     assertThat(nodes.hasUnsupportedNeighbour()).isTrue();
   }
@@ -64,9 +64,9 @@ final class UpgradeGateIT {
     RedisUpgradeGate one = started("one");
     redis.fill();
 
-    assertThat(started("two").isOpen(RELEASE_0_9)).isTrue();
+    assertThat(started("two").isOpen(RELEASE_0_10)).isTrue();
     one.announce();
-    assertThat(one.isOpen(RELEASE_0_9)).isTrue();
+    assertThat(one.isOpen(RELEASE_0_10)).isTrue();
   }
 
   @ParameterizedTest

@@ -99,7 +99,7 @@ final class RedisBackedNode implements AutoCloseable {
     var scripts = new PartitionScripts(store.scripts(), 1064, new TestPages(store).texts());
     catalog =
         new RedisQueueCatalog(
-            store, scripts, LIMITS, PrincipalShare.WHOLE, MemoryPolicy.unlimited(), level -> true);
+            store, scripts, LIMITS, PrincipalShare.WHOLE, MemoryPolicy.unlimited());
     RedisWorkQueue work =
         new RedisWorkQueue(
             catalog,

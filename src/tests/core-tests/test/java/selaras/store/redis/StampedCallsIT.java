@@ -27,14 +27,8 @@ final class StampedCallsIT {
   private final RealRedis redis = RealRedis.inMemory();
   private final Jedis direct = new Jedis(redis.uri());
   private final SteadyMaster cluster = new SteadyMaster(redis);
-  private final RedisStore store = connect();
+  private final RedisStore store = cluster.connect(Runnable::run);
   private final ExpirySweep sweep = new ExpirySweep(store);
-
-  private RedisStore connect() {
-    var connected = cluster.connect(Runnable::run);
-    connected.clockCheck().deferExpiriesBehind(level -> true);
-    return connected;
-  }
 
   @AfterEach
   void stop() {
@@ -98,14 +92,14 @@ final class StampedCallsIT {
   }
 
   @Test
-  void sweep_defersEarlierKeys_onceTheGateIsOpen_andHandsThemBackToASingleServer() {
-    store.clockCheck().deferExpiriesBehind(level -> false);
+  void sweep_defersEarlierKeys_onceClocksAreVoted_andHandsThemBackToASingleServer() {
+    cluster.isVoted = false;
     show("7");
     sweep.run();
     long deadline = direct.pexpireTime(FENCE);
     assertThat(deadline).isBetween(0L, DEFERRAL);
 
-    store.clockCheck().deferExpiriesBehind(level -> true);
+    cluster.isVoted = true;
     sweep.run();
     assertThat(direct.pexpireTime(FENCE)).isEqualTo(deadline + DEFERRAL);
 

@@ -27,7 +27,7 @@ public final class RedisLiveNodes implements LiveNodes {
   private static final String KEY = "selaras:q:members";
 
   /** The fraction in the heartbeats of {@link UpgradeLevel#EARLIEST_NEIGHBOUR}. */
-  private static final double EARLIEST_FRACTION = 0.96875;
+  private static final double EARLIEST_FRACTION = 0.984375;
 
   private final NodeId self;
   private final RedisStore store;
@@ -96,7 +96,7 @@ public final class RedisLiveNodes implements LiveNodes {
   record Heartbeats(Set<NodeId> alive, double lowestFraction) {
     boolean hasReleaseBefore(UpgradeLevel level) {
       return switch (level) {
-        case RELEASE_0_9 -> lowestFraction < 0.984375;
+        case RELEASE_0_10 -> lowestFraction < 0.9921875;
       };
     }
   }

@@ -40,7 +40,6 @@ public final class RedisUpgradeGate implements UpgradeGate, LiveNodes {
   private final RedisStore store;
   private final Supplier<Collection<NodeId>> members;
   private final Set<UpgradeLevel> open = ConcurrentHashMap.newKeySet();
-  private volatile boolean hasDecided;
   private volatile long checkedAt = System.nanoTime() - RECHECK_NANOS;
 
   /**
@@ -80,12 +79,6 @@ public final class RedisUpgradeGate implements UpgradeGate, LiveNodes {
       Polling.run(() -> decide(level, latest));
     }
     checkedAt = System.nanoTime();
-    hasDecided = true;
-  }
-
-  /** Returns whether a heartbeat has succeeded. Until then, all gates count as closed. */
-  public boolean hasDecided() {
-    return hasDecided;
   }
 
   private void decide(UpgradeLevel level, RedisLiveNodes.Heartbeats latest) {

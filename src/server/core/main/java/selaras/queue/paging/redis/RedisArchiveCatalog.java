@@ -15,8 +15,6 @@ import selaras.queue.paging.ArchivedJob;
 import selaras.queue.paging.PageWriter;
 import selaras.queue.paging.PagingRules;
 import selaras.queue.redis.PartitionKeys;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ScriptCall;
@@ -35,10 +33,8 @@ final class RedisArchiveCatalog implements ArchiveCatalog {
   private static final int MAX_ITEMS = 1_000;
 
   private final RedisStore store;
-  private final UpgradeGate gate;
 
-  RedisArchiveCatalog(RedisStore store, UpgradeGate gate) {
-    this.gate = gate;
+  RedisArchiveCatalog(RedisStore store) {
     this.store = store;
   }
 
@@ -47,7 +43,6 @@ final class RedisArchiveCatalog implements ArchiveCatalog {
     ScriptCall call =
         CHOOSE
             .call()
-            .with("pages_links", gate.isOpen(UpgradeLevel.RELEASE_0_9))
             .with("page_bytes", rules.pageBytes())
             .with("page_items", Math.min(MAX_ITEMS, rules.pageMessages()));
     Chosen chosen;

@@ -24,7 +24,6 @@ import selaras.queue.paging.PagingRules;
 import selaras.queue.redis.PagedReplies;
 import selaras.queue.redis.PartitionKeys;
 import selaras.store.Polling;
-import selaras.store.UpgradeGate;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ScriptCall;
@@ -76,16 +75,14 @@ public final class RedisPageCatalog implements PageCatalog {
   private static final int LINK_BYTES = 220;
 
   private final RedisStore store;
-  private final UpgradeGate gate;
 
-  public RedisPageCatalog(RedisStore store, UpgradeGate gate) {
-    this.gate = gate;
+  public RedisPageCatalog(RedisStore store) {
     this.store = store;
   }
 
   @Override
   public ArchiveCatalog archive() {
-    return new RedisArchiveCatalog(store, gate);
+    return new RedisArchiveCatalog(store);
   }
 
   @Override

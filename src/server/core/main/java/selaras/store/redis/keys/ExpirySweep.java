@@ -56,7 +56,7 @@ public final class ExpirySweep {
 
   /** Continues the scan, at most to its end. Blocks. */
   public void run() {
-    if (defers != store.clockCheck().defersExpiries()) {
+    if (defers != store.clock().isVoted()) {
       defers = !defers;
       hasHandedBack = false;
       cursor = ScanCursor.START;

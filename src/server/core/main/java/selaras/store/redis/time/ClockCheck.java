@@ -12,8 +12,6 @@ import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.args.RawableFactory;
 import redis.clients.jedis.exceptions.JedisDataException;
 import selaras.store.ClusterClock;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 
 /**
  * Stamps each round trip with the times that the master's clock may show, which {@code
@@ -32,11 +30,10 @@ public final class ClockCheck {
     List<Object> send(List<CommandArguments> commands, List<Rawable> stamp);
   }
 
-  private record Stamp(long tick, long last, boolean defers, List<Rawable> words) {}
+  private record Stamp(long tick, long last, List<Rawable> words) {}
 
   private final ClusterClock clock;
-  private volatile Stamp latest = new Stamp(0, 0, false, List.of());
-  private volatile UpgradeGate gate = level -> false;
+  private volatile Stamp latest = new Stamp(0, 0, List.of());
 
   public ClockCheck(ClusterClock clock) {
     this.clock = clock;
@@ -44,15 +41,6 @@ public final class ClockCheck {
 
   public ClusterClock clock() {
     return clock;
-  }
-
-  /** Has expiries {@linkplain DeferredExpiry deferred} whenever all members can read them. */
-  public void deferExpiriesBehind(UpgradeGate gate) {
-    this.gate = gate;
-  }
-
-  public boolean defersExpiries() {
-    return clock.isVoted() && gate.wasOpen(UpgradeLevel.RELEASE_0_9);
   }
 
   /** Scripts that were refused only because they arrived late are sent once more. */
@@ -95,11 +83,10 @@ public final class ClockCheck {
   private List<Rawable> stamp(long now, long transitMillis) {
     long tick = now - Math.floorMod(now, TICK_MILLIS);
     long last = tick + TICK_MILLIS + REFUSED_MILLIS + transitMillis;
-    boolean defers = defersExpiries();
     Stamp known = latest;
-    if (known.tick != tick || known.last != last || known.defers != defers) {
-      String text = (tick - REFUSED_MILLIS) + " " + last + (defers ? " 1" : " 0");
-      known = new Stamp(tick, last, defers, List.of(RawableFactory.from(text)));
+    if (known.tick != tick || known.last != last) {
+      String text = (tick - REFUSED_MILLIS) + " " + last;
+      known = new Stamp(tick, last, List.of(RawableFactory.from(text)));
       latest = known;
     }
     return known.words;

@@ -176,8 +176,7 @@ class JobListingIT extends ListingFixture {
     paged.send(pages, job("odd"));
     paged.reject(pages, paged.take(pages), "disk full");
 
-    ErrorSummary summary =
-        ErrorSummary.of(listing, List.of(pages), FAILED, JobCursor.START, level -> true);
+    ErrorSummary summary = ErrorSummary.of(listing, List.of(pages), FAILED, JobCursor.START);
 
     assertThat(summary.next()).isEmpty();
     assertThat(summary.groups())
