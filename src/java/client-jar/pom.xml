@@ -67,6 +67,10 @@
               <pattern>selaras.content</pattern>
               <shadedPattern>selaras.client.content</shadedPattern>
             </relocation>
+            <relocation>
+              <pattern>selaras.credit</pattern>
+              <shadedPattern>selaras.client.credit</shadedPattern>
+            </relocation>
           </relocations>
         </configuration>
       </plugin>

@@ -145,6 +145,10 @@
               <pattern>selaras.content</pattern>
               <shadedPattern>selaras.connector.content</shadedPattern>
             </relocation>
+            <relocation>
+              <pattern>selaras.credit</pattern>
+              <shadedPattern>selaras.connector.credit</shadedPattern>
+            </relocation>
           </relocations>
         </configuration>
       </plugin>

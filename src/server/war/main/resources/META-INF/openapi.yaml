@@ -576,6 +576,84 @@ paths:
         "401": {description: Unauthorized}
         "403": {description: Forbidden}
         default: {description: A problem}
+  /receive:
+    post:
+      tags: [queue]
+      operationId: receive
+      summary: Receive from many queues against credit
+      description: >-
+        For the role client. Over HTTP, the call ends with the first result of any grant, and the grants without a result
+        have leased nothing. Over a link, it stays open. The manual's page on receiving from many queues has the details.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                subscription: {type: string, description: "over a link: a random ID, by which an acknowledgement can carry credit"}
+                credit:
+                  type: array
+                  maxItems: 10000
+                  items:
+                    type: object
+                    required: [pool, number, poll_id]
+                    properties:
+                      pool: {type: integer, minimum: 1, description: a number for the queues that share this credit}
+                      number: {type: integer, format: int64, minimum: 0, description: grows with each grant of the pool}
+                      poll_id: {type: string, description: a random ID with which a nack can withdraw the grant}
+                      max: {type: integer, minimum: 1, default: 1, description: the most messages from all queues together}
+                      wait_ms: {type: integer, format: int64, minimum: 0, default: 0, description: how long the grant waits for a message}
+                      limits: {type: object, additionalProperties: {type: integer, minimum: 0}, description: a lower max for some queues}
+                      queues:
+                        type: array
+                        minItems: 1
+                        maxItems: 10000
+                        items:
+                          type: object
+                          required: [queue]
+                          properties:
+                            queue: {$ref: "#/components/schemas/Name"}
+                            priority: {type: integer, minimum: 0, maximum: 1000, default: 0, description: higher priorities get credit first}
+                            weight: {type: integer, minimum: 1, maximum: 1000, default: 1, description: its share among queues of equal priority}
+                            visibility_ms: {type: integer, minimum: 1, maximum: 43200000, description: as in a consume call}
+                            selector: {$ref: "#/components/schemas/Selector"}
+                            consumer: {$ref: "#/components/schemas/Name"}
+                            takeover: {type: boolean, default: false, description: as in a consume call}
+                            follow_groups: {type: boolean, default: false, description: as in a consume call}
+                            behind: {type: array, minItems: 1, maxItems: 10000, items: {type: string}, description: as in a consume call}
+            examples:
+              twoQueues: {value: {credit: [{pool: 1, number: 1, poll_id: 51d2a7c4, max: 8, queues: [{queue: login-codes, priority: 1}, {queue: newsletters}]}]}}
+      responses:
+        "200":
+          description: The results of the grants that have ended
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  success: {type: boolean}
+                  results:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        pool: {type: integer}
+                        number: {type: integer, format: int64}
+                        waited_ms: {type: integer, format: int64, description: the time from the grant's arrival until its leases began}
+                        responses:
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              queue: {type: string}
+                              status: {type: integer, description: that of a consume call}
+                              retry_after: {type: integer, description: in seconds}
+                              body: {description: "The response to a consume call, or a problem"}
+              example: {success: true, results: [{pool: 1, number: 1, waited_ms: 0, responses: []}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
   /queue/heartbeat/{queue}:
     parameters: [{$ref: "#/components/parameters/queue"}]
     post:
@@ -738,6 +816,7 @@ paths:
                 moved: {$ref: "#/components/schemas/Moved"}
                 brief: {type: boolean, default: false, description: "leaves out the results if all receipts are acknowledged"}
                 background: {type: boolean, default: false, description: "lets the node hold the call for up to 20 ms, so that it shares a disk write with a send"}
+                credit: {type: object, description: "the next grant of a subscription on this node, with the field subscription; see POST /receive"}
                 request_id: {$ref: "#/components/schemas/Name"}
             examples:
               done: {value: {receipt: 0-1-57c68840ccfd287a.1.b57145abf94d11a4}}

@@ -54,6 +54,7 @@ final class PackageRuleTest {
     "selaras.queue.limit",
     "selaras.queue.policy",
     "selaras.queue.property",
+    "selaras.queue.subscription",
     "selaras.queue.transaction",
     "selaras.cache",
     "selaras.schedule",
@@ -165,6 +166,7 @@ final class PackageRuleTest {
             "selaras.input",
             "selaras.lifecycle",
             "selaras.content",
+            "selaras.credit",
             "selaras.selector",
             "selaras.units")) {
       noClasses()
@@ -362,6 +364,7 @@ final class PackageRuleTest {
             "com.google.gson..",
             "selaras.selector",
             "selaras.content",
+            "selaras.credit",
             "selaras.units",
             "selaras.link",
             "selaras.client..")

@@ -104,6 +104,11 @@ public record Consume(
     return by(new Caller(caller.owner, caller.watcher, caller.pollId, caller.consumer, mark));
   }
 
+  public Consume inPoll(String id) {
+    return by(
+        new Caller(caller.owner, caller.watcher, Optional.of(id), caller.consumer, caller.mark));
+  }
+
   public Consume selecting(Optional<Selector> wanted) {
     return new Consume(max, visibility, autoAck, requestId, waits, order, wanted, caller);
   }

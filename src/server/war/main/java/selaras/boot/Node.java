@@ -75,6 +75,7 @@ public class Node implements ServletContextListener {
   @Override
   public void contextInitialized(ServletContextEvent event) {
     Parts.STATE.endWaitsBy(parts.pendingGrants::stop);
+    Parts.STATE.endWaitsBy(parts.openSubscriptions::close);
     Parts.STATE.endWaitsBy(parts.longPolls::close);
     Parts.STATE.endWaitsBy(parts.jobWaits::close);
     deployment.listen();

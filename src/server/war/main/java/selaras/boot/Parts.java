@@ -97,6 +97,7 @@ import selaras.queue.redis.RedisQueueCatalog;
 import selaras.queue.redis.RedisTransactions;
 import selaras.queue.redis.RedisWorkQueue;
 import selaras.queue.redis.TopicQueues;
+import selaras.queue.subscription.OpenSubscriptions;
 import selaras.queue.transaction.TransactionKeeper;
 import selaras.rerun.BulkReruns;
 import selaras.rerun.Reruns;
@@ -354,6 +355,8 @@ final class Parts {
   final LongPolls longPolls =
       new LongPolls(
           workQueue, queueNotifications, consumerLimits, queueLimits.batchMax(), share, callbacks);
+
+  @Produces @Singleton final OpenSubscriptions openSubscriptions = new OpenSubscriptions(longPolls);
 
   private final PartitionCalls partitionCalls =
       new PartitionCalls(queueCatalog, workQueue, queueLimits);

@@ -38,6 +38,7 @@ import selaras.web.job.JobResource;
 import selaras.web.lock.LockViewsResource;
 import selaras.web.lock.LocksResource;
 import selaras.web.queue.QueueResource;
+import selaras.web.queue.ReceiveResource;
 import selaras.web.queue.TransactionsResource;
 import selaras.web.temporary.TemporariesResource;
 import selaras.web.topic.TopicResource;
@@ -81,6 +82,7 @@ public class FastPathDispatcher {
       LocksResource locks,
       LockViewsResource views,
       QueueResource queues,
+      ReceiveResource receive,
       TransactionsResource transactions,
       JobResource jobs,
       TopicResource topics,
@@ -93,6 +95,7 @@ public class FastPathDispatcher {
     add(LocksResource.class, locks);
     add(LockViewsResource.class, views);
     add(QueueResource.class, queues);
+    add(ReceiveResource.class, receive);
     add(TransactionsResource.class, transactions);
     add(JobResource.class, jobs);
     add(TopicResource.class, topics);

@@ -7,6 +7,19 @@ import selaras.queue.Consume;
 
 /** A consumer that waits for messages. Thread-safe. */
 final class LongPoll {
+  /** What a consumer wants when its turn comes. */
+  enum Kind {
+    /** The messages of a shared poll. */
+    POLL,
+
+    /** Only to be woken, since it makes its own call if it has credit. */
+    WATCH,
+
+    /** The same, but each call takes credit from other queues, so it wants fewer regular polls. */
+    SPARING_WATCH
+  }
+
+  private final Kind kind;
   private final Consume command;
   private final BooleanSupplier isConnected;
   private final CompletableFuture<Void> over = new CompletableFuture<>();
@@ -18,9 +31,18 @@ final class LongPoll {
    *     messages
    */
   LongPoll(Consume command, BooleanSupplier isConnected) {
+    this(Kind.POLL, command, isConnected);
+  }
+
+  LongPoll(Kind kind, Consume command, BooleanSupplier isConnected) {
+    this.kind = kind;
     this.command = command;
     this.isConnected = isConnected;
     outcome.whenComplete((any, cancelled) -> over.complete(null));
+  }
+
+  Kind kind() {
+    return kind;
   }
 
   Consume command() {

@@ -12,11 +12,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import selaras.access.Capacity;
+import selaras.access.LimitReached;
 import selaras.access.Places;
 import selaras.access.PrincipalShare;
 import selaras.async.CallBatch;
@@ -145,13 +148,57 @@ public final class LongPolls implements AutoCloseable {
     return waiter.outcome();
   }
 
+  /**
+   * Puts a watcher in the queue's line. It is woken, with no messages, when the queue may have some
+   * and its turn has come. The next in line is woken unless it then calls {@link #look} at once.
+   *
+   * @param isSparing whether it wants fewer of the regular polls
+   * @return the future outcome; cancelling it leaves the line
+   */
+  public CompletableFuture<ConsumeOutcome> watch(String name, Consume terms, boolean isSparing) {
+    var kind = isSparing ? LongPoll.Kind.SPARING_WATCH : LongPoll.Kind.WATCH;
+    LongPoll watcher = new LongPoll(kind, terms, () -> true);
+    Optional<ConsumeOutcome> refusal;
+    synchronized (awaited) {
+      refusal = takePlace(name, watcher);
+      if (refusal.isEmpty()) {
+        pollsOf(name).join(watcher);
+      }
+    }
+    refusal.ifPresent(watcher::end);
+    return watcher.outcome();
+  }
+
+  /** Consumes once without waiting in line, and lets the line learn from the result. */
+  public CompletableFuture<List<Delivery>> look(String name, Consume command) {
+    Supplier<CompletableFuture<List<Delivery>>> call;
+    synchronized (awaited) {
+      call = pollsOf(name).prepareLook(command.waiting());
+    }
+    return call.get();
+  }
+
+  /** Returns whether a call has left the queue empty, and nothing has been announced since. */
+  public boolean isKnownEmpty(String name, Consume terms) {
+    SharedPolls known = awaited.get(name);
+    return known != null && known.isKnownEmpty(terms);
+  }
+
+  /** Runs a task after a delay, unless this node stops first. */
+  public Future<?> after(Duration delay, Runnable task) {
+    try {
+      return timer.schedule(() -> callbacks.execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (RejectedExecutionException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
   /** Lets a consumer wait, or returns why it may not. */
   private Optional<ConsumeOutcome> join(
       String name, LongPoll waiter, Duration wait, CompletionStage<?> endOfWait) {
     synchronized (awaited) {
       Optional<ConsumeOutcome> refusal = takePlace(name, waiter);
       if (refusal.isEmpty()) {
-        waiter.whenOver(() -> places.giveBack(waiter.placeOwner()));
         Runnable endWait = pollsOf(name).join(waiter);
         Future<?> timeout = timer.schedule(endWait, wait.toMillis(), TimeUnit.MILLISECONDS);
         waiter.whenOver(() -> timeout.cancel(false));
@@ -169,7 +216,11 @@ public final class LongPolls implements AutoCloseable {
     if (pollsOf(name).waiters() >= ofQueue.max()) {
       return Optional.of(new ConsumeOutcome.OverLimit(ofQueue.full()));
     }
-    return places.take(waiter.placeOwner()).map(ConsumeOutcome.OverLimit::new);
+    Optional<LimitReached> reached = places.take(waiter.placeOwner());
+    if (reached.isEmpty()) {
+      waiter.whenOver(() -> places.giveBack(waiter.placeOwner()));
+    }
+    return reached.map(ConsumeOutcome.OverLimit::new);
   }
 
   private SharedPolls pollsOf(String name) {
@@ -222,7 +273,9 @@ public final class LongPolls implements AutoCloseable {
         }
       }
     }
-    awaited.values().forEach(it -> it.signal(""));
+    // the polls of all queues share their round trips
+    polls.execute(
+        () -> CallBatch.include(() -> awaited.values().forEach(SharedPolls::regularPoll)));
   }
 
   /**

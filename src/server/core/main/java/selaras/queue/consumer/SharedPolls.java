@@ -13,6 +13,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import selaras.async.CallBatch;
 import selaras.async.Futures;
 import selaras.queue.Consume;
@@ -101,15 +102,45 @@ final class SharedPolls {
     return found;
   }
 
+  synchronized boolean isKnownEmpty(Consume command) {
+    WaitingLine line = lines.get(LineKey.of(command));
+    return line != null && line.isKnownEmpty();
+  }
+
+  /**
+   * Prepares a call that a watcher makes by itself. It finds nothing while messages are on their
+   * way back, since it would overtake them.
+   *
+   * @return makes the call, which has to happen without any lock
+   */
+  synchronized Supplier<CompletableFuture<List<Delivery>>> prepareLook(Consume command) {
+    if (returnsInFlight > 0 || isStopped) {
+      return () -> CompletableFuture.completedFuture(List.of());
+    }
+    WaitingLine line = lineOf(command);
+    long signals = line.beginLook();
+    return () ->
+        Futures.begun(() -> calls.consume.apply(command))
+            .whenComplete((found, failure) -> endLook(line, signals, Optional.ofNullable(found)));
+  }
+
+  private synchronized void endLook(
+      WaitingLine line, long signals, Optional<List<Delivery>> found) {
+    line.endLook(signals, found);
+    pollIfDue(line);
+  }
+
+  private WaitingLine lineOf(Consume command) {
+    return lines.computeIfAbsent(LineKey.of(command), any -> new WaitingLine(System::nanoTime));
+  }
+
   synchronized int waiters() {
     return lines.values().stream().mapToInt(WaitingLine::size).sum();
   }
 
   /** Lets a consumer wait. Returns the action that ends its wait without messages. */
   synchronized Runnable join(LongPoll waiter) {
-    WaitingLine line =
-        lines.computeIfAbsent(
-            LineKey.of(waiter.command()), any -> new WaitingLine(System::nanoTime));
+    WaitingLine line = lineOf(waiter.command());
     line.join(waiter);
     waiter.whenOver(() -> leave(line, waiter));
     pollIfDue(line);
@@ -117,7 +148,9 @@ final class SharedPolls {
   }
 
   private synchronized void leave(WaitingLine line, LongPoll waiter) {
-    line.leave(waiter);
+    if (line.leave(waiter)) {
+      pollIfDue(line); // a watcher at the front may have kept a poll from beginning
+    }
   }
 
   private synchronized void endWait(WaitingLine line, LongPoll waiter) {
@@ -134,6 +167,13 @@ final class SharedPolls {
   synchronized void signal(String message) {
     for (WaitingLine line : lines.values()) {
       line.signal(message);
+      pollIfDue(line);
+    }
+  }
+
+  synchronized void regularPoll() {
+    for (WaitingLine line : lines.values()) {
+      line.regularPoll();
       pollIfDue(line);
     }
   }
@@ -156,8 +196,9 @@ final class SharedPolls {
     synchronized (this) {
       line = lines.get(LineKey.PLAIN);
       if (line != null) {
-        line.signal("");
+        line.expectMessage();
         begun = beginIfDue(line);
+        wakeIfDue(line);
       }
     }
     begun.ifPresent(poll -> startPoll(line, poll));
@@ -169,6 +210,25 @@ final class SharedPolls {
 
   private void pollIfDue(WaitingLine line) {
     beginIfDue(line).ifPresent(poll -> CallBatch.later(() -> startPoll(line, poll), threads));
+    wakeIfDue(line);
+  }
+
+  private synchronized void wakeIfDue(WaitingLine line) {
+    if (!isStopped && returnsInFlight == 0) {
+      line.beginWake().ifPresent(it -> CallBatch.later(() -> wake(line, it), threads));
+    }
+  }
+
+  /** In a batch, the next watcher is woken before the call of this one is executed. */
+  private void wake(WaitingLine line, LongPoll watcher) {
+    CallBatch.include(
+        () -> {
+          watcher.end(new ConsumeOutcome.Delivered(List.of()));
+          synchronized (this) {
+            line.endWake();
+            pollIfDue(line);
+          }
+        });
   }
 
   private void startPoll(WaitingLine line, SharedPoll poll) {

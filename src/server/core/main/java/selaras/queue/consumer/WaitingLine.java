@@ -24,6 +24,26 @@ final class WaitingLine {
   /** Short, since only a consume call finds a lease or a delay that has ended meanwhile. */
   private static final long JUST_NANOS = 25_000_000;
 
+  /** The most looks that the line lets watchers have in flight. */
+  private static final int MAX_WIDTH = 64;
+
+  /** Only one regular poll in so many is made for sparing watchers. */
+  static final int SPARED_POLLS = 5;
+
+  /*
+   * A watcher at the front of the line is woken instead, and may then look at the queue by itself.
+   * The next one is woken when that look has ended. Each look that leaves messages behind allows one
+   * more in flight, so a backlog reaches all watchers within a few round trips.
+   */
+  private int looks;
+  private int width = 1;
+  private boolean isWaking;
+
+  /** Whether a message is about to be stored, so that a look can share that round trip. */
+  private boolean expectsMessage;
+
+  private int sparedPolls;
+
   /*
    * One shared poll at a time is in flight. It is due when a consumer waits and the queue is not known to be empty.
    * It fetches messages for the first consumer in the line, or for all consumers at the front of the line that
@@ -80,7 +100,7 @@ final class WaitingLine {
 
   /** Returns whether no consumer waits and no poll is in flight. */
   boolean isIdle() {
-    return line.isEmpty() && !isPolling();
+    return line.isEmpty() && !isPolling() && !isWaking && looks == 0;
   }
 
   void join(LongPoll waiter) {
@@ -132,6 +152,59 @@ final class WaitingLine {
     emptiness.signal(message);
   }
 
+  /** Counts the regular poll as a notification, in case one was lost. */
+  void regularPoll() {
+    boolean maySpare = line.stream().allMatch(it -> it.kind() == LongPoll.Kind.SPARING_WATCH);
+    if (!maySpare || line.isEmpty() || ++sparedPolls >= SPARED_POLLS) {
+      sparedPolls = 0;
+      signal("");
+    }
+  }
+
+  /** Counts a message that is about to be stored. */
+  void expectMessage() {
+    expectsMessage = true;
+    signal("");
+  }
+
+  boolean isKnownEmpty() {
+    return emptiness.isEmpty();
+  }
+
+  /** Removes the watcher whose turn it is, if any. No other follows before {@link #endWake}. */
+  Optional<LongPoll> beginWake() {
+    boolean isDue =
+        !isWaking
+            && !isPolling()
+            && !emptiness.isEmpty()
+            && (expectsMessage || looks < width)
+            && !line.isEmpty()
+            && line.getFirst().kind() != LongPoll.Kind.POLL;
+    isWaking |= isDue;
+    return isDue ? Optional.of(line.removeFirst()) : Optional.empty();
+  }
+
+  void endWake() {
+    isWaking = false;
+  }
+
+  /** Notes a watcher's own call, and returns the number of notifications so far. */
+  long beginLook() {
+    expectsMessage = false;
+    looks++;
+    return signals();
+  }
+
+  /**
+   * @param found empty if the call has failed, which says nothing about the queue
+   */
+  void endLook(long signalsBefore, Optional<List<Delivery>> found) {
+    looks--;
+    boolean leftMore = found.filter(it -> !it.isEmpty() && !it.getLast().isLast()).isPresent();
+    width = leftMore ? Math.min(width + 1, MAX_WIDTH) : 1;
+    found.ifPresent(it -> consumed(signalsBefore, it));
+  }
+
   /**
    * Takes the result of a consume call, also of one that was no shared poll.
    *
@@ -155,9 +228,13 @@ final class WaitingLine {
 
   /** Begins a shared poll if one is due. It ends with {@link #end} or {@link #fail}. */
   Optional<SharedPoll> begin(int batchMax) {
-    if (isPolling() || line.isEmpty() || emptiness.isEmpty()) {
+    if (isPolling()
+        || line.isEmpty()
+        || emptiness.isEmpty()
+        || line.getFirst().kind() != LongPoll.Kind.POLL) {
       return Optional.empty();
     }
+    expectsMessage = false;
     inFlight = nextPoll(batchMax);
     return Optional.of(inFlight);
   }
@@ -186,7 +263,8 @@ final class WaitingLine {
   /** A command without the mark of a caller serves all callers. */
   private static boolean serves(Consume terms, LongPoll waiter) {
     Consume wanted = waiter.command();
-    return wanted.equals(terms) || wanted.withCallerMark("").equals(terms);
+    return waiter.kind() == LongPoll.Kind.POLL
+        && (wanted.equals(terms) || wanted.withCallerMark("").equals(terms));
   }
 
   /** Ends a shared poll, and removes from the line the consumers that get messages. */

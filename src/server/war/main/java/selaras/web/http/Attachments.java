@@ -37,7 +37,12 @@ public final class Attachments {
 
   /** Sets the messages that come before the response. */
   public void push(List<PushedMessage> messages) {
-    pushed = ask.knowsBytes() ? messages : messages.stream().map(PushedMessage::inJson).toList();
+    pushed = readable(messages);
+  }
+
+  /** Returns messages in the form that the client can read. */
+  public List<PushedMessage> readable(List<PushedMessage> messages) {
+    return ask.knowsBytes() ? messages : messages.stream().map(PushedMessage::inJson).toList();
   }
 
   public List<PushedMessage> pushed() {

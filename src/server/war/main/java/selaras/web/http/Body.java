@@ -199,7 +199,7 @@ public final class Body extends Members {
 
   @Override
   Optional<Body> fenceMembers() {
-    return present("fence").map(value -> object("fence", value));
+    return optionalObject("fence");
   }
 
   private Body object(String member, JsonValue value) {
@@ -229,6 +229,34 @@ public final class Body extends Members {
   /** Returns a required array of 1 to {@code max} JSON objects. */
   public List<Body> objects(String member, int max) {
     return array(member, max, "objects", this::object);
+  }
+
+  /** Returns an array of up to {@code max} JSON objects, which is empty by default. */
+  public List<Body> optionalObjects(String member, int max) {
+    return hasItems(member) ? objects(member, max) : List.of();
+  }
+
+  /** Returns an array of up to {@code max} positive numbers, which is empty by default. */
+  public List<Integer> optionalIds(String member, int max) {
+    BiFunction<String, JsonValue, Integer> id =
+        (place, item) -> (int) inRange(prefix + place, integer(place, item), 1, Integer.MAX_VALUE);
+    return hasItems(member) ? array(member, max, "numbers", id) : List.of();
+  }
+
+  /** Returns an object of up to {@code max} numbers from 0, which is empty by default. */
+  public Map<String, Integer> counts(String member, int max) {
+    return map(
+        member,
+        max,
+        (place, item) -> (int) inRange(place, integer(member, item), 0, Integer.MAX_VALUE));
+  }
+
+  private boolean hasItems(String member) {
+    return present(member).filter(it -> !it.equals(JsonValue.EMPTY_JSON_ARRAY)).isPresent();
+  }
+
+  public Optional<Body> optionalObject(String member) {
+    return present(member).map(value -> object(member, value));
   }
 
   /**

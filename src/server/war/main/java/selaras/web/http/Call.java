@@ -333,6 +333,11 @@ public final class Call {
     return body;
   }
 
+  /** Reads a note that the client has sent within this call, which has to be a JSON object. */
+  public Body note(String json) {
+    return Body.parse(json, this);
+  }
+
   /** Reads the body as text in any format. May be called only once. */
   public String text() {
     return bodies.read(this);

@@ -3,10 +3,13 @@ package selaras.web.http;
 import jakarta.servlet.http.HttpServletRequest;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
+import selaras.link.PushedMessage;
 
 /**
  * The connection between this node and the client of one request. It shows whether the client has
@@ -62,6 +65,20 @@ public interface ClientConnection {
   /** Returns what encrypts the bytes of that socket, if it has TLS. */
   default Optional<SSLEngine> tls() {
     return Optional.empty();
+  }
+
+  /** Returns the way to exchange notes within the call, which only a link has. */
+  default Optional<Notes> notes() {
+    return Optional.empty();
+  }
+
+  /** The JSON that both sides send while a call stays open. */
+  interface Notes {
+    /** Passes the client's notes to a listener, one at a time and in order. */
+    void listen(Consumer<String> listener);
+
+    /** Sends messages and the note that describes them. Does not block. */
+    void send(List<PushedMessage> messages, String json);
   }
 
   /** The part of the server that has the connections. */

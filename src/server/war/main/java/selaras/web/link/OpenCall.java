@@ -1,5 +1,6 @@
 package selaras.web.link;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import selaras.web.http.ClientConnection;
@@ -8,6 +9,20 @@ import selaras.web.http.ClientConnection;
 final class OpenCall implements ClientConnection {
   private final CompletableFuture<Void> hungUp = new CompletableFuture<>();
   private final CompletableFuture<Void> endOfWait = new CompletableFuture<>();
+  private final CallNotes notes;
+
+  OpenCall(CallNotes notes) {
+    this.notes = notes;
+  }
+
+  @Override
+  public Optional<Notes> notes() {
+    return Optional.of(notes);
+  }
+
+  CallNotes incoming() {
+    return notes;
+  }
 
   void endWait() {
     endOfWait.complete(null);

@@ -63,7 +63,12 @@ final class OutgoingFrames {
       this.last = last;
       this.messages = messages.iterator();
       this.atEnd = atEnd;
-      long all = last instanceof Frame.Reply reply ? reply.json().length() : 0;
+      long all =
+          switch (last) {
+            case Frame.Reply reply -> reply.json().length();
+            case Frame.Note note -> note.json().length();
+            default -> 0;
+          };
       for (PushedMessage message : messages) {
         all += message.content().length();
         for (PushedMessage.Property property : message.properties()) {
@@ -222,8 +227,16 @@ final class OutgoingFrames {
     return waiting.poll();
   }
 
+  /** The later parcels of a subscription stay behind this one, since they have the same id. */
   private synchronized boolean putBack(Parcel parcel) {
-    return !isClosed && waiting.add(parcel);
+    if (isClosed) {
+      return false;
+    }
+    List<Parcel> ofSameCall = new ArrayList<>(List.of(parcel));
+    if (parcel.last instanceof Frame.Note) {
+      waiting.removeIf(it -> it.last.id() == parcel.last.id() && ofSameCall.add(it));
+    }
+    return waiting.addAll(ofSameCall);
   }
 
   private void end(Parcel parcel) {

@@ -73,7 +73,8 @@ final class ServedLink {
   /** Whether no reply can reach the client any more. Its acknowledgements still count. */
   private volatile boolean isHungUp;
 
-  private record Arrived(Frame.Ask ask, OpenCall open) {}
+  /** A call or a note that has not been served yet. */
+  private record Arrived(Runnable serve, BooleanSupplier isFinishing) {}
 
   ServedLink(
       WebConnection connection,
@@ -183,15 +184,23 @@ final class ServedLink {
       Optional.ofNullable(calls.get(frame.id())).ifPresent(OpenCall::hangUp);
     } else if (frame instanceof Frame.EndWait) {
       Optional.ofNullable(calls.get(frame.id())).ifPresent(OpenCall::endWait);
+    } else if (frame instanceof Frame.Note note) {
+      OpenCall call = calls.get(note.id());
+      if (call != null) {
+        call.incoming().add(note.json());
+        arrived.add(new Arrived(call.incoming()::deliver, () -> true));
+      }
     } else if (frame instanceof Frame.Ask ask) {
-      OpenCall call = new OpenCall();
+      OpenCall call = new OpenCall(new CallNotes(ask.id(), outbox));
       if (!unwritten.tryAcquire() || calls.putIfAbsent(ask.id(), call) != null) {
         throw new ProtocolException("it has over " + MAX_CALLS + " open calls, or two with one id");
       }
       if (isHungUp) {
         call.hangUp();
       }
-      arrived.add(new Arrived(ask, call));
+      arrived.add(
+          new Arrived(
+              () -> serve(ask, call), () -> FinishingCalls.contain(ask.method(), ask.target())));
     } else {
       throw new ProtocolException("it has sent a frame of a node");
     }
@@ -215,7 +224,7 @@ final class ServedLink {
   private void serveNext(int count, BooleanSupplier mayGoOn) {
     Arrived next;
     for (int i = 0; i < count && mayGoOn.getAsBoolean() && (next = arrived.poll()) != null; i++) {
-      serve(next.ask(), next.open());
+      next.serve().run();
     }
   }
 
@@ -239,12 +248,11 @@ final class ServedLink {
       passedOn.release();
       return;
     }
-    boolean isFinishing = FinishingCalls.contain(next.ask().method(), next.ask().target());
-    (isFinishing ? links.finishers : links.servers)
+    (next.isFinishing().getAsBoolean() ? links.finishers : links.servers)
         .execute(
             () -> {
               passedOn.release();
-              serve(next.ask(), next.open());
+              next.serve().run();
             });
   }
 

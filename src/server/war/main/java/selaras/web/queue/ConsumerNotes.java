@@ -27,13 +27,17 @@ public class ConsumerNotes {
    * may be withdrawn from another address.
    */
   public Consume noted(String queue, Identity caller, Consume command) {
-    consumers.note(
-        queue, command.caller().consumer().map(it -> caller.named(it.name())).orElse(caller));
+    note(queue, caller, command);
     boolean needsMark =
         command.caller().consumer().isEmpty()
             && command.caller().pollId().isEmpty()
             && !command.autoAck();
     return needsMark ? command.withCallerMark(caller.mark()) : command;
+  }
+
+  void note(String queue, Identity caller, Consume command) {
+    consumers.note(
+        queue, command.caller().consumer().map(it -> caller.named(it.name())).orElse(caller));
   }
 
   void noteHeartbeat(Call call, ConsumerName consumer) {

@@ -18,6 +18,7 @@ import selaras.queue.ProduceOutcome.StaleFence;
 import selaras.queue.ProduceOutcome.TooLarge;
 import selaras.queue.TraceContext;
 import selaras.queue.consumer.ConsumeOutcome;
+import selaras.queue.policy.ConsumerHeartbeats;
 import selaras.queue.policy.ConsumerName;
 import selaras.queue.policy.StandbyException;
 import selaras.web.http.JsonAnswer;
@@ -97,12 +98,33 @@ final class QueueAnswers {
     };
   }
 
-  static JsonAnswer consumed(String queue, Consume command, List<Delivery> deliveries) {
+  /**
+   * Returns the response to a consume call.
+   *
+   * @param arePushed whether the link carries the messages before it
+   */
+  static JsonAnswer delivered(
+      String queue,
+      Consume command,
+      List<Delivery> all,
+      boolean arePushed,
+      ConsumerHeartbeats heartbeats) {
+    boolean isActive =
+        command.caller().consumer().isPresent() && heartbeats.hasSingleConsumer(queue);
+    JsonAnswer answer =
+        arePushed && !all.isEmpty()
+            ? afterPushes(queue, command, all)
+            : consumed(queue, command, all);
+    return answer
+        .withFlag("active", isActive)
+        .withPositive("time_limit_ms", all.isEmpty() ? 0 : all.getFirst().timeLimit().millis());
+  }
+
+  private static JsonAnswer consumed(String queue, Consume command, List<Delivery> deliveries) {
     return withHeartbeat(consumed(queue, command.max() > 1, deliveries), command);
   }
 
-  /** Returns the response to a consume call whose messages the link pushes before it. */
-  static JsonAnswer afterPushes(String queue, Consume command, List<Delivery> pushed) {
+  private static JsonAnswer afterPushes(String queue, Consume command, List<Delivery> pushed) {
     List<JsonAnswer> checkpoints =
         pushed.stream()
             .filter(it -> !it.checkpoint().isEmpty())

@@ -136,13 +136,23 @@ class QueueRequests {
 
   /** Reads a consume call whose selector and held messages may be too long for a URL. */
   Consume consume(Body body) {
-    List<MessageId> behind =
-        body.has("behind")
-            ? body.uncheckedNames("behind", MAX_GROUPS).stream()
-                .map(it -> messageId(it.member(), it.text()))
-                .toList()
-            : List.of();
-    return consume(body.call().query(), selector(body), behind);
+    return consume(body.call().query(), selector(body), behind(body));
+  }
+
+  private static List<MessageId> behind(Body body) {
+    return body.has("behind")
+        ? body.uncheckedNames("behind", MAX_GROUPS).stream()
+            .map(it -> messageId(it.member(), it.text()))
+            .toList()
+        : List.of();
+  }
+
+  /** Reads how a queue of a subscription is consumed. Its grants add the rest. */
+  Consume subscribed(Body queue) {
+    var named = named(queue, queue.flag("takeover"), queue.flag("follow_groups"), behind(queue));
+    return new Consume(1, visibility(queue), false, Optional.empty())
+        .selecting(selector(queue))
+        .by(Consume.Caller.of(queue.call().owner(), Optional.empty(), named));
   }
 
   Consume consume(Query query) {
@@ -166,10 +176,15 @@ class QueueRequests {
 
   private Optional<Consume.Named> named(Query query, List<MessageId> behind) {
     boolean follows = query.choice("follow_groups", "false", "true").equals("true");
+    return named(query, query.choice("takeover", "false", "true").equals("true"), follows, behind);
+  }
+
+  private static Optional<Consume.Named> named(
+      Members request, boolean allowsTakeover, boolean follows, List<MessageId> behind) {
     if (!follows && !behind.isEmpty()) {
       throw Problem.badMember("behind", "needs follow_groups");
     }
-    return consumer(query, query.choice("takeover", "false", "true").equals("true"), follows)
+    return consumer(request, allowsTakeover, follows)
         .map(name -> new Consume.Named(name, follows, behind));
   }
 

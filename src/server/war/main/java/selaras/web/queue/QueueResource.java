@@ -69,6 +69,7 @@ public class QueueResource {
   @Inject private JobWaits jobWaits;
   @Inject private ForeignJobs foreignJobs;
   @Inject private ConsumerNotes consumers;
+  @Inject private GrantRequests grants;
   @Inject private ConsumerHeartbeats heartbeats;
 
   /** Stores one {@code message}, or several {@code messages}. */
@@ -138,15 +139,7 @@ public class QueueResource {
                 .thenApply(QueueAnswers::deliveries);
     return largeResponses
         .ofMessages(deliveries, Delivery::chars)
-        .thenApply(
-            all -> {
-              boolean isActive =
-                  command.caller().consumer().isPresent() && heartbeats.hasSingleConsumer(queue);
-              return delivered(call, queue, command, all)
-                  .with("active", isActive ? true : null)
-                  .withPositive(
-                      "time_limit_ms", all.isEmpty() ? 0 : all.getFirst().timeLimit().millis());
-            })
+        .thenApply(all -> delivered(call, queue, command, all))
         .exceptionallyCompose(
             failure ->
                 Futures.causeOf(failure) instanceof StandbyException standby
@@ -155,13 +148,9 @@ public class QueueResource {
                     : CompletableFuture.failedFuture(failure));
   }
 
-  private static JsonAnswer delivered(
-      Call call, String queue, Consume command, List<Delivery> all) {
-    if (all.isEmpty() || call.attachments().isEmpty()) {
-      return QueueAnswers.consumed(queue, command, all);
-    }
-    call.attachments().get().push(all.stream().map(QueueAnswers::pushed).toList());
-    return QueueAnswers.afterPushes(queue, command, all);
+  private JsonAnswer delivered(Call call, String queue, Consume command, List<Delivery> all) {
+    call.attachments().ifPresent(it -> it.push(all.stream().map(QueueAnswers::pushed).toList()));
+    return QueueAnswers.delivered(queue, command, all, call.attachments().isPresent(), heartbeats);
   }
 
   /** Takes the heartbeat of a consumer with a name, or notes that it has closed. */
@@ -197,15 +186,28 @@ public class QueueResource {
   /**
    * Acknowledges one {@code receipt}, or several {@code receipts}, each perhaps with the result of
    * a job. With {@code brief}, a success of all has no results. With {@code background}, the call
-   * may wait briefly for a send.
+   * may wait briefly for a send. Its {@code credit} is spent in the same round trip.
    */
   @POST
   @Path("/ack/{queue}")
   @FastPath(FastPath.Kind.ALWAYS_EXECUTE)
   @RequiresRole(Role.CLIENT)
   @RequiresRight(to = Right.CONSUME, on = NameKind.QUEUE)
-  @Reads(body = "receipt result receipts results moved brief background request_id")
+  @Reads(body = "receipt result receipts results moved brief background credit request_id")
   public CompletionStage<JsonAnswer> ack(Body body) {
+    Optional<Runnable> grant = body.optionalObject("credit").flatMap(grants::carried);
+    if (grant.isEmpty()) {
+      return ackWithinLimits(body);
+    }
+    return CallBatch.inOneRoundTrip(
+        () -> {
+          CompletionStage<JsonAnswer> acknowledged = ackWithinLimits(body);
+          grant.get().run();
+          return acknowledged;
+        });
+  }
+
+  private CompletionStage<JsonAnswer> ackWithinLimits(Body body) {
     // the second attempt knows the new limit, and refuses each result that exceeds it
     return checkAndAck(body)
         .exceptionallyCompose(

@@ -1,0 +1,64 @@
+package selaras.queue.subscription;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import selaras.access.Owner;
+import selaras.queue.consumer.LongPolls;
+
+/** The subscriptions on this node. Thread-safe. */
+public final class OpenSubscriptions implements AutoCloseable {
+  private final LongPolls lines;
+  private final Set<CreditSubscription> all = ConcurrentHashMap.newKeySet();
+  private final Map<Name, CreditSubscription> named = new ConcurrentHashMap<>();
+  private volatile boolean isClosed;
+
+  private record Name(Owner owner, String id) {}
+
+  public OpenSubscriptions(LongPolls lines) {
+    this.lines = lines;
+  }
+
+  /**
+   * Opens a subscription, which has already ended if this node is stopping.
+   *
+   * @param id the name by which its owner can {@link #find} it
+   * @param results must not block
+   */
+  public CreditSubscription open(Owner owner, Optional<String> id, Consumer<GrantResult> results) {
+    CreditSubscription opened = new CreditSubscription(lines, results);
+    Optional<Name> name = id.map(it -> new Name(owner, it));
+    all.add(opened);
+    name.ifPresent(it -> named.put(it, opened));
+    opened
+        .ended()
+        .thenRun(
+            () -> {
+              all.remove(opened);
+              name.ifPresent(it -> named.remove(it, opened));
+            });
+    if (isClosed) {
+      opened.close();
+    }
+    return opened;
+  }
+
+  public Optional<CreditSubscription> find(Owner owner, String id) {
+    return Optional.ofNullable(named.get(new Name(owner, id)));
+  }
+
+  /** Returns the messages of a result that cannot reach its client. */
+  public void returnToQueues(GrantResult result) {
+    result.responses().stream()
+        .filter(it -> !it.deliveries().isEmpty())
+        .forEach(it -> lines.returnToQueue(it.queue(), it.deliveries()));
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    all.forEach(CreditSubscription::close);
+  }
+}

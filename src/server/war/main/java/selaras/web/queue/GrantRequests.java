@@ -1,0 +1,119 @@
+package selaras.web.queue;
+
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import selaras.access.rules.NameKind;
+import selaras.access.rules.Right;
+import selaras.credit.CreditShares;
+import selaras.queue.Consume;
+import selaras.queue.QueueLimits;
+import selaras.queue.consumer.ConsumerLimits;
+import selaras.queue.consumer.RecentConsumers.Identity;
+import selaras.queue.subscription.CreditGrant;
+import selaras.queue.subscription.CreditSubscription;
+import selaras.queue.subscription.OpenSubscriptions;
+import selaras.queue.subscription.PooledQueue;
+import selaras.web.http.Body;
+import selaras.web.http.Call;
+import selaras.web.http.Problem;
+
+/** Reads the grants of subscriptions. An invalid field is answered with a 400. Thread-safe. */
+@Singleton
+class GrantRequests {
+  static final String GRANTS =
+      "credit(pool number poll_id max wait_ms limits queues(queue priority weight visibility_ms"
+          + " selector consumer takeover follow_groups behind))";
+
+  private static final int MAX_ENTRIES = CreditSubscription.MAX_QUEUES;
+
+  @Inject private QueueRequests requests;
+  @Inject private QueueLimits limits;
+  @Inject private ConsumerLimits consumerLimits;
+  @Inject private ConsumerNotes consumers;
+  @Inject private OpenSubscriptions subscriptions;
+
+  /** Reads all grants of a body or a note, so that none is spent if another is invalid. */
+  List<CreditGrant> all(Body body) {
+    return body.optionalObjects("credit", MAX_ENTRIES).stream().map(this::grant).toList();
+  }
+
+  static void spend(CreditGrant grant, CreditSubscription subscription) {
+    try {
+      subscription.grant(grant);
+    } catch (IllegalArgumentException e) {
+      throw Problem.badMember("credit", e.getMessage());
+    }
+  }
+
+  /**
+   * Reads the grant on an acknowledgement, and returns the action that spends it. There is none if
+   * its subscription is not on this node. One with queues is left to its note too, since they would
+   * be tied to the permissions of a call that is no longer checked.
+   */
+  Optional<Runnable> carried(Body credit) {
+    return subscriptions
+        .find(credit.call().owner(), credit.name("subscription"))
+        .filter(any -> !credit.has("queues"))
+        .map(
+            subscription -> {
+              CreditGrant grant = grant(credit);
+              return () -> subscription.grantIfKnown(grant);
+            });
+  }
+
+  static int pool(Body entry) {
+    return entry.number("pool", 1, Integer.MAX_VALUE);
+  }
+
+  static long number(Body entry) {
+    return entry
+        .optionalNumber("number", 0, Long.MAX_VALUE)
+        .orElseThrow(() -> Problem.badMember(entry.pathOf("number"), "is required"));
+  }
+
+  /** The maximum and the wait are cut to this node's limits, which the client cannot know. */
+  private CreditGrant grant(Body grant) {
+    int most = grant.call().attachments().isPresent() ? consumerLimits.creditMax() : 0;
+    long wait = grant.optionalNumber("wait_ms", 0, Long.MAX_VALUE).orElse(0);
+    return new CreditGrant(
+        pool(grant),
+        number(grant),
+        grant.name("poll_id"),
+        Math.min(grant.count("max", 1, Integer.MAX_VALUE), Math.max(most, limits.batchMax())),
+        Duration.ofMillis(Math.min(wait, consumerLimits.waitMax().toMillis())),
+        grant.counts("limits", MAX_ENTRIES),
+        grant.has("queues")
+            ? Optional.of(grant.objects("queues", MAX_ENTRIES).stream().map(this::queue).toList())
+            : Optional.empty());
+  }
+
+  /** A queue with invalid terms is refused by itself, since the others belong to other workers. */
+  private PooledQueue queue(Body entry) {
+    String name = entry.optionalText("queue", any -> true).orElse("");
+    int priority = (int) entry.optionalNumber("priority", 0, CreditShares.MAX_PRIORITY).orElse(0);
+    int weight = entry.count("weight", 1, CreditShares.MAX_WEIGHT);
+    Supplier<Consume> terms;
+    try {
+      terms = checked(entry.call(), entry.name("queue"), requests.subscribed(entry));
+    } catch (Problem invalid) {
+      terms =
+          () -> {
+            throw invalid;
+          };
+    }
+    return new PooledQueue(name, priority, weight, terms);
+  }
+
+  private Supplier<Consume> checked(Call call, String queue, Consume terms) {
+    Identity caller = consumers.caller(call, "poll", "");
+    return () -> {
+      call.rights().require(Right.CONSUME, NameKind.QUEUE, queue);
+      consumers.note(call.unlessForeign(queue), caller, terms);
+      return terms;
+    };
+  }
+}
