@@ -23,6 +23,7 @@ import selaras.client.http.Transport;
 import selaras.client.lease.SleepAwareClock;
 import selaras.client.messaging.MessageSource;
 import selaras.client.messaging.TransactionalQueues;
+import selaras.client.receive.SharedSubscription;
 import selaras.client.xa.TransactedCalls;
 import selaras.client.xa.UnansweredCalls;
 import selaras.connector.recovery.PayaraRecovery;
@@ -39,6 +40,7 @@ final class ClusterConnections implements AutoCloseable {
   private final LongSupplier clock = new SleepAwareClock();
   private final DelayedTasks delayedTasks = new DelayedTasks(Optional.empty());
   private final Map<Cluster, HttpTransport> transports = new ConcurrentHashMap<>();
+  private final Map<Transport, SharedSubscription> subscriptions = new ConcurrentHashMap<>();
 
   private final Map<Cluster, Selaras> clients = new ConcurrentHashMap<>();
 
@@ -69,14 +71,19 @@ final class ClusterConnections implements AutoCloseable {
    */
   MessageSource queue(
       ActivationSettings settings, Optional<String> token, Optional<Path> authority) {
+    Transport transport = to(settings.nodes(), token, authority);
+    SharedSubscription subscription =
+        subscriptions.computeIfAbsent(
+            transport, it -> new SharedSubscription(it, delayedTasks, clock));
     return new MessageSource(
-            to(settings.nodes(), token, authority),
+            transport,
             delayedTasks,
             clock,
             settings.queue(),
             settings.visibility(),
             settings.requestTimeout())
-        .named();
+        .named()
+        .subscribed(subscription::newSeat);
   }
 
   /**

@@ -35,7 +35,11 @@ final class BothDoorsIT {
   @Test
   void everyOperationOfTheLink_answersAsByHttp() throws IOException {
     try (RawLink raw = new RawLink(TestCluster.shared().httpPort(1), "")) {
-      List<String> operations = raw.next(Frame.Welcome.class).operations();
+      // a subscription stays open on a link, so ReceiveIT compares its results instead
+      List<String> operations =
+          raw.next(Frame.Welcome.class).operations().stream()
+              .filter(it -> !it.equals(Frame.RECEIVE))
+              .toList();
       Door http = new Door(node, null);
       Door link = new Door(node, raw);
 

@@ -34,6 +34,9 @@ public final class HandlerThreads {
   /** The number of messages that are being handled or wait for a handler. */
   private int inHand;
 
+  /** The number of those whose handler is done, and which are just being acknowledged. */
+  private int finishing;
+
   /** The average time of the latest handlers, in which a new one counts for a sixteenth. */
   private long averageNanos = 100 * QUICK_NANOS;
 
@@ -60,8 +63,32 @@ public final class HandlerThreads {
     try {
       boolean areQuick = most > 1 && averageNanos < QUICK_NANOS;
       int limit = areQuick ? IN_ADVANCE * most : most;
-      boolean hasBacklog = inHand >= most && !waiting.isEmpty();
-      return !hasBacklog && unsettled - inHand < limit ? limit - inHand : 0;
+      int busy = inHand - finishing;
+      boolean hasBacklog = busy >= most && !waiting.isEmpty();
+      return !hasBacklog && unsettled - inHand < limit ? limit - busy : 0;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Lets a handler that is done give up its place before it acknowledges, so that the request for
+   * the next message can travel with the acknowledgement. That message still waits for a thread.
+   */
+  public void finish(Runnable acknowledge) {
+    addFinishing(1);
+    try {
+      onEnd.run();
+      acknowledge.run();
+    } finally {
+      addFinishing(-1);
+    }
+  }
+
+  private void addFinishing(int count) {
+    lock.lock();
+    try {
+      finishing += count;
     } finally {
       lock.unlock();
     }

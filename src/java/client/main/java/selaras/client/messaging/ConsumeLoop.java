@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -15,9 +16,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import selaras.client.http.Answer;
 import selaras.client.http.Backoff;
 import selaras.client.http.LogLimit;
+import selaras.client.receive.CreditRide;
+import selaras.client.receive.Seat;
 
 /**
  * Consumes a queue for a {@link Recipient}: polls for as many messages as it has room for, starts a
@@ -54,6 +58,7 @@ public final class ConsumeLoop {
   private final Recipient recipient;
   private final OpenHandovers handovers;
   private final PollTimeouts timeouts;
+  private final Optional<Seat> seat;
   private final Backoff afterFailure = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
   private final Backoff whenEmpty = new Backoff(Duration.ofMillis(10), Duration.ofMillis(250));
 
@@ -76,7 +81,8 @@ public final class ConsumeLoop {
   /**
    * Whether the next poll waits at its node for a message. It does so only after a poll has just
    * left the queue empty. So a node that does not respond is detected by then, and the long poll
-   * goes to another node.
+   * goes to another node. A subscription has heartbeats for that, so only its first poll returns at
+   * once, to learn the state of the queue.
    */
   private boolean nextPollWaits;
 
@@ -103,6 +109,7 @@ public final class ConsumeLoop {
     this.source = source;
     this.settings = settings;
     this.recipient = recipient;
+    this.seat = source.seats.map(Supplier::get);
     this.handovers = new OpenHandovers(settings, source.delayedTasks, this::wake);
     this.timeouts = new PollTimeouts(settings, source.beforeNext, source.lease);
   }
@@ -163,10 +170,12 @@ public final class ConsumeLoop {
       pollEnded.complete(null);
       return;
     }
+    nextPollWaits |= poll != null && isSubscribed();
     Duration wait = nextPollWaits ? settings.pollWait() : shorter(GLANCE, settings.pollWait());
     Poll sent;
     try {
       sent = new Poll(source, timeouts, max, recipient.pollWait(wait), poll);
+      sent.send(seat);
     } catch (RuntimeException | Error e) {
       recipient.polled(null, e); // it counts on a poll, and has no room before that has ended
       throw e;
@@ -185,6 +194,16 @@ public final class ConsumeLoop {
                 source.executor().execute(() -> endPoll(answer, failure));
               }
             });
+  }
+
+  /** Returns whether its polls are grants of a subscription, which may wait for much longer. */
+  boolean isSubscribed() {
+    return seat.filter(Seat::isSubscribed).isPresent();
+  }
+
+  /** Returns a way for an acknowledgement to carry the next poll, if there is one now. */
+  Optional<CreditRide> ride() {
+    return seat.filter(any -> !stopped).flatMap(Seat::ride);
   }
 
   /** Returns whether the thread that reads all responses may take this one, saving a hand-off. */
@@ -210,11 +229,14 @@ public final class ConsumeLoop {
   }
 
   private void withdrawAndStepAfter(Duration pause) {
-    poll.withdrawIfNeeded()
+    Poll ended = poll;
+    ended
+        .withdrawIfNeeded()
         .thenRun(
             () -> {
               pollEnded.complete(null);
               stepAfter(pause);
+              ended.taken();
             });
   }
 
@@ -367,6 +389,7 @@ public final class ConsumeLoop {
     stopped = true;
     cancelPoll();
     CompletableFuture<Void> ended = pollEnded;
+    ended.thenRun(() -> seat.ifPresent(Seat::leave));
     // a slow withdrawal must leave time to give up the turn, before the client may be closed
     CompletableFuture<Void> mayLeave = ended.copy();
     source.delayedTasks.after(LAST_POLL_TIMEOUT.dividedBy(2), () -> mayLeave.complete(null));

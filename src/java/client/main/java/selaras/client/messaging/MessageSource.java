@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -26,6 +27,8 @@ import selaras.client.http.SharedCalls;
 import selaras.client.http.Target;
 import selaras.client.http.Transport;
 import selaras.client.http.wire.Payload;
+import selaras.client.receive.CreditRide;
+import selaras.client.receive.Seat;
 import selaras.link.PushedMessage;
 import selaras.selector.Selector;
 
@@ -47,6 +50,12 @@ public final class MessageSource {
   private final String selector;
 
   private final Optional<NamedConsumer> consumer;
+
+  /** Gives each loop its place in the client's subscription; empty for plain consume calls. */
+  final Optional<Supplier<Seat>> seats;
+
+  /** The ride of a grant that the next acknowledgement may carry. */
+  private final AtomicReference<CreditRide> ride = new AtomicReference<>();
 
   /**
    * The newest ids of messages that were processed, but are not known to be acknowledged. Older
@@ -87,7 +96,13 @@ public final class MessageSource {
       String queue,
       Duration lease,
       Duration beforeNext) {
-    this(transport, delayedTasks, clock, queue, lease, beforeNext, "", Optional.empty());
+    this(transport, delayedTasks, clock, queue, lease, beforeNext, Choice.ALL);
+  }
+
+  /** What a source can be given after its creation. */
+  private record Choice(
+      String selector, Optional<NamedConsumer> consumer, Optional<Supplier<Seat>> seats) {
+    static final Choice ALL = new Choice("", Optional.empty(), Optional.empty());
   }
 
   private MessageSource(
@@ -97,10 +112,10 @@ public final class MessageSource {
       String queue,
       Duration lease,
       Duration beforeNext,
-      String selector,
-      Optional<NamedConsumer> consumer) {
-    this.consumer = consumer;
-    this.selector = selector;
+      Choice choice) {
+    this.consumer = choice.consumer();
+    this.selector = choice.selector();
+    this.seats = choice.seats();
     this.transport = transport;
     this.delayedTasks = delayedTasks;
     this.clock = clock;
@@ -138,7 +153,7 @@ public final class MessageSource {
    * @throws IllegalArgumentException if the selector is invalid
    */
   public MessageSource withSelector(String selector) {
-    return with(SelectorSyntax.check(selector), consumer);
+    return with(new Choice(SelectorSyntax.check(selector), consumer, seats));
   }
 
   /**
@@ -148,12 +163,17 @@ public final class MessageSource {
    * @param serial empty if the consumer handles messages in parallel
    */
   MessageSource named(Heartbeats program, Optional<SerialConsumer> serial) {
-    return with(selector, Optional.of(new NamedConsumer(program, queue, serial)));
+    return with(
+        new Choice(selector, Optional.of(new NamedConsumer(program, queue, serial)), seats));
   }
 
-  private MessageSource with(String selector, Optional<NamedConsumer> consumer) {
-    return new MessageSource(
-        transport, delayedTasks, clock, queue, lease, beforeNext, selector, consumer);
+  /** Returns a new source whose messages come through a subscription. */
+  public MessageSource subscribed(Supplier<Seat> its) {
+    return with(new Choice(selector, consumer, Optional.of(its)));
+  }
+
+  private MessageSource with(Choice choice) {
+    return new MessageSource(transport, delayedTasks, clock, queue, lease, beforeNext, choice);
   }
 
   /** Does the same for a consumer that is a program of its own, and relies on its leases. */
@@ -236,7 +256,23 @@ public final class MessageSource {
     members.accept(body);
     long end = messages.stream().mapToLong(Receipt::end).min().orElseThrow();
     Duration left = Duration.ofNanos(Math.max(1, end - clock.getAsLong()));
-    return route == Route.EXTEND ? call(route, body, left) : callOnce(route, body, left);
+    Optional<CreditRide.Waiting> grant =
+        Optional.ofNullable(route == Route.ACK ? ride.get() : null).flatMap(CreditRide::take);
+    grant.ifPresent(it -> body.add("credit", it.json()));
+    CompletableFuture<Answer> sent =
+        route == Route.EXTEND ? call(route, body, left) : callOnce(route, body, left);
+    grant.ifPresent(it -> it.follow(sent));
+    return sent;
+  }
+
+  /** Acknowledges a message. If that call leaves at once, it carries the grant of the ride. */
+  void acknowledgeCarrying(MessageLease message, CreditRide its) {
+    ride.set(its);
+    try {
+      message.acknowledge();
+    } finally {
+      ride.compareAndSet(its, null);
+    }
   }
 
   private static void addResults(JsonObject body, List<Receipt> messages) {
@@ -288,6 +324,17 @@ public final class MessageSource {
             .with("poll_id", poll);
     Target target = consumer.map(it -> it.named(plain)).orElse(plain);
     return transport.send(consumeCall(target).withCredit(max), timeouts);
+  }
+
+  /** Returns what {@link #consume} sends, as the entry of a grant. */
+  JsonObject terms() {
+    JsonObject terms = consumer.map(NamedConsumer::terms).orElseGet(JsonObject::new);
+    terms.addProperty("queue", queue);
+    terms.addProperty("visibility_ms", lease.toMillis());
+    if (!selector.isEmpty()) {
+      terms.addProperty("selector", selector);
+    }
+    return terms;
   }
 
   /** Returns a GET, unless the selector is too long for a URL, or the consumer holds groups. */

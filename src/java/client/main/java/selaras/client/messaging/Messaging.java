@@ -10,6 +10,7 @@ import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
 import selaras.client.http.Transport;
+import selaras.client.receive.SharedSubscription;
 
 /**
  * The parts of a client on which the provider of Jakarta Messaging is built. Nothing here blocks.
@@ -32,6 +33,7 @@ public final class Messaging {
   private final Heartbeats ofWorkers;
   private final Heartbeats ofSessions;
   private final Dependents dependents;
+  private final SharedSubscription subscription;
   private final HandlerRegistry handlers = new HandlerRegistry();
 
   /**
@@ -51,6 +53,7 @@ public final class Messaging {
     this.lease = lease;
     this.timeout = timeout;
     this.dependents = new Dependents(delayedTasks.executor());
+    this.subscription = new SharedSubscription(transport, delayedTasks, clock);
     this.ofWorkers = new Heartbeats(transport, delayedTasks, false);
     this.ofSessions =
         new Heartbeats(transport, delayedTasks, lease.compareTo(LONGEST_LEASE_WITH_TAKEOVER) <= 0);
@@ -74,6 +77,10 @@ public final class Messaging {
     return handlers;
   }
 
+  public SharedSubscription subscription() {
+    return subscription;
+  }
+
   public Duration timeout() {
     return timeout;
   }
@@ -84,7 +91,8 @@ public final class Messaging {
 
   /** Returns a new source of the messages of a queue. */
   public MessageSource source(String queue) {
-    return new MessageSource(transport, delayedTasks, clock, queue, lease, BEFORE_NEXT);
+    return new MessageSource(transport, delayedTasks, clock, queue, lease, BEFORE_NEXT)
+        .subscribed(subscription::newSeat);
   }
 
   /** Returns a new source for handlers that work in parallel, and rely on their leases. */

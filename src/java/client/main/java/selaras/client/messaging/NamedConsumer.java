@@ -51,6 +51,17 @@ final class NamedConsumer {
     return heartbeats.body(name);
   }
 
+  /** Returns its part of the entry in a grant. */
+  JsonObject terms() {
+    JsonObject terms = body();
+    serial.ifPresent(any -> terms.addProperty("follow_groups", true));
+    JsonArray held = behind();
+    if (!held.isEmpty()) {
+      terms.add("behind", held);
+    }
+    return terms;
+  }
+
   /** Returns the id of the last message that it holds of each group. */
   JsonArray behind() {
     return serial.map(it -> it.behind(queue)).orElseGet(JsonArray::new);

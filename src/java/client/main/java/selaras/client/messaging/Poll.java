@@ -2,13 +2,15 @@ package selaras.client.messaging;
 
 import static selaras.client.http.CallTimeouts.shorter;
 
+import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import selaras.client.http.Answer;
 import selaras.client.http.NoAnswerException;
+import selaras.client.receive.Demand;
+import selaras.client.receive.Seat;
 
 /**
  * One request for messages. A node may lease messages for it whose response never arrives: because
@@ -37,9 +39,8 @@ final class Poll {
 
   private final MessageSource source;
   private final PollTimeouts timeouts;
-  private final Duration wait;
   private final int max;
-  private final String id = UUID.randomUUID().toString();
+  private final Demand demand;
   private final long sent;
   private final CompletableFuture<Answer> answer;
 
@@ -55,7 +56,7 @@ final class Poll {
   private volatile boolean isCancelled;
 
   /**
-   * Sends the request.
+   * Makes the request, which {@link #send} then sends.
    *
    * @param wait how long the node waits for a message if the queue is empty
    * @param previous the poll before this one, or null
@@ -67,10 +68,47 @@ final class Poll {
     this.droppedInARow = previous == null ? 0 : previous.droppedInARow;
     this.source = source;
     this.timeouts = timeouts;
-    this.wait = wait;
     this.max = max;
     this.sent = source.clock.getAsLong();
-    this.answer = source.consume(id, max, wait, timeouts.next(wait));
+    this.demand = new Demand(new Calls(), max, wait);
+    this.answer = demand.answer();
+  }
+
+  /** Sends the request through a subscription, or else as a consume call. */
+  void send(Optional<Seat> seat) {
+    seat.ifPresentOrElse(it -> it.ask(demand), () -> demand.poll(max, waitAtNode()));
+  }
+
+  private final class Calls implements Demand.Origin {
+    @Override
+    public JsonObject terms() {
+      return source.terms();
+    }
+
+    @Override
+    public Duration maxPollWait() {
+      return timeouts.maxWait();
+    }
+
+    @Override
+    public CompletableFuture<Answer> poll(String pollId, int atMost, Duration wait) {
+      return source.consume(pollId, atMost, wait, timeouts.next(wait));
+    }
+
+    @Override
+    public void endWait(CompletableFuture<Answer> call) {
+      source.transport.endWait(call);
+    }
+
+    @Override
+    public CompletableFuture<?> withdraw(String pollId) {
+      return source.withdraw(pollId, List.of(), source.beforeNext.multipliedBy(3));
+    }
+  }
+
+  /** Says that its messages have handlers, and that the loop has taken its next step. */
+  void taken() {
+    demand.taken();
   }
 
   CompletableFuture<Answer> answer() {
@@ -78,7 +116,7 @@ final class Poll {
   }
 
   Duration waitAtNode() {
-    return wait;
+    return demand.waitAtNode();
   }
 
   boolean isFilledBy(int messages) {
@@ -99,11 +137,11 @@ final class Poll {
 
   /** Takes the response, and returns its messages; none if it is a refusal. */
   List<MessageLease> answered(Answer response) {
-    timeouts.answered(wait, source.clock.getAsLong() - response.sent());
+    timeouts.answered(waitAtNode(), source.clock.getAsLong() - response.sent());
     List<MessageLease> messages = response.isSuccess() ? source.messages(response) : List.of();
     mayHaveLostMessages =
         response.isToRepetition()
-            || (!response.isOnlyAttempt() && timeouts.isSlow(wait, ageNanos()));
+            || (!response.isOnlyAttempt() && timeouts.isSlow(waitAtNode(), ageNanos()));
     if (mayHaveLostMessages) {
       received = MessageSource.receipts(response);
     }
@@ -111,13 +149,18 @@ final class Poll {
   }
 
   void failed(Throwable why) {
-    timeouts.failed(wait, ageNanos());
-    mayHaveLostMessages = !(why instanceof NoAnswerException none) || none.mayHaveBeenApplied();
+    timeouts.failed(waitAtNode(), ageNanos());
+    mayHaveLostMessages =
+        why instanceof NoAnswerException none
+            ? none.mayHaveBeenApplied()
+            : !(why instanceof Demand.Unused);
   }
 
   /** Returns the id of the poll, if a node may still carry it out and no message has arrived. */
   Optional<String> idIfOpen() {
-    return mayHaveLostMessages && received.isEmpty() ? Optional.of(id) : Optional.empty();
+    return mayHaveLostMessages && received.isEmpty()
+        ? Optional.of(demand.pollId())
+        : Optional.empty();
   }
 
   boolean isCancelled() {
@@ -125,16 +168,16 @@ final class Poll {
   }
 
   /**
-   * Cancels the request, or asks for its response while it is too young. May be called by any
-   * thread.
+   * Cancels the request, or asks for its response while it is too young. A subscription is always
+   * asked first, since its response saves a withdrawal. May be called by any thread.
    */
   void cancel() {
     isCancelled = true;
-    Duration tooYoung = MIN_AGE.minusNanos(ageNanos());
+    Duration tooYoung = demand.isSubscribed() ? MIN_AGE : MIN_AGE.minusNanos(ageNanos());
     if (tooYoung.isNegative()) {
       answer.cancel(true);
     } else {
-      source.transport.endWait(answer);
+      demand.endWait();
       source.delayedTasks.after(tooYoung, () -> answer.cancel(true));
     }
   }
@@ -174,6 +217,6 @@ final class Poll {
   }
 
   private CompletableFuture<Answer> withdraw() {
-    return source.withdraw(id, received, shorter(source.lease, MAX_WITHDRAWAL));
+    return source.withdraw(demand.pollId(), received, shorter(source.lease, MAX_WITHDRAWAL));
   }
 }

@@ -1,0 +1,51 @@
+package selaras.client.receive;
+
+import com.google.gson.JsonObject;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Lets an acknowledgement carry the grant that it makes possible, so that the node settles one
+ * message and leases the next in a single round trip to Redis. A grant that its pool makes while
+ * the ride is open waits here. If no acknowledgement takes it, it goes in a note when the ride is
+ * closed.
+ */
+public final class CreditRide implements AutoCloseable {
+  private final CreditHolder holder;
+  private final AtomicReference<Waiting> waiting = new AtomicReference<>();
+
+  /**
+   * A grant for the {@code credit} field of an acknowledgement.
+   *
+   * @param sendAsNote does nothing if the grant already has its result
+   */
+  public record Waiting(JsonObject json, Runnable sendAsNote) {
+    /** Makes sure that the grant arrives, even if the call has gone to another node. */
+    public void follow(CompletableFuture<?> acknowledgement) {
+      acknowledgement.whenComplete((response, failure) -> sendAsNote.run());
+    }
+  }
+
+  CreditRide(CreditHolder holder) {
+    this.holder = holder;
+    holder.subscription.steps.execute(() -> holder.subscription.rides.put(holder, this));
+  }
+
+  boolean offer(Waiting grant) {
+    return waiting.compareAndSet(null, grant);
+  }
+
+  public Optional<Waiting> take() {
+    return Optional.ofNullable(waiting.getAndSet(null));
+  }
+
+  @Override
+  public void close() {
+    holder.subscription.steps.execute(
+        () -> {
+          holder.subscription.rides.remove(holder, this);
+          take().ifPresent(it -> it.sendAsNote().run());
+        });
+  }
+}

@@ -1,0 +1,121 @@
+package selaras.client.receive;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import selaras.client.http.Answer;
+import selaras.link.PushedMessage;
+
+/** Credit that has no result yet. It can be sent again after a subscription has ended cleanly. */
+final class OutgoingGrant {
+  /** How much faster than this process's clock that of a node may run. */
+  private static final long DRIFT_DIVISOR = 1_000;
+
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  final CreditHolder holder;
+  final long number;
+  final String pollId;
+  final JsonArray queues;
+  final JsonObject limits = new JsonObject();
+  private final int max;
+  private long deadline;
+
+  /** Whether its result is wanted now, and whether nobody wants it at all. */
+  boolean isEnded;
+
+  boolean isAbandoned;
+
+  /** When it was first sent in its present subscription, by the clock of the leases. */
+  private long sent;
+
+  OutgoingGrant(CreditHolder holder, String pollId, int max, Duration wait, JsonArray queues) {
+    this.holder = holder;
+    this.number = holder.nextNumber();
+    this.pollId = pollId;
+    this.max = max;
+    this.queues = queues;
+    this.deadline = System.nanoTime() + wait.toNanos();
+  }
+
+  Duration waitLeft() {
+    return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
+  }
+
+  boolean isOverdueBy(Duration time) {
+    return System.nanoTime() - deadline > time.toNanos();
+  }
+
+  void end() {
+    isEnded = true;
+    deadline = System.nanoTime();
+  }
+
+  /** Returns its JSON, and starts the time from which its leases count. */
+  JsonObject begin(Duration wait, boolean withQueues) {
+    sent = holder.subscription.clock.getAsLong();
+    JsonObject json = identity();
+    json.addProperty("poll_id", pollId);
+    json.addProperty("max", max);
+    json.addProperty("wait_ms", (wait.toNanos() + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI);
+    if (!limits.isEmpty()) {
+      json.add("limits", limits);
+    }
+    if (withQueues) {
+      json.add("queues", queues);
+    }
+    return json;
+  }
+
+  JsonObject identity() {
+    JsonObject json = new JsonObject();
+    json.addProperty("pool", holder.id);
+    json.addProperty("number", number);
+    return json;
+  }
+
+  static List<JsonObject> resultsIn(JsonObject body) {
+    return objects(body.getAsJsonArray("results"));
+  }
+
+  private static List<JsonObject> objects(JsonArray array) {
+    return array == null
+        ? List.of()
+        : array.asList().stream().map(JsonElement::getAsJsonObject).toList();
+  }
+
+  /**
+   * Returns the responses in its result, by queue.
+   *
+   * @param pushed the messages of this result and those after it
+   */
+  Map<String, Answer> responses(JsonObject result, Iterator<PushedMessage> pushed) {
+    long waited = result.get("waited_ms").getAsLong() * NANOS_PER_MILLI;
+    long leased =
+        Math.min(sent + waited - waited / DRIFT_DIVISOR, holder.subscription.clock.getAsLong());
+    Map<String, Answer> all = new LinkedHashMap<>();
+    for (JsonObject it : objects(result.getAsJsonArray("responses"))) {
+      all.put(
+          it.get("queue").getAsString(),
+          new Answer(
+              it.get("status").getAsInt(),
+              it.getAsJsonObject("body"),
+              Duration.ofSeconds(count(it, "retry_after")),
+              leased,
+              leased,
+              Stream.generate(pushed::next).limit(count(it, "pushed")).toList(),
+              true));
+    }
+    return all;
+  }
+
+  private static long count(JsonObject json, String field) {
+    return json.has(field) ? json.get(field).getAsLong() : 0;
+  }
+}
