@@ -29,7 +29,8 @@ import selaras.web.tls.TlsSettings;
 
 /**
  * The port for HTTPS. It is a second port of the server's listener, with the same threads and
- * limits. A renewed certificate is used for new connections, and existing connections stay open.
+ * limits, except for the {@link HandshakeQueue}. A renewed certificate is used for new connections,
+ * and existing connections stay open.
  */
 @WebListener
 public class TlsPort implements ServletContextListener {
@@ -51,6 +52,7 @@ public class TlsPort implements ServletContextListener {
   private ScheduledExecutorService timer;
   private ScheduledFuture<?> opening;
   private SSLContext context;
+  private HandshakeQueue handshakes;
   private TCPNIOServerConnection port;
 
   @Override
@@ -60,6 +62,8 @@ public class TlsPort implements ServletContextListener {
 
   private synchronized void begin(TlsFiles files) {
     context = contextOf(files);
+    var limits = HandshakeQueue.Limits.forProcessors(Runtime.getRuntime().availableProcessors());
+    handshakes = new HandshakeQueue(limits, GrizzlyThreads.named("tls-handshakes"));
     timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("https-", 1).factory());
@@ -111,7 +115,7 @@ public class TlsPort implements ServletContextListener {
     for (Filter filter : (FilterChain) listener.getProcessor()) {
       chain.add(filter);
       if (filter instanceof TransportFilter) {
-        SSLFilter tls = new SSLFilter(engines, null);
+        SSLFilter tls = new QueuedTlsFilter(engines, handshakes);
         tls.addHandshakeListener(failedHandshakes);
         chain.add(tls).add(failedHandshakes);
       }
@@ -123,6 +127,7 @@ public class TlsPort implements ServletContextListener {
   public void contextDestroyed(ServletContextEvent event) {
     if (timer != null) {
       timer.shutdownNow(); // the port is closed with the listener
+      handshakes.close();
     }
   }
 }
