@@ -6,8 +6,9 @@
 #
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
-USUAL_LOADS='send-1 send-16 transact-1 listen-1 topic-3 request-1 large-1 job-1 miss-1 lock-1 lock-50 everyday'
+USUAL_LOADS='send-1 send-16 transact-1 listen-1 topic-3 request-1 large-1 job-1 miss-1 lock-1 lock-50 everyday fleet'
 MORE_LOADS='listen-16 job-16 slow'
+USUAL_SHAPES='1x1 10x1 10x12 20x40'
 
 usage() {
   cat <<EOF
@@ -23,6 +24,8 @@ environment (default)
   TURNS (5)         how often each load is measured
   SECONDS_EACH (2)  how long a turn lasts; three times as long for everyday, and six times for slow
   WARM_UP (8)       how many passes over all loads come before, since the code has to be compiled
+  SHAPES ($USUAL_SHAPES)  the INSTANCESxQUEUES of fleet. The last one also meets the faults
+  RECOVERY_SECONDS (15)  how long fleet is watched after each of them
   BACKLOG (10000)   how many messages the listeners drain in a turn
   ACK_EVERY (100)   how many of them RabbitMQ's listeners acknowledge together
   CONNECT (all)     Selaras's clients get all addresses; leader: only that of the leader or the Redis master
@@ -36,6 +39,7 @@ EOF
 if [ -n "${QUICK:-}" ]; then WARM_UP=1 TURNS=2; fi
 : "${BASELINE:=}" "${PEERS:=yes}" "${LOADS:=$USUAL_LOADS}" "${TURNS:=5}" "${SECONDS_EACH:=2}" "${WARM_UP:=8}"
 : "${BACKLOG:=10000}" "${ACK_EVERY:=100}" "${CONNECT:=all}" "${PEER_CONNECT:=leader}" "${MACHINES:=cloud}"
+: "${SHAPES:=$USUAL_SHAPES}" "${RECOVERY_SECONDS:=15}"
 EVERYDAY_RATE=200
 
 . "$(dirname "${BASH_SOURCE[0]}")/common/beside.sh"
@@ -46,17 +50,19 @@ EVERYDAY_RATE=200
 . "$HERE/common/everyday.sh"
 . "$HERE/deployed/sides.sh"
 . "$HERE/deployed/costs.sh"
+. "$HERE/deployed/fleet.sh"
 
 check_option() { [[ ${!1} =~ ^($2)$ ]] || fail "$1 must be ${3:-${2/|/ or }}: ${!1}"; } # NAME PATTERN [DESCRIPTION]
 
 check_options() {
   local name
   check_loads "$USUAL_LOADS $MORE_LOADS"
-  for name in TURNS SECONDS_EACH; do check_option $name '[1-9][0-9]*' 'a positive whole number'; done
+  for name in TURNS SECONDS_EACH RECOVERY_SECONDS; do check_option $name '[1-9][0-9]*' 'a positive whole number'; done
   for name in CONNECT PEER_CONNECT; do check_option $name 'all|leader'; done
   check_option WARM_UP '0|[1-9][0-9]*' 'a whole number'
   check_option BACKLOG '[1-9][0-9]*00' 'a multiple of 100'
   check_option ACK_EVERY '[1-9][0-9]?|100' 'from 1 to 100'
+  check_option SHAPES '([1-9][0-9]{0,2}x[1-9][0-9]{0,2}( +|$))+' "a list such as '$USUAL_SHAPES'"
   check_option PEERS 'yes|no'
   check_option MACHINES 'cloud|loopback'
   ARCHIVE=${ARCHIVE:-$(own_archive)}
@@ -119,8 +125,11 @@ find_tools
 if [[ $MACHINES == cloud && -z ${CLOUD_DIR:-} ]]; then exec "$HERE/cloud.sh" "$HERE/deployed.sh"; fi
 NEEDS=redis-server prepare deployed programs rabbitmq etcd selaras baseline
 clusters_up
-programs_up
-warm_up_sides
+trust_installed selaras
+if [ "$LOADS" != fleet ]; then
+  programs_up
+  warm_up_sides
+fi
 describe_run
 for peer in rabbitmq etcd ''; do rates_table "$peer"; done
 costs_table
@@ -130,3 +139,4 @@ if has_load everyday; then
   latency_table $EVERYDAY_RATE 1 instant
 fi
 if has_load slow; then latency_table $SLOW_RATE $SLOW_HANDLERS slow; fi
+if has_load fleet; then fleet_tables; fi

@@ -41,13 +41,11 @@ programs_up() {
   start_program rabbitmq "$JAVA" "${TRUST[@]}" -cp "$jars" RabbitTarget $((EPMD_PORT + 1))
 }
 
-elections() { echo $(($(installed_status selaras epoch) + $(installed_status selaras term))); }
-
 rows() { # LOAD SECONDS SECONDS_OF_THE_PEER
   local before cells
-  before=$(elections)
+  before=$(installed_elections selaras)
   cells=$(ask selaras $(($2 + 300)) "$1 $2")
-  cells+=" | $(($(elections) - before))"
+  cells+=" | $(($(installed_elections selaras) - before))"
   echo "| $1 | Selaras | $cells |"
   if [[ $cells != *'| 0 | 0 | 0' ]]; then
     tail -n 40 "$HOME_DIR"/selaras/log-* >&2

@@ -17,13 +17,19 @@ installed() { # NAME NODE ARGUMENT...: replaces this shell with bin/selaras
     "$HOME_DIR/$1.release/bin/selaras" "${@:3}"
 }
 
-installed_up() { # NAME ARCHIVE
-  local home=$HOME_DIR/$1 n
+installed_up() { # NAME ARCHIVE: with PREPARE=yes, it first creates the class archive, which takes a minute or two
+  local home=$HOME_DIR/$1
   mkdir "$home.release"
   tar xzf "$2" -C "$home.release" --strip-components 1
   "$home.release/bin/selaras" init --nodes "$(for_machines "$NODES" address_of)" --out "$home" --http-port "$HTTP_PORT" \
     --https-port $((HTTP_PORT + HTTPS_SHIFT)) --raft-port "$RAFT_PORT" --redis-port "$REDIS_PORT" >"$home.log" 2>&1 ||
     fail "$(<"$home.log")"
+  [ "${PREPARE:-}" != yes ] || (installed "$1" 1 prepare >&2) || fail "the class archive of $1 was not created"
+  installed_start "$1"
+}
+
+installed_start() { # NAME
+  local home=$HOME_DIR/$1 n
   for n in $NODES; do
     installed "$1" "$n" run >"$home/log-$n" 2>&1 &
     echo $! >>"$home/services"
@@ -36,11 +42,11 @@ list_processes() { # HOME NODE: puts their ids where the measurements look for t
   local process file
   for process in node redis; do
     mkdir -p "$1/$process-$2"
-    ln -s "$1/data-$2/$process.pid" "$1/$process-$2/pid"
+    ln -sf "$1/data-$2/$process.pid" "$1/$process-$2/pid"
   done
   for file in "$1/data-$2"/*/keeper.pid; do      # names the keeper's parent
     process=$(pgrep -P "$(cat "$file")") || continue
-    mkdir "$1/redis-keeper-$2"
+    mkdir -p "$1/redis-keeper-$2"
     echo "$process" >"$1/redis-keeper-$2/pid"
   done 2>/dev/null
 }
@@ -49,8 +55,17 @@ installed_down() { # NAME
   local services
   [ -e "$HOME_DIR/$1/services" ] || return 0
   mapfile -t services <"$HOME_DIR/$1/services"
+  rm "$HOME_DIR/$1/services"
   kill "${services[@]}"
   wait "${services[@]}"
+}
+
+installed_kill() { # NAME NODE: like a crash of its machine, so nothing is started again
+  local home=$HOME_DIR/$1 service
+  service=$(sed -n "$2p" "$home/services")
+  sed -i "$2d" "$home/services"
+  kill -9 "$service" "$(<"$home/node-$2/pid")" "$(<"$home/redis-$2/pid")"
+  wait "$service" 2>/dev/null || true
 }
 
 installed_address() { # NODE FIRST_PORT: init counts the ports up if the nodes share an address
@@ -65,6 +80,7 @@ installed_status() { # NAME FIELD [NODE]: the first value of that field of /stat
     grep -o "\"$2\":[^,}]*" | sed -n '1{s/^[^:]*://;s/"//g;p}'
 }
 
+installed_elections() { echo $(($(installed_status "$1" epoch) + $(installed_status "$1" term))); } # NAME
 installed_leader() { CLUSTER=$1 leader raft; } # NAME: the node that leads
 installed_master() { CLUSTER=$1 leader redis; } # NAME: the node beside the Redis master
 raft_leads() { [ "$(installed_status "$CLUSTER" role "$1")" = leader ]; }

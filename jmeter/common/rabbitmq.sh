@@ -12,7 +12,7 @@ control() { # NODE ARGUMENT...
 }
 
 start_epmd() { # MACHINE
-  mkdir "$HOME_DIR/rabbitmq/epmd-$1"
+  mkdir -p "$HOME_DIR/rabbitmq/epmd-$1"
   on_machine "$1" epmd -address "$(address_of "$1")" -port "$EPMD_PORT" >/dev/null 2>&1 &
   echo $! >"$HOME_DIR/rabbitmq/epmd-$1/pid"
   disown
@@ -20,7 +20,7 @@ start_epmd() { # MACHINE
 
 start_rabbit() { # NODE
   local dir=$HOME_DIR/rabbitmq/$1 peer
-  mkdir "$dir"
+  mkdir -p "$dir"
   {
     if [ -n "${RABBIT_TLS:-}" ]; then
       printf '%s\n' 'listeners.tcp = none' "listeners.ssl.1 = $(rabbitmq_address "$1")" \
@@ -60,7 +60,10 @@ rabbitmq_up() {
 
 rabbitmq_down() {
   local file
-  for file in "$HOME_DIR"/rabbitmq/*/pid; do [ ! -s "$file" ] || kill -9 "$(cat "$file")"; done
+  for file in "$HOME_DIR"/rabbitmq/*/pid; do
+    [ ! -s "$file" ] || kill -9 "$(cat "$file")"
+    rm -f "$file"
+  done
 }
 
 need_rabbitmq() { command -v rabbitmq-server >/dev/null || fail 'rabbitmq-server is missing; conda-forge has it'; }

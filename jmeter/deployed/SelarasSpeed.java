@@ -35,7 +35,7 @@ final class SelarasSpeed {
     }
   }
 
-  private static Selaras connect(String urls) {
+  static Selaras connect(String urls) {
     return Selaras.connect(
         urls, Options.defaults().withToken(TOKEN).withAuthority(Path.of(AUTHORITY)));
   }

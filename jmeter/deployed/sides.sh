@@ -59,8 +59,8 @@ issue_certificate() { # NAME of the files: for all machines, with the same CA an
 }
 
 clusters_up() {
-  installed_up selaras "$ARCHIVE"
-  [ -z "$BASELINE" ] || second installed_up baseline "$BASELINE"
+  PREPARE=yes installed_up selaras "$ARCHIVE"
+  [ -z "$BASELINE" ] || PREPARE=yes second installed_up baseline "$BASELINE"
   ETCD_TLS=$HOME_DIR/peer
   issue_certificate "$HOME_DIR/peer"
   if takes_part rabbitmq; then RABBIT_TLS=$HOME_DIR/peer rabbitmq_up; fi
@@ -69,17 +69,20 @@ clusters_up() {
 
 start_client() { # SIDE JARS SOURCE ARGUMENT...
   local classes=$HOME_DIR/$1.classes
-  "$JAVA_HOME/bin/javac" -proc:none -d "$classes" -cp "$2" -sourcepath "$HERE/jms" "$HERE/$3"
+  "$JAVA_HOME/bin/javac" -proc:none -d "$classes" -cp "$2" -sourcepath "$HERE/jms:$HERE/${3%/*}" "$HERE/$3"
   start_program "$1" "$JAVA" "${TRUST[@]}" "-Dbacklog=$BACKLOG" "-DackEvery=$ACK_EVERY" \
     -cp "$classes:$2" "$(basename "$3" .java)" "${@:4}"
 }
 
+jars_of() { # BUILD: its clients, and the API of JMS
+  local api=("$HOME_DIR/$1.release"/server/runtime/jakarta.jms-api*.jar)
+  echo "${api[0]}:$HOME_DIR/$1.release/clients/*"
+}
+
 programs_up() {
-  local build api
-  trust_installed selaras
+  local build
   for build in $BUILDS; do
-    api=("$HOME_DIR/$build.release"/server/runtime/jakarta.jms-api*.jar)
-    with_credentials "$build" start_client "$build" "${api[0]}:$HOME_DIR/$build.release/clients/*" \
+    with_credentials "$build" start_client "$build" "$(jars_of "$build")" \
       deployed/SelarasSpeed.java "$(addresses "$build" lock-1 installed_url)" "$(addresses "$build" send-1 installed_url)"
   done
   if takes_part rabbitmq; then

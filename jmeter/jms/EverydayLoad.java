@@ -129,7 +129,7 @@ final class EverydayLoad {
     return Math.round(Double.parseDouble(millis) * NANOS_PER_MILLI);
   }
 
-  private static void parkUntil(long nanoTime) {
+  static void parkUntil(long nanoTime) {
     for (long left; (left = nanoTime - System.nanoTime()) > 0; ) {
       LockSupport.parkNanos(left);
     }

@@ -89,6 +89,12 @@ final class RabbitSpeed implements MessageLoads.Broker {
   public void handle(String queue, boolean isSlow, Consumer<String> handler) throws Exception {
     Channel channel = openFor(queue);
     channel.basicQos(isSlow ? 1 : PREFETCH); // or messages would wait behind a slow handler
+    handleEach(channel, queue, handler);
+  }
+
+  /** Acknowledges each message after its handler. */
+  static void handleEach(Channel channel, String queue, Consumer<String> handler)
+      throws IOException {
     channel.basicConsume(
         queue,
         false,
