@@ -26,7 +26,8 @@ final class FastPathDispatcherTest {
 
   FastPathDispatcherTest() throws NoSuchMethodException {
     calls =
-        new FastPathDispatcher(null, null, null, null, null, null, null, null, null, null, null, null);
+        new FastPathDispatcher(
+            null, null, null, null, null, null, null, null, null, null, null, null);
   }
 
   @Test

@@ -85,11 +85,10 @@ public final class Worker implements Recipient {
 
   @Override
   public void start(Handover handover) {
-    threads.run(
-        () -> {
-          previous.join(); // ends with that message's lease at the latest
-          handover.run(this::handle);
-        });
+    threads.run(() -> {
+      previous.join(); // ends with that message's lease at the latest
+      handover.run(this::handle);
+    });
   }
 
   private void handle(MessageLease message) {

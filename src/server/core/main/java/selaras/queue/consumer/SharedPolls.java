@@ -221,14 +221,13 @@ final class SharedPolls {
 
   /** In a batch, the next watcher is woken before the call of this one is executed. */
   private void wake(WaitingLine line, LongPoll watcher) {
-    CallBatch.include(
-        () -> {
-          watcher.end(new ConsumeOutcome.Delivered(List.of()));
-          synchronized (this) {
-            line.endWake();
-            pollIfDue(line);
-          }
-        });
+    CallBatch.include(() -> {
+      watcher.end(new ConsumeOutcome.Delivered(List.of()));
+      synchronized (this) {
+        line.endWake();
+        pollIfDue(line);
+      }
+    });
   }
 
   private void startPoll(WaitingLine line, SharedPoll poll) {
