@@ -237,7 +237,16 @@ public final class TransactionalQueues {
    * that an operator has ended.
    */
   public static List<String> ids(Answer listed) {
-    return Stream.of("transactions", "heuristic")
+    return ids(listed, "transactions", "heuristic");
+  }
+
+  /** Returns only the ids of the open transactions. */
+  public static List<String> openIds(Answer listed) {
+    return ids(listed, "transactions");
+  }
+
+  private static List<String> ids(Answer listed, String... lists) {
+    return Stream.of(lists)
         .filter(listed.body()::has)
         .flatMap(member -> listed.body().getAsJsonArray(member).asList().stream())
         .map(each -> each.getAsJsonObject().get("transaction_id").getAsString())

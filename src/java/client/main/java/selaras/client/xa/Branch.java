@@ -162,7 +162,7 @@ public sealed class Branch permits DeliveryBranch {
     }
     try {
       isStored = storeWith(calls.get());
-    } catch (XAException e) {
+    } catch (XAException | RuntimeException e) {
       isStored = false; // the service is being told to drop the work
       fail();
       giveBack();
@@ -187,14 +187,23 @@ public sealed class Branch permits DeliveryBranch {
     state = State.PREPARED;
   }
 
-  /** Runs the second phase. If it fails, the transaction manager repeats it by the id alone. */
-  void commit() throws XAException {
+  /**
+   * Runs the second phase. If it fails, the transaction manager repeats it by the id alone.
+   *
+   * @param repeats whether this process also repeats it in the background
+   */
+  void commit(boolean repeats) throws XAException {
     boolean hides = isStored && isWatched;
     try {
       if (isStored) {
         calls.get().commit(id, hides);
       }
       state = hides ? State.DECIDED : State.COMMITTED;
+    } catch (XAException e) {
+      if (repeats && e.errorCode == XAException.XAER_RMFAIL) {
+        calls.get().keepCommitting(id);
+      }
+      throw e;
     } finally {
       leaveToService();
     }
@@ -216,7 +225,7 @@ public sealed class Branch permits DeliveryBranch {
       } else {
         calls.get().commitAtOnce(id, work);
       }
-    } catch (XAException e) {
+    } catch (XAException | RuntimeException e) {
       giveBack();
       throw e;
     }
@@ -248,7 +257,8 @@ public sealed class Branch permits DeliveryBranch {
     try {
       tasks.forEach(Runnable::run);
     } finally {
-      CompletableFuture<Void> back = work.giveBack();
+      CompletableFuture<Void> back =
+          CompletableFuture.completedFuture(work).thenCompose(TransactedWork::giveBack);
       back.whenComplete((done, failure) -> ended.complete(null));
       TransactedCalls.awaitSoon(back);
     }

@@ -81,7 +81,7 @@ public class BranchResource implements QueueXaResource {
   }
 
   /** Returns a future that is completed when the branches of this connection have ended. */
-  public CompletableFuture<Void> whenBranchesEnd() {
+  CompletableFuture<Void> whenBranchesEnd() {
     return CompletableFuture.allOf(
         unfinished.stream().map(Branch::ended).toArray(CompletableFuture<?>[]::new));
   }
@@ -168,7 +168,7 @@ public class BranchResource implements QueueXaResource {
   }
 
   /** The branch stays known for a while, so that its transaction manager learns the reason. */
-  private void timeOut(Branch branch) {
+  final void timeOut(Branch branch) {
     if (branch.timeOut()) {
       calls.get().after(TIMED_OUT_KEPT, () -> branches.remove(branch.id(), branch));
       branch.giveBack();
@@ -277,7 +277,7 @@ public class BranchResource implements QueueXaResource {
       throw XaErrors.of(XAER_PROTO, id + " is not prepared");
     }
     branches.remove(id);
-    branch.commit();
+    branch.commit(container == Container.NONE);
   }
 
   /** Commits a branch that this pool does not have, as in a recovery. */

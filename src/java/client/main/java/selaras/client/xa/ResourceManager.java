@@ -2,7 +2,9 @@ package selaras.client.xa;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,31 +16,91 @@ import selaras.client.messaging.TransactionalQueues;
 /**
  * The XA resources that share their branches outside of a container. Thread-safe.
  *
- * <p>Recovery may end a prepared branch through another client, and nobody tells this one. The
- * branch would keep its messages in memory and its client open forever. So a branch that stays
- * prepared is dropped once the service no longer lists it.
+ * <p>An open branch keeps its leases, its messages and its client, and nobody reports that it has
+ * been given up. So a branch is rolled back if no session has worked in it for a long time, unless
+ * it is prepared or has a timeout of its own. A prepared branch is dropped once the cluster no
+ * longer lists it as open, since recovery or an operator has then ended it.
  */
 public final class ResourceManager {
   private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(5);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final ConcurrentMap<String, Branch> branches = new ConcurrentHashMap<>();
+  private final ConcurrentMap<Branch, Attendance> withoutTimeout = new ConcurrentHashMap<>();
   private final AtomicBoolean isChecking = new AtomicBoolean();
   private final TransactedCalls calls;
+  private final Duration patience;
 
   public ResourceManager(TransactedCalls calls) {
+    this(calls, PATIENCE);
+  }
+
+  /**
+   * @param patience how long an abandoned branch, or an unanswered call, may keep the client
+   */
+  public ResourceManager(TransactedCalls calls, Duration patience) {
     this.calls = calls;
+    this.patience = patience;
   }
 
   /** Returns the resource for a new session. */
-  public BranchResource newResource() {
-    return new BranchResource(branches, () -> calls, Container.NONE) {
-      @Override
-      public int prepare(Xid xid) throws XAException {
-        int vote = super.prepare(xid);
-        scheduleCheck();
-        return vote;
+  public SessionResource newResource() {
+    return new SessionResource();
+  }
+
+  /** The XA resource of one session. */
+  public final class SessionResource extends BranchResource {
+    private SessionResource() {
+      super(ResourceManager.this.branches, () -> ResourceManager.this.calls, Container.NONE);
+    }
+
+    @Override
+    public void start(Xid xid, int flags) throws XAException {
+      Branch failed = branch();
+      super.start(xid, flags);
+      leave(failed);
+      Branch branch = branch();
+      if (branch != null && flags == TMNOFLAGS && getTransactionTimeout() == 0) {
+        Attendance attendance = new Attendance(calls, patience, () -> timeOut(branch));
+        withoutTimeout.put(branch, attendance);
+        branch.ended().thenRun(() -> withoutTimeout.remove(branch).end());
       }
-    };
+      attendanceOf(branch).ifPresent(it -> it.enter(this));
+    }
+
+    @Override
+    public synchronized void end(Xid xid, int flags) throws XAException {
+      Branch before = branch();
+      super.end(xid, flags);
+      if (!isActive()) {
+        leave(before);
+      }
+    }
+
+    @Override
+    public int prepare(Xid xid) throws XAException {
+      int vote = super.prepare(xid);
+      scheduleCheck();
+      return vote;
+    }
+
+    /** Returns a future that is completed when the closed session no longer needs its client. */
+    public CompletableFuture<Void> close() {
+      leave(branch());
+      return whenBranchesEnd().thenCompose(any -> whenCallsAreOver());
+    }
+
+    private void leave(Branch branch) {
+      attendanceOf(branch).ifPresent(it -> it.leave(this));
+    }
+  }
+
+  private Optional<Attendance> attendanceOf(Branch branch) {
+    return Optional.ofNullable(branch).map(withoutTimeout::get);
+  }
+
+  private CompletableFuture<Void> whenCallsAreOver() {
+    return calls.whenRepetitionsAreOver(patience);
   }
 
   private void scheduleCheck() {
@@ -56,9 +118,8 @@ public final class ResourceManager {
     if (waiting.isEmpty()) {
       finishCheck();
     } else {
-      calls
-          .queues()
-          .list()
+      CompletableFuture.completedFuture(calls.queues())
+          .thenCompose(TransactionalQueues::list)
           .thenAccept(listed -> dropEnded(waiting, listed))
           .whenComplete((done, failure) -> finishCheck());
     }
@@ -68,7 +129,7 @@ public final class ResourceManager {
     if (!listed.isSuccess()) {
       return;
     }
-    Set<String> known = Set.copyOf(TransactionalQueues.ids(listed));
+    Set<String> known = Set.copyOf(TransactionalQueues.openIds(listed));
     for (Branch branch : waiting) {
       if (!known.contains(branch.id()) && branches.remove(branch.id(), branch)) {
         branch.leaveToService();

@@ -232,6 +232,16 @@ public final class TransactedCalls {
     requireSuccess("commit", id, answer);
   }
 
+  /** Repeats a commit that has failed in the background. */
+  void keepCommitting(String id) {
+    unanswered.untilEnded(() -> queues.commit(id, false));
+  }
+
+  /** See {@link UnansweredCalls#whenOver}. */
+  CompletableFuture<Void> whenRepetitionsAreOver(Duration atMost) {
+    return unanswered.whenOver(atMost);
+  }
+
   /** Throws an exception if an operator has ended the transaction. */
   private static void requireNotHeuristic(String verb, String id, Answer answer)
       throws XAException {

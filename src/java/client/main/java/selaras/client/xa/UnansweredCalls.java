@@ -1,7 +1,10 @@
 package selaras.client.xa;
 
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -22,6 +25,9 @@ public final class UnansweredCalls {
   private final BooleanSupplier isRunning;
   private final AtomicInteger waiting = new AtomicInteger();
 
+  /** One future per call, completed when the call is no longer repeated. */
+  private final Set<CompletableFuture<Void>> open = ConcurrentHashMap.newKeySet();
+
   public UnansweredCalls(DelayedTasks tasks, BooleanSupplier isRunning) {
     this.tasks = tasks;
     this.isRunning = isRunning;
@@ -34,8 +40,21 @@ public final class UnansweredCalls {
    */
   CompletableFuture<Void> untilEnded(Supplier<CompletableFuture<Answer>> call) {
     CompletableFuture<Void> ended = new CompletableFuture<>();
-    attempt(call, ended);
+    CompletableFuture<Void> stopped = new CompletableFuture<>();
+    open.add(stopped);
+    stopped.thenRun(() -> open.remove(stopped));
+    attempt(call, ended, stopped);
     return ended;
+  }
+
+  /** Returns a future that is completed when the present calls are over, or after a time. */
+  CompletableFuture<Void> whenOver(Duration atMost) {
+    CompletableFuture<Void> over = CompletableFuture.allOf(open.toArray(CompletableFuture[]::new));
+    if (!over.isDone()) {
+      Future<?> limit = tasks.afterOrAtClose(atMost, () -> over.complete(null));
+      over.thenRun(() -> limit.cancel(false));
+    }
+    return over;
   }
 
   /** Does the same after a pause. */
@@ -43,11 +62,16 @@ public final class UnansweredCalls {
     tasks.after(PAUSE, () -> untilEnded(call));
   }
 
-  private void attempt(Supplier<CompletableFuture<Answer>> call, CompletableFuture<Void> ended) {
-    call.get()
+  private void attempt(
+      Supplier<CompletableFuture<Answer>> call,
+      CompletableFuture<Void> ended,
+      CompletableFuture<Void> stopped) {
+    CompletableFuture.completedFuture(call)
+        .thenCompose(Supplier::get)
         .whenComplete(
             (answer, failure) -> {
               if (failure == null && hasEnded(answer)) {
+                stopped.complete(null);
                 ended.complete(null);
               } else if (isRunning.getAsBoolean() && waiting.get() < MOST) {
                 waiting.incrementAndGet();
@@ -55,8 +79,10 @@ public final class UnansweredCalls {
                     PAUSE,
                     () -> {
                       waiting.decrementAndGet();
-                      attempt(call, ended);
+                      attempt(call, ended, stopped);
                     });
+              } else {
+                stopped.complete(null);
               }
             });
   }

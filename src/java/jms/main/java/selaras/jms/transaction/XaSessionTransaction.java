@@ -10,7 +10,7 @@ import javax.transaction.xa.XAResource;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
 import selaras.client.xa.Branch;
-import selaras.client.xa.BranchResource;
+import selaras.client.xa.ResourceManager.SessionResource;
 
 /**
  * The transactions of an XA session, which a transaction manager begins and ends. Between them the
@@ -19,10 +19,10 @@ import selaras.client.xa.BranchResource;
 public final class XaSessionTransaction implements SessionTransaction {
   private static final String BEHIND_CALLER = "another thread has rolled the transaction back";
 
-  private final BranchResource resource;
+  private final SessionResource resource;
   private final Runnable beforeRedelivery;
 
-  XaSessionTransaction(BranchResource resource, Runnable beforeRedelivery) {
+  XaSessionTransaction(SessionResource resource, Runnable beforeRedelivery) {
     this.resource = resource;
     this.beforeRedelivery = beforeRedelivery;
   }
@@ -82,6 +82,6 @@ public final class XaSessionTransaction implements SessionTransaction {
 
   @Override
   public CompletableFuture<Void> close() {
-    return resource.whenBranchesEnd();
+    return resource.close();
   }
 }

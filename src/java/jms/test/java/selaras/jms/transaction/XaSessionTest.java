@@ -22,6 +22,7 @@ import jakarta.jms.XASession;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -31,8 +32,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import selaras.client.InMemoryCluster;
+import selaras.client.InterceptedTransport;
+import selaras.client.Options;
+import selaras.client.Selaras;
+import selaras.client.http.NoAnswerException;
 import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
+import selaras.client.xa.BranchResource;
+import selaras.client.xa.ResourceManager;
+import selaras.client.xa.TransactedCalls;
+import selaras.client.xa.UnansweredCalls;
 import selaras.client.xa.XidText;
 
 /** Tests what is special to sessions. The adapter's tests cover the protocol of the resource. */
@@ -152,8 +162,7 @@ class XaSessionTest {
   }
 
   private SessionTransactions newManager() {
-    var messaging = cluster.client.messaging();
-    return new SessionTransactions(messaging.transactions(), messaging.delayedTasks());
+    return managerOf(cluster.client);
   }
 
   private static XaSessionTransaction prepared(SessionTransactions manager, Xid xid)
@@ -211,6 +220,106 @@ class XaSessionTest {
     transaction.resource().start(ONE, TMNOFLAGS);
     transaction.resource().end(ONE, TMFAIL);
     assertThat(transaction.close()).succeedsWithin(Duration.ofMinutes(1));
+  }
+
+  /** Returns the resources of a client that is quick to give a branch up. */
+  private ResourceManager impatientManager() {
+    var messaging = cluster.client.messaging();
+    var unanswered = new UnansweredCalls(messaging.delayedTasks(), () -> true);
+    return new ResourceManager(
+        new TransactedCalls(
+            messaging.transactions(), () -> false, unanswered, () -> {}, () -> true),
+        Duration.ofMillis(50));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {TMSUCCESS, TMFAIL, TMSUSPEND, TMNOFLAGS})
+  void abandonedBranchWithoutATimeout_isRolledBack_butNotOneInUse(int end) throws Exception {
+    ResourceManager manager = impatientManager();
+    BranchResource inUse = manager.newResource();
+    inUse.start(TWO, TMNOFLAGS);
+    XaSessionTransaction abandoned = new XaSessionTransaction(manager.newResource(), () -> {});
+    abandoned.resource().start(ONE, TMNOFLAGS);
+    if (end != TMNOFLAGS) {
+      abandoned.resource().end(ONE, end);
+    }
+
+    assertThat(abandoned.close()).succeedsWithin(Duration.ofMinutes(1));
+    assertThat(inUse.hasFailed()).isFalse();
+  }
+
+  /** Returns a client whose calls a test can answer itself. */
+  private Selaras intercepted(InterceptedTransport.Hook hook) {
+    return InterceptedTransport.connect(new InMemoryCluster(), Options.defaults(), hook);
+  }
+
+  private static SessionTransactions managerOf(Selaras client) {
+    var messaging = client.messaging();
+    return new SessionTransactions(messaging.transactions(), messaging.delayedTasks());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void close_waitsForAnUnansweredCommitOrRollback(boolean commits) throws Exception {
+    AtomicBoolean isDown = new AtomicBoolean();
+    try (Selaras client =
+        intercepted(
+            (call, passOn) ->
+                isDown.get()
+                    ? CompletableFuture.failedFuture(new NoAnswerException("meant to fail", false))
+                    : passOn.get())) {
+      XaSessionTransaction transaction = prepared(managerOf(client), ONE);
+      CompletableFuture<Void> closed = transaction.close();
+      isDown.set(true);
+      if (commits) {
+        assertFails(XAException.XAER_RMFAIL, () -> transaction.resource().commit(ONE, false));
+      } else {
+        transaction.resource().rollback(ONE);
+      }
+      assertThat(closed).isNotDone();
+
+      isDown.set(false);
+      assertThat(closed).succeedsWithin(Duration.ofMinutes(1));
+      assertThat(transaction.resource().recover(TMSTARTRSCAN)).isEmpty();
+      assertThat(client.queue("out").browse("", Object.class)).hasSize(commits ? 1 : 0);
+    }
+  }
+
+  @Test
+  void close_doesNotWaitForAHeuristicOutcomeToBeForgotten() throws Exception {
+    try (Selaras client =
+        intercepted(
+            (call, passOn) -> {
+              if (!call.target().template().equals("/transactions")) {
+                return passOn.get();
+              }
+              return passOn
+                  .get()
+                  .thenApply(
+                      listed -> {
+                        listed.body().add("heuristic", listed.body().remove("transactions"));
+                        return listed;
+                      });
+            })) {
+      assertThat(prepared(managerOf(client), ONE).close()).succeedsWithin(Duration.ofMinutes(1));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void unexpectedException_endsTheBranch(boolean isOnePhase) throws Exception {
+    try (Selaras client =
+        intercepted((call, passOn) -> CompletableFuture.failedFuture(new ArithmeticException()))) {
+      XaSessionTransaction transaction = managerOf(client).xa(() -> {});
+      XAResource its = transaction.resource();
+      its.start(ONE, TMNOFLAGS);
+      transaction.send(new Outgoing("out", false, "1", MessageOptions.defaults()));
+      its.end(ONE, TMSUCCESS);
+      ThrowingCallable step = isOnePhase ? () -> its.commit(ONE, true) : () -> its.prepare(ONE);
+
+      assertThatThrownBy(step).hasRootCauseInstanceOf(ArithmeticException.class);
+      assertThat(transaction.close()).succeedsWithin(Duration.ofMinutes(1));
+    }
   }
 
   @Test
