@@ -4288,6 +4288,7 @@ components:
         depth_max: {type: integer}
         published: {type: integer, format: int64, description: messages since the topic was created}
         subscriptions: {type: array, items: {$ref: "#/components/schemas/Subscribed"}}
+        unsubscribed: {type: boolean, description: "present if the topic has no subscriptions, not even ones that the caller may not see; omitted in lists"}
         leaving: {type: array, description: queues that were unsubscribed and are too full for their last messages, items: {$ref: "#/components/schemas/Subscribed"}}
     Subscribed:
       type: object

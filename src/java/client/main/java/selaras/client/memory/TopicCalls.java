@@ -168,6 +168,9 @@ final class TopicCalls {
     all.forEach(it -> subscriptions.add(it.json()));
     JsonObject body = new JsonObject();
     body.add("subscriptions", subscriptions);
+    if (all.isEmpty()) {
+      body.addProperty("unsubscribed", true);
+    }
     return Reply.success(body);
   }
 }

@@ -144,7 +144,9 @@ public class TopicResource {
   public JsonAnswer get(@Context Call call) {
     var stats = topics.stats(call.name()).orElseThrow(TopicResource::noTopic);
     answers.refreshQueues();
-    return answers.stats(JsonAnswer.success(), call.rights().visiblePartOf(stats));
+    return answers
+        .stats(JsonAnswer.success(), call.rights().visiblePartOf(stats))
+        .withFlag("unsubscribed", stats.subscriptions().isEmpty());
   }
 
   /** Deletes a topic. Its queues stay, and still get the messages that were published before. */
