@@ -17,6 +17,7 @@
     <own-nodes.skip>true</own-nodes.skip>
     <wildfly.version>39.0.1.Final</wildfly.version>
     <openliberty.version>25.0.0.12</openliberty.version>
+    <atomikos.version>6.0.0</atomikos.version>
     <artemis.version>2.57.0</artemis.version>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
     <!-- Most tests wait for the one cluster of their JVM, so their classes run side by side. -->
@@ -159,8 +160,40 @@
     <dependency>
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
-      <version>7.1.0</version>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.mysql</groupId>
+      <artifactId>mysql-connector-j</artifactId>
+      <version>26.10.0</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.atomikos</groupId>
+      <artifactId>transactions-jta</artifactId>
+      <version>${atomikos.version}</version>
+      <classifier>jakarta</classifier>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.atomikos</groupId>
+      <artifactId>transactions-jdbc</artifactId>
+      <version>${atomikos.version}</version>
+      <classifier>jakarta</classifier>
+      <scope>test</scope>
+      <exclusions>
+        <!-- its variant for javax.transaction -->
+        <exclusion>
+          <groupId>com.atomikos</groupId>
+          <artifactId>transactions-jta</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.agroal</groupId>

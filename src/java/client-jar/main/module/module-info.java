@@ -17,6 +17,8 @@ open module selaras.client {
   exports selaras.client.value;
   exports selaras.client.cache to
       selaras.spring.boot.starter;
+  exports selaras.client.outage to
+      selaras.spring.boot.starter;
   exports selaras.client.reentrant to
       selaras.spring.boot.starter;
   exports selaras.client.handler to
@@ -36,6 +38,7 @@ open module selaras.client {
   requires jdk.unsupported;
 
   // used only if the application has them
+  requires static com.zaxxer.hikari;
   requires static io.opentelemetry.api;
   requires static io.opentelemetry.context;
   requires static jakarta.cdi;

@@ -354,6 +354,8 @@ final class PackageRuleTest {
             "selaras.client.shedlock", "selaras.client.cdi", "selaras.client.micrometer")
         .and() // loaded only if the program has this API
         .doNotHaveFullyQualifiedName("selaras.client.messaging.CurrentTrace$OpenTelemetry")
+        .and()
+        .doNotHaveFullyQualifiedName("selaras.client.outbox.HikariSibling")
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage(

@@ -42,7 +42,7 @@ import selaras.client.job.JoinParts;
 import selaras.client.job.RunningJob;
 import selaras.client.lease.SleepAwareClock;
 import selaras.client.messaging.Messaging;
-import selaras.client.outage.DeferredSetup;
+import selaras.client.outage.Declarations;
 import selaras.client.queue.ReceivedMessage;
 import selaras.client.schedule.ManagedSchedules;
 import selaras.client.temporary.NamedSubscription;
@@ -92,6 +92,7 @@ public final class Selaras implements AutoCloseable {
   private final Producer producer;
   private final Messaging messaging;
   private final JobClient jobs;
+  private final Declarations declarations;
   private final QueueWorkers workers;
   private final TemporaryLeases temporaries;
   private final Set<Leadership> leaderships = ConcurrentHashMap.newKeySet();
@@ -101,6 +102,7 @@ public final class Selaras implements AutoCloseable {
     this.parts = parts;
     this.locker = new Locker(parts);
     this.readThrough = new ReadThrough(parts);
+    this.declarations = new Declarations(parts.delayedTasks());
 
     Options options = parts.options();
     this.messaging =
@@ -396,14 +398,14 @@ public final class Selaras implements AutoCloseable {
   /**
    * Runs startup code in the background, and repeats it for as long as it fails because the cluster
    * is unavailable or overloaded. Use it to declare queues, subscriptions and schedules, and then
-   * to start the workers that depend on them.
+   * to start the workers that depend on them. Messages in an outbox wait until it has run.
    *
    * @return completed when the code has run, or with any other failure, which is also logged.
    *     Cancel it to stop the retries
    */
   public CompletableFuture<Void> whenAvailable(Runnable setup) {
     locker.checkOpen();
-    return DeferredSetup.start(Objects.requireNonNull(setup, "setup"), parts.delayedTasks());
+    return declarations.defer((isTopic, name) -> true, Objects.requireNonNull(setup, "setup"));
   }
 
   /**
@@ -810,6 +812,16 @@ public final class Selaras implements AutoCloseable {
   @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
   public JobClient jobClient() {
     return jobs;
+  }
+
+  /**
+   * Returns the pending declarations, for the outbox and the Spring starter.
+   *
+   * @hidden This method is internal.
+   */
+  @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+  public Declarations declarations() {
+    return declarations;
   }
 
   /**

@@ -9,6 +9,7 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -44,6 +45,8 @@ final class WorkerMethod {
 
   /** Identifies the start that waits for the cluster, or is null. A stop clears it. */
   private volatile Runnable deferred;
+
+  private volatile Future<?> lateStart = CompletableFuture.completedFuture(null);
 
   /**
    * @param bean returns the object to call, which may be a proxy
@@ -124,7 +127,12 @@ final class WorkerMethod {
     } else {
       LOG.log(Level.WARNING, "{0} will start when the cluster is available", this);
       deferred = consume;
-      selaras.whenAvailable(() -> startLate(selaras, consume));
+      lateStart =
+          selaras
+              .declarations()
+              .defer(
+                  (isTopic, name) -> isTopic && name.equals(topic),
+                  () -> startLate(selaras, consume));
     }
   }
 
@@ -182,6 +190,7 @@ final class WorkerMethod {
 
   /** Fetches no more messages, and returns whether the running calls have ended in time. */
   boolean stop(Duration atMost) {
+    lateStart.cancel(false);
     synchronized (this) {
       deferred = null;
     }

@@ -17,7 +17,8 @@ import selaras.testing.Processes;
 /** Tests the jar of the client as a module. */
 final class ClientModuleIT {
   private static final Path JAR = Path.of("target", "selaras-client.jar").toAbsolutePath();
-  private static final List<String> INTERNAL = List.of("messaging", "followTransactions");
+  private static final List<String> INTERNAL =
+      List.of("messaging", "followTransactions", "declarations");
 
   @Test
   void module_exportsOnlyTheApi() {

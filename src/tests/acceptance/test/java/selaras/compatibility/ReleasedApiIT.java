@@ -33,7 +33,7 @@ final class ReleasedApiIT {
       Pattern.compile(
           String.join(
               "|",
-              "selaras\\.client\\.(cache|gson|handler|http|json|link|memory|messaging|reentrant|selector|xa)\\..*",
+              "selaras\\.client\\.(cache|gson|handler|http|json|link|memory|messaging|outage|reentrant|selector|xa)\\..*",
               "selaras\\.client\\.lease\\.(?!LossReason$).*",
               "selaras\\.connector\\.(client|gson|health|link|payara|provider|recovery|selector)\\..*",
               "selaras\\.jms\\.(context|destination|message|session|transaction)\\..*"));

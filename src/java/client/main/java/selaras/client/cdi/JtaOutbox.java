@@ -8,16 +8,28 @@ import javax.sql.DataSource;
 import selaras.client.Selaras;
 import selaras.client.outbox.Outbox;
 
-/** Creates an {@link Outbox} that takes part in JTA transactions, as in Quarkus. It needs no XA. */
+/** Creates an {@link Outbox} that takes part in JTA transactions, with or without XA. */
 public final class JtaOutbox {
   private JtaOutbox() {}
 
   /** Starts an outbox on a data source whose connections join the current transaction. */
   public static Outbox start(
       Selaras selaras, DataSource database, TransactionSynchronizationRegistry registry) {
+    return start(selaras, database, registry, database);
+  }
+
+  /**
+   * Starts an outbox whose relay has a separate pool for the same database. Use this if callers
+   * hold a connection while they wait for a job.
+   */
+  public static Outbox start(
+      Selaras selaras,
+      DataSource database,
+      TransactionSynchronizationRegistry registry,
+      DataSource relayPool) {
     return Outbox.start(
         selaras,
-        database,
+        relayPool,
         (insert, afterEnd) -> {
           int status = registry.getTransactionStatus();
           if (status != Status.STATUS_ACTIVE) {

@@ -1,5 +1,6 @@
 package selaras.client.micrometer;
 
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -20,7 +21,7 @@ public final class OutboxMetrics implements MeterBinder {
   private final String name;
   private volatile Sample latest;
 
-  /** Creates gauges whose tag {@code name} has the given value. */
+  /** Creates meters whose tag {@code name} has the given value. */
   public OutboxMetrics(Outbox outbox, String name) {
     this.outbox = outbox;
     this.name = name;
@@ -37,6 +38,10 @@ public final class OutboxMetrics implements MeterBinder {
     gauge("oldest.age", it -> it.oldestAge().toMillis() / 1000.0)
         .description("Age of the oldest waiting message")
         .baseUnit("seconds")
+        .register(registry);
+    FunctionCounter.builder("selaras.outbox.unrouted", outbox, Outbox::unrouted)
+        .description("Messages that this instance has relayed to topics without subscriptions")
+        .tag("name", name)
         .register(registry);
   }
 

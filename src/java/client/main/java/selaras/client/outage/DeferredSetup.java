@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import selaras.client.handler.FailureText;
 import selaras.client.http.ApplicationLoader;
@@ -12,26 +13,33 @@ import selaras.client.http.DelayedTasks;
 import selaras.client.http.LogLimit;
 
 /** Application code that is run in the background until an outage no longer makes it fail. */
-public final class DeferredSetup {
+final class DeferredSetup {
   private static final Logger LOG = System.getLogger("selaras.client");
 
+  /**
+   * How long messages still wait for a setup that hangs, has failed or was cancelled. A shutdown
+   * often follows, and must leave them to the next start.
+   */
+  private static final Duration GRACE = Duration.ofMinutes(1);
+
   private final Runnable setup;
+  private final Declarations.Pending pending;
   private final DelayedTasks tasks;
   private final Consumer<Runnable> asCaller = ApplicationLoader.ofCaller().listener(Runnable::run);
   private final Backoff pauses = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
   private final LogLimit logLimit = new LogLimit();
   private final CompletableFuture<Void> result = new CompletableFuture<>();
 
-  private DeferredSetup(Runnable setup, DelayedTasks tasks) {
+  DeferredSetup(Runnable setup, Declarations.Pending pending, DelayedTasks tasks) {
     this.setup = setup;
+    this.pending = pending;
     this.tasks = tasks;
   }
 
-  /** Starts the attempts. Cancelling the future ends them, and closing the client cancels it. */
-  public static CompletableFuture<Void> start(Runnable setup, DelayedTasks tasks) {
-    DeferredSetup deferred = new DeferredSetup(setup, tasks);
-    deferred.attemptAfter(Duration.ZERO);
-    return deferred.result;
+  CompletableFuture<Void> start() {
+    result.whenComplete((done, failure) -> tasks.after(GRACE, pending::end));
+    attemptAfter(Duration.ZERO);
+    return result;
   }
 
   private void attemptAfter(Duration pause) {
@@ -44,10 +52,24 @@ public final class DeferredSetup {
       return;
     }
     try {
-      setup.run();
+      runSetup();
+      if (!result.isCancelled()) {
+        pending.end();
+      }
       result.complete(null);
     } catch (Exception | Error e) { // other languages throw checked exceptions too
       failed(e);
+    }
+  }
+
+  private void runSetup() {
+    Future<?> overdue = tasks.after(GRACE, pending::end);
+    pending.declarer = Thread.currentThread();
+    try {
+      setup.run();
+    } finally {
+      pending.declarer = null;
+      overdue.cancel(false);
     }
   }
 

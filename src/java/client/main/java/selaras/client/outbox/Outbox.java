@@ -26,18 +26,22 @@ import selaras.client.messaging.MessageOptions;
 public final class Outbox implements AutoCloseable {
   private final Selaras selaras;
   private final OutboxTransactions transactions;
+  private final SqlStatements sql;
   private final OutboxTable table;
+  private final HeldRows held;
   private final OutboxRelay relay;
   private final OutboxQueries queries;
   private final OutboxJobs jobs;
   private final Runnable closeWithClient = this::close;
+  private final Runnable afterDeclarations = this::releaseHeldRows;
 
   private Outbox(Selaras selaras, DataSource database, OutboxTransactions transactions) {
-    SqlStatements sql = new SqlStatements(Objects.requireNonNull(database, "database"));
+    this.sql = new SqlStatements(Objects.requireNonNull(database, "database"));
     this.selaras = selaras;
     this.transactions = Objects.requireNonNull(transactions, "transactions");
     this.table = new OutboxTable(sql);
-    this.relay = new OutboxRelay(selaras, table, new RelayLease(sql, new SleepAwareClock()));
+    this.held = new HeldRows(sql, selaras.declarations(), System::nanoTime);
+    this.relay = new OutboxRelay(selaras, table, new RelayLease(sql, new SleepAwareClock()), held);
     this.queries = new OutboxQueries(selaras.messaging().delayedTasks().threads());
     this.jobs = new OutboxJobs(table, queries);
   }
@@ -45,7 +49,8 @@ public final class Outbox implements AutoCloseable {
   /**
    * Creates an outbox and starts its relay. Neither the database nor the cluster has to be up.
    *
-   * @param database a connection pool for the database in which the transactions run
+   * @param database the relay's pool, for the database in which the transactions run. If it is a
+   *     HikariCP pool, the relay uses a copy with up to two connections
    */
   public static Outbox start(
       Selaras selaras, DataSource database, OutboxTransactions transactions) {
@@ -54,8 +59,14 @@ public final class Outbox implements AutoCloseable {
       throw new IllegalStateException("the client is closed");
     }
     selaras.jobClient().unsent().add(outbox.jobs);
+    selaras.declarations().addListener(outbox.afterDeclarations);
     outbox.relay.start();
     return outbox;
+  }
+
+  private void releaseHeldRows() {
+    held.noteDeclarations();
+    relay.wake();
   }
 
   /** Sends a message to a queue if the current transaction commits. */
@@ -113,12 +124,16 @@ public final class Outbox implements AutoCloseable {
 
   private void insert(OutboxEntry entry, Runnable cleanup) {
     String destination = entry.destination(); // the callback must not keep the payload in memory
+    String mark = held.mustWait(destination) ? held.mark() : null;
     boolean isInserted = false;
     try {
       transactions.join(
-          connection -> OutboxTable.insert(connection, entry),
+          connection -> OutboxTable.insert(connection, entry, mark),
           () -> {
             cleanup.run();
+            if (mark != null) {
+              held.noteTransaction(destination);
+            }
             relay.wake(destination);
           });
       isInserted = true;
@@ -134,6 +149,14 @@ public final class Outbox implements AutoCloseable {
   /** Counts the messages in the table. */
   public OutboxStatus status() {
     return queries.call(table::status);
+  }
+
+  /**
+   * Returns how many messages this instance has relayed to topics without subscriptions, which
+   * discard them.
+   */
+  public long unrouted() {
+    return relay.unroutedCount();
   }
 
   /** Returns the oldest 1,000 refused messages. Each holds up the later messages with its key. */
@@ -166,6 +189,8 @@ public final class Outbox implements AutoCloseable {
     relay.close();
     selaras.jobClient().unsent().remove(jobs);
     selaras.messaging().dependents().remove(closeWithClient);
+    selaras.declarations().removeListener(afterDeclarations);
     queries.close();
+    sql.close();
   }
 }

@@ -26,6 +26,11 @@ record OutboxEntry(String destination, String key, String messageId, String json
   static final String TOPIC = "topic:";
   static final int MAX_BYTES = 1 << 20;
 
+  private static final String PRIORITY = "{\"priority\":";
+
+  /** How much of the JSON {@link #priorityOf} needs. */
+  static final int PRIORITY_CHARS = PRIORITY.length() + 1;
+
   /** Rejects what it can now, while the caller can still roll back. */
   static OutboxEntry of(String prefix, String name, JsonElement body, MessageOptions options) {
     checkName("destination", name);
@@ -36,7 +41,7 @@ record OutboxEntry(String destination, String key, String messageId, String json
     options.name().ifPresent(it -> checkName("name", it));
     String id = options.jobId().or(options::dedupId).orElseGet(Names::random);
     checkName("id", id);
-    JsonObject members = options.members();
+    JsonObject members = priorityFirst(options.members());
     if (options.jobId().isEmpty()) {
       if (options.name().isPresent()) {
         throw new IllegalArgumentException(
@@ -54,6 +59,31 @@ record OutboxEntry(String destination, String key, String messageId, String json
     return new OutboxEntry(prefix + name, options.key().or(options::name).orElse(null), id, json);
   }
 
+  /** Lets the relay find urgent rows without reading their bodies. */
+  private static JsonObject priorityFirst(JsonObject members) {
+    if (!members.has("priority")) {
+      return members;
+    }
+    JsonObject sorted = new JsonObject();
+    sorted.add("priority", members.remove("priority"));
+    members.asMap().forEach(sorted::add);
+    return sorted;
+  }
+
+  static int priorityOf(String json) {
+    return json.startsWith(PRIORITY) && json.length() >= PRIORITY_CHARS
+        ? Character.digit(json.charAt(PRIORITY.length()), 10)
+        : MessageOptions.DEFAULT_PRIORITY;
+  }
+
+  static boolean isTopic(String destination) {
+    return destination.startsWith(TOPIC);
+  }
+
+  static String nameOf(String destination) {
+    return destination.substring(destination.indexOf(':') + 1);
+  }
+
   private static void checkName(String what, String name) {
     if (!Names.accepted("", Objects.requireNonNull(name, what)).equals(name)) {
       throw new IllegalArgumentException(
@@ -62,9 +92,7 @@ record OutboxEntry(String destination, String key, String messageId, String json
   }
 
   Target target() {
-    return destination.startsWith(TOPIC)
-        ? Route.PUBLISH.of(destination.substring(TOPIC.length()))
-        : Route.PRODUCE.of(destination.substring(QUEUE.length()));
+    return (isTopic(destination) ? Route.PUBLISH : Route.PRODUCE).of(nameOf(destination));
   }
 
   /**

@@ -33,6 +33,9 @@ final class OutboxRelay {
   private final DelayedTasks tasks;
   private final OutboxTable table;
   private final RelayLease lease;
+  private final HeldRows held;
+  private final RelayBacklogs backlogs;
+  private final UnroutedMessages unrouted;
   private final Thread thread;
   private final RelayDestinations destinations = new RelayDestinations();
   private final PartitionBypasses bypasses = new PartitionBypasses();
@@ -51,16 +54,23 @@ final class OutboxRelay {
   /** Where the last scan ran out of capacity, so that all destinations get their turn. */
   private String resumeAfter = "";
 
-  OutboxRelay(Selaras selaras, OutboxTable table, RelayLease lease) {
+  OutboxRelay(Selaras selaras, OutboxTable table, RelayLease lease, HeldRows held) {
     this.selaras = selaras;
     this.tasks = selaras.messaging().delayedTasks();
     this.table = table;
     this.lease = lease;
+    this.held = held;
+    this.backlogs = new RelayBacklogs(table);
+    this.unrouted = new UnroutedMessages(selaras.messaging().transport());
     this.thread = tasks.threads().newThread("selaras-outbox", this::run);
   }
 
   void start() {
     thread.start();
+  }
+
+  long unroutedCount() {
+    return unrouted.count();
   }
 
   /** Reports a new row. A busy destination is scanned anyway when its shipment ends. */
@@ -107,6 +117,7 @@ final class OutboxRelay {
       return rest;
     } catch (SQLException | RuntimeException | Error e) {
       lease.restartWatch();
+      held.restartWatch();
       boolean awaitsMigration = !isUsed && SqlDialect.isMissingTable(e);
       if (!awaitsMigration && failures.allows(System.nanoTime())) {
         LOG.log(Level.WARNING, "The outbox cannot use its database, and keeps trying", e);
@@ -120,6 +131,10 @@ final class OutboxRelay {
     boolean isExpecting = expectsRows.getAndSet(false);
     recordFinished();
     bypasses.expire(destinations::isBusy);
+    backlogs.expire();
+    if (held.review()) {
+      wake();
+    }
     if (!lease.renew()) {
       // shipments of a lost lease must end first, or a new lease would revive their stale rows
       if (!destinations.isIdle() || !(isExpecting || hasDueRows())) {
@@ -148,14 +163,20 @@ final class OutboxRelay {
   }
 
   private boolean hasDueRows() throws SQLException {
-    return !new OutboxScan(table, bypasses, "").next(destinations::isDue).isEmpty();
+    return !new OutboxScan(table, bypasses, "").next(this::isDue).isEmpty();
+  }
+
+  /** Events from an earlier run may be meant for subscriptions that are still being declared. */
+  private boolean isDue(String destination) {
+    return destinations.isDue(destination)
+        && !(OutboxEntry.isTopic(destination) && held.mustWait(destination));
   }
 
   private void startShipments() throws SQLException {
     boolean isResumed = !resumeAfter.isEmpty();
     OutboxScan scan = new OutboxScan(table, bypasses, resumeAfter);
     while (destinations.hasCapacity()) {
-      List<OutboxRow> rows = scan.next(destinations::isDue);
+      List<OutboxRow> rows = scan.next(this::isDue);
       if (rows.isEmpty()) {
         resumeAfter = "";
         if (isResumed) {
@@ -164,22 +185,38 @@ final class OutboxRelay {
         return;
       }
       resumeAfter = rows.get(0).destination();
-      Shipment shipment = new Shipment(selaras, resumeAfter, table.load(rows));
-      long cursor = bypasses.cursor(shipment.destination);
-      if (cursor > 0) {
-        shipment.bypass(table.waitingKeys(rows, cursor));
-      }
+      long cursor = bypasses.cursor(resumeAfter);
+      Shipment shipment = cursor > 0 ? bypassing(rows, cursor) : oldestOrExpress(rows);
       if (!lease.renew()) {
         return;
       }
       tasks.executor().execute(() -> ship(shipment));
       destinations.begin(shipment.destination);
+      if (cursor == 0 && !shipment.isExpress) {
+        backlogs.survey(shipment, rows.size());
+      }
     }
+  }
+
+  private Shipment bypassing(List<OutboxRow> rows, long cursor) throws SQLException {
+    Shipment shipment = new Shipment(selaras, rows.get(0).destination(), table.load(rows));
+    shipment.bypass(table.waitingKeys(rows, cursor));
+    return shipment;
+  }
+
+  private Shipment oldestOrExpress(List<OutboxRow> oldest) throws SQLException {
+    String destination = oldest.get(0).destination();
+    List<OutboxRow> express = backlogs.express(destination);
+    Shipment shipment =
+        new Shipment(selaras, destination, table.load(express.isEmpty() ? oldest : express));
+    shipment.isExpress = !express.isEmpty();
+    return shipment;
   }
 
   private void ship(Shipment shipment) {
     try {
       shipment.run(lease);
+      unrouted.check(shipment);
     } finally {
       finished.add(shipment);
       wakeups.release();
@@ -202,11 +239,12 @@ final class OutboxRelay {
       }
       if (shipment.obstacle != null) {
         warn(obstacles, shipment, "it keeps trying: " + shipment.obstacle);
-      } else if (shipment.hasFullPartition && shipment.isComplete()) {
+      } else if (shipment.hasFullPartition && shipment.isComplete() && !shipment.isExpress) {
         warn(obstacles, shipment, "it keeps trying the messages for a full partition");
         bypasses.advance(shipment);
       }
       isCutOff |= shipment.isCutOff;
+      backlogs.end(shipment);
       destinations.end(finished.remove());
     }
   }

@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,7 +19,8 @@ final class OutboxTable {
   private static final int MAX_ERROR_CHARS = 1000;
 
   private static final String INSERT =
-      "insert into selaras_outbox (destination, ordering_key, message_id, entry) values (?, ?, ?, ?)";
+      "insert into selaras_outbox (destination, ordering_key, message_id, entry, refused, error)"
+          + " values (?, ?, ?, ?, ?, ?)";
 
   /** Leaves out large entries, which bounds the size of a page. */
   private static final String SENDABLE =
@@ -26,10 +28,10 @@ final class OutboxTable {
       select id, %s, destination, ordering_key, message_id,
         case when octet_length(entry) <= 8192 then entry end
       from selaras_outbox o
-      where refused = false and %s and (ordering_key is null or not exists (
+      where %s and (ordering_key is null or not exists (
         select 1 from selaras_outbox r where r.refused = true
           and r.destination = o.destination and r.ordering_key = o.ordering_key and r.id < o.id))
-      order by refused, destination, id limit %s
+      %s
       """;
 
   private static final String WAITING_KEYS =
@@ -40,22 +42,47 @@ final class OutboxTable {
           and e.destination = o.destination and e.ordering_key = o.ordering_key and e.id < o.id)
       """;
 
+  private static final String FIRST_PAGE = "order by refused, destination, id limit " + PAGE;
+
+  private static final String WITH_EARLIER_ROWS =
+      """
+      select ordering_key, (select e.id from selaras_outbox e where e.%s
+        and e.ordering_key = o.ordering_key and e.destination = o.destination
+        order by e.id limit 1) < id
+      from selaras_outbox o where ordering_key is not null and id in %s
+      """;
+
+  private static final String OUTLINES =
+      """
+      select id, ordering_key, left(entry, %s) from selaras_outbox
+      where refused = false and destination = ? and id > ? order by refused, destination, id limit %s
+      """;
+
+  /** What decides whether a row may overtake others. */
+  record Outline(long id, String key, int priority) {}
+
   private final SqlStatements sql;
 
   OutboxTable(SqlStatements sql) {
     this.sql = sql;
   }
 
-  static int insert(Connection connection, OutboxEntry entry) throws SQLException {
-    if (connection.getAutoCommit()) {
-      throw new IllegalStateException("the outbox's connection is not part of the transaction");
-    }
+  /**
+   * @param mark null, or the error with which the row is {@linkplain HeldRows held}
+   */
+  static int insert(Connection connection, OutboxEntry entry, String mark) throws SQLException {
     SqlDialect dialect = SqlDialect.of(connection);
     try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
+      // not earlier, since some pools enlist a connection when it prepares a statement
+      if (!dialect.isInTransaction(connection)) {
+        throw new IllegalStateException("the outbox's connection is not part of the transaction");
+      }
       insert.setString(1, entry.destination());
       insert.setString(2, entry.key());
       insert.setString(3, entry.messageId());
       insert.setString(4, entry.json());
+      insert.setBoolean(5, mark != null);
+      insert.setString(6, mark);
       return insert.executeUpdate();
     } catch (SQLException e) {
       if (SqlDialect.isMissingTable(e)) {
@@ -71,12 +98,13 @@ final class OutboxTable {
 
   /** Returns a page of rows that wait for no refused row, ordered by destination and then by ID. */
   List<OutboxRow> sendable(String from, boolean isInclusive) throws SQLException {
-    return page(isInclusive ? "destination >= ?" : "destination > ?", from);
+    return select(
+        "refused = false and destination " + (isInclusive ? ">= ?" : "> ?"), FIRST_PAGE, from);
   }
 
   /** Returns a page of one destination's sendable rows, starting behind an ID. */
   List<OutboxRow> sendableAfter(String destination, long id) throws SQLException {
-    return page("destination = ? and id > ?", destination, id);
+    return select("refused = false and destination = ? and id > ?", FIRST_PAGE, destination, id);
   }
 
   /** Returns those keys of such a page that also have a row up to that ID. */
@@ -92,10 +120,49 @@ final class OutboxTable {
             id));
   }
 
-  private List<OutboxRow> page(String condition, Object... parameters) throws SQLException {
+  /** Returns the oldest sendable rows of a key. */
+  List<OutboxRow> sendableOfKey(String destination, String key, int max) throws SQLException {
+    return select(
+        sql.dialect().isKeyOpen() + " and ordering_key = ? and destination = ?",
+        "order by id limit " + max,
+        key,
+        destination);
+  }
+
+  /** Returns those of the rows that wait for no refused row. They may have to wait for others. */
+  List<OutboxRow> sendableWithIds(List<Long> ids) throws SQLException {
+    SqlList list = new SqlList(ids);
+    return select("refused is not true and id in " + list.sql(), "", list.after());
+  }
+
+  /** Returns the keys of those rows that are not the first of their key. */
+  Set<String> keysWithEarlierRows(List<Long> ids) throws SQLException {
+    SqlList list = new SqlList(ids);
+    SqlDialect dialect = sql.dialect();
+    Set<String> keys =
+        new HashSet<>(
+            sql.query(
+                dialect.byIndex(WITH_EARLIER_ROWS.formatted(dialect.isKeyOpen(), list.sql())),
+                row -> row.getBoolean(2) ? row.getString(1) : null,
+                list.after()));
+    keys.remove(null);
+    return keys;
+  }
+
+  List<Outline> outlines(String destination, long after, int max) throws SQLException {
+    return sql.query(
+        sql.dialect().byIndex(OUTLINES.formatted(OutboxEntry.PRIORITY_CHARS, max)),
+        row ->
+            new Outline(row.getLong(1), row.getString(2), OutboxEntry.priorityOf(row.getString(3))),
+        destination,
+        after);
+  }
+
+  private List<OutboxRow> select(String condition, String order, Object... parameters)
+      throws SQLException {
     SqlDialect dialect = sql.dialect();
     return sql.query(
-        dialect.byIndex(SENDABLE.formatted(dialect.age, condition, PAGE)),
+        dialect.byIndex(SENDABLE.formatted(dialect.age, condition, order)),
         row ->
             new OutboxRow(
                 row.getLong(1),
@@ -138,16 +205,11 @@ final class OutboxTable {
     if (rows.isEmpty()) {
       return;
     }
-    int size = Integer.highestOneBit(2 * rows.size() - 1); // few distinct statements to prepare
-    Object[] parameters = new Object[2 * size];
-    for (int i = 0; i < size; i++) {
-      OutboxRow row = rows.get(i % rows.size());
-      parameters[i] = row.id();
-      parameters[size + i] = row.entry().messageId();
-    }
-    String list = "(?" + ", ?".repeat(size - 1) + ")";
+    SqlList ids = new SqlList(rows.stream().map(OutboxRow::id).toList());
+    SqlList messageIds = new SqlList(rows.stream().map(it -> it.entry().messageId()).toList());
     sql.update(
-        sql.dialect().deleteByIds("id in " + list + " and message_id in " + list), parameters);
+        sql.dialect().deleteByIds("id in " + ids.sql() + " and message_id in " + messageIds.sql()),
+        messageIds.after(ids.after()));
   }
 
   void refuse(OutboxRow row, String error) throws SQLException {
@@ -173,7 +235,9 @@ final class OutboxTable {
   List<RefusedMessage> refused() throws SQLException {
     return sql.query(
         "select id, destination, message_id, error from selaras_outbox"
-            + " where refused = true order by id limit 1000",
+            + " where refused = true and not "
+            + HeldRows.IS_HELD
+            + " order by id limit 1000",
         row ->
             new RefusedMessage(
                 row.getLong(1), row.getString(2), row.getString(3), row.getString(4)));
@@ -181,10 +245,8 @@ final class OutboxTable {
 
   OutboxStatus status() throws SQLException {
     String query =
-        "select count(*), count(case when refused then 1 end),"
-            + " max(case when not refused then "
-            + sql.dialect().age
-            + " end) from selaras_outbox";
+        "select count(*), count(case when %1$s then 1 end), max(case when not (%1$s) then %2$s end) from selaras_outbox"
+            .formatted("refused and not " + HeldRows.IS_HELD, sql.dialect().age);
     return sql.query(
             query,
             row ->
@@ -203,7 +265,10 @@ final class OutboxTable {
     return sql
         .query(
             query,
-            row -> new UnsentJobs.Unsent(row.getLong(1), Optional.ofNullable(row.getString(2))),
+            row ->
+                new UnsentJobs.Unsent(
+                    row.getLong(1),
+                    Optional.ofNullable(row.getString(2)).filter(it -> !HeldRows.isMark(it))),
             messageId,
             destination)
         .stream()

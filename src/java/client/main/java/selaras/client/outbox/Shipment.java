@@ -14,21 +14,28 @@ import selaras.client.Selaras;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
+import selaras.client.http.Names;
+import selaras.client.http.Route;
 import selaras.client.http.Target;
 import selaras.client.http.wire.Payload;
 import selaras.client.messaging.Messaging;
+import selaras.client.temporary.TemporaryKind;
 
 /**
  * Sends some rows of one destination, and notes what became of each. It does not use the database.
  *
  * <p>The cluster accepts or refuses each message of a batch separately. A batch therefore has at
- * most one row per key, so that no row can overtake a refused one.
+ * most one row per key, so that no row can overtake a refused one. Many rows of few keys are sent
+ * as a transaction instead, which stores all of them or none.
  */
 final class Shipment {
   private static final Duration MAX_CALL = Duration.ofSeconds(10);
 
   /** Fits the link, and the body limit of a typical proxy, whose 413 counts as no response. */
   private static final int MAX_BATCH_CHARS = 200_000;
+
+  /** A transaction costs the cluster more, so it must save this many requests. */
+  private static final int MIN_TRANSACTION_GAIN = 4;
 
   final String destination;
   final List<OutboxRow> rows;
@@ -44,15 +51,23 @@ final class Shipment {
   /** Whether a partition is full, while others of the queue may have space. */
   boolean hasFullPartition;
 
+  /** Whether the rows are overtaking a backlog; see {@link ExpressLanes}. */
+  boolean isExpress;
+
   private final Selaras selaras;
   private final List<OutboxRow> open;
   private int maxBatch = 100;
+  private boolean mayUseTransaction;
 
   Shipment(Selaras selaras, String destination, List<OutboxRow> rows) {
     this.selaras = selaras;
     this.destination = destination;
     this.rows = rows;
     this.open = new ArrayList<>(rows);
+    // a transaction silently drops the messages for a temporary destination that has ended
+    TemporaryKind kind =
+        OutboxEntry.isTopic(destination) ? TemporaryKind.TOPIC : TemporaryKind.QUEUE;
+    this.mayUseTransaction = !kind.names(OutboxEntry.nameOf(destination));
   }
 
   /** Continues behind rows that wait for a full partition, and leaves out their keys. */
@@ -70,7 +85,7 @@ final class Shipment {
   void run(RelayLease lease) {
     try {
       while (!open.isEmpty() && obstacle == null && lease.isValid()) {
-        send(nextBatch());
+        sendNext();
       }
     } catch (RuntimeException e) {
       obstacle = Objects.requireNonNullElse(e.getCause(), e).toString();
@@ -78,12 +93,22 @@ final class Shipment {
     }
   }
 
-  private List<OutboxRow> nextBatch() {
+  private void sendNext() {
+    List<OutboxRow> onePerKey = nextBatch(false);
+    List<OutboxRow> all = mayUseTransaction && !hasFullPartition ? nextBatch(true) : onePerKey;
+    if (all.size() >= MIN_TRANSACTION_GAIN * onePerKey.size()) {
+      mayUseTransaction = commit(all); // after a refusal, plain batches find the row at fault
+    } else {
+      send(onePerKey);
+    }
+  }
+
+  private List<OutboxRow> nextBatch(boolean mayRepeatKeys) {
     Set<String> keys = new HashSet<>();
     List<OutboxRow> batch = new ArrayList<>();
     int chars = 0;
     for (OutboxRow row : open) {
-      if (row.entry().key() == null || keys.add(row.entry().key())) {
+      if (mayRepeatKeys || row.entry().key() == null || keys.add(row.entry().key())) {
         chars += row.entry().json().length();
         if (batch.size() == maxBatch || (chars > MAX_BATCH_CHARS && !batch.isEmpty())) {
           break;
@@ -94,15 +119,47 @@ final class Shipment {
     return batch;
   }
 
-  private void send(List<OutboxRow> batch) {
+  /** Returns the messages of the rows, or none after refusing a row that cannot be read. */
+  private List<Payload.Message> messagesOf(List<OutboxRow> batch) {
     List<Payload.Message> messages = new ArrayList<>();
     for (OutboxRow row : batch) {
       try {
         messages.add(row.entry().message(row.ageMillis()));
       } catch (RuntimeException e) {
         refuse(row, "the entry cannot be read: " + e);
-        return;
+        return List.of();
       }
+    }
+    return messages;
+  }
+
+  /** Returns false if the cluster refuses the transaction. */
+  private boolean commit(List<OutboxRow> batch) {
+    List<Payload.Message> messages = messagesOf(batch);
+    if (messages.isEmpty()) {
+      return true;
+    }
+    String kind = OutboxEntry.isTopic(destination) ? "topic" : "queue";
+    List<Payload.Message> addressed = new ArrayList<>();
+    for (Payload.Message message : messages) {
+      JsonObject members = message.members().deepCopy();
+      members.addProperty(kind, OutboxEntry.nameOf(destination));
+      addressed.add(new Payload.Message(message.content(), members));
+    }
+    Target transaction = Route.TRANSACTION.of("local-" + Names.random());
+    Answer answer =
+        call(new ApiCall("POST", transaction, new Payload(new JsonObject(), addressed))).join();
+    if (answer.isSuccess()) {
+      sent.addAll(batch);
+      open.subList(0, batch.size()).clear();
+    }
+    return answer.isSuccess();
+  }
+
+  private void send(List<OutboxRow> batch) {
+    List<Payload.Message> messages = messagesOf(batch);
+    if (messages.isEmpty()) {
+      return;
     }
     Payload payload = new Payload(new JsonObject(), messages);
     Answer answer =

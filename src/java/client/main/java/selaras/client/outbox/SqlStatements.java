@@ -5,38 +5,43 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** Runs statements that each borrow a connection and commit by themselves. Thread-safe. */
+/**
+ * Runs statements that each borrow a connection and commit by themselves. A query runs as an
+ * explicit transaction, which proxies that split reads from writes send to the primary.
+ * Thread-safe.
+ */
 final class SqlStatements {
   private static final int NETWORK_TIMEOUT_MILLIS = 30_000;
 
-  private final DataSource database;
+  private final RelayConnections connections;
   private volatile SqlDialect dialect;
+
+  /** Whether a query in a transaction would lock rows, and wait for uncommitted ones. */
+  private volatile boolean locksReads;
 
   interface RowReader<T> {
     T read(ResultSet row) throws SQLException;
   }
 
-  private interface ResultReader<T> {
-    T read(Statement executed) throws SQLException;
-  }
-
   SqlStatements(DataSource database) {
-    this.database = database;
+    this.connections = new RelayConnections(database);
   }
 
   SqlDialect dialect() throws SQLException {
     if (dialect == null) {
-      try (Connection connection = database.getConnection()) {
-        if (connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED) {
+      try (Connection connection = connections.borrow()) {
+        int isolation = connection.getTransactionIsolation();
+        if (isolation == Connection.TRANSACTION_READ_UNCOMMITTED) {
           throw new SQLFeatureNotSupportedException(
               "the outbox cannot use a pool whose default isolation is READ UNCOMMITTED");
         }
-        dialect = SqlDialect.of(connection);
+        SqlDialect found = SqlDialect.of(connection);
+        locksReads = found.usesInnoDb() && isolation == Connection.TRANSACTION_SERIALIZABLE;
+        dialect = found;
       }
     }
     return dialect;
@@ -48,48 +53,81 @@ final class SqlStatements {
 
   /** Runs {@code onConnected} between the wait for the pool and the statement. */
   int update(Runnable onConnected, String sql, Object... parameters) throws SQLException {
-    return run(onConnected, sql, parameters, Statement::getUpdateCount);
+    return run(
+        onConnected,
+        true,
+        connection -> {
+          try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            execute(statement, sql, parameters);
+            return statement.getUpdateCount();
+          }
+        });
   }
 
   <T> List<T> query(String sql, RowReader<T> reader, Object... parameters) throws SQLException {
+    String onPrimary = dialect().onPrimary(sql);
     return run(
         () -> {},
-        sql,
-        parameters,
-        executed -> {
+        false,
+        connection -> {
           List<T> all = new ArrayList<>();
-          try (ResultSet rows = executed.getResultSet()) {
-            while (rows.next()) {
-              all.add(reader.read(rows));
+          if (locksReads) {
+            avoidLocks(connection);
+          }
+          try (PreparedStatement statement = connection.prepareStatement(onPrimary)) {
+            statement.setFetchSize(0); // a cursor would not survive the commit
+            execute(statement, sql, parameters);
+            try (ResultSet rows = statement.getResultSet()) {
+              while (rows.next()) {
+                all.add(reader.read(rows));
+              }
             }
           }
           return all;
         });
   }
 
-  private <T> T run(Runnable onConnected, String sql, Object[] parameters, ResultReader<T> reader)
+  /** Affects only the next transaction. */
+  private static void avoidLocks(Connection connection) throws SQLException {
+    try (var statement = connection.createStatement()) {
+      statement.execute("set transaction isolation level repeatable read");
+    }
+  }
+
+  private static void execute(PreparedStatement statement, String sql, Object[] parameters)
       throws SQLException {
-    try (Connection connection = database.getConnection()) {
+    for (int i = 0; i < parameters.length; i++) {
+      statement.setObject(i + 1, parameters[i]);
+    }
+    statement.execute();
+    if (sql.contains(";")) {
+      statement.getMoreResults(); // skips the settings that the dialect has put in front
+    }
+  }
+
+  private <T> T run(Runnable onConnected, boolean autoCommit, OutboxTransactions.Work<T> work)
+      throws SQLException {
+    try (Connection connection = connections.borrow()) {
       onConnected.run();
-      boolean autoCommit = connection.getAutoCommit();
+      boolean wasAutoCommit = connection.getAutoCommit();
       int timeout = connection.getNetworkTimeout();
       connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
-      connection.setAutoCommit(true);
-      try (PreparedStatement statement = connection.prepareStatement(sql)) {
-        for (int i = 0; i < parameters.length; i++) {
-          statement.setObject(i + 1, parameters[i]);
-        }
-        statement.execute();
-        if (sql.contains(";")) {
-          statement.getMoreResults(); // skips the settings that the dialect has put in front
-        }
-        return reader.read(statement);
+      connection.setAutoCommit(autoCommit);
+      try {
+        return work.run(connection);
       } finally {
         if (!connection.isClosed()) {
-          connection.setAutoCommit(autoCommit);
+          if (!autoCommit) {
+            connection.rollback(); // ends the query's transaction, even if it has failed
+          }
+          connection.setAutoCommit(wasAutoCommit);
           connection.setNetworkTimeout(Runnable::run, timeout);
         }
       }
     }
+  }
+
+  void close() {
+    connections.close();
   }
 }

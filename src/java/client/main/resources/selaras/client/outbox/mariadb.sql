@@ -7,11 +7,11 @@ create table if not exists selaras_outbox (
   entry mediumtext not null,
   created_at datetime(3) not null default (utc_timestamp(3)),
   refused boolean default false not null,
-  error varchar(1000)
+  error varchar(1000),
+  index selaras_outbox_next (refused, destination, id),
+  index selaras_outbox_message (message_id),
+  index selaras_outbox_held (ordering_key, destination, refused)
 ) engine = InnoDB character set utf8mb4 collate utf8mb4_nopad_bin;
-create index if not exists selaras_outbox_next on selaras_outbox (refused, destination, id);
-create index if not exists selaras_outbox_message on selaras_outbox (message_id);
-create index if not exists selaras_outbox_held on selaras_outbox (ordering_key, destination, refused);
 
 -- One row, which names the instance that is relaying.
 create table if not exists selaras_outbox_relay (

@@ -9,6 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -37,6 +38,11 @@ public class SelarasOutboxAutoConfiguration {
   @Bean
   static StartedOutboxes selarasStartedOutboxes() {
     return new StartedOutboxes();
+  }
+
+  @Bean
+  static StartupHold selarasOutboxStartupHold(ApplicationContext context) {
+    return new StartupHold(context);
   }
 
   @Bean

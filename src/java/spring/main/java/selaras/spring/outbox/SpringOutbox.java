@@ -1,11 +1,13 @@
 package selaras.spring.outbox;
 
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.springframework.core.Ordered;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import selaras.client.Selaras;
@@ -18,11 +20,36 @@ import selaras.client.outbox.OutboxTransactions;
  * this for the primary data source; define your own beans to use others.
  */
 public final class SpringOutbox {
+  private static final System.Logger LOG = System.getLogger("selaras.spring.outbox");
+
   private SpringOutbox() {}
 
   /** Starts an outbox whose table is in the given database. */
   public static Outbox start(Selaras selaras, DataSource database) {
-    return Outbox.start(selaras, database, new Participation(database));
+    return start(selaras, database, database);
+  }
+
+  /**
+   * Starts an outbox whose relay has a separate pool for the same database. Use this if callers
+   * hold a connection while they wait for a job, and the application's pool is not HikariCP.
+   */
+  public static Outbox start(Selaras selaras, DataSource database, DataSource relayPool) {
+    if (isRouting(relayPool)) {
+      LOG.log(
+          Level.WARNING,
+          "The outbox has a routing DataSource, and relays only from its default target. Messages"
+              + " in any other database are never sent. Start one outbox per database with"
+              + " SpringOutbox.start(selaras, routingDataSource, target)");
+    }
+    return Outbox.start(selaras, relayPool, new Participation(database));
+  }
+
+  private static boolean isRouting(DataSource pool) {
+    try {
+      return pool.isWrapperFor(AbstractRoutingDataSource.class);
+    } catch (SQLException | RuntimeException cannotUnwrap) {
+      return false;
+    }
   }
 
   /** Extends the manager only to ask whether a bound connection has a transaction. */

@@ -11,21 +11,27 @@ import jakarta.persistence.Id;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
@@ -37,9 +43,13 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import selaras.client.InMemoryCluster;
+import selaras.client.InterceptedTransport;
+import selaras.client.Options;
 import selaras.client.Selaras;
+import selaras.client.http.NoAnswerException;
 import selaras.client.outbox.Outbox;
 import selaras.client.queue.ReceivedMessage;
+import selaras.spring.QueueWorker;
 import selaras.spring.SelarasAutoConfiguration;
 import selaras.testing.Eventually;
 import selaras.testing.Listening;
@@ -57,14 +67,17 @@ final class SpringOutboxTest {
   private final DataSource database = newDatabase("");
   private final TransactionTemplate required =
       transaction(TransactionDefinition.PROPAGATION_REQUIRED);
-  private final ApplicationContextRunner application =
-      new ApplicationContextRunner()
-          .withConfiguration(
-              AutoConfigurations.of(
-                  SelarasAutoConfiguration.class, SelarasOutboxAutoConfiguration.class))
-          .withBean(Selaras.class, () -> selaras)
-          .withBean(DataSource.class, () -> database)
-          .withBean(PlatformTransactionManager.class, required::getTransactionManager);
+  private final ApplicationContextRunner application = applicationWith(selaras);
+
+  private ApplicationContextRunner applicationWith(Selaras client) {
+    return new ApplicationContextRunner()
+        .withConfiguration(
+            AutoConfigurations.of(
+                SelarasAutoConfiguration.class, SelarasOutboxAutoConfiguration.class))
+        .withBean(Selaras.class, () -> client)
+        .withBean(DataSource.class, () -> database)
+        .withBean(PlatformTransactionManager.class, required::getTransactionManager);
+  }
 
   @Test
   void message_followsTheInnermostTransaction() {
@@ -214,6 +227,79 @@ final class SpringOutboxTest {
       purchase.accept("first");
       assertThatThrownBy(() -> purchase.accept("duplicate")).hasMessageContaining("primary key");
       assertThat(relayed(outbox)).containsExactly("first");
+    }
+  }
+
+  static class News {
+    final List<String> received = new CopyOnWriteArrayList<>();
+
+    News(Outbox outbox, PlatformTransactionManager manager) {
+      new TransactionTemplate(manager)
+          .executeWithoutResult(
+              any -> {
+                outbox.publish("news", "at startup");
+                outbox.send("q", "relayed");
+              });
+      Eventually.holds("the relay is at work", BOUND, () -> outbox.status().waiting() < 2);
+    }
+
+    @QueueWorker(queue = "copies", topic = "news")
+    void receive(String text) {
+      received.add(text);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void eventAtStartup_waitsForTheWorkersSubscription(boolean hasOutage) {
+    AtomicBoolean cannotSubscribe = new AtomicBoolean(hasOutage);
+    Selaras client =
+        InterceptedTransport.connect(
+            new InMemoryCluster(),
+            Options.defaults(),
+            (call, passOn) ->
+                cannotSubscribe.get() && call.method().equals("PUT")
+                    ? CompletableFuture.failedFuture(new NoAnswerException("meant to fail", false))
+                    : passOn.get());
+    applicationWith(client)
+        .withUserConfiguration(News.class)
+        .run(
+            context -> {
+              Outbox outbox = context.getBean(Outbox.class);
+              required.executeWithoutResult(
+                  any -> {
+                    outbox.publish("news", "later");
+                    outbox.publish("other", "not held");
+                  });
+              Eventually.holds("the other topic is served", BOUND, () -> outbox.unrouted() > 0);
+              cannotSubscribe.set(false);
+
+              List<String> received = context.getBean(News.class).received;
+              Eventually.holds("both have arrived", BOUND, () -> received.size() == 2);
+              assertThat(outbox.unrouted()).isOne();
+            });
+  }
+
+  @Test
+  void routingDataSource_isWarnedOf() {
+    var routing =
+        new AbstractRoutingDataSource() {
+          @Override
+          protected Object determineCurrentLookupKey() {
+            return "shop";
+          }
+        };
+    routing.setTargetDataSources(Map.of("shop", database));
+    routing.initialize();
+    List<String> warnings = new CopyOnWriteArrayList<>();
+    Listening log = new Listening("selaras.spring.outbox", warnings::add);
+    try {
+      SpringOutbox.start(selaras, routing, database);
+      assertThat(warnings).isEmpty();
+      SpringOutbox.start(selaras, new LazyConnectionDataSourceProxy(routing));
+      assertThat(warnings).singleElement().asString().contains("routing DataSource");
+    } finally {
+      log.close();
     }
   }
 

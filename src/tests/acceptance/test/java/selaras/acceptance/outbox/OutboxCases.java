@@ -3,18 +3,30 @@ package selaras.acceptance.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.metrics.micrometer.MicrometerMetricsTrackerFactory;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import selaras.client.InMemoryCluster;
 import selaras.client.SendOptions;
 import selaras.client.exceptions.JobTimeoutException;
@@ -25,19 +37,22 @@ import selaras.client.http.wire.Payload;
 import selaras.client.job.JobHandle;
 import selaras.client.job.JobInfo;
 import selaras.client.job.JobOptions;
+import selaras.client.outbox.JdbcTransactions;
+import selaras.client.outbox.Outbox;
 import selaras.client.outbox.RefusedMessage;
 import selaras.client.queue.ReceivedMessage;
 import selaras.testing.Eventually;
 
 /** What the outbox must do on every database. */
 abstract class OutboxCases {
-  private static final Duration BOUND = Duration.ofMinutes(1);
+  static final Duration BOUND = Duration.ofMinutes(1);
   private static final SendOptions ANN = SendOptions.defaults().withKey("ann");
 
   private final InMemoryCluster cluster = new InMemoryCluster();
-  @AutoClose private OutboxDatabase admin;
-  @AutoClose private OutboxInstance one;
+  @AutoClose OutboxDatabase admin;
+  @AutoClose OutboxInstance one;
   @AutoClose private OutboxInstance other;
+  private final List<String> sent = Collections.synchronizedList(new ArrayList<>());
   private JdbcTemplate sql;
 
   abstract String url();
@@ -124,16 +139,167 @@ abstract class OutboxCases {
   void lostRequestsAndResponses_neitherReorderNorDuplicate() {
     one.hook =
         (call, passOn) ->
-            switch (one.sentMessages.get()) {
+            switch (one.sends.get()) {
               case 2 -> noResponse();
-              case 5 -> passOn.get().thenCompose(stored -> noResponse());
+              case 4 -> passOn.get().thenCompose(stored -> noResponse());
               default -> passOn.get();
             };
-    one.commit(it -> numbers(10).forEach(number -> it.send("q", number, ANN)));
+    one.commit(it -> numbers(250).forEach(number -> it.send("q", number, ANN)));
 
     awaitRows(0);
-    assertThat(messages("q")).isEqualTo(numbers(10));
-    assertThat(one.sentMessages).hasValue(12);
+    assertThat(messages("q")).isEqualTo(numbers(250));
+    assertThat(one.sends).as("three batches, two of them twice").hasValue(5);
+  }
+
+  @Test
+  void refusedRowInABatchOfOneKey_isNotOvertaken() {
+    cluster.defineQueue("q", "{\"message_max_bytes\":2048}");
+    one.commit(
+        it -> {
+          numbers(20).forEach(number -> it.send("q", number, ANN));
+          it.send("q", "x".repeat(3000), ANN);
+          numbers(20).forEach(number -> it.send("q", "behind", ANN));
+        });
+
+    await(() -> one.outbox.status().refused() == 1);
+    awaitRows(21);
+    assertThat(messages("q")).isEqualTo(numbers(20));
+  }
+
+  /** The bulk has one key, a key for each row, or none. */
+  @ParameterizedTest
+  @ValueSource(strings = {"import", "reader %s", ""})
+  void bulk_delaysNoOtherKey_andNoHigherPriority(String key) throws SQLException {
+    SendOptions plain = SendOptions.defaults();
+    SendOptions bob = plain.withKey("bob");
+    Consumer<String> bulk =
+        it -> one.outbox.send("q", it, key.isEmpty() ? plain : plain.withKey(key.formatted(it)));
+    List<String> rows = numbers(1600);
+    List<String> bobs = numbers(5).stream().map(it -> "bob " + it).toList();
+    commitAged(
+        it -> {
+          rows.subList(0, 1200).forEach(bulk);
+          it.send("q", "before urgent", ANN);
+          it.send("q", "urgent", ANN.withPriority(9));
+          it.send("q", "urgent without a key", plain.withPriority(9));
+          rows.subList(1200, 1600).forEach(bulk);
+          bobs.forEach(text -> it.send("q", text, bob));
+        });
+
+    awaitRows(0);
+    List<String> stored = stored();
+    assertThat(stored).hasSize(1608);
+    assertThat(stored.subList(0, 300))
+        .containsSubsequence("before urgent", "urgent")
+        .contains("urgent without a key");
+    assertThat(stored.subList(0, 1000)).containsSubsequence(bobs);
+    if (!key.contains("%")) {
+      assertThat(stored.stream().filter(it -> it.matches("\\d+"))).isEqualTo(rows);
+    }
+    assertThat(one.sends).hasValueLessThan(40);
+  }
+
+  @Test
+  void fewLargeRows_delayNoUrgentOne() throws SQLException {
+    commitAged(
+        it -> {
+          numbers(6).forEach(number -> it.send("q", "x".repeat(200_000) + number));
+          numbers(6).forEach(number -> it.send("q", "y".repeat(200_000) + number));
+          it.send("q", "urgent", SendOptions.defaults().withPriority(9));
+        });
+
+    awaitRows(0);
+    assertThat(stored().indexOf("urgent")).isBetween(0, 6);
+  }
+
+  /** Commits rows that look as if they had been waiting, and notes the order of their sends. */
+  private void commitAged(Consumer<Outbox> work) throws SQLException {
+    one.hook =
+        (call, passOn) -> {
+          call.payload().messages().forEach(it -> sent.add(it.content().json()));
+          return passOn.get();
+        };
+    one.transactions.call(
+        connection -> {
+          work.accept(one.outbox);
+          try (Statement statement = connection.createStatement()) {
+            return statement.execute(
+                "update selaras_outbox set created_at = created_at - interval '2' second");
+          }
+        });
+  }
+
+  private List<String> stored() {
+    return sent.stream().map(json -> json.substring(1, json.length() - 1)).toList();
+  }
+
+  @Test
+  void messages_waitForTheDeclarationsOfTheirWriter_whoeverRelaysThem() {
+    other = new OutboxInstance(url(), cluster);
+    one.otherCalls = (call, passOn) -> noResponse();
+    var declared = one.selaras.whenAvailable(() -> one.selaras.topic("news").subscribe("copies"));
+    one.commit(it -> numbers(300).forEach(number -> it.publish("news", number, ANN)));
+    other.commit(it -> it.publish("news", "later", ANN));
+    other.commit(it -> it.send("q", "free"));
+
+    awaitRows(301);
+    assertThat(other.outbox.status().waiting()).isEqualTo(301);
+    assertThat(other.outbox.refused()).isEmpty();
+    one.otherCalls = (call, passOn) -> passOn.get();
+    assertThat(declared).succeedsWithin(BOUND);
+    awaitRows(0);
+    assertThat(messages("copies")).hasSize(301).containsSequence(numbers(300)).endsWith("later");
+    assertThat(one.outbox.unrouted() + other.outbox.unrouted()).isZero();
+  }
+
+  @Test
+  void eventsWithoutASubscription_areCounted() {
+    one.selaras.topic("left").subscribe("copies");
+    one.selaras.topic("left").unsubscribe("copies");
+    one.commit(it -> List.of("left", "unknown").forEach(topic -> it.publish(topic, "")));
+
+    awaitRows(0);
+    assertThat(one.outbox.unrouted()).isEqualTo(2);
+  }
+
+  /** That is what requests do with Spring Boot's open-in-view. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void waitersThatHoldEveryConnection_getTheirResults(boolean isWrapped) throws Exception {
+    one.outbox.close();
+    one.selaras.work("q", 4, Integer.class, (number, job) -> number * 2);
+    try (var pool = new HikariDataSource();
+        var callers = Executors.newFixedThreadPool(20)) {
+      pool.setJdbcUrl(url());
+      pool.setMaximumPoolSize(2);
+      pool.setMetricsTrackerFactory(new MicrometerMetricsTrackerFactory(new SimpleMeterRegistry()));
+      DataSource database = isWrapped ? new LazyConnectionDataSourceProxy(pool) : pool;
+      var transactions = new JdbcTransactions(database);
+      try (Outbox outbox = Outbox.start(one.selaras, database, transactions)) {
+        assertThat(outbox.status().waiting()).isZero();
+        Callable<Integer> request =
+            () ->
+                transactions.call(
+                    connection -> {
+                      JobHandle job = outbox.submit("q", 21);
+                      connection.commit();
+                      return job.resultAsync(Integer.class, BOUND).join();
+                    });
+        assertThat(callers.invokeAll(Collections.nCopies(20, request)))
+            .allSatisfy(it -> assertThat(it.get()).isEqualTo(42));
+      }
+    }
+  }
+
+  @Test
+  void proxyThatSplitsReads_doesNotHideRows() throws SQLException {
+    one.database.splitsReads = true;
+    var resumed = one.hang("q");
+    JobHandle job = one.transactions.call(any -> one.outbox.submit("q", ""));
+
+    assertThat(job.status().state()).isEqualTo(JobInfo.State.WAITING);
+    resumed.complete(null);
+    awaitRows(0);
   }
 
   @Test
@@ -340,11 +506,11 @@ abstract class OutboxCases {
     return IntStream.range(0, count).mapToObj(Integer::toString).toList();
   }
 
-  private List<String> messages(String queue) {
+  List<String> messages(String queue) {
     return one.selaras.queue(queue).browse("", String.class).map(ReceivedMessage::content).toList();
   }
 
-  private void awaitRows(int count) {
+  void awaitRows(int count) {
     await(() -> sql.queryForObject("select count(*) from selaras_outbox", Integer.class) == count);
   }
 

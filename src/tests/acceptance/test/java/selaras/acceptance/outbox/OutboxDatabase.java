@@ -13,6 +13,9 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 final class OutboxDatabase extends HikariDataSource {
   volatile Consumer<String> beforeStatement = sql -> {};
 
+  /** Whether queries outside a transaction go to a replica that has none of the rows yet. */
+  volatile boolean splitsReads;
+
   OutboxDatabase(String url, int connections) {
     setJdbcUrl(url);
     setMaximumPoolSize(connections);
@@ -24,6 +27,20 @@ final class OutboxDatabase extends HikariDataSource {
     new ResourceDatabasePopulator(new ClassPathResource(script)).execute(this);
   }
 
+  static String xaDriver(String url) {
+    return switch (url.split(":", 3)[1]) {
+      case "postgresql" -> "org.postgresql.xa.PGXADataSource";
+      case "mariadb" -> "org.mariadb.jdbc.MariaDbDataSource";
+      default -> "com.mysql.cj.jdbc.MysqlXADataSource";
+    };
+  }
+
+  /** Keeps the relay from making a pool of its own. */
+  @Override
+  public boolean isWrapperFor(Class<?> type) {
+    return false;
+  }
+
   @Override
   public Connection getConnection() throws SQLException {
     Connection real = super.getConnection();
@@ -33,7 +50,16 @@ final class OutboxDatabase extends HikariDataSource {
             new Class<?>[] {Connection.class},
             (proxy, method, arguments) -> {
               if (method.getName().equals("prepareStatement")) {
-                beforeStatement.accept((String) arguments[0]);
+                String sql = (String) arguments[0];
+                beforeStatement.accept(sql);
+                if (splitsReads
+                    && real.getAutoCommit()
+                    && !sql.matches("(?s).*(update|delete) .*")) {
+                  arguments[0] =
+                      sql.replaceFirst(
+                          "from selaras_outbox (o\\s)?",
+                          "from (select * from selaras_outbox where 1 = 0) o ");
+                }
               }
               try {
                 return method.invoke(real, arguments);

@@ -19,8 +19,9 @@ final class OutboxInstance implements AutoCloseable {
   final Selaras selaras;
   final Outbox outbox;
   final AtomicInteger sentMessages = new AtomicInteger();
+  final AtomicInteger sends = new AtomicInteger();
 
-  /** Gets the calls other than sends to a queue. */
+  /** Gets the calls other than sends to a queue and transactions. */
   volatile InterceptedTransport.Hook otherCalls = (call, passOn) -> passOn.get();
 
   volatile InterceptedTransport.Hook hook = (call, passOn) -> passOn.get();
@@ -34,10 +35,11 @@ final class OutboxInstance implements AutoCloseable {
             cluster,
             Options.defaults(),
             (call, passOn) -> {
-              if (call.route() != Route.PRODUCE) {
+              if (call.route() != Route.PRODUCE && call.route() != Route.TRANSACTION) {
                 return otherCalls.send(call, passOn);
               }
               InterceptedTransport.Hook current = hook;
+              sends.incrementAndGet();
               sentMessages.addAndGet(call.payload().messages().size());
               return current.send(call, passOn);
             });

@@ -8,7 +8,7 @@ import selaras.testing.neighbour.RealPostgres;
 
 /** The outbox on PostgreSQL. */
 @Tag("faults")
-final class OutboxOnPostgresIT extends OutboxCases {
+final class OutboxOnPostgresIT extends OutboxServerCases {
   @AutoClose private static RealPostgres server;
 
   @BeforeAll

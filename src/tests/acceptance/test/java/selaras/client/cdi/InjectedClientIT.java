@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -35,7 +37,12 @@ class InjectedClientIT {
   @BeforeAll
   static void start() throws IOException {
     cluster = ScriptedCluster.shared();
-    server = new SampleServer(cluster);
+    server =
+        new SampleServer(
+            "/bank/reports",
+            List.of("Accounts", "Bank", "Bank$Root", "Report", "Teller", "Teller$1"),
+            List.of(),
+            Map.of("SELARAS_NODES", cluster.addresses(), "SELARAS_CACHE_LOCAL_COPIES", "100"));
     bank = server.api();
     post("");
   }

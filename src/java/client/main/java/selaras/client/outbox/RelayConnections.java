@@ -1,0 +1,132 @@
+package selaras.client.outbox;
+
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Arrays;
+import java.util.List;
+import javax.sql.DataSource;
+
+/**
+ * The connections for the outbox's own statements. Callers that wait for a job may hold every
+ * connection of the application's pool, so these come from a copy of that pool where one can be
+ * made. Thread-safe.
+ */
+final class RelayConnections {
+  private static final System.Logger LOG = System.getLogger("selaras.client");
+
+  private final DataSource database;
+  private volatile DataSource chosen;
+  private volatile boolean isClosed;
+
+  /** A copy of the application's pool. */
+  interface OwnPool extends DataSource {
+    /** Returns false if a wrapper or a subclass may prepare the application's connections. */
+    boolean isExactCopy();
+
+    /** Returns whether the application has closed or replaced its pool. */
+    boolean isOutdated();
+
+    void close();
+  }
+
+  RelayConnections(DataSource database) {
+    this.database = database;
+  }
+
+  Connection borrow() throws SQLException {
+    DataSource source = chosen;
+    return (source == null || isOutdated(source) ? choose() : source).getConnection();
+  }
+
+  private static boolean isOutdated(DataSource source) {
+    return source instanceof OwnPool own && own.isOutdated();
+  }
+
+  private synchronized DataSource choose() throws SQLException {
+    if (chosen == null || isOutdated(chosen)) {
+      closeOwnPool();
+      chosen = null;
+      chosen = openOwnPool();
+      if (isClosed) {
+        closeOwnPool();
+      }
+    }
+    return chosen;
+  }
+
+  /** Returns the application's pool if it has no usable copy, and throws if neither works. */
+  private DataSource openOwnPool() throws SQLException {
+    OwnPool own = isClosed ? null : copy();
+    if (own == null) {
+      return database;
+    }
+    boolean isUsable = false;
+    try {
+      isUsable = (own.isExactCopy() && connects(own)) || reaches(own, locate(database));
+      return isUsable ? own : database;
+    } finally {
+      if (!isUsable) {
+        own.close();
+      }
+    }
+  }
+
+  private OwnPool copy() {
+    try {
+      return HikariSibling.of(database);
+    } catch (LinkageError withoutHikari) {
+      return null;
+    }
+  }
+
+  private static boolean connects(OwnPool own) {
+    try {
+      own.getConnection().close();
+      return true;
+    } catch (SQLException | RuntimeException e) {
+      return false;
+    }
+  }
+
+  private static boolean reaches(OwnPool own, List<String> expected) {
+    String problem;
+    try {
+      List<String> found = locate(own);
+      if (found.equals(expected)) {
+        return true;
+      }
+      problem = "they lead to " + found + " instead of " + expected;
+    } catch (SQLException | RuntimeException e) {
+      problem = e.toString();
+    }
+    LOG.log(
+        Level.WARNING,
+        "The outbox cannot use connections of its own, so do not hold a connection while you wait"
+            + " for one of its jobs: "
+            + problem);
+    return false;
+  }
+
+  /** Returns the catalog and the schema in which a pool finds the tables. */
+  private static List<String> locate(DataSource pool) throws SQLException {
+    try (Connection connection = pool.getConnection();
+        Statement statement = connection.createStatement()) {
+      SqlDialect.of(connection); // an unsupported database is the more useful error
+      statement.execute("select id from selaras_outbox_relay");
+      return Arrays.asList(connection.getCatalog(), connection.getSchema());
+    }
+  }
+
+  private void closeOwnPool() {
+    if (chosen instanceof OwnPool own) {
+      own.close();
+    }
+  }
+
+  void close() {
+    isClosed = true;
+    closeOwnPool();
+  }
+}

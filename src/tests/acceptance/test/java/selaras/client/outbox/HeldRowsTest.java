@@ -1,0 +1,77 @@
+package selaras.client.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import selaras.client.http.DelayedTasks;
+import selaras.client.outage.Declarations;
+
+/** Who may release a row whose writer has yet to make its declarations. */
+final class HeldRowsTest {
+  private final AtomicLong clock = new AtomicLong();
+  @AutoClose private final DelayedTasks tasks = new DelayedTasks(Optional.empty());
+
+  @AutoClose
+  private final SingleConnectionDataSource pool =
+      new SingleConnectionDataSource("jdbc:h2:mem:", true);
+
+  private final JdbcTemplate sql = new JdbcTemplate(pool);
+  private final Declarations ofWriter = new Declarations(tasks);
+  private final HeldRows writer = instance(ofWriter);
+  private final HeldRows older = instance(new Declarations(tasks));
+
+  @BeforeEach
+  void writeRow() {
+    new ResourceDatabasePopulator(new ClassPathResource("h2.sql", Outbox.class)).execute(pool);
+    ofWriter.begin((isTopic, name) -> true);
+    clock.addAndGet(TimeUnit.HOURS.toNanos(1));
+    sql.update(
+        "insert into selaras_outbox (destination, message_id, entry, refused, error)"
+            + " values ('topic:t', 'a', '{}', true, ?)",
+        writer.mark());
+  }
+
+  private HeldRows instance(Declarations declarations) {
+    return new HeldRows(new SqlStatements(pool), declarations, clock::get);
+  }
+
+  /** Lets the instances run for a minute. */
+  private boolean isHeldAfterRunning(HeldRows... instances) throws SQLException {
+    for (int second = 0; second < 60; second++) {
+      clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
+      sql.update("update selaras_outbox set created_at = created_at - interval '1' second");
+      for (HeldRows instance : instances) {
+        instance.review();
+      }
+    }
+    return sql.queryForObject("select refused from selaras_outbox", Boolean.class);
+  }
+
+  @Test
+  void livingWriter_keepsItsRowsFromEverybody() throws SQLException {
+    assertThat(isHeldAfterRunning(writer, older)).isTrue();
+    assertThat(isHeldAfterRunning(writer, older, instance(new Declarations(tasks)))).isTrue();
+  }
+
+  @Test
+  void deadWriter_leavesItsRowsToASuccessorThatHasDeclared() throws SQLException {
+    assertThat(isHeldAfterRunning(older)).isTrue();
+    Declarations declarations = new Declarations(tasks);
+    Declarations.Pending pending = declarations.begin((isTopic, name) -> name.equals("t"));
+    HeldRows successor = instance(declarations);
+    assertThat(isHeldAfterRunning(older, successor)).isTrue();
+
+    pending.end();
+    assertThat(isHeldAfterRunning(older, successor)).isFalse();
+  }
+}
