@@ -187,7 +187,6 @@ const OF_MESSAGES = { send, work };
 const OF_JOBS = { submit: send, results: (...given) => work(...given, RESULT), trip, last, joined, unjoined };
 
 const open = await { selaras: selarasQueues, bullmq: bullmqQueues }[system]();
-// The name determines the home node, so a new name would move the load to a node that has not warmed up.
 const newQueue = (keepsResults) => open(`speed-${process.pid}`, keepsResults);
 
 async function measure(load, [number, seconds]) {

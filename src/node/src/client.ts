@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { Cache, type FenceOption } from "./cache";
 import { Consumer } from "./consumer";
 import type { QueueDefinition, ScheduleDefinition } from "./definitions";
+import { Dispatcher, POLL_MAX } from "./dispatcher";
 import { type JobFilter, listJobs, rerunAll, type RerunSummary } from "./history";
 import { Job, type JobName, Jobs, type JobStatus, pathOf } from "./jobs";
 import {
@@ -33,19 +34,22 @@ import {
 import { type ScheduleStatus, scheduleStatusOf } from "./schedules";
 import { type Endpoint, Node } from "./node";
 import { Pending } from "./pending";
+import { Pool, type PoolOptions, type PoolWorkerOptions } from "./pool";
+import { Channels } from "./receiver";
 import { Sender } from "./sender";
 import { Setups } from "./setups";
 import { now } from "./time";
 import { type TokenSource, Transport } from "./transport";
-import { apiNames, checkOptions, type Logger, millis, processName, segment } from "./values";
+import { apiNames, checkOptions, type Logger, millis, processName, segment, wholeNumber } from "./values";
 import {
   type BatchHandler,
   type BatchWorkerOptions,
   graceOf,
-  POLL_MAX,
+  handlerOfOne,
   type StopOptions,
-  type Work,
+  type Handling,
   Worker,
+  WORKER_OPTIONS,
   type WorkerOptions,
 } from "./worker";
 
@@ -53,7 +57,6 @@ const LOCAL_NODES = "localhost:8001,localhost:8002,localhost:8003";
 const STOP_SIGNALS = ["SIGTERM", "SIGINT"];
 /** A send can take one timeout in line, one in a shared call, and part of one alone. */
 const DRAIN_TIMEOUTS = 3;
-const WORKER_OPTIONS = ["concurrency", "leaseMs", "selector", "timeLimitMs"] as const;
 
 export interface ClientOptions {
   /** The addresses of the nodes; by default SELARAS_NODES. */
@@ -86,6 +89,7 @@ export type LockedWork<T> = (lock: Lock) => T | PromiseLike<T>;
 export class Selaras {
   readonly cache: Cache;
   readonly #transport: Transport;
+  readonly #channels: Channels;
   readonly #sender: Sender;
   readonly #jobs: Jobs;
   readonly #setups: Setups;
@@ -103,6 +107,7 @@ export class Selaras {
     const nodes = standIn ? [standIn] : nodesOf(options);
     const timeoutMs = millis("timeoutMs", options.timeoutMs ?? 10_000, 1);
     this.#transport = new Transport(nodes, tokenOf(options.token), timeoutMs, options.logger ?? console);
+    this.#channels = new Channels(this.#transport);
     this.#sender = new Sender(this.#transport);
     this.#jobs = new Jobs(this.#transport, this.#sender);
     this.#name = processName(options.name);
@@ -284,9 +289,7 @@ export class Selaras {
     options: WorkerOptions = {},
   ): Worker<T> {
     checkOptions(options, ...WORKER_OPTIONS);
-    if (typeof handler !== "function") throw new TypeError("the handler must be a function");
-    const first: BatchHandler = (messages) => handler(messages[0] as BatchMessage<T> & ResumableMessage<T>);
-    return this.#startWorker(queue, { handler: first, size: 1, takesLists: false }, options);
+    return this.#startAlone(queue, { handler: handlerOfOne(handler), size: 1, takesLists: false }, options);
   }
 
   /** Starts a worker whose handler gets a list of the messages that are ready. It does not wait for a list to fill. */
@@ -297,23 +300,31 @@ export class Selaras {
   ): Worker<T> {
     checkOptions(options, "size", ...WORKER_OPTIONS);
     if (typeof handler !== "function") throw new TypeError("the handler must be a function");
-    const { size = 10 } = options;
-    if (!Number.isInteger(size) || size < 1 || size > POLL_MAX)
-      throw new RangeError(`size must be from 1 to ${POLL_MAX}`);
-    return this.#startWorker(queue, { handler: handler as BatchHandler, size, takesLists: true }, options);
+    const size = wholeNumber("size", options.size ?? 10, 1, POLL_MAX);
+    return this.#startAlone(queue, { handler: handler as BatchHandler, size, takesLists: true }, options);
   }
 
-  #startWorker<T>(
-    queue: string,
-    work: Pick<Work, "handler" | "size" | "takesLists">,
-    options: WorkerOptions,
-  ): Worker<T> {
-    const concurrency = options.concurrency ?? 1;
-    if (!Number.isInteger(concurrency) || concurrency < 1) throw new RangeError("concurrency must be at least 1");
+  /** Returns a pool, whose workers share one limit. Makes no call. */
+  pool(options: PoolOptions): Pool {
+    checkOptions(options, "concurrency");
+    const dispatcher = new Dispatcher(this.#channels, wholeNumber("concurrency", options.concurrency, 1));
+    return new Pool(dispatcher, (...all) => this.#startWorker(...all));
+  }
+
+  /** A plain worker is a pool of one queue. */
+  #startAlone<T>(queue: string, work: Omit<Handling, "isPooled">, options: WorkerOptions): Worker<T> {
+    const concurrency = wholeNumber("concurrency", options.concurrency ?? 1, 1);
+    const dispatcher = new Dispatcher(this.#channels, concurrency, work.size);
+    return this.#startWorker(dispatcher, queue, { ...work, isPooled: false }, options);
+  }
+
+  #startWorker<T>(dispatcher: Dispatcher, queue: string, work: Handling, options: PoolWorkerOptions): Worker<T> {
+    const { selector, priority, weight } = options;
     const timeLimitMs = millis("timeLimitMs", options.timeLimitMs ?? Infinity, 1);
     const leaseMs = millis("leaseMs", options.leaseMs ?? 30_000, LEASE_MIN_MS);
-    const consumer = new Consumer(this.#transport, queue, this.#name, leaseMs, options.selector);
-    const worker = new Worker<T>(consumer, { ...work, concurrency, timeLimitMs });
+    const terms = { queue, leaseMs, selector, priority, weight };
+    const consumer = new Consumer(this.#transport, dispatcher, this.#name, terms);
+    const worker = new Worker<T>(consumer, { ...work, concurrency: options.concurrency ?? 1, timeLimitMs });
     this.#workers.add(worker);
     void worker.ended.then(() => {
       if (!worker.failure) this.#workers.delete(worker);
@@ -367,9 +378,9 @@ export class Selaras {
 
 function nodesOf(options: ClientOptions): Node[] {
   const given = options.nodes ?? (process.env.SELARAS_NODES || LOCAL_NODES);
-  const addresses = (typeof given === "string" ? given.split(",") : given).map((node) => node.trim());
+  const addresses = (typeof given === "string" ? given.split(",") : given).map((it) => it.trim()).filter(Boolean);
   const authority = authorityOf(options.authority ?? process.env.SELARAS_AUTHORITY);
-  return addresses.filter(Boolean).map((address) => new Node(address, authority));
+  return addresses.map((address) => new Node(address, authority, addresses.length === 1));
 }
 
 function tokenOf(token: ClientOptions["token"]): TokenSource {

@@ -1,10 +1,11 @@
 import { randomUUID } from "node:crypto";
 import { setMaxListeners } from "node:events";
-import { performance } from "node:perf_hooks";
+import type { Dispatcher } from "./dispatcher";
 import { CancelRequestedError, isRefusal, SelarasError, UnavailableError } from "./errors";
 import { type Nack, stackTraceOf } from "./failures";
+import { type Consumed, type Polled, Sending, type Source } from "./grant";
 import { Taken } from "./handling";
-import { stringify } from "./json";
+import { stringify, withMembers } from "./json";
 import { Lease } from "./lease";
 import type { Delivery } from "./messages";
 import { Checkpoints, Progress } from "./progress";
@@ -16,22 +17,16 @@ import { query, segment } from "./values";
 
 const POLL_MS = 5000;
 const SHORT_CALL_MS = 2000;
-/** A poll that brings this many messages shows a backlog, where throughput counts for more than latency. */
-const BULK_MESSAGES = 10;
 /** So often the lease of a job is extended, which reports its progress and tells of a cancellation. */
 const JOB_BEAT_MS = 1000;
 const UNCONFIRMED = "is unconfirmed, but an earlier attempt has probably succeeded";
 
-export interface Polled extends Partial<Delivery> {
-  messages?: Delivery[];
-  heartbeat_ms?: number;
-  active?: boolean;
-  standby?: string;
-  time_limit_ms?: number;
-  /** When the poll was sent. */
-  sent: number;
-  /** The earliest time at which the response can have arrived. A blocked event loop reads it late. */
-  arrived: number;
+export interface Terms {
+  readonly queue: string;
+  readonly leaseMs: number;
+  readonly selector?: string;
+  readonly priority?: number;
+  readonly weight?: number;
 }
 
 type Body = object | string;
@@ -48,7 +43,13 @@ interface Extension {
 }
 
 /** The calls of one consumer of a queue. */
-export class Consumer {
+export class Consumer implements Source {
+  readonly queue: string;
+  readonly priority: number;
+  readonly weight: number;
+  readonly entry: object;
+  private readonly leaseMs: number;
+  private readonly selector?: string;
   private readonly segment: string;
   private readonly name: string;
   private readonly abandoning = new AbortController();
@@ -58,26 +59,21 @@ export class Consumer {
   private readonly restarts: SharedCalls<string>;
   /** The nacks under way, by their fields as JSON. */
   private readonly nacks = new Map<string, SharedCalls<string>>();
-  /** The receipts whose acknowledgements have not left the program yet. */
-  private readonly unwritten = new Set<string>();
-  private writing?: Promise<void>;
-  private endWriting = () => {};
   private unanswered?: string;
   private withdrawn?: string;
   private isStopping = false;
-  /** The queue, unless it has a backlog. Workers then use HTTP instead of the link to its home node. */
-  private homeQueue?: string;
 
   constructor(
     readonly transport: Transport,
-    readonly queue: string,
+    readonly dispatcher: Dispatcher,
     private readonly worker: string,
-    private readonly leaseMs: number,
-    private readonly selector: string | undefined,
+    { queue, leaseMs, selector, priority, weight }: Terms,
   ) {
+    [this.queue, this.leaseMs, this.selector] = [queue, leaseMs, selector];
+    [this.priority, this.weight] = [priority ?? 0, weight ?? 1];
     this.segment = segment(queue);
-    this.homeQueue = queue;
     this.name = `${worker}#${randomUUID()}`;
+    this.entry = { queue, priority, weight, visibility_ms: leaseMs, selector, consumer: this.name };
     setMaxListeners(0, this.abandoned);
     this.acks = new SharedCalls<Ack>(transport, {
       alone: (ack) => this.ackAlone(ack),
@@ -109,31 +105,30 @@ export class Consumer {
     this.abandoning.abort();
   }
 
-  /** Asks one node for messages. Before that, it gives back those of a poll whose response was lost. */
-  async poll(max: number, signal: AbortSignal): Promise<Polled> {
-    await this.withdraw(this.transport.timeoutMs, signal);
-    const waitMs = Math.ceil(Math.min(POLL_MS, this.leaseMs / 3));
-    const id = (this.unanswered = randomUUID());
+  async poll(id: string, max: number, waits: boolean, signal: AbortSignal): Promise<Polled> {
+    const waitMs = waits ? Math.ceil(Math.min(POLL_MS, this.leaseMs / 3)) : 0;
     const parameters = query({ max, wait_ms: waitMs, visibility_ms: this.leaseMs, poll_id: id, consumer: this.name });
     const call = this.call("consume", { selector: this.selector }, POLL_MS, signal);
-    if (this.homeQueue) this.acks.hurry(); // they can share the round trip of this poll
-    const [sent, load] = [now(), performance.eventLoopUtilization()];
-    try {
-      const [path, queue] = [`${call.path}?${parameters}`, this.homeQueue];
-      const poll = Object.assign(call, { path, queue, waitMs, once: true, isPoll: true });
-      const answer = await this.transport.send<Partial<Polled>>(poll);
-      this.homeQueue = (answer.messages?.length ?? 0) < BULK_MESSAGES ? this.queue : undefined;
-      this.unanswered = undefined;
-      return Object.assign(answer, { sent, arrived: now() - performance.eventLoopUtilization(load).active });
-    } catch (failure) {
-      if (failure instanceof SelarasError && !failure.mayHaveBeenApplied) this.unanswered = undefined;
-      throw failure;
-    }
+    const sending = new Sending();
+    const poll = Object.assign(call, { path: `${call.path}?${parameters}`, waitMs, once: true, isPoll: true });
+    return sending.stamp(await this.transport.send<Consumed>(poll));
+  }
+
+  noteLost(pollId: string): void {
+    this.unanswered = pollId;
+  }
+
+  /** Gives back the messages of a lost grant, without using up an attempt. */
+  async withdraw(timeoutMs: number, signal?: AbortSignal): Promise<void> {
+    if (!this.unanswered) return;
+    this.withdrawn = this.unanswered;
+    await this.transport.send(this.call("nack", { poll_id: this.unanswered, consumer: this.name }, timeoutMs, signal));
+    this.unanswered = undefined;
   }
 
   take(delivery: Delivery, sent: number): Taken {
     const { receipt, message_id: id, job_id: jobId } = delivery;
-    const what = `the message ${id} of "${this.queue}"`;
+    const what = `the lease of the message ${id} of "${this.queue}"`;
     const extend = (timeoutMs: number) => this.extensions.send({ receipt, timeoutMs });
     if (jobId === undefined) {
       return new Taken(
@@ -168,7 +163,7 @@ export class Consumer {
   async ack(taken: Taken, isOfBacklog: boolean, stopping: AbortSignal): Promise<boolean> {
     const { receipt, key, deliveries, job_id: jobId } = taken.delivery;
     const { result } = taken;
-    this.unwritten.add(receipt);
+    this.dispatcher.acks.add(receipt, this.acks);
     if (taken.progress?.hasNews) await this.reportLast(taken, stopping);
     // The next message may wait for one with a key or a repeated one, and whoever has submitted a job for that.
     const mayGather = key === undefined && deliveries === 1 && (jobId === undefined || isOfBacklog);
@@ -176,7 +171,7 @@ export class Consumer {
       const isLarge = result !== undefined && Buffer.byteLength(result) > SHARED_MAX_BYTES;
       const ack = { receipt, result };
       const sent = isLarge ? this.transport.send(this.ackAlone(ack)) : this.acks.send(ack, mayGather);
-      if (this.writing) this.acks.hurry();
+      if (this.dispatcher.acks.areAwaited) this.acks.hurry();
       if (result === undefined) return sent;
       return sent.catch((failure: unknown) => {
         if (!isRefusal(failure, 400, 413)) throw failure;
@@ -184,15 +179,8 @@ export class Consumer {
       });
     };
     const isConfirmed = await this.settle("ack", send, stopping);
-    this.noteWritten([receipt]);
+    this.dispatcher.acks.remove([receipt]);
     return isConfirmed && !taken.failed;
-  }
-
-  /** Sends the waiting acknowledgements, and waits until each is written or given up, but not for their answers. */
-  writeAcks(): Promise<void> | undefined {
-    if (!this.unwritten.size) return undefined;
-    this.acks.hurry();
-    return (this.writing ??= new Promise((resolve) => (this.endWriting = resolve)));
   }
 
   async nack(taken: Taken, nack: Nack, stopping: AbortSignal): Promise<void> {
@@ -218,6 +206,12 @@ export class Consumer {
   async endPolls(): Promise<void> {
     this.isStopping = true;
     await this.withdraw(SHORT_CALL_MS).catch(() => {});
+  }
+
+  /** For a result that comes after its worker has left, since the withdrawal may have overtaken the leases. */
+  async withdrawAgain(): Promise<void> {
+    this.unanswered ??= this.withdrawn;
+    await this.endPolls();
   }
 
   /** Lets another consumer be the single active one, even if the last poll arrives after this call. */
@@ -248,8 +242,7 @@ export class Consumer {
   /** Returns the calls that messages share if they fail alike, as when a database is down. */
   private nacksWith(fields: object): SharedCalls<string> {
     const key = stringify(fields);
-    const nack = (which: object) =>
-      Object.assign(this.settlement("nack", { ...which, ...fields }), { queue: this.homeQueue });
+    const nack = (which: object) => this.settlement("nack", { ...which, ...fields });
     const calls =
       this.nacks.get(key) ??
       new SharedCalls<string>(this.transport, {
@@ -266,15 +259,10 @@ export class Consumer {
   }
 
   private ackOf(body: Body, receipts: string[]): Call {
-    const onWritten = () => this.noteWritten(receipts);
-    return Object.assign(this.settlement("ack", body), { queue: this.homeQueue, onWritten });
-  }
-
-  private noteWritten(receipts: string[]): void {
-    for (const receipt of receipts) this.unwritten.delete(receipt);
-    if (this.unwritten.size) return;
-    this.writing = undefined;
-    this.endWriting();
+    const onWritten = () => this.dispatcher.acks.remove(receipts);
+    const credit = this.dispatcher.credit();
+    const whole = credit ? withMembers(typeof body === "string" ? body : stringify(body), credit) : body;
+    return Object.assign(this.settlement("ack", whole), { onWritten });
   }
 
   /** Goes on through an outage, since a receipt outlasts its lease. */
@@ -301,13 +289,6 @@ export class Consumer {
       isRepeatable: false,
       persists,
     });
-  }
-
-  private async withdraw(timeoutMs: number, signal?: AbortSignal): Promise<void> {
-    if (!this.unanswered) return;
-    this.withdrawn = this.unanswered;
-    await this.transport.send(this.call("nack", { poll_id: this.unanswered, consumer: this.name }, timeoutMs, signal));
-    this.unanswered = undefined;
   }
 
   private call(verb: string, body: Body, timeoutMs: number, signal?: AbortSignal): Call {

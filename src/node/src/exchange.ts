@@ -1,4 +1,3 @@
-import type { Connection } from "./connection";
 import type { RawResponse } from "./response";
 
 export interface Request {
@@ -6,20 +5,33 @@ export interface Request {
   readonly path: string;
   readonly body?: string;
   readonly token?: string;
-  /** Whether the call may wait so long that the node is probed meanwhile. */
-  readonly waits?: boolean;
+  /** For how long the call may wait at the node. */
+  readonly waitMs?: number;
+  /** Whether it passes the requests that wait for a connection. */
+  readonly isUrgent?: boolean;
+  /** Whether no call waits for it, so that it must not keep the process alive. */
+  readonly isBackground?: boolean;
   readonly onWritten?: () => void;
-  /** Whether to send it over the link, which has to take it. */
-  readonly isLinked?: boolean;
   readonly isPoll?: boolean;
-  /** When the whole call ends. Until then, an attempt may take twice its time if the node is only busy. */
-  readonly end?: number;
 }
 
-/** A request that has been sent. */
+/** A request that is on its way. */
 export interface Exchange {
   readonly response: Promise<RawResponse>;
-  /** Its HTTP connection, which can be reused after the response. */
-  readonly connection?: Connection;
   readonly fail: (why: string) => void;
+}
+
+/** Where a slow attempt is: waiting for a connection, or for its response on one. */
+export type Stage = "unsent" | "link" | "http";
+
+/** Decides for how long an attempt waits. */
+export interface Patience {
+  /** Returns the time for a connection, or once it is sent, for the response. */
+  first(isSent: boolean): number;
+  /** Is asked when the time is over. Returns how much longer to wait, or 0 to give up. */
+  more(stage: Stage): number;
+}
+
+export function patienceOf(ms: number): Patience {
+  return { first: () => ms, more: () => 0 };
 }

@@ -4,6 +4,7 @@ import { CancelRequestedError, QueueFullError, Reject, Retry, SelarasError, Unav
 
 const TEXT_MAX_CHARS = 1000;
 const CAUSES_MAX = 6;
+const SEARCHED_MAX = 1000;
 const TRACE_MAX_CHARS = 4000;
 const TRACE_HEAD_MAX_CHARS = 300;
 
@@ -18,8 +19,9 @@ export interface Nack {
 
 export function nackOf(failure: unknown, isAborted: boolean): Nack {
   const error = textOf(failure);
-  if (failure instanceof Reject) return { error, dead: true };
-  if (failure instanceof Retry) return { error, delay_ms: failure.delayMs };
+  const request = requestIn(failure);
+  if (request instanceof Reject) return { error, dead: true };
+  if (request instanceof Retry) return { error, delay_ms: request.delayMs };
   // A stop, a failure of the cluster or the cancellation of another job in a list is not the fault of the message.
   // A batch that is partly stored is not excused, since each delivery would store that part again.
   const isExcused = [UnavailableError, QueueFullError, CancelRequestedError].some(
@@ -33,6 +35,15 @@ export function overdue({ error = "", ...nack }: Nack, cause: string): Nack {
   return { ...nack, excused: undefined, error: error.includes(cause) ? error : textOf(`${cause}: ${error}`) };
 }
 
+/** Returns the outermost Reject or Retry, even if a library has wrapped it. */
+function requestIn(failure: unknown): unknown {
+  try {
+    return withCauses(failure, SEARCHED_MAX).find((it) => it instanceof Reject || it instanceof Retry);
+  } catch {
+    return undefined; // a getter has thrown
+  }
+}
+
 /** The functions of Node.js wrap the reason of a signal in an AbortError. */
 function causeOf(failure: unknown): unknown {
   return failure instanceof SelarasError ? failure : isError(failure) && failure.cause;
@@ -40,8 +51,9 @@ function causeOf(failure: unknown): unknown {
 
 /** Returns what the log says of the message. */
 export function describeFailure(failure: unknown): string {
-  if (failure instanceof Reject) return `becomes a dead letter: ${textOf(failure)}`;
-  if (failure instanceof Retry) return `is to come again in ${failure.delayMs} ms: ${textOf(failure)}`;
+  const request = requestIn(failure);
+  if (request instanceof Reject) return `becomes a dead letter: ${textOf(failure)}`;
+  if (request instanceof Retry) return `is to come again in ${request.delayMs} ms: ${textOf(failure)}`;
   if (causeOf(failure) instanceof CancelRequestedError) return `is given up: ${textOf(causeOf(failure))}`;
   return `has failed: ${safely(() => inspect(failure))}`;
 }
@@ -71,15 +83,15 @@ function stackOf(failure: unknown): string {
   return [lineOf(failure).slice(0, TRACE_HEAD_MAX_CHARS), ...frames].join("\n");
 }
 
-function withCauses(failure: unknown): unknown[] {
+function withCauses(failure: unknown, max = CAUSES_MAX): unknown[] {
   const all = new Set([failure]);
   for (const it of all) {
-    if (!isError(it) || all.size >= CAUSES_MAX) continue;
+    if (!isError(it) || all.size >= max) continue;
     const { errors } = it as { errors?: unknown };
     if (it.cause !== undefined) all.add(it.cause);
-    if (Array.isArray(errors)) errors.slice(0, CAUSES_MAX).forEach((inner) => all.add(inner));
+    if (Array.isArray(errors)) errors.slice(0, max).forEach((inner) => all.add(inner));
   }
-  return [...all].slice(0, CAUSES_MAX);
+  return [...all].slice(0, max);
 }
 
 function lineOf(failure: unknown): string {

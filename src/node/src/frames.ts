@@ -3,7 +3,7 @@ import type { RawResponse } from "./response";
 
 export const LINK_PROTOCOL = "selaras.json.v1";
 
-const [WELCOME, ASK, CANCEL, REPLY, PART, LAST_PART] = [1, 2, 3, 5, 6, 7];
+const [WELCOME, ASK, CANCEL, REPLY, PART, LAST_PART, END_OF_WAIT, NOTE] = [1, 2, 3, 5, 6, 7, 8, 9];
 const HEAD_BYTES = 5;
 /** The list of contents, the credit and the features, which are all zero. */
 const ASK_TAIL_BYTES = 12;
@@ -15,26 +15,34 @@ export interface Reply extends RawResponse {
   readonly isLeaving: boolean;
 }
 
+export interface Note {
+  readonly id: number;
+  readonly note: string;
+}
+
+export interface Welcome {
+  readonly operations: string[];
+}
+
+export type Frame = Reply | Note | Welcome;
+
 export function askFrame(id: number, ...fields: [method: string, path: string, authorization: string, body: string]) {
-  const size = fields.reduce((sum, it) => sum + 4 + Buffer.byteLength(it), HEAD_BYTES + ASK_TAIL_BYTES);
-  const frame = newFrame(ASK, id, size);
-  let at = HEAD_BYTES;
+  return frameOf(ASK, id, fields, ASK_TAIL_BYTES);
+}
+
+export const noteFrame = (id: number, json: string) => frameOf(NOTE, id, [json]);
+export const cancelFrame = (id: number) => frameOf(CANCEL, id, []);
+export const endOfWaitFrame = (id: number) => frameOf(END_OF_WAIT, id, []);
+
+function frameOf(type: number, id: number, fields: string[], tailBytes = 0): Buffer {
+  const frame = Buffer.allocUnsafe(fields.reduce((sum, it) => sum + 4 + Buffer.byteLength(it), HEAD_BYTES + tailBytes));
+  frame[0] = type;
+  let at = frame.writeInt32BE(id, 1);
   for (const field of fields) {
     const length = frame.write(field, at + 4);
     at = frame.writeUInt32BE(length, at) + length;
   }
   return frame.fill(0, at);
-}
-
-export function cancelFrame(id: number): Buffer {
-  return newFrame(CANCEL, id, HEAD_BYTES);
-}
-
-function newFrame(type: number, id: number, size: number): Buffer {
-  const frame = Buffer.allocUnsafe(size);
-  frame[0] = type;
-  frame.writeInt32BE(id, 1);
-  return frame;
 }
 
 /** Decodes the frames from a node, and reassembles those that arrive in parts. Throws if one is malformed. */
@@ -43,7 +51,7 @@ export class FrameReader {
   private pendingBytes = 0;
 
   /** Returns nothing if more parts follow. */
-  read(frame: Buffer): Reply | "welcome" | undefined {
+  read(frame: Buffer): Frame | undefined {
     if (frame[0] !== PART && frame[0] !== LAST_PART) return decode(frame);
     const id = frame.readInt32BE(1);
     const parts = this.parts.get(id) ?? [];
@@ -59,9 +67,7 @@ export class FrameReader {
   }
 }
 
-function decode(frame: Buffer): Reply | "welcome" {
-  if (frame[0] === WELCOME) return "welcome";
-  if (frame[0] !== REPLY) throw new Error(`a link frame has the unexpected type ${frame[0]}`);
+function decode(frame: Buffer): Frame {
   let at = 1;
   const number = () => frame.readInt32BE((at += 4) - 4);
   const text = () => {
@@ -69,8 +75,12 @@ function decode(frame: Buffer): Reply | "welcome" {
     if (length < 0 || at + length > frame.length) throw new Error("a link frame is shorter than its fields");
     return frame.toString("utf8", at, (at += length));
   };
+  const id = number();
+  if (frame[0] === NOTE) return { id, note: text() };
+  if (frame[0] === WELCOME) return { operations: Array.from({ length: Math.min(number(), frame.length) }, text) };
+  if (frame[0] !== REPLY) throw new Error(`a link frame has the unexpected type ${frame[0]}`);
   return {
-    id: number(),
+    id,
     status: number(),
     retryAfterSeconds: Number(text()) || 0,
     isLeaving: !!number(),

@@ -35,6 +35,7 @@ export type {
   PropertyValue,
   ResumableMessage,
 } from "./messages";
+export type { Pool, PoolOptions, PoolWorkerOptions } from "./pool";
 export type { ScheduledJob, ScheduleStatus } from "./schedules";
 export type { Fence, Logger } from "./values";
 export type {

@@ -242,7 +242,6 @@ export class Jobs {
           once: waitMs > 0,
           isUrgent: true,
           signal,
-          queue: job.queue,
         }),
       );
     } catch (failure) {

@@ -85,7 +85,7 @@ export class Lease {
   }
 
   isHeld(): boolean {
-    if (!this.isOver && this.leftMs() <= 0) this.lose("its lease has ended without a renewal");
+    if (!this.isOver && this.leftMs() <= 0) this.lose("it was not renewed in time");
     return !this.isOver;
   }
 

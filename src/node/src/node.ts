@@ -1,30 +1,33 @@
 import { createSecureContext } from "node:tls";
-import { RoleReader } from "./background";
-import { RepeatBudget } from "./budget";
-import { type Address, Connection, NoResponse, TIMED_OUT } from "./connection";
+import { NoResponse, SILENT, TIMED_OUT } from "./connection";
+import { Connections } from "./connections";
 import { type Problem, UnavailableError } from "./errors";
-import type { Exchange, Request } from "./exchange";
-import { LINK_PROTOCOL } from "./frames";
+import { type Patience, patienceOf, type Request, type Stage } from "./exchange";
 import { parse } from "./json";
+import { isSmall, type Link } from "./link";
 import { LinkOpener } from "./link-opener";
 import type { RawResponse } from "./response";
 import { after, now, onAbort } from "./time";
 import { clearInterval, clearTimeout, setImmediate, setInterval } from "./timers";
 
-const COMMON_HEADERS = "User-Agent: selaras-node\r\nContent-Type: application/json\r\n";
-const IDLE_MAX = 64;
+const ROLE_MS = 2000;
+/** The node of a longer wait over HTTP is probed meanwhile. */
+const UNWATCHED_WAIT_MS = 5000;
 const PROBE_MS = 3000;
-const BUSY_MS = 1000;
-const NEEDS_REDIS = /^\/(queue\/(produce|ack|nack)|topic\/publish)\//;
 /** The status with which a link returns a request that it has not executed. */
-const DECLINED = 0;
+export const DECLINED = 0;
 
 export interface Response {
   readonly status: number;
   /** A problem only if the status is 300 or more. */
   readonly body: Problem;
   readonly retryAfterMs: number;
-  readonly offersLink?: boolean;
+}
+
+/** What a node says about itself. Older nodes have neither field. */
+export interface RoleReport {
+  readonly master_epoch?: number;
+  readonly cpu_percent?: number;
 }
 
 /** Returns whether a call has failed at the certificate of a node. */
@@ -33,24 +36,19 @@ export function isUntrusted(failure: unknown): failure is UnavailableError {
 }
 
 /** What answers the attempts of calls. */
-export type Endpoint = Pick<Node, "address" | "ask" | "closeIdle"> & Partial<Pick<Node, "links" | "role">>;
+export type Endpoint = Pick<Node, "address" | "ask" | "closeIdle"> & Partial<Pick<Node, "link" | "role">>;
 
 /** One node of the cluster, and the connections to it. */
 export class Node {
   readonly address: string;
-  readonly links: LinkOpener;
-  readonly role: RoleReader;
-  private readonly target: Address;
-  private readonly hostHeader: string;
-  private readonly basePath: string;
-  private readonly idle: Connection[] = [];
+  private readonly links: LinkOpener;
+  private readonly connections: Connections;
   private heard = -Infinity;
-  private stored = -Infinity;
-  private readonly repeats = new RepeatBudget();
   private probe?: { readonly isAnswered: Promise<boolean>; readonly ending: AbortController };
   private openWaits = 0;
 
-  constructor(address: string, authority: string | Uint8Array | undefined) {
+  /** @param isOnly whether the client has no other address */
+  constructor(address: string, authority: string | Uint8Array | undefined, isOnly: boolean) {
     const full = address.includes("://") ? address : `http://${address}${/:\d+(\/|$)/.test(address) ? "" : ":8001"}`;
     const url = URL.canParse(full) ? new URL(full) : undefined;
     if (!url || !["http:", "https:"].includes(url.protocol) || url.username || url.password || url.search) {
@@ -58,74 +56,93 @@ export class Node {
     }
     const hasTls = url.protocol === "https:";
     this.address = url.origin;
-    this.hostHeader = url.host;
-    this.basePath = url.pathname.replace(/\/+$/, "");
-    this.target = {
+    const target = {
       host: url.hostname.replace(/^\[|\]$/g, ""),
       port: Number(url.port || (hasTls ? 443 : 80)),
+      hostHeader: url.host,
+      basePath: url.pathname.replace(/\/+$/, ""),
       secureContext: hasTls ? createSecureContext({ ca: authority && Buffer.from(authority) }) : undefined,
     };
-    this.links = new LinkOpener(this.target, this.basePath);
-    this.role = new RoleReader(this.target, this.basePath);
+    this.connections = new Connections(target, () => this.links.link !== undefined);
+    this.links = new LinkOpener(this.connections, isOnly);
   }
 
   /** Makes one attempt of a call. Throws NoResponse unless the node itself has answered. */
-  async ask(request: Request, timeoutMs: number, signal?: AbortSignal): Promise<Response> {
-    const end = now() + timeoutMs;
-    const { status, text, retryAfterSeconds, link } = await this.exchange(request, timeoutMs, signal);
-    // After a 401, a gateway may add a newer token than it did to the handshake.
-    const needsHttp = request.isLinked && (status === DECLINED || status === 401);
-    if (needsHttp) return this.ask({ ...request, isLinked: false }, end - now(), signal);
-    let body: unknown;
-    try {
-      body = parse(text);
-    } catch {
-      // the page of a proxy
+  async ask(request: Request, patience: Patience, signal?: AbortSignal): Promise<Response> {
+    checkHead(request);
+    const opens = !request.isBackground && isSmall(request);
+    const open = this.links.link ?? (opens ? await this.link(request.token, patience, signal) : undefined);
+    const link = open?.takes(request) ? open : undefined;
+    let raw = await this.exchange(request, link, patience, signal);
+    if (link && (raw.status === DECLINED || raw.status === 401)) {
+      const wasUnauthorized = raw.status === 401;
+      raw = await this.exchange(request, undefined, patience, signal);
+      // A gateway adds a newer token than it did to the handshake.
+      if (wasUnauthorized && raw.status !== 401) link.retire();
     }
-    if (typeof body !== "object" || body === null || (status >= 300 && !("title" in body))) {
-      throw new NoResponse(`status ${status}, but not from Selaras`, true);
-    }
-    if (status < 300 && NEEDS_REDIS.test(request.path)) this.stored = now();
-    return {
-      status,
-      body: body as Problem,
-      retryAfterMs: 1000 * retryAfterSeconds,
-      offersLink: link === LINK_PROTOCOL,
-    };
+    return responseOf(raw);
+  }
+
+  /** Waits for the link to open. Returns nothing if calls have to use HTTP. */
+  link(token: string | undefined, patience: Patience, signal?: AbortSignal): Promise<Link | undefined> {
+    checkToken(token);
+    return this.links.get(token, patience, signal);
+  }
+
+  /** Returns an empty report after any failure. */
+  async role(token: string | undefined): Promise<RoleReport> {
+    const request = { method: "GET", path: "/role", token, isUrgent: true, isBackground: true };
+    return this.ask(request, patienceOf(ROLE_MS)).then(
+      (it) => it.body as RoleReport,
+      () => ({}),
+    );
   }
 
   closeIdle(): void {
-    for (const connection of this.idle.splice(0)) connection.fail("closed");
+    this.links.close();
+    this.connections.closeIdle();
   }
 
-  private async exchange(request: Request, timeoutMs: number, signal?: AbortSignal): Promise<RawResponse> {
+  private async exchange(
+    request: Request,
+    link: Link | undefined,
+    patience: Patience,
+    signal?: AbortSignal,
+  ): Promise<RawResponse> {
     signal?.throwIfAborted();
-    checkHead(request);
-    const link = request.isLinked ? this.links.link : undefined;
-    const exchange = link ? link.exchange(request) : this.overHttp(request);
     let isOpen = true;
+    let limit: NodeJS.Timeout | undefined;
     const fail = (why: string) => isOpen && exchange.fail(why);
-    const expire = () => {
-      const spareMs = Math.min(timeoutMs, (request.end ?? -Infinity) - now());
-      if (isOpen && spareMs > 0 && this.isWorthWaiting(request))
-        limit = after(spareMs, () => setImmediate(fail, TIMED_OUT));
-      else fail(TIMED_OUT);
+    const limitTo = (ms: number, stage: Stage) => {
+      const expire = () => {
+        if (!isOpen || limit !== timer) return;
+        const moreMs = patience.more(stage);
+        if (moreMs > 0) limitTo(moreMs, stage);
+        else fail(TIMED_OUT);
+      };
+      clearTimeout(limit);
+      // After a blocked event loop, timers run before the sockets are read. So let these have their turn first.
+      const timer = (limit = after(ms, () => setImmediate(expire)));
+      if (request.isBackground) timer.unref();
     };
-    // After a blocked event loop, timers run before the sockets are read. So let these have their turn first.
-    let limit = after(timeoutMs, () => setImmediate(expire));
-    const watch = async () => (await this.isAlive()) || fail("the node has fallen silent");
-    const watching = request.waits ? setInterval(() => void watch(), PROBE_MS) : undefined;
+    const start = () => limitTo(patience.first(true), link ? "link" : "http");
+    const exchange = link ? link.exchange(request) : this.connections.exchange(request, start);
+    if (link) start();
+    else if (!limit) limitTo(patience.first(false), "unsent");
+    const watch = async () => (await this.isAlive()) || fail(SILENT);
+    const isWatched = !link && (request.waitMs ?? 0) > UNWATCHED_WAIT_MS;
+    const watching = isWatched ? setInterval(() => void watch(), PROBE_MS) : undefined;
     if (watching) this.openWaits++;
     const forget = onAbort(signal, () => fail("aborted"));
     try {
       const response = await exchange.response;
       this.heard = now();
-      if (exchange.connection && this.idle.push(exchange.connection) > IDLE_MAX) this.idle.shift()!.fail("closed");
       return response;
     } catch (failure) {
       signal?.throwIfAborted();
-      this.closeIdle(); // what has ended this connection has probably ended the idle ones too
-      this.links.link?.retire();
+      // A request that has only waited too long in line says nothing about the node.
+      const wasInLine = (failure as Error).message === TIMED_OUT && !(failure as NoResponse).wasSent;
+      if (!link && !wasInLine && !request.isBackground) this.connections.dismiss(failure as NoResponse);
       throw failure;
     } finally {
       isOpen = false;
@@ -136,38 +153,14 @@ export class Node {
     }
   }
 
-  /** If this node serves other calls, the next one would wait for the same Redis. */
-  private isWorthWaiting({ path }: Request): boolean {
-    return NEEDS_REDIS.test(path) && now() - this.stored < BUSY_MS && !this.repeats.trySpend();
-  }
-
-  private overHttp(request: Request): Exchange {
-    const method = request.method.toUpperCase();
-    const connection = this.reuse() ?? new Connection(this.target);
-    const response = connection.exchange(method, this.encode(method, request), request.onWritten);
-    return { response, connection, fail: (why) => connection.fail(why) };
-  }
-
-  private reuse(): Connection | undefined {
-    for (let connection; (connection = this.idle.pop());) {
-      if (connection.isUsable) return connection;
-      connection.fail("closed");
-    }
-  }
-
-  private encode(method: string, { path, body = "", token }: Request): string {
-    const authorization = token ? `Authorization: Bearer ${token}\r\n` : "";
-    const length = body || method !== "GET" ? `Content-Length: ${Buffer.byteLength(body)}\r\n` : "";
-    const headers = `Host: ${this.hostHeader}\r\n${COMMON_HEADERS}${authorization}${length}`;
-    return `${method} ${this.basePath}${path} HTTP/1.1\r\n${headers}\r\n${body}`;
-  }
-
   /** A long wait alone would not notice that its node has stopped answering. */
   private async isAlive(): Promise<boolean> {
     if (now() - this.heard < PROBE_MS / 2) return true;
     if (this.probe) return this.probe.isAnswered;
     const ending = new AbortController();
-    const isAnswered = this.exchange({ method: "GET", path: "/health/live" }, PROBE_MS, ending.signal)
+    // As a wait, it does not stand in line behind slow requests.
+    const request = { method: "GET", path: "/health/live", waitMs: PROBE_MS };
+    const isAnswered = this.exchange(request, undefined, patienceOf(PROBE_MS), ending.signal)
       .then(
         () => true,
         () => false,
@@ -178,9 +171,27 @@ export class Node {
   }
 }
 
+/** Throws NoResponse unless the node itself has answered. */
+export function responseOf({ status, text, retryAfterSeconds }: RawResponse): Response {
+  let body: unknown;
+  try {
+    body = parse(text);
+  } catch {
+    // the page of a proxy
+  }
+  if (typeof body !== "object" || body === null || (status >= 300 && !("title" in body))) {
+    throw Object.assign(new NoResponse(`status ${status}, but not from Selaras`, true), { status });
+  }
+  return { status, body: body as Problem, retryAfterMs: 1000 * retryAfterSeconds };
+}
+
 /** Refuses what could end a line of the head. */
 function checkHead({ method, path, token }: Request): void {
   if (!/^[A-Z]+$/i.test(method)) throw new TypeError(`${JSON.stringify(method)} is no method of HTTP`);
   if (/[^!-~]/.test(path)) throw new TypeError(`the path ${JSON.stringify(path)} must be percent-encoded`);
+  checkToken(token);
+}
+
+function checkToken(token: string | undefined): void {
   if (token && /[^ -~]/.test(token)) throw new TypeError("the token must be one line of ASCII");
 }

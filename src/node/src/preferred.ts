@@ -5,10 +5,6 @@ const REFRESH_MS = 10_000;
 /** A program that is done within this time would gain less than the connections cost. */
 const FIRST_REFRESH_MS = 1000;
 
-const FIRST_COOLDOWN_MS = 10_000;
-const LONGEST_COOLDOWN_MS = 160_000;
-const RELAPSE_MS = 60_000;
-
 const SATURATED_PERCENT = 85;
 const CALM_PERCENT = 50;
 const MARGIN_PERCENT = 25;
@@ -21,27 +17,16 @@ const RETURN_FACTOR = 3;
  * address for its own role, in the background. An outdated choice only costs time.
  */
 export class PreferredNode {
-  private readonly cooldowns: Cooldown[];
   private readonly spreading = new Spreading();
   private master?: number;
   private nextRefresh: number;
 
-  constructor(private readonly nodes: Endpoint[]) {
-    this.cooldowns = nodes.map(() => new Cooldown());
+  constructor(private readonly nodes: readonly Endpoint[]) {
     this.nextRefresh = nodes.length > 1 ? now() + FIRST_REFRESH_MS : Infinity;
   }
 
-  get knowsMaster(): boolean {
-    return this.master !== undefined;
-  }
-
-  indexOr(usual: number): number {
-    const { master } = this;
-    return master === undefined || this.spreading.isOn || now() < this.cooldowns[master]!.end ? usual : master;
-  }
-
-  avoid(node: Endpoint): void {
-    this.cooldowns[this.nodes.indexOf(node)]!.begin();
+  get node(): Endpoint | undefined {
+    return this.master === undefined || this.spreading.isOn ? undefined : this.nodes[this.master];
   }
 
   refreshIfDue(token: string | undefined): void {
@@ -51,26 +36,13 @@ export class PreferredNode {
   }
 
   private async refresh(token: string | undefined): Promise<void> {
-    const reports = await Promise.all(this.nodes.map(async (node) => node.role?.read(token)));
+    const reports = await Promise.all(this.nodes.map(async (node) => node.role?.(token)));
     // A node that is cut off may not know yet that its Redis has been replaced.
     const epochs = reports.map((it) => Number(it?.master_epoch) || 0);
     const latest = Math.max(...epochs);
     this.master = latest > 0 ? epochs.indexOf(latest) : undefined;
     const loads = reports.flatMap((it) => it?.cpu_percent ?? []);
     if (this.master !== undefined) this.spreading.observe(reports[this.master]?.cpu_percent ?? 0, loads);
-  }
-}
-
-/** The time after a failure in which a node is not preferred. It doubles if the node fails again soon. */
-class Cooldown {
-  end = -Infinity;
-  private lengthMs = 0;
-
-  begin(): void {
-    if (now() < this.end) return;
-    const isRelapse = now() - this.end < RELAPSE_MS;
-    this.lengthMs = isRelapse ? Math.min(2 * this.lengthMs, LONGEST_COOLDOWN_MS) : FIRST_COOLDOWN_MS;
-    this.end = now() + this.lengthMs * (0.7 + 0.3 * Math.random());
   }
 }
 

@@ -10,19 +10,17 @@ export interface RawResponse {
   readonly status: number;
   readonly text: string;
   readonly retryAfterSeconds: number;
-  /** The link protocol that the node offers, if any. */
-  readonly link?: string;
 }
 
 /** Reads one response of HTTP/1.1, as its parts arrive. Throws if they are none. */
 export class ResponseReader implements RawResponse {
   status = 0;
   retryAfterSeconds = 0;
-  link?: string;
   /** Whether its connection can take another request. */
   isReusable = false;
   /** For how long the other side says that it keeps an idle connection. */
   keptSeconds = Infinity;
+  private head = "";
   private expected: Expected = "head";
   private unread: Buffer = NOTHING;
   private readonly parts: Buffer[] = [];
@@ -30,7 +28,20 @@ export class ResponseReader implements RawResponse {
   /** The bytes that the body or the chunk still lacks. */
   private lacking = 0;
 
-  constructor(private readonly method: string) {}
+  /** @param mayUpgrade whether the request has asked for another protocol */
+  constructor(
+    private readonly method: string,
+    private readonly mayUpgrade = false,
+  ) {}
+
+  /** What has arrived after the response. */
+  get rest(): Buffer {
+    return this.unread;
+  }
+
+  header(name: string): string | undefined {
+    return valuesOf(this.head, new RegExp(`^${name}:.*`, "gim"))[0];
+  }
 
   get text(): string {
     return (this.parts.length === 1 ? this.parts[0]! : Buffer.concat(this.parts)).toString();
@@ -78,11 +89,12 @@ export class ResponseReader implements RawResponse {
 
   private readHead(head: string): void {
     const [, minor, status] = /^HTTP\/1\.([01]) ([1-9]\d\d)\b/.exec(head) ?? [];
-    if (!status || status === "101") throw new Error("the response is no HTTP");
+    if (!status || (status === "101" && !this.mayUpgrade)) throw new Error("the response is no HTTP");
     this.status = Number(status);
-    if (this.status < 200) return; // the final response follows
+    this.head = head;
+    if (this.status === 101) this.expected = "nothing";
+    if (this.status < 200) return; // unless the protocol changes, the final response follows
     this.retryAfterSeconds = Number(/^retry-after:[ \t]*(\d+)[ \t]*$/im.exec(head)?.[1] ?? 0);
-    this.link = /^selaras-link:[ \t]*(\S+)/im.exec(head)?.[1];
     this.keptSeconds = Number(/^keep-alive:.*\btimeout=(\d+)/im.exec(head)?.[1] ?? Infinity);
     this.isReusable = minor === "1" && !/^connection:.*close/im.test(head);
     if (this.method === "HEAD" || this.status === 204 || this.status === 304) this.expected = "nothing";

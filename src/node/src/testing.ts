@@ -103,6 +103,10 @@ export class FakeSelaras extends Selaras {
     throw new TypeError("FakeSelaras runs no worker; call the handler with makeMessage(), or use a real node");
   }
 
+  override pool(): never {
+    return this.worker();
+  }
+
   override batchWorker(): never {
     return this.worker();
   }

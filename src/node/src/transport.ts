@@ -1,17 +1,16 @@
 import { randomUUID } from "node:crypto";
-import { RepeatBudget } from "./budget";
 import { NoResponse, TIMED_OUT } from "./connection";
+import { ATTEMPT_MS, Course } from "./course";
 import { describe, errorOf, type Problem, type SelarasError, UnavailableError } from "./errors";
 import { stringify } from "./json";
 import type { Endpoint, Response } from "./node";
 import { Pending } from "./pending";
-import { PreferredNode } from "./preferred";
+import { Router } from "./router";
+import { type Event, meaningOf, type Policy } from "./step";
 import { backoff, now, sleep, within } from "./time";
 import type { Logger } from "./values";
 
-const ATTEMPT_MS = 3000;
 const AFTER_WAIT_MS = 5000;
-const UNWATCHED_WAIT_MS = 5000;
 /** The cluster remembers a request id for five minutes. A later repetition could take effect a second time. */
 const REPEAT_MAX_MS = 240_000;
 const CALLS_MAX = 64;
@@ -19,7 +18,8 @@ const IDLE_SERIES_MAX = 1024;
 const UNSHARED_MS = 5000;
 const UNSHARED_PATHS_MAX = 1000;
 const MASTER_PATHS = /^\/(queue|topic|job|join)\//;
-const LIMITS_OF_NODE = ["queue busy", "too many calls", "too many waiters", "too many large bodies"];
+/** Renewals must not be late, and each node has its own copy of the cache. */
+const FREE_PATHS = /^\/(queue\/extend\/|lock\/renew|cache)/;
 
 export interface Call {
   readonly method: string;
@@ -46,8 +46,6 @@ export interface Call {
   readonly onWritten?: () => void;
   readonly signal?: AbortSignal;
   readonly series?: Series;
-  /** The queue whose home node should get the call, over its link. */
-  readonly queue?: string;
   readonly isPoll?: boolean;
   /** Other cache calls stay with the usual node, which has the copies. */
   readonly isStrictWrite?: boolean;
@@ -72,30 +70,19 @@ export class Series {
 /** Sends a call to one node after the other, with a request id that makes the repetitions safe. */
 export class Transport {
   readonly pending = new Pending();
-  private current: number;
-  private readonly sortedNodes: Endpoint[];
-  private readonly preferred: PreferredNode;
-  private isLinkOffered = false;
+  readonly router: Router;
   private lastSuccess = -Infinity;
   private readonly idleSeries: Series[] = [];
   private readonly slots = new Slots();
-  private readonly retries = new RepeatBudget();
   private readonly unsharedUntil = new Map<string, number>();
 
   constructor(
-    private readonly nodes: Endpoint[],
+    nodes: Endpoint[],
     private readonly token: TokenSource,
     readonly timeoutMs: number,
     private readonly logger: Logger,
   ) {
-    if (!nodes.length) throw new TypeError("nodes must name at least one node");
-    this.sortedNodes = [...nodes].sort((one, other) => (one.address < other.address ? -1 : 1));
-    this.current = Math.floor(Math.random() * nodes.length);
-    this.preferred = new PreferredNode(nodes);
-  }
-
-  get nodeCount(): number {
-    return this.nodes.length;
+    this.router = new Router(nodes);
   }
 
   get hasTokenFunction(): boolean {
@@ -121,11 +108,7 @@ export class Transport {
   }
 
   closeIdle(): void {
-    for (const node of this.nodes) {
-      node.closeIdle();
-      node.links?.close();
-      node.role?.close();
-    }
+    for (const node of this.router.nodes) node.closeIdle();
   }
 
   /** Lends a series that has no open call. */
@@ -171,84 +154,71 @@ export class Transport {
   private async repeat(call: Call, body: string | undefined, series?: Series): Promise<unknown> {
     const timeoutMs = call.timeoutMs ?? this.timeoutMs;
     let end = now() + Math.max(timeoutMs, (call.waitMs ?? 0) + Math.min(timeoutMs, AFTER_WAIT_MS));
-    const attempts = new Attempts(call, this.nodes.length, timeoutMs);
-    const waits = (call.waitMs ?? 0) > UNWATCHED_WAIT_MS;
-    let request = encode(call, body, series);
+    const { router } = this;
+    const attempts = new Attempts(call);
     const isForMaster = call.isStrictWrite || MASTER_PATHS.test(call.path);
-    let index = isForMaster ? this.preferred.indexOr(this.current) : this.current;
+    const persist = () => {
+      if (call.persists?.() && (!call.isShared || this.mayShare(call.path)))
+        end = now() + Math.max(timeoutMs, ATTEMPT_MS);
+      return end;
+    };
+    const { waitMs = 0, isUrgent, isPoll, onWritten, signal } = call;
+    const policy = policyOf(call);
+    const course = new Course(router, {
+      policy,
+      isForMaster,
+      waitMs,
+      timeoutMs,
+      end: (isInDoubt) => (isInDoubt ? persist() : end),
+    });
+    let request = encode(call, body, series);
     let forgotten = Infinity;
-    for (let given = call.token, home = this.homeOf(call, index); ; given = home = undefined) {
-      let node = this.nodes[index]!;
-      if (!attempts.mayHaveBeenApplied) forgotten = now() + (call.waitMs ?? 0) + REPEAT_MAX_MS;
-      else if (series && now() > forgotten) throw attempts.error();
-      const response = await this.awaitToken(Math.min(timeoutMs, end - now()), call.signal, given)
+    for (let given = call.token, event: Event = "start"; ; given = undefined) {
+      const action = course.after(event);
+      event = "start";
+      if (action === "pause") {
+        await sleep(Math.min(attempts.pauseAfterFailure(), end - now()), signal);
+        continue;
+      }
+      if (!attempts.mayHaveBeenApplied) forgotten = now() + waitMs + REPEAT_MAX_MS;
+      if (action !== "send" || (series && now() > forgotten)) throw attempts.error();
+      const { node } = course;
+      let hasToken = false;
+      const response = await this.awaitToken(Math.min(timeoutMs, end - now()), signal, given)
         .then((token) => {
+          hasToken = true;
           // Spreading objects is slow in Node.js 20, so the paths of frequent calls avoid it.
           const { method, path, body } = request;
-          const attempt = {
-            method,
-            path,
-            body,
-            token,
-            waits,
-            onWritten: call.onWritten,
-            isPoll: call.isPoll,
-            isLinked: false,
-            end,
-          };
-          if (home?.links?.link?.takes(attempt)) [node, attempt.isLinked] = [home, true];
-          const asked = node.ask(attempt, attempts.timeForNext(end), call.signal);
-          if (this.isLinkOffered) home?.links?.want(token);
-          if (isForMaster) this.preferred.refreshIfDue(token);
+          const asked = node.ask({ method, path, body, token, waitMs, isUrgent, isPoll, onWritten }, course, signal);
+          if (isForMaster) router.preferred.refreshIfDue(token);
           return asked;
         })
         .catch((failure: unknown) => attempts.unanswered(node, failure));
-      if (response && response.status < 300) {
-        this.lastSuccess = now();
-        this.isLinkOffered ||= response.offersLink === true;
-        return response.body;
-      }
-      if (response?.status === 503) this.noteUnavailable(call);
-      if (response?.status === 429 && LIMITS_OF_NODE.includes(response.body.title)) {
-        this.preferred.avoid(node);
-        index = this.current;
-      }
-      if (response) attempts.refused(node, response);
-      if (attempts.mayHaveBeenApplied && call.persists?.() && (!call.isShared || this.mayShare(call.path))) {
-        end = now() + Math.max(timeoutMs, ATTEMPT_MS);
-      }
-      if (response?.status === 429) {
-        const pause = sleep(Math.min(attempts.pauseForRoom(response), end - now()), call.signal);
-        await (call.isUrgent ? pause : this.slots.outside(pause, lineOf(call)));
-        // the old id would get the same refusal
-        if (!attempts.mayHaveBeenApplied) request = encode(call, body, series);
+      if (response instanceof NoResponse) {
+        if (hasToken) event = response.isBreak ? "broken" : "failed";
+        else if (call.once) throw attempts.error();
+        else await sleep(Math.min(attempts.pauseAfterFailure(), end - now()), signal);
       } else {
-        this.preferred.avoid(node);
-        if (node === this.nodes[index]) index = this.leave(index);
-        if (!call.once) await sleep(Math.min(attempts.pauseAfterFailure(this.retries), end - now()), call.signal);
+        const meaning = meaningOf(response.status, response.body.title);
+        if (meaning === "failed" || meaning === "cluster_failed") event = meaning;
+        else course.decided();
+        if (response.status < 300) {
+          router.served(node, isForMaster);
+          this.lastSuccess = now();
+          return response.body;
+        }
+        if (event === "start") router.refused(node, response.status, response.body.title);
+        if (response.status === 503) this.noteUnavailable(call);
+        attempts.refused(node, response);
       }
-      // a timer can fire a millisecond early
-      if (call.once || now() + 2 >= end) throw attempts.error();
+      if (attempts.mayHaveBeenApplied) persist();
+      if (response.status !== 429 || response instanceof NoResponse) continue;
+      const pause = sleep(Math.min(attempts.pauseForRoom(response), end - now()), signal);
+      await (isUrgent ? pause : this.slots.outside(pause, lineOf(call)));
+      course.awaitRoom();
+      // the old id would get the same refusal
+      if (!attempts.mayHaveBeenApplied) request = encode(call, body, series);
     }
-  }
-
-  /** Returns the next node. The usual one changes only if it has failed itself, so clients stay spread out. */
-  private leave(failed: number): number {
-    const next = (failed + 1) % this.nodes.length;
-    if (this.current === failed) this.current = next;
-    return next;
-  }
-
-  /**
-   * Returns the node whose link should get a call. When senders and workers meet there, a message is stored and
-   * delivered in one round trip to Redis. If no node has the master, the queue's name decides, hashed as in Java.
-   */
-  private homeOf({ queue }: Call, chosen: number): Endpoint | undefined {
-    if (queue === undefined) return undefined;
-    if (this.preferred.knowsMaster) return this.nodes[chosen];
-    let hash = 0;
-    for (let i = 0; i < queue.length; i++) hash = (31 * hash + queue.charCodeAt(i)) | 0;
-    return this.sortedNodes.at(hash % this.nodes.length);
   }
 
   private noteUnavailable({ path, isShared }: Call): void {
@@ -257,7 +227,7 @@ export class Transport {
     this.unsharedUntil.set(path, now() + UNSHARED_MS);
   }
 
-  private async awaitToken(timeoutMs: number, signal?: AbortSignal, given?: string): Promise<string | undefined> {
+  async awaitToken(timeoutMs: number, signal?: AbortSignal, given?: string): Promise<string | undefined> {
     try {
       const token = given ?? this.token.get();
       if (typeof token === "object" && !(await within(timeoutMs, Promise.resolve(token), signal)))
@@ -268,6 +238,12 @@ export class Transport {
       throw new NoResponse(`no token: ${String(failure)}`, false);
     }
   }
+}
+
+function policyOf({ once, waitMs, path, isStrictWrite }: Call): Policy {
+  if (once) return "once";
+  if (waitMs) return "patient";
+  return FREE_PATHS.test(path) && !isStrictWrite ? "free" : "budgeted";
 }
 
 /** The sends to each queue or topic have a line of their own, and all other calls share one. */
@@ -283,7 +259,7 @@ function encode({ method, path }: Call, body: string | undefined, series: Series
   return { method, path, body: `${body.slice(0, -1)}${body === "{}" ? "" : ","}"request_id":"${series.nextId()}"}` };
 }
 
-/** Limits the connections of a program that makes thousands of calls at once. */
+/** Limits the open calls of a program that makes thousands at once. */
 export class Slots {
   /** Whether the latest call has found no node. */
   hasFailed = false;
@@ -328,47 +304,30 @@ export class Slots {
 /** What the attempts of one call have shown so far. */
 class Attempts {
   mayHaveBeenApplied = false;
-  private readonly firstPatience: number;
-  private failures = 0;
+  private pauses = 0;
   private refusals = 0;
   private internalErrors = 0;
-  private isOfWholeCluster = false;
   private why = "";
   private problem?: Problem;
   private untrusted?: NoResponse;
 
-  constructor(
-    private readonly call: Call,
-    private readonly nodes: number,
-    timeoutMs: number,
-  ) {
-    this.firstPatience = call.once ? timeoutMs : Math.min(ATTEMPT_MS, timeoutMs / 3);
-  }
+  constructor(private readonly call: Call) {}
 
-  /** Each round over the nodes is more patient, in case they are slow and not silent. */
-  timeForNext(end: number): number {
-    const patience = this.firstPatience * Math.min(1 + Math.floor(this.failures / this.nodes), 10);
-    const left = end - now();
-    // A last attempt for room must not be cut short, or a full queue would look like an unknown outcome.
-    return Math.min((this.call.waitMs ?? 0) + patience, this.refusals ? Math.max(left, patience) : left);
-  }
-
-  unanswered(node: Endpoint, failure: unknown): undefined {
+  unanswered(node: Endpoint, failure: unknown): NoResponse {
     if (!(failure instanceof NoResponse)) throw failure;
     this.mayHaveBeenApplied ||= failure.wasSent;
-    this.isOfWholeCluster = false;
     // The words of a node say most; then come a refused certificate, an error of the network, and a timeout.
     const saysLess = this.problem || this.untrusted || failure.message === TIMED_OUT;
-    if (this.why && saysLess) return;
+    if (this.why && saysLess) return failure;
     this.why = `${node.address}: ${failure.message}`;
     if (failure.isUntrusted) this.untrusted = failure;
+    return failure;
   }
 
   /** Throws the problem unless another attempt may succeed. */
   refused(node: Endpoint, { status, body: problem }: Response): void {
     this.problem = problem;
     this.why = `${node.address}: ${describe(problem)}`;
-    this.isOfWholeCluster = ["redis unavailable", "no quorum"].includes(problem.title);
     if (status >= 500) {
       this.mayHaveBeenApplied ||= problem.may_have_been_applied !== false;
       if (status === 500 && ++this.internalErrors > 1) throw errorOf(problem, this.mayHaveBeenApplied);
@@ -389,9 +348,8 @@ class Attempts {
       : Math.max(retryAfterMs * (1 + Math.random() / 2), pause);
   }
 
-  pauseAfterFailure(budget: RepeatBudget): number {
-    if (++this.failures % this.nodes === 0) return backoff(this.failures / this.nodes);
-    return this.isOfWholeCluster && !budget.trySpend() ? backoff(Math.ceil(this.failures / this.nodes)) : 0;
+  pauseAfterFailure(): number {
+    return backoff(++this.pauses);
   }
 
   error(): SelarasError {

@@ -31,6 +31,11 @@ export function millis(name: string, value: number, least = 0): number {
   return Math.ceil(value);
 }
 
+export function wholeNumber(name: string, value: number, least: number, most = Infinity): number {
+  if (Number.isInteger(value) && value >= least && value <= most) return value;
+  throw new RangeError(`${name} must be ${most === Infinity ? `at least ${least}` : `from ${least} to ${most}`}`);
+}
+
 export function optionalMillis(name: string, value: number | undefined): number | undefined {
   return value === undefined ? undefined : millis(name, value);
 }

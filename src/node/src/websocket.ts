@@ -1,7 +1,6 @@
 // The client side of RFC 6455, as far as a link needs it. Node.js 20 has no WebSocket client, and the one in later
 // versions can neither set a CA certificate nor let the process exit while it is open.
 import { createHash, randomBytes, randomInt } from "node:crypto";
-import type { IncomingHttpHeaders } from "node:http";
 
 export const BINARY = 2;
 export const CLOSE = 8;
@@ -12,36 +11,34 @@ const CONTINUATION = 0;
 const FINAL = 0x80;
 const MASKED = 0x80;
 const SHORT_LENGTH = 126;
+const LONG_LENGTH = 127;
 const ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
 
-/** The limit in both directions. A node splits longer replies. */
-export const MAX_MESSAGE_BYTES = 0xffff;
+/** The limit for what a node sends. It splits longer frames. */
+const MAX_MESSAGE_BYTES = 0xffff;
 
 /** Returns the headers of an opening handshake, and a check for those of its response. */
 export function handshake(protocol: string) {
   const key = randomBytes(16).toString("base64");
   const accept = createHash("sha1").update(`${key}${ACCEPT_SUFFIX}`).digest("base64");
   return {
-    headers: {
-      Connection: "Upgrade",
-      Upgrade: "websocket",
-      "Sec-WebSocket-Version": "13",
-      "Sec-WebSocket-Key": key,
-      "Sec-WebSocket-Protocol": protocol,
-    },
-    isAccepted: (headers: IncomingHttpHeaders) =>
-      headers["sec-websocket-accept"] === accept &&
-      headers["sec-websocket-protocol"] === protocol &&
-      !headers["sec-websocket-extensions"],
+    headers:
+      "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n" +
+      `Sec-WebSocket-Key: ${key}\r\nSec-WebSocket-Protocol: ${protocol}\r\n`,
+    isAccepted: (header: (name: string) => string | undefined) =>
+      header("sec-websocket-accept") === accept &&
+      header("sec-websocket-protocol") === protocol &&
+      !header("sec-websocket-extensions"),
   };
 }
 
 export function encodeMessage(opcode: number, payload: Buffer): Buffer {
-  const maskAt = payload.length < SHORT_LENGTH ? 2 : 4;
+  const maskAt = payload.length < SHORT_LENGTH ? 2 : payload.length <= 0xffff ? 4 : 10;
   const message = Buffer.allocUnsafe(maskAt + 4 + payload.length);
   message[0] = FINAL | opcode;
-  message[1] = MASKED | Math.min(payload.length, SHORT_LENGTH);
+  message[1] = MASKED | (maskAt === 10 ? LONG_LENGTH : Math.min(payload.length, SHORT_LENGTH));
   if (maskAt === 4) message.writeUInt16BE(payload.length, 2);
+  if (maskAt === 10) message.writeBigUInt64BE(BigInt(payload.length), 2);
   message.writeUInt32BE(randomInt(2 ** 32), maskAt);
   for (let i = 0; i < payload.length; i++) message[maskAt + 4 + i] = payload[i]! ^ message[maskAt + (i & 3)]!;
   return message;

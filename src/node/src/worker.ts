@@ -1,18 +1,20 @@
-import { captureRejectionSymbol, EventEmitter, setMaxListeners } from "node:events";
+import { AsyncResource } from "node:async_hooks";
+import { captureRejectionSymbol, EventEmitter, once, setMaxListeners } from "node:events";
 import { inspect } from "node:util";
-import type { Consumer, Polled } from "./consumer";
-import { isRefusal, SelarasError } from "./errors";
+import type { Consumer } from "./consumer";
+import type { Member } from "./dispatcher";
+import { isRefusal, SelarasError, UnavailableError } from "./errors";
 import { describeFailure } from "./failures";
+import { type Answer, deliveriesOf, type Polled } from "./grant";
 import type { Taken } from "./handling";
-import type { BatchMessage, Delivery, JobMessage, Message } from "./messages";
+import type { BatchMessage, JobMessage, Message, ResumableMessage } from "./messages";
 import { isUntrusted } from "./node";
 import { currentRun, Run } from "./run";
 import { backoff, now, sleep, within } from "./time";
-import { nextTurn } from "./timers";
 import { checkOptions, millis } from "./values";
 
 /** @internal */
-export const POLL_MAX = 100;
+export const WORKER_OPTIONS = ["concurrency", "leaseMs", "selector", "timeLimitMs"] as const;
 /** So many finished messages may wait for their acknowledgements, before the worker takes no more. */
 const UNSETTLED_MAX = 200;
 const ABORT_MS = 2000;
@@ -67,14 +69,25 @@ export interface Work {
   readonly handler: BatchHandler;
   readonly size: number;
   readonly takesLists: boolean;
+  /** Whether it shares its slots with other workers, whom its missing queue or permission must not stop. */
+  readonly isPooled: boolean;
   readonly concurrency: number;
   readonly timeLimitMs: number;
 }
 
 /** @internal */
+export type Handling = Omit<Work, "concurrency" | "timeLimitMs">;
+
+/** @internal */
 export function graceOf(options: StopOptions): number {
   checkOptions(options, "graceMs");
   return millis("graceMs", options.graceMs ?? 25_000);
+}
+
+/** @internal */
+export function handlerOfOne<T>(handler: (message: ResumableMessage<T>) => unknown): BatchHandler {
+  if (typeof handler !== "function") throw new TypeError("the handler must be a function");
+  return (messages) => handler(messages[0] as BatchMessage<T> & ResumableMessage<T>);
 }
 
 /** Takes a message only when a handler is free for it. It keeps the program alive until it has stopped. */
@@ -88,15 +101,23 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
   private readonly open = new Map<Run, Promise<void>>();
   private readonly logged = new Map<unknown, number>();
   private readonly stopping = new AbortController();
+  private readonly member: Member;
   private busyHandlers = 0;
   /** The finished messages whose acknowledgements are open, and those of them that were delivered before. */
   private unsettled = 0;
   private unsettledRepeats = 0;
+  /** The latest acknowledgement of a single handler, whose next message waits for the response. */
+  private latestAck?: Promise<unknown>;
+  /** The failed attempts in a row to get messages, and whether any attempt has succeeded. */
+  private failures = 0;
+  private isAccepted = false;
+  private untrusted?: Error;
+  private isPaused = false;
+  private hasLeft = false;
   private isActive = false;
   private hasEnded = false;
   private heartbeatMs = 1000;
   private standby?: { since: number; isLogged: boolean };
-  private wake = () => {};
 
   /** @internal */
   constructor(
@@ -105,6 +126,13 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
   ) {
     super({ captureRejections: true });
     setMaxListeners(0, this.stopping.signal);
+    this.member = {
+      consumer,
+      room: () => this.room(),
+      // Handlers run in the context in which their worker was started.
+      take: AsyncResource.bind((answer: Answer, isOfBacklog: boolean) => this.take(answer, isOfBacklog)),
+      accepted: () => ([this.failures, this.isAccepted] = [0, true]),
+    };
     this.ended = this.run();
     void this.beat();
   }
@@ -124,7 +152,6 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
     const graceMs = graceOf(options);
     if (this.hasEnded) return true;
     this.stopping.abort();
-    this.wake();
     const stopped = this.awaitStop(graceMs);
     const own = currentRun.getStore();
     return own && this.open.has(own) ? true : stopped; // a handler cannot wait for its own end
@@ -148,7 +175,10 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
   }
 
   private async run(): Promise<void> {
-    await this.pollUntilStopped();
+    this.consumer.dispatcher.add(this.member);
+    await once(this.stopping.signal, "abort");
+    await this.consumer.dispatcher.remove(this.member);
+    this.hasLeft = true;
     if (!this.failure) {
       await this.consumer.endPolls();
       await within(Infinity, Promise.all(this.open.values()), this.consumer.abandoned);
@@ -158,60 +188,74 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
     this.hasEnded = true;
   }
 
-  private async pollUntilStopped(): Promise<void> {
+  /** A message that ends the program must not take the same finished ones with it again, until all are dead. */
+  private room(): number {
+    const { concurrency, size } = this.work;
+    const isBehind = this.unsettledRepeats > 0 || this.unsettled >= Math.max(UNSETTLED_MAX, concurrency);
+    return isBehind || this.isPaused || this.stopping.signal.aborted ? 0 : (concurrency - this.busyHandlers) * size;
+  }
+
+  private take(answer: Answer, isOfBacklog: boolean): void {
+    if (this.hasLeft) return void this.consumer.withdrawAgain();
+    if ("failure" in answer) return this.pause(this.recover(answer.failure, answer.retryAfterMs));
+    const { polled } = answer;
+    const { size } = this.work;
+    [this.failures, this.isAccepted] = [0, true];
+    this.heartbeatMs = polled.heartbeat_ms ?? this.heartbeatMs;
+    this.isActive = polled.active ?? false;
+    const taken = deliveriesOf(polled).map((it) => this.consumer.take(it, polled.sent));
+    const limitMs = Math.min(this.work.timeLimitMs, polled.time_limit_ms ?? Infinity);
+    const clockStart = polled.time_limit_ms ? polled.arrived : Infinity;
+    for (let first = 0; first < taken.length; first += size) {
+      const run = new Run(taken.slice(first, first + size), limitMs, (it) => this.giveBack(it, it.list));
+      this.busyHandlers++;
+      this.consumer.dispatcher.occupy();
+      this.open.set(run, this.deliver(run, clockStart, isOfBacklog));
+    }
+    if (polled.standby) this.pause(this.standBy(polled));
+    else this.standby = undefined;
+  }
+
+  /** Leaves the slots to the other workers of the pool meanwhile. */
+  private pause(until: Promise<void>): void {
+    this.isPaused = true;
+    const resume = () => {
+      this.isPaused = false;
+      this.consumer.dispatcher.changed(this.member);
+    };
+    until.then(resume, resume);
+  }
+
+  /** Backs off, and gives back what may have been leased unseen. */
+  private async recover(failure: unknown, retryAfterMs = 0): Promise<void> {
     const { signal } = this.stopping;
-    let untrusted: Error | undefined;
-    for (let failures = 0, hasPolled = false; !signal.aborted;) {
+    if (signal.aborted) return;
+    while (!this.givesUp(failure)) {
+      const status = failure instanceof SelarasError ? failure.status : undefined;
+      // A single broken connection is mended at once.
+      const isQuiet = !this.failures && failure instanceof UnavailableError && status === undefined;
+      if (!isQuiet) this.warnRarely(status, `cannot consume, and keeps trying: ${String(failure)}`);
+      await sleep(Math.max(backoff(++this.failures), retryAfterMs), signal);
       try {
-        await this.poll();
-        [failures, hasPolled] = [0, true];
-      } catch (failure) {
-        if (signal.aborted) return;
-        if (isUntrusted(failure)) untrusted = failure;
-        const isMistake = isRefusal(failure, 400, 401, 403, 404) || failure instanceof TypeError;
-        const hasTriedAll = failures + 1 >= this.consumer.transport.nodeCount;
-        if (!hasPolled && (isMistake || (untrusted && hasTriedAll))) {
-          this.failure = isMistake ? failure : untrusted;
-          return this.warn(`has stopped: ${String(this.failure)}`);
-        }
-        const status = failure instanceof SelarasError ? failure.status : undefined;
-        this.warnRarely(status, `cannot consume, and keeps trying: ${String(failure)}`);
-        await sleep(backoff(++failures), signal).catch(() => {});
+        return await this.consumer.withdraw(this.consumer.transport.timeoutMs, signal);
+      } catch (next) {
+        signal.throwIfAborted();
+        [failure, retryAfterMs] = [next, 0];
       }
     }
   }
 
-  private async poll(): Promise<void> {
-    const { size, concurrency } = this.work;
-    const { signal } = this.stopping;
-    while (!this.hasRoom()) {
-      await new Promise<void>((resolve) => (this.wake = resolve));
-      signal.throwIfAborted();
-    }
-    if (this.busyHandlers) await nextTurn(); // handlers that end in this turn share the poll
-    const room = Math.min((concurrency - this.busyHandlers) * size, POLL_MAX);
-    const answer = await this.consumer.poll(room, signal);
-    this.heartbeatMs = answer.heartbeat_ms ?? this.heartbeatMs;
-    this.isActive = answer.active ?? false;
-    const deliveries = answer.messages ?? (answer.receipt ? [answer as Delivery] : []);
-    const taken = deliveries.map((it) => this.consumer.take(it, answer.sent));
-    const limitMs = Math.min(this.work.timeLimitMs, answer.time_limit_ms ?? Infinity);
-    const clockStart = answer.time_limit_ms ? answer.arrived : Infinity;
-    for (let first = 0; first < taken.length; first += size) {
-      const run = new Run(taken.slice(first, first + size), limitMs, (it) => this.giveBack(it, it.list));
-      this.busyHandlers++;
-      this.open.set(run, this.deliver(run, clockStart, taken.length === room && room > 1));
-    }
-    if (answer.standby) return this.standBy(answer);
-    this.standby = undefined;
-    if (!taken.length) await sleep(answer.sent + 100 - now(), signal);
-  }
-
-  /** A message that ends the program must not take the same finished ones with it again, until all are dead. */
-  private hasRoom(): boolean {
-    const { concurrency } = this.work;
-    const isBehind = this.unsettledRepeats > 0 || this.unsettled >= Math.max(UNSETTLED_MAX, concurrency);
-    return this.busyHandlers < concurrency && !isBehind;
+  /** Stops the worker if it has never been accepted, and the failure shows a mistake that will not pass. */
+  private givesUp(failure: unknown): boolean {
+    if (isUntrusted(failure)) this.untrusted = failure;
+    const statuses = this.work.isPooled ? [400, 401] : [400, 401, 403, 404];
+    const isMistake = isRefusal(failure, ...statuses) || failure instanceof TypeError;
+    const hasTriedAll = this.failures + 1 >= this.consumer.transport.router.nodes.length;
+    if (this.isAccepted || !(isMistake || (this.untrusted && hasTriedAll))) return false;
+    this.failure = isMistake ? failure : this.untrusted;
+    this.warn(`has stopped: ${String(this.failure)}`);
+    this.stopping.abort();
+    return true;
   }
 
   private async standBy({ standby: reason = "", sent }: Polled): Promise<void> {
@@ -251,22 +295,27 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
     const { list } = run;
     const { signal } = this.stopping;
     const hasBegun = await Promise.all(list.map((it) => it.lease.begin(signal).catch(() => false)));
+    const { dispatcher } = this.consumer;
+    if (this.latestAck) {
+      dispatcher.acks.hurry();
+      await this.latestAck;
+    }
     for (;;) {
-      // This handler may block the event loop or end the program, and a finished message must not come again for that.
-      for (let writing; (writing = this.consumer.writeAcks());) await writing;
+      for (let writing; (writing = dispatcher.acks.write());) await writing;
       if (signal.aborted || now() - clockStart <= LATE_MS) break;
       clockStart = await this.consumer.restartClocks(list);
     }
-    // Another handler of the same poll may have blocked the event loop beyond these leases.
+    // Another handler of the same result may have blocked the event loop beyond these leases.
     const isTried = !signal.aborted && list.every((it, place) => hasBegun[place] && it.lease.isHeld());
     const result = isTried ? await run.handle(this.work.handler, this.work.takesLists) : undefined;
     for (const { lease } of list) lease.stop();
     const acks = list.filter((it) => isTried && !it.failed).map((it) => this.acknowledge(run, it, result, isOfBacklog));
-    // The next poll need not wait for an acknowledgement. But it must not overtake a message that comes back.
+    if (this.work.concurrency === 1) this.latestAck = Promise.all(acks);
+    // The next grant need not wait for an acknowledgement. But it must not overtake a message that comes back.
     if (run.givenUp) await run.givenUp;
     else if (acks.length < list.length) await this.giveBack(run, isTried ? list.filter((it) => it.failed) : list);
     this.busyHandlers--;
-    this.wake();
+    dispatcher.release(this.member);
     for (const ack of acks) await ack;
     this.open.delete(run);
   }
@@ -279,7 +328,7 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
     if (taken.failed) await this.giveBack(run, [taken]);
     this.unsettled--;
     this.unsettledRepeats -= repeats;
-    this.wake();
+    this.consumer.dispatcher.changed(this.member);
     if (isConfirmed) this.tell("completed", taken.message, result);
   }
 

@@ -64,7 +64,7 @@ test("a thousand calls at once share few connections, and each has its own id an
   await Promise.all(Array.from({ length: 1000 }, (_, n) => client.cache.set("k", Object.assign(changing, { n }))));
   assert.equal(new Set(requests.map((it) => `${it.body.request_id}`)).size, 1000);
   assert.equal(new Set(requests.map((it) => it.body.value.n)).size, 1000);
-  assert.ok(new Set(requests.map((it) => it.from)).size <= 64);
+  assert.ok(new Set(requests.map((it) => it.from)).size <= 4);
 });
 
 test("calls in line fail with those before them", async (t) => {

@@ -3,16 +3,14 @@ import assert from "node:assert/strict";
 import dns from "node:dns";
 import { Socket } from "node:net";
 import { test } from "node:test";
-import { LinkOpener } from "../dist/link-opener.js";
+import { Node } from "../dist/node.js";
 import { block, sleep } from "./clock.mjs";
 import { eventually, GRANT, standIn } from "./stand-in.mjs";
 
-test("a link that cannot connect is given up soon", async (t) => {
+test("a background request that cannot connect is given up soon", async (t) => {
   t.mock.method(dns, "lookup", () => {});
   const connect = t.mock.method(Socket.prototype, "connect");
-  const links = new LinkOpener({ host: "localhost", port: 1 }, "");
-  links.want();
-  links.want();
+  void new Node("localhost:1").role();
   await sleep(500);
   assert.equal(connect.mock.calls[0].this.destroyed, true);
 });

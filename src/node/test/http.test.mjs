@@ -54,13 +54,22 @@ test("the extensions of chunks count for the limit", () => {
   assert.throws(() => [chunk, chunk].forEach((it) => reader.add(it)), /too long/);
 });
 
+/** Returns a server that refuses links, and the sockets of all other requests. */
+function serverOf(onData) {
+  const sockets = [];
+  const server = createServer((socket) =>
+    socket.on("error", String).on("data", (data) => {
+      if (String(data).startsWith("GET /link ")) return socket.end("HTTP/1.1 403 No\r\nConnection: close\r\n\r\n");
+      if (!sockets.includes(socket)) sockets.push(socket);
+      onData(socket);
+    }),
+  );
+  return { server, sockets };
+}
+
 /** Starts a server that answers each request with these bytes. */
 async function serve(t, text, closes, timeoutMs = 20_000) {
-  const sockets = [];
-  const server = createServer((socket) => {
-    sockets.push(socket);
-    socket.on("error", () => {}).on("data", () => (closes ? socket.end(text) : socket.write(text)));
-  });
+  const { server, sockets } = serverOf((socket) => (closes ? socket.end(text) : socket.write(text)));
   await once(server.listen(0, "127.0.0.1"), "listening");
   t.after(() => (server.close(), sockets.forEach((socket) => socket.destroy())));
   const client = new Selaras({ nodes: `127.0.0.1:${server.address().port}`, timeoutMs });
@@ -130,10 +139,7 @@ test("an idle connection keeps no program alive", async (t) => {
 
 test("a refusal before the end of a large request is read, and ends its connection", async (t) => {
   const refusal = 'HTTP/1.1 413 Too Large\r\nContent-Length: 26\r\n\r\n{"status":413,"title":"a"}';
-  const sockets = [];
-  const server = createServer((socket) => {
-    sockets.push(socket.on("error", () => {}).once("data", () => socket.pause().write(refusal)));
-  });
+  const { server, sockets } = serverOf((socket) => socket.pause().write(refusal));
   await once(server.listen(0, "127.0.0.1"), "listening");
   t.after(() => (server.close(), sockets.forEach((socket) => socket.destroy())));
   const client = new Selaras({ nodes: `127.0.0.1:${server.address().port}` });

@@ -52,6 +52,11 @@ for (const [failure, members] of [
   ],
   [new Reject("no"), { error: "Reject: no", dead: true }],
   [new Retry("busy", { delayMs: 1500 }), { error: "Retry: busy", delay_ms: 1500 }],
+  [new Error("a", { cause: new Reject("no") }), { error: "Error: a; caused by Reject: no", dead: true }],
+  [
+    new AggregateError([..."abcdefg", new Retry("busy", { delayMs: 7 })]),
+    { error: `AggregateError${[..."abcde"].map((it) => `; caused by ${it}`).join("")}`, delay_ms: 7 },
+  ],
   [new UnavailableError("away"), { error: "UnavailableError: away", excused: true }],
 ]) {
   test(`a handler that throws ${members.error} decides the nack`, async (t) => {
@@ -107,7 +112,7 @@ for (const cause of ["a stop", "the time limit"]) {
       const options = isStop ? {} : { timeLimitMs: 1 };
       await new Promise((began) => client.worker("q", (message) => (began(), handler(message)), options));
       await client.close({ graceMs: isStop ? 0 : 20_000 });
-      assert.match(`${warnings}`, /is lost/);
+      assert.match(`${warnings}`, /the lease of the message m of "q" is lost/);
       assert.deepEqual([bodies(verb).length, bodies(ACK).length + bodies(NACK).length], [1, 1]);
       assert.equal(bodies(verb)[0].excused, (isStop && verb === NACK) || undefined);
     });

@@ -1,76 +1,52 @@
-// The link against the WebSocket server of the package ws. ClientCasesIT has the cases with a real cluster.
+// The link and its opening. ClientCasesIT has the cases with a real cluster.
 import assert from "node:assert/strict";
+import { execFile, execFileSync } from "node:child_process";
 import { once } from "node:events";
-import http from "node:http";
-import { text } from "node:stream/consumers";
 import { test } from "node:test";
-import { WebSocketServer } from "ws";
+import { promisify } from "node:util";
 import { block, sleep } from "./clock.mjs";
+import { ASK, CANCEL, clientOf, frame, LAST_PART, PART, REFUSE, reply, startNode } from "./linked-node.mjs";
 import { ACK, CONSUME, delivery, eventually, problem, SEND } from "./stand-in.mjs";
-import { Selaras } from "selaras";
-
-const [WELCOME, CANCEL, REPLY, PART, LAST_PART] = [1, 3, 5, 6, 7];
-const number = (value) => Buffer.from(value.toString(16).padStart(8, "0"), "hex");
-const string = (value) => Buffer.concat([number(Buffer.byteLength(value)), Buffer.from(value)]);
-const frame = (type, id, ...fields) => Buffer.concat([Buffer.of(type), number(id), ...fields]);
-const reply = (id, body) =>
-  frame(REPLY, id, number(body.status ?? 200), string(""), number(0), string(JSON.stringify(body)));
-
-function decode(data) {
-  let at = 5;
-  const next = () => data.toString("utf8", at + 4, (at += 4 + data.readInt32BE(at)));
-  const id = data.readInt32BE(1);
-  if (data[0] === CANCEL) return { cancelled: id };
-  return { id, method: next(), path: next().split("?")[0], token: next(), body: JSON.parse(next() || "{}") };
-}
-
-/** Starts a node whose message ids tell how a message has arrived. */
-async function startNode(t) {
-  const node = { requests: [], frames: [], health: 200, allowsLinks: true };
-  node.serve = ({ id }, link) => link.send(reply(id, { message_id: "link" }));
-  const server = http.createServer(async (request, response) => {
-    node.requests.push({ path: request.url, body: JSON.parse((await text(request)) || "{}") });
-    response.writeHead(request.url === "/health/ready" ? node.health : 200, { "Selaras-Link": "selaras.json.v1" });
-    response.end(JSON.stringify({ message_id: "http", master_epoch: node.epoch }));
-  });
-  const verifyClient = () => node.requests.push({ path: "/link" }) && node.allowsLinks;
-  node.links = new WebSocketServer({ server, verifyClient }).on("connection", (link) => {
-    link.send(frame(WELCOME, 0, number(0), number(0)));
-    link.on("message", (data) => node.frames.push(decode(data)) && node.serve(decode(data), link));
-  });
-  server.keepAliveTimeout = 0;
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  t.after(() => server.close().closeAllConnections());
-  return Object.assign(node, { address: `http://127.0.0.1:${server.address().port}` });
-}
-
-function clientOf(t, nodes, options) {
-  const client = new Selaras({ nodes: nodes.map((it) => it.address), logger: { warn() {} }, ...options });
-  t.after(() => client.close());
-  return client;
-}
 
 async function awaitLink(client) {
-  for (let sent = 0; (await client.send("q", 0)) !== "link"; await sleep(5)) assert.ok(++sent < 500);
+  for (let sent = 0; (await client.send("q", 0)) !== "link"; await sleep(20)) assert.ok(++sent < 500);
 }
 
 async function linked(t, options) {
   const node = await startNode(t);
   const client = clientOf(t, [node], options);
-  await awaitLink(client);
-  node.frames.length = node.requests.length = 0;
+  assert.equal(await client.send("q", 0), "link");
+  node.frames.length = 0;
   return { node, client };
 }
 
-test("clients meet at the queue's home node, in whatever order they list the nodes", async (t) => {
-  const nodes = [await startNode(t), await startNode(t), await startNode(t)];
-  await awaitLink(clientOf(t, nodes));
-  await awaitLink(clientOf(t, nodes.toReversed()));
-  nodes.sort((one, other) => (one.address < other.address ? -1 : 1));
-  assert.deepEqual(
-    nodes.map((it) => it.frames.length),
-    [0, 0, 2],
-  );
+/** Lets the node react differently to the next frame. */
+function next(node, serve) {
+  const usual = node.serve;
+  node.serve = (...all) => ((node.serve = usual), serve(...all));
+}
+
+test("all calls wait for one slow handshake", async (t) => {
+  const nodes = [await startNode(t), await startNode(t)];
+  nodes[0].upgrade = (accept) => sleep(900).then(accept);
+  const client = clientOf(t, nodes);
+  const ids = await Promise.all(Array.from({ length: 200 }, (_, n) => client.send(`q${n}`, n)));
+  assert.deepEqual([new Set(ids), nodes[0].sockets.length], [new Set(["link"]), 1]);
+});
+
+test("the link carries what its welcome names, and one connection the rest", async (t) => {
+  const { node, client } = await linked(t);
+  const [large, paths] = ["é".repeat(60_000), ["/job/q/1", "/job/q", "/queue/stats/q", "/lock/a"]];
+  const calls = [...paths, ...paths].map((it) => client.call("GET", it));
+  const answers = await Promise.all([...calls, client.send("q", large), client.send("q", large + large)]);
+  assert.equal(answers.map((it) => (it.message_id ?? it)[0]).join(""), "lhhhlhhhlh");
+  assert.deepEqual([node.sockets.length, node.frames.at(-1).body.message], [2, large]);
+});
+
+test("a wait without a frame does not block the second connection", async (t) => {
+  const { node, client } = await linked(t);
+  node.answer = ({ path }) => (path === "/wait" ? eventually(() => node.requests.length > 1).then(() => ({})) : {});
+  await Promise.all([client.call("POST", "/wait", {}, { waitMs: 60_000 }), client.declareQueue("q")]);
 });
 
 test("the link moves to the node beside the Redis master", async (t) => {
@@ -82,59 +58,98 @@ test("the link moves to the node beside the Redis master", async (t) => {
     block(10_000);
     for (let sent = 0; node.frames.length < 20; await sleep(5, client.send("q", 0))) assert.ok(++sent < 2000);
   }
+  assert.ok(nodes.every((it) => it.sockets.length <= 2));
 });
 
-for (const [why, trouble, lastRequest] of [
-  ["is not ready", { health: 503 }, "/health/ready"],
-  ["is behind a gateway without WebSocket", { allowsLinks: false }, "/link"],
-]) {
-  test(`a node that ${why} gets no link until that is corrected`, async (t) => {
-    const node = Object.assign(await startNode(t), trouble);
+for (const [what, upgrade] of Object.entries({
+  refuses: REFUSE,
+  resets: (_, socket) => socket.destroy(),
+  swallows: () => {},
+})) {
+  test(`behind a gateway that ${what} upgrades, calls use HTTP until that is corrected`, async (t) => {
+    const node = await startNode(t);
+    const usual = node.upgrade;
+    node.upgrade = upgrade;
     const client = clientOf(t, [node]);
-    for (let n = 0; n < 40; n++) assert.equal(await sleep(5, client.send("q", n)), "http");
-    const others = node.requests.map((it) => it.path).filter((it) => it !== SEND);
-    assert.deepEqual(others, [...new Set(["/health/ready", lastRequest])]);
-    Object.assign(node, { health: 200, allowsLinks: true });
-    block(5000);
+    for (let n = 0; n < 40; n++) assert.equal(await sleep(5, await client.send("q", n)), "http");
+    assert.ok(node.upgrades <= 4);
+    node.upgrade = usual;
     await awaitLink(client);
   });
 }
 
-for (const [what, serve] of Object.entries({
-  breaks: (_, link) => link.terminate(),
-  "is closed": (_, link) => link.close(),
-  "falls silent": () => block(3000),
-  "declines it": ({ id }, link) => link.send(reply(id, { status: 0 })),
-  "answers 503": ({ id }, link) => link.send(reply(id, problem(503, "store unavailable"))),
-  "has an expired token": ({ id }, link) => link.send(reply(id, problem(401, "invalid token"))),
-  "truncates its reply": ({ id }, link) => link.send(reply(id, { message_id: "link" }).subarray(0, -1)),
-  "sends text": (_, link) => link.send("hello"),
-})) {
-  test(`a send whose link ${what} is repeated over HTTP with the same request id`, async (t) => {
-    const { node, client } = await linked(t, { timeoutMs: 20_000 });
-    node.serve = serve;
-    assert.equal(await client.send("q", "é😀"), "http");
-    assert.deepEqual(node.requests[0].body, node.frames[0].body);
+test("calls use HTTP if links keep breaking before they carry anything", async (t) => {
+  const node = await startNode(t);
+  node.serve = (_, link) => link.terminate();
+  assert.equal(await clientOf(t, [node]).send("q", 1), "http");
+});
+
+for (const [what, serve, way] of [
+  ["breaks", (_, link) => link.terminate(), "link"],
+  ["is closed", (_, link) => link.close(), "link"],
+  ["falls silent", (_, link) => link.pause(), "link"],
+  ["truncates its reply", ({ id }, link) => link.send(reply(id, { message_id: "link" }).subarray(0, -1)), "link"],
+  ["sends text", (_, link) => link.send("hello"), "link"],
+  ["declines it", ({ id }, link) => link.send(reply(id, { status: 0 })), "http"],
+  ["has an expired token", ({ id }, link) => link.send(reply(id, problem(401, "invalid token"))), "http"],
+]) {
+  test(`a send whose link ${what} is repeated on a new connection with the same request id`, async (t) => {
+    const { node, client } = await linked(t);
+    next(node, serve);
+    assert.equal(await client.send("q", "é😀"), way);
+    assert.deepEqual([...node.frames, ...node.requests].findLast((it) => it.path === SEND).body, node.frames[0].body);
+    assert.equal(node.sockets.length, 2);
   });
 }
 
-for (const [what, delayMs, answer, next] of [
-  ["a full queue keeps the link", 0, problem(429, "queue full"), "link"],
-  ["an overloaded node loses its link", 0, problem(429, "too many waiters"), "http"],
-  ["a slow node loses its link", 1500, { message_id: "late" }, "http"],
-]) {
-  test(what, async (t) => {
+for (const [what, serve] of Object.entries({
+  "a full queue": ({ id }, link) => link.send(reply(id, problem(429, "queue full"))),
+  "an overloaded node": ({ id }, link) => link.send(reply(id, problem(429, "too many waiters"))),
+  "a call that times out": () => {},
+})) {
+  test(`${what} opens no connection`, async (t) => {
     const { node, client } = await linked(t);
-    const usual = node.serve;
-    node.serve = ({ id }, link) => {
-      node.serve = usual;
-      block(delayMs);
-      link.send(reply(id, answer));
-    };
-    await client.send("q", 1);
-    assert.equal(await client.send("q", 2), next);
+    next(node, serve);
+    assert.deepEqual([await client.send("q", 1), node.sockets.length], ["link", 1]);
   });
 }
+
+test("behind one address, a link is replaced after a 503, but not again at once", async (t) => {
+  const { node, client } = await linked(t);
+  let refusals = 4;
+  node.serve = ({ id }, link) => link.send(reply(id, refusals-- ? problem(503, "no quorum") : { message_id: "m" }));
+  block(5000);
+  assert.deepEqual([await client.send("q", 1), node.sockets.length], ["m", 2]);
+});
+
+test("behind one address, handshakes that meet a silent node fail no call", async (t) => {
+  const node = await startNode(t);
+  const { answer, upgrade } = node;
+  node.upgrade = (accept) => node.sockets.length > 3 && upgrade(accept);
+  node.answer = () => (node.sockets.length > 3 ? answer() : new Promise(() => {}));
+  assert.equal(await clientOf(t, [node], { timeoutMs: 10_000 }).send("q", 1), "link");
+});
+
+test("the next link resumes the TLS session", async (t) => {
+  const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test -keyout - -addext";
+  const pem = execFileSync("openssl", `${request} subjectAltName=IP:127.0.0.1`.split(" "), { stdio: "pipe" });
+  const node = await startNode(t, { key: pem, cert: pem });
+  const client = clientOf(t, [node], { authority: pem });
+  next(node, (_, link) => link.terminate());
+  await client.send("q", 1);
+  assert.equal(node.sockets[1].isSessionReused(), true);
+});
+
+test("an idle link keeps no program alive", async (t) => {
+  const program = `new (require("selaras").Selaras)({ nodes: "${(await startNode(t)).address}", timeoutMs: 300_000 })
+    .send("q", 1)
+    .then((id) => setImmediate(() => console.log(id, process.getActiveResourcesInfo().join())))`;
+  const cwd = new URL(".", import.meta.url);
+  assert.match(
+    (await promisify(execFile)(process.execPath, ["-e", program], { cwd })).stdout,
+    /^link (?!.*(TCP|Time))/,
+  );
+});
 
 test("a reply may come in parts and fragments, with pings in between", async (t) => {
   const { node, client } = await linked(t);
@@ -164,20 +179,19 @@ test("each call has its own token, and never inherits that of the handshake", as
   );
 });
 
-test("a worker writes its acknowledgement ahead of its next poll, and cancels that when it stops", async (t) => {
+test("at a 0.9 node, a worker writes its acknowledgement ahead of its next poll, and cancels that when it stops", async (t) => {
   const { node, client } = await linked(t);
   const waiting = [delivery(1), delivery(2)];
-  node.serve = ({ id, path }, link) => {
-    const body = path === ACK ? { success: true } : waiting.shift();
+  node.serve = ({ type, id, path }, link) => {
+    const body = path === CONSUME ? waiting.shift() : type === ASK && { success: true };
     if (body) link.send(reply(id, body));
   };
   const worker = client.worker("q", () => {});
   await eventually(() => node.frames.length === 5);
   await worker.stop();
-  await eventually(() => node.frames.length === 6);
   assert.deepEqual(
-    node.frames.map((it) => it.path ?? it.cancelled),
-    [CONSUME, ACK, CONSUME, ACK, CONSUME, node.frames[4].id],
+    node.frames.slice(0, 6).map((it) => it.path ?? it.type),
+    [CONSUME, ACK, CONSUME, ACK, CONSUME, CANCEL],
   );
 });
 
@@ -201,9 +215,7 @@ test("a link that was closed as unused reopens without a pause", async (t) => {
   for (let n = 0; n < 29; n++) await nextPing(link);
   block(10_000);
   await once(link, "close");
-  const closedAt = performance.now();
-  await awaitLink(client);
-  assert.ok(performance.now() - closedAt < 1000);
+  assert.equal(await client.send("q", 1), "link");
 });
 
 test("a reply that was buffered during a long freeze does not make the link trusted again", async (t) => {
@@ -215,13 +227,13 @@ test("a reply that was buffered during a long freeze does not make the link trus
     block(30_000);
   };
   const sent = new Promise((resolve) => client.worker("q", () => resolve(client.send("q", 1))));
-  assert.equal(await sent, "http");
+  assert.deepEqual([await sent, node.upgrades], ["link", 2]);
 });
 
 test("a link that the node may have dropped while the event loop was blocked is closed unused", async (t) => {
   const { node, client } = await linked(t);
   const closed = once([...node.links.clients][0], "close");
   block(130_000);
-  assert.equal(await client.send("q", 1), "http");
+  assert.equal(await client.send("q", 1), "link");
   assert.equal((await closed)[0], 1000);
 });

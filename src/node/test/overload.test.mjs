@@ -1,7 +1,5 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RepeatBudget } from "../dist/budget.js";
-import { Node } from "../dist/node.js";
 import { Slots } from "../dist/transport.js";
 import { CONSUME, delivery, EMPTY, eventually, NACK, problem, SEND, standIn, stored } from "./stand-in.mjs";
 
@@ -28,24 +26,4 @@ test("a quiet queue does not wait behind a flooded one", async () => {
   slots.leave();
   slots.leave();
   assert.equal(await Promise.race([quiet, new Promise(setImmediate)]), "begun");
-});
-
-test("the budget allows a burst and no more", () => {
-  const budget = new RepeatBudget();
-  const allowed = Array.from({ length: 100 }, () => budget.trySpend()).filter(Boolean).length;
-  assert.ok(allowed >= 10 && allowed < 20);
-});
-
-test("without budget, a slow call stays at a busy node and leaves a silent one", async (t) => {
-  const { client, requests } = await standIn(t, { [SEND]: [stored(), () => new Promise(() => {})] });
-  await client.send("q", 1);
-  const node = new Node(`127.0.0.1:${requests[0].from.localPort}`);
-  const spend = t.mock.method(node.repeats, "trySpend", () => false);
-  const ask = () => assert.rejects(node.ask({ method: "POST", path: SEND, end: Infinity }, 100));
-  await ask();
-  assert.equal(spend.mock.callCount(), 0);
-  node.stored = Infinity;
-  const began = performance.now();
-  await ask();
-  assert.ok(performance.now() - began > 190);
 });

@@ -1,7 +1,7 @@
 // The choice between two nodes, whose message ids name them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RoleReader } from "../dist/background.js";
+import { Node } from "../dist/node.js";
 import { block, sleep } from "./clock.mjs";
 import { CONSUME, EMPTY, eventually, HANG_UP, problem, SEND, standIn } from "./stand-in.mjs";
 import { Selaras } from "selaras";
@@ -17,7 +17,7 @@ async function start(t) {
   const client = new Selaras({ nodes: [usual.nodes, master.nodes], token: "secret", logger: { warn() {} } });
   random.mock.restore();
   t.after(() => client.close());
-  const reads = t.mock.method(RoleReader.prototype, "read");
+  const reads = t.mock.method(Node.prototype, "role");
   /** Returns the node of a send that follows a refresh. */
   const after = async (ms) => {
     block(ms);
@@ -46,9 +46,7 @@ test("senders and running workers follow the newest master", async (t) => {
   assert.equal(await after(1000), "usual");
   await eventually(() => usual.bodies(CONSUME).length);
   await worker.stop();
-  const [first, second] = master.requests.filter((it) => it.path === "/role");
-  assert.equal(first.token, "Bearer secret");
-  assert.ok(first.from === second.from);
+  assert.equal(master.requests.find((it) => it.path === "/role").token, "Bearer secret");
 });
 
 for (const [what, report] of Object.entries({
@@ -81,9 +79,10 @@ for (const failure of [HANG_UP, problem(503, "redis unavailable"), problem(429, 
     master.on(SEND, failure);
     master.requests.length = 0;
     assert.deepEqual(await rounds(20), ["usual"]);
-    assert.equal(master.bodies(SEND).length, 5);
+    const calls = new Set(master.bodies(SEND).map((it) => it.request_id)).size;
+    assert.ok(calls === 6 || calls === 7, `${calls}`);
     master.on(SEND, { message_id: "master" });
-    assert.equal(await after(160_000), "master");
+    assert.equal(await after(64_000), "master");
   });
 }
 
@@ -108,7 +107,7 @@ test("a saturated machine is left until all are calm", async (t) => {
 });
 
 test("a single address is never asked for its role", async (t) => {
-  const reads = t.mock.method(RoleReader.prototype, "read");
+  const reads = t.mock.method(Node.prototype, "role");
   const { client } = await startNode(t, "any", {});
   block(10_000);
   await client.send("q", 1);

@@ -160,7 +160,7 @@ test("a handler starts when the earlier acknowledgements are written, and before
     [CONSUME]: [...numbers(5).map((n) => delivery(n)), EMPTY],
     [ACK]: [() => eventually(() => seen.length === 5).then(() => EMPTY)],
   });
-  client.worker("q", () => seen.push(written()));
+  client.worker("q", () => seen.push(written()), { concurrency: 2 });
   await eventually(() => seen.length === 5);
   assert.deepEqual(seen, numbers(5));
 });

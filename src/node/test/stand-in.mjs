@@ -1,4 +1,4 @@
-// A stand-in for a node, whose answers a test chooses. ClientCasesIT has the cases with a real cluster.
+// A stand-in for a 0.9 node without links, whose answers a test chooses. ClientCasesIT has the cases with a real cluster.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import http from "node:http";
@@ -46,6 +46,7 @@ export async function standIn(test, answers, { tls, host = "127.0.0.1", ...optio
     const path = request.url.split("?")[0];
     const json = await text(request).catch(() => undefined);
     if (json === undefined) return; // the client has cut the request off
+    if (["/link", "/receive"].includes(path)) return response.writeHead(404).end('{"title":"not found"}');
     const body = JSON.parse(json || "{}");
     const isWithdrawal = path === NACK && "poll_id" in body;
     if (isWithdrawal) withdrawals.push(body);

@@ -12,6 +12,7 @@ export const lock: Lock = { ...fence, fence, signal, held: true, release: async 
 export async function use(client: Selaras, options: LockOptions): Promise<void> {
   await using held = await client.acquire("r", options);
   client.batchWorker("q", (messages) => messages[0]?.fail(held.token));
+  client.pool({ concurrency: 8 }).worker("q", handler, { concurrency: 2, priority: 1, weight: 3 });
   makeMessage(1).fail("no");
 }
 

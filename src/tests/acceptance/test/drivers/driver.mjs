@@ -34,7 +34,7 @@ async function doWork(work, signal, facts) {
   if (work.reject) throw new Reject(work.reject);
 }
 
-function worker({ queue, forwardTo, reply, ...options }) {
+function worker({ queue, forwardTo, reply, ...options }, owner = client) {
   const handle = async (message) => {
     const { body, properties, deliveries, key, priority, signal, join } = message;
     const work = body?.work ?? {};
@@ -44,11 +44,16 @@ function worker({ queue, forwardTo, reply, ...options }) {
     if (message.lastCheckpoint !== undefined) return message.lastCheckpoint;
     if (work.checkpoint) await message.checkpoint(work.checkpoint);
     if (work.parts) await client.joinOf(message, (its) => addParts(its, work.parts));
-    await doWork(work, signal, { message: body, deliveries, key, priority, join });
+    await doWork(work, signal, { queue, message: body, deliveries, key, priority, join });
     if (work.results) return listOf(client.results(message));
     return work.no_json ? new Set() : work.length ? "x".repeat(work.length) : work.result;
   };
-  client.worker(queue, handle, options);
+  owner.worker(queue, handle, options);
+}
+
+function pool({ concurrency, workers }) {
+  const made = client.pool({ concurrency });
+  for (const it of workers) worker(camel(it), made);
 }
 
 function batchWorker({ queue, ...options }) {
@@ -125,6 +130,7 @@ const commands = {
   declare_schedule: ({ name, definition }) => client.declareSchedule(name, camel(definition)),
   subscribe: ({ topic, queue }) => client.subscribe(topic, queue),
   worker,
+  pool,
   batch_worker: batchWorker,
   run: async (options) => {
     const run = client.run(options);

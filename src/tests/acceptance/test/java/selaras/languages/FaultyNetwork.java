@@ -7,15 +7,19 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.net.ServerSocketFactory;
+import selaras.link.Frame;
+import selaras.link.WebSocketReader;
 import selaras.testing.cluster.TestCluster;
 
 /** The way from one client to the nodes, on which a test can lose responses and hide nodes. */
@@ -27,6 +31,7 @@ public final class FaultyNetwork implements AutoCloseable {
   private final AtomicReference<String> toLose = new AtomicReference<>();
   private final AtomicReference<String> toLeaveUnanswered = new AtomicReference<>();
   private final Set<String> tokens = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger opened = new AtomicInteger();
   private volatile Set<Integer> refusing = Set.of();
   private volatile Set<Integer> silent = Set.of();
   private volatile boolean hasLinkCarriedAMessage;
@@ -78,6 +83,11 @@ public final class FaultyNetwork implements AutoCloseable {
     return hasLinkCarriedAMessage;
   }
 
+  /** Returns how many connections the client has opened to all nodes together. */
+  int connectionsOpened() {
+    return opened.get();
+  }
+
   /** Returns the headers {@code Authorization} that the client has sent. */
   Set<String> authorizations() {
     return tokens;
@@ -87,6 +97,7 @@ public final class FaultyNetwork implements AutoCloseable {
     try {
       while (true) {
         Socket near = entrance.accept();
+        opened.incrementAndGet();
         sockets.add(near);
         Thread.ofVirtual().start(() -> connect(near, node, port));
       }
@@ -103,13 +114,30 @@ public final class FaultyNetwork implements AutoCloseable {
         far.setTcpNoDelay(true);
         AtomicBoolean isDoomed = new AtomicBoolean();
         AtomicBoolean isLink = new AtomicBoolean();
-        Thread.ofVirtual().start(() -> copy(near, far, node, text -> noteRequest(text, isDoomed)));
+        WebSocketReader frames =
+            new WebSocketReader(
+                Frame.MAX_CALL_BYTES,
+                true,
+                (opcode, payload) -> noteRequest(ISO_8859_1.decode(payload).toString(), isDoomed));
+        Predicate<String> requests =
+            text -> isLink.get() ? unmask(text, frames) : noteRequest(text, isDoomed);
+        Thread.ofVirtual().start(() -> copy(near, far, node, requests));
         copy(far, near, node, text -> !isDoomed.get() && noteResponse(text, isLink));
       }
     } catch (IOException down) {
       // the client sees the end of its connection
     }
     sockets.remove(near);
+  }
+
+  /** Returns whether the bytes of a link are well-formed. */
+  private static boolean unmask(String bytes, WebSocketReader frames) {
+    try {
+      frames.read(ByteBuffer.wrap(bytes.getBytes(ISO_8859_1)));
+      return true;
+    } catch (IOException malformed) {
+      return false;
+    }
   }
 
   private boolean noteRequest(String text, AtomicBoolean isDoomed) {

@@ -1,0 +1,175 @@
+import assert from "node:assert/strict";
+import { AsyncLocalStorage } from "node:async_hooks";
+import { test } from "node:test";
+import { block, sleep } from "./clock.mjs";
+import { ASK, clientOf, END_OF_WAIT, NOTE, reply } from "./linked-node.mjs";
+import { MODES, startQueueNode } from "./queue-node.mjs";
+import { ACK, eventually, EXTEND, NACK, problem } from "./stand-in.mjs";
+
+const asks = (node, path) => node.frames.filter((it) => it.type === ASK && it.path === path);
+const notedGrants = (node) => node.frames.flatMap((it) => (it.type === NOTE && it.body.credit) || []);
+const names = Array.from({ length: 40 }, (_, n) => `q${n}`);
+
+async function start(t, mode, options) {
+  const node = await startQueueNode(t, mode);
+  return { node, queues: node.queues, client: clientOf(t, [node], options) };
+}
+
+for (const mode of MODES) {
+  test(`forty workers share few connections: ${mode}`, async (t) => {
+    const { node, queues, client } = await start(t, mode);
+    for (const name of names) client.worker(name, String);
+    await eventually(() => queues.waiting.size === 40);
+    for (const name of names) queues.add(name, 1, 2);
+    await eventually(() => queues.acked.length === 80);
+    assert.ok(node.sockets.length - (mode === "http" ? node.upgrades : 0) <= (mode === "http" ? 9 : 1));
+    assert.equal(node.subscriptions.size, Number(mode === "link"));
+    await client.close();
+    await eventually(() => !queues.waiting.size);
+    assert.deepEqual(client.warnings, []);
+  });
+}
+
+test("an acknowledgement carries the next grant", async (t) => {
+  const { node, queues, client } = await start(t);
+  queues.add("q", 1, 2, 3);
+  client.worker("q", String);
+  await eventually(() => queues.acked.length === 3);
+  assert.deepEqual(
+    asks(node, ACK).map((it) => it.body.credit.number),
+    [2, 3, 4],
+  );
+  assert.ok(notedGrants(node).every((it) => it.number === 4 && !it.queues));
+});
+
+test("a grant that the node of the acknowledgement has ignored is sent in a note", async (t) => {
+  const { node, queues, client } = await start(t);
+  node.takesCarried = false;
+  queues.add("q", 1, 2, 3);
+  client.worker("q", String);
+  await eventually(() => queues.acked.length === 3);
+});
+
+test("a single handler waits for the response to its previous acknowledgement", async (t) => {
+  const { node, queues, client } = await start(t);
+  const [usual, events] = [node.serve, []];
+  node.serve = (asked, link) => {
+    if (asked.path !== ACK) return usual(asked, link);
+    const late = (data) => sleep(200).then(() => (events.push("answered"), link.send(data)));
+    usual(asked, { calls: link.calls, send: late });
+  };
+  queues.add("q", 1, 2);
+  client.worker("q", ({ body }) => events.push(body));
+  await eventually(() => events.length === 4);
+  assert.deepEqual(events, [1, "answered", 2, "answered"]);
+});
+
+test("a lease counts from the end of the wait", async (t) => {
+  const { node, queues, client } = await start(t);
+  client.worker("q", String, { leaseMs: 1000 });
+  await eventually(() => queues.waiting.size);
+  block(3000);
+  queues.add("q", 1);
+  await eventually(() => queues.acked.length);
+  assert.deepEqual([asks(node, EXTEND), asks(node, NACK)], [[], []]);
+});
+
+for (const [what, disturb] of Object.entries({
+  breaks: (link) => link.terminate(),
+  "falls silent on a healthy link": () => {},
+  "fails with a 500": (link, id) => link.send(reply(id, problem(500, "internal error"))),
+})) {
+  test(`the grants of a subscription that ${what} are withdrawn`, async (t) => {
+    const { node, queues, client } = await start(t);
+    const usual = node.serve;
+    node.serve = (asked, link) => {
+      if (asked.type === NOTE && asked.id === 1) return;
+      if (asked.path !== "/receive" || queues.leased.size || asks(node, NACK).length) return usual(asked, link);
+      queues.lease(asked.body.credit[0]);
+      disturb(link, asked.id);
+    };
+    queues.add("q", 1);
+    client.worker("q", String);
+    await eventually(() => queues.acked.length);
+    assert.equal(asks(node, NACK)[0].body.poll_id, asks(node, "/receive")[0].body.credit[0].poll_id);
+    assert.equal(node.sockets.length, what === "breaks" ? 2 : 1);
+  });
+}
+
+test("a blocked event loop does not break the subscription", async (t) => {
+  const { node, queues, client } = await start(t);
+  client.worker("q", String);
+  await eventually(() => node.frames.some((it) => it.type === NOTE));
+  block(5500);
+  await sleep(1500);
+  queues.add("q", 1);
+  await eventually(() => queues.acked.length);
+  assert.deepEqual([node.subscriptions.size, node.sockets.length], [1, 1]);
+});
+
+test("open grants move to the new master without a withdrawal", async (t) => {
+  const first = await startQueueNode(t);
+  const second = await startQueueNode(t, "link", first.queues);
+  clientOf(t, [first, second]).worker("q", String);
+  await eventually(() => first.subscriptions.size);
+  second.epoch = 1;
+  await eventually(() => second.subscriptions.size);
+  first.queues.add("q", 1);
+  await eventually(() => first.queues.acked.length);
+  assert.ok(first.frames.some((it) => it.type === END_OF_WAIT));
+  assert.deepEqual([...asks(first, NACK), ...asks(second, NACK)], []);
+});
+
+test("a 503 in a result moves all workers to another node", async (t) => {
+  const [first, second] = [await startQueueNode(t), await startQueueNode(t)];
+  first.queues.refusals.set("q", problem(503, "redis unavailable"));
+  second.queues.add("q", 1);
+  second.queues.add("other", 2);
+  const client = clientOf(t, [first, second]);
+  for (const queue of ["q", "other"]) client.worker(queue, String);
+  await eventually(() => second.queues.acked.length === 2);
+});
+
+test("a refused subscription is replaced by polls, and tried again later", async (t) => {
+  const { node, queues, client } = await start(t);
+  const usual = node.serve;
+  node.serve = (asked, link) => {
+    node.serve = usual;
+    link.send(reply(asked.id, problem(400, "bad request")));
+  };
+  queues.add("q", 1);
+  client.worker("q", String);
+  await eventually(() => queues.acked.length);
+  assert.equal(node.subscriptions.size, 0);
+  block(20_000);
+  await sleep(100);
+  block(20_000);
+  await sleep(100);
+  block(20_000);
+  await eventually(() => node.subscriptions.size);
+});
+
+test("only an early refusal stops a worker", async (t) => {
+  const { queues, client } = await start(t);
+  queues.refusals.set("early", problem(403, "forbidden"));
+  const [early, late] = ["early", "late"].map((it) => client.worker(it, String));
+  await eventually(() => !early.running);
+  block(5000);
+  queues.refusals.set("late", problem(403, "forbidden"));
+  queues.wake();
+  await eventually(() => /"late" cannot consume/.test(client.warnings));
+  assert.deepEqual([early.failure.status, late.running], [403, true]);
+});
+
+test("a worker keeps the token and the context of its start", async (t) => {
+  const [tenant, seen] = [new AsyncLocalStorage(), []];
+  const { node, queues, client } = await start(t, "link", { token: () => tenant.getStore() });
+  for (const name of "ab") tenant.run(name, () => client.worker(name, () => seen.push(name + tenant.getStore())));
+  for (const name of "ab") queues.add(name, 1);
+  await eventually(() => queues.acked.length === 2);
+  assert.deepEqual(seen.sort(), ["aa", "bb"]);
+  assert.deepEqual(
+    asks(node, "/receive").map((it) => `${it.token} ${it.body.credit[0].queues[0].queue}`),
+    ["Bearer a a", "Bearer b b"],
+  );
+});
