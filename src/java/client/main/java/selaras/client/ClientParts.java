@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import selaras.client.handler.HandlerThreads;
 import selaras.client.http.DelayedTasks;
 import selaras.client.lease.LockFence;
 import selaras.client.messaging.QueuedMessage;
@@ -37,7 +38,8 @@ record ClientParts(
 
   /** Returns the executor that runs message handlers. */
   Executor workers() {
-    return options.workers().orElseGet(delayedTasks.threads()::handlers);
+    HandlerThreads.Unlimited own = delayedTasks.threads().handlers()::execute;
+    return options.workers().orElse(own);
   }
 
   /**

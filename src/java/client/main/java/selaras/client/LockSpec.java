@@ -123,7 +123,7 @@ public final class LockSpec {
   }
 
   /**
-   * Returns the name of the first resource. {@link LocalWaitQueues} queues the callers of this
+   * Returns the name of the first resource. {@code LocalWaitQueues} queues the callers of this
    * process by it.
    */
   String first() {

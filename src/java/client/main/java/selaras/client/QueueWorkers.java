@@ -9,7 +9,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import selaras.client.handler.HandlerContext;
+import selaras.client.handler.HandlerSlots;
+import selaras.client.handler.HandlerThreads;
+import selaras.client.handler.RunningHandlers;
 import selaras.client.http.ApplicationLoader;
 import selaras.client.http.ApplicationLoader.Scope;
 import selaras.client.job.JobClient;
@@ -37,27 +41,13 @@ final class QueueWorkers {
     this.messaging = messaging;
   }
 
-  @SuppressWarnings("unchecked") // the caller names the type
   <T> Subscription listen(
       String queue, String selector, int threads, Type type, MessageHandler<T> handler) {
-    Objects.requireNonNull(type, "type");
-    Objects.requireNonNull(handler, "handler");
-    return start(
-        queue, selector, threads, (message, run) -> handler.handle((T) argument(message, type)));
+    return start(queue, selector, threads, listening(type, handler));
   }
 
-  @SuppressWarnings("unchecked") // the caller names the type
   <T> Subscription work(String queue, int threads, Type type, JobHandler<T> handler) {
-    Objects.requireNonNull(type, "type");
-    Objects.requireNonNull(handler, "handler");
-    return start(
-        queue,
-        "",
-        threads,
-        (message, run) -> {
-          JobDelivery job = new JobDelivery(jobs, message);
-          job.run(() -> handler.handle((T) argument(message, type), job));
-        });
+    return start(queue, "", threads, working(type, handler));
   }
 
   <T> Subscription listenInTransaction(
@@ -73,18 +63,39 @@ final class QueueWorkers {
         });
   }
 
-  @SuppressWarnings("unchecked") // the caller names the type
   <T> Subscription workInTransaction(
       String queue, int threads, Type type, QueueTransaction.Work<T> handler) {
+    return start(queue, "", threads, transacted(type, handler));
+  }
+
+  WorkerPool pool(int concurrency) {
+    return new WorkerPool(this, parts, messaging, concurrency);
+  }
+
+  @SuppressWarnings("unchecked") // the caller names the type
+  <T> Worker.Handler listening(Type type, MessageHandler<T> handler) {
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(handler, "handler");
-    return start(
-        queue,
-        "",
-        threads,
-        (message, run) ->
-            new QueueTransaction(parts, messaging.transactions(), jobs, true)
-                .handle(handler, (T) argument(message, type), message, run));
+    return (message, run) -> handler.handle((T) argument(message, type));
+  }
+
+  @SuppressWarnings("unchecked") // the caller names the type
+  <T> Worker.Handler working(Type type, JobHandler<T> handler) {
+    Objects.requireNonNull(type, "type");
+    Objects.requireNonNull(handler, "handler");
+    return (message, run) -> {
+      JobDelivery job = new JobDelivery(jobs, message);
+      job.run(() -> handler.handle((T) argument(message, type), job));
+    };
+  }
+
+  @SuppressWarnings("unchecked") // the caller names the type
+  <T> Worker.Handler transacted(Type type, QueueTransaction.Work<T> handler) {
+    Objects.requireNonNull(type, "type");
+    Objects.requireNonNull(handler, "handler");
+    return (message, run) ->
+        new QueueTransaction(parts, messaging.transactions(), jobs, true)
+            .handle(handler, (T) argument(message, type), message, run);
   }
 
   private Subscription start(String queue, String selector, int threads, Worker.Handler handler) {
@@ -92,17 +103,38 @@ final class QueueWorkers {
       throw new IllegalArgumentException("threads: " + threads + "; there has to be one");
     }
     ClientParts.checkName("queue", queue);
+    return start(
+        newWorker(
+            messaging.workerSource(queue).withSelector(selector),
+            threads,
+            new RunningHandlers(queue, () -> threads),
+            onEnd -> new HandlerThreads(threads, parts.workers(), onEnd),
+            inCallersContext(handler)));
+  }
+
+  /** Returns a handler that runs with the class loader and the container context of this thread. */
+  Worker.Handler inCallersContext(Worker.Handler handler) {
     ApplicationLoader loader = ApplicationLoader.ofCaller();
     HandlerContext context = jobs.container().captureContext();
-    Worker.Handler bound =
-        (message, run) -> {
-          Scope scope = loader.enter();
-          try (scope) {
-            context.call(() -> handler.handle(message, run));
-          }
-        };
-    MessageSource source = messaging.workerSource(queue).withSelector(selector);
-    Worker worker = new Worker(source, threads, parts.workers(), messaging.timeout(), bound);
+    return (message, run) -> {
+      Scope scope = loader.enter();
+      try (scope) {
+        context.call(() -> handler.handle(message, run));
+      }
+    };
+  }
+
+  Worker newWorker(
+      MessageSource source,
+      int handlers,
+      RunningHandlers running,
+      Function<Runnable, HandlerSlots> slots,
+      Worker.Handler handler) {
+    var threads = new Worker.Threads(handlers, running, slots, parts.options().workers().isEmpty());
+    return new Worker(source, threads, messaging.timeout(), handler);
+  }
+
+  Subscription start(Worker worker) {
     workers.add(worker);
     messaging.handlers().add(worker.running(), () -> stopFetching(worker));
     if (closed) {
@@ -166,11 +198,10 @@ final class QueueWorkers {
     worker
         .loop()
         .allSettled()
-        .thenRun(
-            () -> {
-              workers.remove(worker);
-              messaging.handlers().remove(worker.running());
-            });
+        .thenRun(() -> {
+          workers.remove(worker);
+          messaging.handlers().remove(worker.running());
+        });
   }
 
   /**

@@ -744,6 +744,15 @@ public final class Selaras implements AutoCloseable {
   }
 
   /**
+   * Returns a new pool, in which the handlers of many queues share one limit.
+   *
+   * @param concurrency the maximum number of messages that are handled at the same time
+   */
+  public WorkerPool pool(int concurrency) {
+    return workers.pool(concurrency);
+  }
+
+  /**
    * Consumes a queue like {@link #listen(String, int, Class, MessageHandler)}, with a handler whose
    * return value is the result of the job. A result that is too large for the queue, or cannot be
    * converted to JSON, fails the job without a retry. The value for a plain message is dropped.

@@ -55,8 +55,17 @@ public @interface QueueWorker {
    */
   String filter() default "";
 
-  /** The maximum number of messages that the method handles at the same time. */
-  int threads() default 1;
+  /**
+   * The maximum number of messages that the method handles at the same time. If it is not set, that
+   * is one, or the whole pool of {@code selaras.workers.max-concurrency}.
+   */
+  int threads() default Integer.MAX_VALUE;
+
+  /** In a pool, a free slot goes to the highest priority that has a message; from 0 to 1,000. */
+  int priority() default 0;
+
+  /** In a pool, busy queues of equal priority get messages in this proportion; from 1 to 1,000. */
+  int weight() default 1;
 
   /**
    * The number of attempts after which a message becomes a dead letter. This and the following

@@ -29,6 +29,7 @@ final class SelarasHealthIndicator extends AbstractHealthIndicator {
     if (selaras.pendingEvictions() > 0) {
       health.withDetail("pendingEvictions", selaras.pendingEvictions());
     }
+    workers.describePool().ifPresent(pool -> health.withDetail("pool", pool));
     if (!stuck.isEmpty()) {
       health.down().withDetail("reason", "all handlers are stuck").withDetail("queues", stuck);
     } else if (!waiting.isEmpty()) {

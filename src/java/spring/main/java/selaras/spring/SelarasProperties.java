@@ -3,10 +3,14 @@ package selaras.spring;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import selaras.client.Options;
+import selaras.client.queue.PoolShare;
 
 /**
  * The properties {@code selaras.*} of an application.
@@ -80,9 +84,37 @@ public record SelarasProperties(
    *
    * @param enabled whether they receive messages; false for example in tests
    * @param stopTimeout how long running methods may continue when the application stops
+   * @param maxConcurrency the size of a pool that all of them share; null for no pool
+   * @param include the only queues that this instance consumes; empty for all
+   * @param exclude the queues that it does not consume
+   * @param queues what overrides the annotations, by queue
    */
   public record Workers(
-      @DefaultValue("true") boolean enabled, @DefaultValue("30s") Duration stopTimeout) {}
+      @DefaultValue("true") boolean enabled,
+      @DefaultValue("30s") Duration stopTimeout,
+      Integer maxConcurrency,
+      @DefaultValue Set<String> include,
+      @DefaultValue Set<String> exclude,
+      @DefaultValue Map<String, QueueShare> queues) {
+    /** Creates the properties; Spring binds them with this constructor. */
+    @ConstructorBinding
+    public Workers {}
+
+    /** Creates the properties of workers that each have their own threads. */
+    public Workers(boolean enabled, Duration stopTimeout) {
+      this(enabled, stopTimeout, null, Set.of(), Set.of(), Map.of());
+    }
+  }
+
+  /** What overrides the attributes of one {@link QueueWorker}; null keeps an attribute. */
+  public record QueueShare(Integer concurrency, Integer priority, Integer weight) {
+    PoolShare applyTo(PoolShare declared) {
+      return new PoolShare(
+          Objects.requireNonNullElse(concurrency, declared.concurrency()),
+          Objects.requireNonNullElse(priority, declared.priority()),
+          Objects.requireNonNullElse(weight, declared.weight()));
+    }
+  }
 
   /** Returns the options of a client with these properties. */
   Options options() {

@@ -24,6 +24,7 @@ import selaras.client.Subscription;
 import selaras.client.exceptions.SelarasException;
 import selaras.client.exceptions.UnavailableException;
 import selaras.client.job.RunningJob;
+import selaras.client.queue.PoolShare;
 
 /** A method of a bean that handles the messages of a queue. */
 final class WorkerMethod {
@@ -35,7 +36,7 @@ final class WorkerMethod {
   private final String queue;
   private final String topic;
   private final String filter;
-  private final int threads;
+  private final PoolShare share;
   private final boolean takesJob;
   private final boolean takesMessage;
   private final boolean isAsync;
@@ -64,7 +65,6 @@ final class WorkerMethod {
     this.queue = resolver.apply(settings.queue());
     this.topic = settings.topic().isEmpty() ? "" : resolver.apply(settings.topic());
     this.filter = settings.filter().isEmpty() ? "" : resolver.apply(settings.filter());
-    this.threads = settings.threads();
     require(filter.isEmpty() || !topic.isEmpty(), "needs a topic for its filter");
     List<Class<?>> parameters = List.of(method.getParameterTypes());
     this.takesJob = parameters.contains(RunningJob.class);
@@ -75,7 +75,8 @@ final class WorkerMethod {
                 || AnnotatedElementUtils.hasAnnotation(method, ScheduledMessage.class)),
         "needs one parameter, the message, and may have a RunningJob after it;"
             + " only a method with @ScheduledMessage may omit the message");
-    require(threads > 0, "needs at least one thread");
+    require(settings.threads() > 0, "needs at least one thread");
+    this.share = new PoolShare(settings.threads(), settings.priority(), settings.weight());
     this.isAsync =
         AnnotatedElementUtils.hasAnnotation(method, Async.class)
             || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class);
@@ -106,7 +107,7 @@ final class WorkerMethod {
   }
 
   /** Makes the declarations and then consumes. In an outage, both happen in the background. */
-  void start(Selaras selaras, boolean isOutageKnown) {
+  void start(Selaras selaras, WorkerLayout layout, boolean isOutageKnown) {
     Object target = bean.get();
     // the method of the proxy, so that transactions and other aspects apply
     Method callable = AopUtils.selectInvocableMethod(method, target.getClass());
@@ -120,8 +121,8 @@ final class WorkerMethod {
     Runnable consume =
         () ->
             subscription =
-                selaras.work(
-                    queue, threads, type, (message, job) -> handle(target, callable, message, job));
+                layout.start(
+                    queue, share, type, (message, job) -> handle(target, callable, message, job));
     if (!isOutageKnown && tryToDeclare(selaras)) {
       consume.run();
     } else {
@@ -167,6 +168,10 @@ final class WorkerMethod {
         deferred = null;
       }
     }
+  }
+
+  String queue() {
+    return queue;
   }
 
   boolean isWaiting() {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -44,6 +45,7 @@ final class WorkerMethods
   private record Owned(Object bean, WorkerMethod worker) {}
 
   private volatile boolean isRunning;
+  private volatile WorkerLayout layout;
 
   /** Keeps an application alive that has workers and nothing else, such as no web server. */
   private volatile Thread alive;
@@ -142,7 +144,13 @@ final class WorkerMethods
 
   /** Only the first worker that meets an outage delays the application's start. */
   private void start(WorkerMethod worker) {
-    worker.start(beans.getBean(Selaras.class), !waiting().isEmpty());
+    if (layout.runs(worker.queue())) {
+      worker.start(beans.getBean(Selaras.class), layout, !waiting().isEmpty());
+    }
+  }
+
+  Optional<Map<String, Object>> describePool() {
+    return isRunning ? layout.describePool() : Optional.empty();
   }
 
   @Override
@@ -151,6 +159,12 @@ final class WorkerMethods
       return;
     }
     createLazyWorkers();
+    layout =
+        new WorkerLayout(
+            () -> beans.getBean(Selaras.class), beans.getBean(SelarasProperties.class).workers());
+    synchronized (workers) {
+      layout.requireKnown(workers.stream().map(each -> each.worker().queue()).toList());
+    }
     List<WorkerMethod> found = setRunning(true);
     found.forEach(this::start);
     if (!found.isEmpty()) {

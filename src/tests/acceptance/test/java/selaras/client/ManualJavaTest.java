@@ -80,6 +80,7 @@ final class ManualJavaTest {
     "README.md, 21",
     "docs/programming/java.md, 17",
     "docs/programming/jobs.md, 17",
+    "docs/programming/pools.md, 17",
     "docs/programming/joins.md, 17",
     "docs/programming/cache.md, 17",
     "docs/programming/outages.md, 17",

@@ -13,20 +13,18 @@ import java.util.concurrent.locks.ReentrantLock;
  * for a message may have a few messages in advance, since they would otherwise wait for most of the
  * time. Safe for use by many threads.
  */
-public final class HandlerThreads {
+public final class HandlerThreads implements HandlerSlots {
   private static final Logger LOG = System.getLogger("selaras.client");
 
   private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /** How many messages there may be for each handler while all are quick. */
-  private static final int IN_ADVANCE = 4;
-
-  /** The number of messages after which a thread lets the other tasks of its executor run. */
-  private static final int IN_A_ROW = 100;
+  static final int IN_ADVANCE = 4;
 
   private final int most;
   private final Executor executor;
   private final Runnable onEnd;
+  private final boolean isShared;
   private final ReentrantLock lock = new ReentrantLock();
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private int threads;
@@ -41,11 +39,18 @@ public final class HandlerThreads {
   private long averageNanos = 100 * QUICK_NANOS;
 
   /**
+   * An executor with a thread for every task. On any other, a thread lets the other tasks run after
+   * each message, so that a busy queue starves none of them.
+   */
+  public interface Unlimited extends Executor {}
+
+  /**
    * @param most the maximum number of handlers that run at the same time
    * @param onEnd called when a handler has ended
    */
   public HandlerThreads(int most, Executor executor, Runnable onEnd) {
     this.most = most;
+    this.isShared = !(executor instanceof Unlimited);
     this.executor = executor;
     this.onEnd = onEnd;
   }
@@ -55,9 +60,8 @@ public final class HandlerThreads {
    * every handler has one, or while too many handled ones are not settled. A message whose thread
    * is still starting does not hold up the free handlers. A single handler never has more than one
    * message, so that it keeps their order.
-   *
-   * @param unsettled the number of messages that are in hand or not settled
    */
+  @Override
   public int room(int unsettled) {
     lock.lock();
     try {
@@ -71,10 +75,7 @@ public final class HandlerThreads {
     }
   }
 
-  /**
-   * Lets a handler that is done give up its place before it acknowledges, so that the request for
-   * the next message can travel with the acknowledgement. That message still waits for a thread.
-   */
+  @Override
   public void finish(Runnable acknowledge) {
     addFinishing(1);
     try {
@@ -94,11 +95,7 @@ public final class HandlerThreads {
     }
   }
 
-  /**
-   * Runs a handler as soon as one may run.
-   *
-   * @throws RuntimeException if the executor refuses it
-   */
+  @Override
   public void run(Runnable handler) {
     lock.lock();
     try {
@@ -132,14 +129,13 @@ public final class HandlerThreads {
   }
 
   private void work() {
-    int done = 0;
     for (Runnable next = next(); next != null; next = next()) {
       long began = System.nanoTime();
       runAndLog(next);
       Thread.interrupted(); // the next handler must not be interrupted in place of this one
       ended(System.nanoTime() - began);
       onEnd.run();
-      if (++done % IN_A_ROW == 0 && isContinuedByAnother()) {
+      if (isShared && isContinuedByAnother()) {
         return;
       }
     }
@@ -180,6 +176,14 @@ public final class HandlerThreads {
   }
 
   private boolean isContinuedByAnother() {
+    lock.lock();
+    try {
+      if (waiting.isEmpty()) {
+        return false;
+      }
+    } finally {
+      lock.unlock();
+    }
     try {
       executor.execute(this::work);
       return true;

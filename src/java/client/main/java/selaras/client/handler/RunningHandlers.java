@@ -39,8 +39,13 @@ public final class RunningHandlers {
 
   /** Returns whether every slot is taken by a handler that ignores a request to stop. */
   public boolean areAllStuck() {
-    long stuck = running.stream().filter(HandlerSignal::isIgnored).count();
+    int stuck = stuck();
     return stuck > 0 && stuck >= capacity.getAsInt();
+  }
+
+  /** Returns the number of handlers that ignore a request to stop. */
+  public int stuck() {
+    return (int) running.stream().filter(HandlerSignal::isIgnored).count();
   }
 
   /** Asks all handlers to stop for a shutdown, including those that are just starting. */

@@ -89,7 +89,7 @@ public final class ConsumeLoop {
   /** The sum of its pauses since it was last its turn. */
   private Duration standby = Duration.ZERO;
 
-  private boolean hasCheckedQueue;
+  private volatile boolean hasCheckedQueue;
   private boolean hasLoggedFailure;
   private volatile Poll poll;
 
@@ -97,6 +97,7 @@ public final class ConsumeLoop {
   private volatile CompletableFuture<Void> pollEnded = CompletableFuture.completedFuture(null);
 
   private volatile boolean stopped;
+  private final CompletableFuture<Void> stopping = new CompletableFuture<>();
 
   /** The calls of {@link #cancelPoll}, which also cancel a poll that is just being sent. */
   private final AtomicLong cancellations = new AtomicLong();
@@ -110,7 +111,7 @@ public final class ConsumeLoop {
     this.settings = settings;
     this.recipient = recipient;
     this.seat = source.seats.map(Supplier::get);
-    this.handovers = new OpenHandovers(settings, source.delayedTasks, this::wake);
+    this.handovers = new OpenHandovers(settings, recipient, source.delayedTasks, this::wake);
     this.timeouts = new PollTimeouts(settings, source.beforeNext, source.lease);
   }
 
@@ -340,7 +341,7 @@ public final class ConsumeLoop {
    * Logs once if the queue does not exist. Its name may be wrong, and then the consumer would wait
    * forever.
    */
-  private void checkQueue() {
+  public void checkQueue() {
     if (!hasCheckedQueue) {
       hasCheckedQueue = true;
       source
@@ -384,6 +385,7 @@ public final class ConsumeLoop {
    */
   public void stop() {
     stopped = true;
+    stopping.complete(null);
     cancelPoll();
     CompletableFuture<Void> ended = pollEnded;
     ended.thenRun(() -> seat.ifPresent(Seat::leave));
@@ -401,6 +403,11 @@ public final class ConsumeLoop {
         });
     handovers.forEach(Handover::giveBackUnlessBegun);
     source.acknowledgements.sendWaiting();
+  }
+
+  /** Returns a future that is completed by {@link #stop}. */
+  public CompletableFuture<Void> stopped() {
+    return stopping.copy();
   }
 
   /** Cancels and withdraws the poll in flight, if there is one. Does not block. */

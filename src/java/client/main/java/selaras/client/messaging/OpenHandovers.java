@@ -23,13 +23,16 @@ final class OpenHandovers {
   private static final Duration THREAD_WAIT = Duration.ofSeconds(5);
 
   private final LoopSettings settings;
+  private final Recipient recipient;
   private final DelayedTasks delayedTasks;
   private final Runnable onSettled;
   private final Set<Handover> open = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
   private volatile Level noThreadLevel = Level.WARNING;
 
-  OpenHandovers(LoopSettings settings, DelayedTasks delayedTasks, Runnable onSettled) {
+  OpenHandovers(
+      LoopSettings settings, Recipient recipient, DelayedTasks delayedTasks, Runnable onSettled) {
+    this.recipient = recipient;
     this.settings = settings;
     this.delayedTasks = delayedTasks;
     this.onSettled = onSettled;
@@ -40,11 +43,10 @@ final class OpenHandovers {
     open.add(handover);
     message
         .settled()
-        .thenRun(
-            () -> {
-              open.remove(handover);
-              onSettled.run();
-            });
+        .thenRun(() -> {
+          open.remove(handover);
+          onSettled.run();
+        });
     scheduleCheck();
     return handover;
   }
@@ -57,7 +59,9 @@ final class OpenHandovers {
 
   private void giveBackOverdue() {
     isCheckScheduled.set(false);
-    boolean areAllBusy = matching(Handover::isRunning).size() >= settings.concurrency();
+    boolean areAllBusy =
+        matching(Handover::isRunning).size() >= settings.concurrency()
+            || recipient.isBusyElsewhere();
     Duration limit = areAllBusy ? HANDLER_WAIT : THREAD_WAIT;
     List<Handover> overdue = matching(each -> each.waitsForThread() && each.isOlderThan(limit));
     overdue.forEach(Handover::giveBackUnlessBegun);

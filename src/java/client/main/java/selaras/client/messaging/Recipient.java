@@ -32,6 +32,11 @@ public interface Recipient {
     return false;
   }
 
+  /** Returns whether the messages of other queues have all the threads that it shares. */
+  default boolean isBusyElsewhere() {
+    return false;
+  }
+
   /** Returns whether its methods may block or run code of the application after a delivery. */
   default boolean mayBlock() {
     return true;

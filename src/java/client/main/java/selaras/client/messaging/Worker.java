@@ -4,9 +4,9 @@ import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.function.Function;
 import selaras.client.handler.DeliveryOutcome;
-import selaras.client.handler.HandlerThreads;
+import selaras.client.handler.HandlerSlots;
 import selaras.client.handler.RunningHandlers;
 import selaras.client.receive.CreditRide;
 
@@ -27,7 +27,7 @@ public final class Worker implements Recipient {
 
   private final Handler handler;
   private final ConsumeLoop loop;
-  private final HandlerThreads threads;
+  private final HandlerSlots threads;
   private final RunningHandlers running;
   private final boolean hasOwnThreads;
   private final boolean isSerial;
@@ -41,23 +41,33 @@ public final class Worker implements Recipient {
   }
 
   /**
-   * Creates a worker, which begins when its {@link #loop} is woken.
+   * Where the handlers run.
    *
    * @param handlers the maximum number of messages that are handled at the same time
-   * @param executor runs the handlers
+   * @param slots makes the slots, given what they call when a handler has ended
+   * @param hasOwnThreads whether they use the client's threads, whose executor never blocks
+   */
+  public record Threads(
+      int handlers,
+      RunningHandlers running,
+      Function<Runnable, HandlerSlots> slots,
+      boolean hasOwnThreads) {}
+
+  /**
+   * Creates a worker, which begins when its {@link #loop} is woken.
+   *
    * @param timeout the timeout of a call that does not wait at a node
    */
-  public Worker(
-      MessageSource source, int handlers, Executor executor, Duration timeout, Handler handler) {
+  public Worker(MessageSource source, Threads its, Duration timeout, Handler handler) {
     String name = "worker on " + source.queue;
     this.handler = handler;
-    this.hasOwnThreads = executor == source.delayedTasks.threads().handlers();
-    this.isSerial = handlers == 1;
-    this.running = new RunningHandlers(source.queue, () -> handlers);
+    this.hasOwnThreads = its.hasOwnThreads();
+    this.isSerial = its.handlers() == 1;
+    this.running = its.running();
     this.loop =
         new ConsumeLoop(
-            source, new LoopSettings(name, LOG, handlers, POLL_WAIT, timeout, false), this);
-    this.threads = new HandlerThreads(handlers, executor, loop::wake);
+            source, new LoopSettings(name, LOG, its.handlers(), POLL_WAIT, timeout, false), this);
+    this.threads = its.slots().apply(loop::wake);
   }
 
   public ConsumeLoop loop() {
@@ -76,6 +86,11 @@ public final class Worker implements Recipient {
   @Override
   public Duration pollWait(Duration proposed) {
     return proposed.equals(POLL_WAIT) && loop.isSubscribed() ? GRANT_WAIT : proposed;
+  }
+
+  @Override
+  public boolean isBusyElsewhere() {
+    return threads.areTakenByOthers();
   }
 
   @Override

@@ -138,6 +138,9 @@ public final class SharedCredit extends CreditHolder {
         hasLeft = true;
         members.remove(this);
         queues = null;
+        if (open != null) {
+          subscription.end(open);
+        }
         advance();
       });
     }

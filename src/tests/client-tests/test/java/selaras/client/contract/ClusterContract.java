@@ -11,6 +11,7 @@ abstract class ClusterContract
     implements LockCases,
         LeaseCases,
         QueueCases,
+        PoolCases,
         SelectionCases,
         SettingsCases,
         PaceCases,

@@ -1,4 +1,4 @@
-package selaras.client;
+package selaras.client.reentrant;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * The waits for all resources together have a limit too, since each takes connections. First come,
  * first served. Safe for use by many threads.
  */
-final class LocalWaitQueues {
+public final class LocalWaitQueues {
   private static final int MAX_FOR_RESOURCE = 8;
   private static final int MAX_FOR_ALL = 500;
 
@@ -27,7 +27,7 @@ final class LocalWaitQueues {
   }
 
   /** Blocks until it is the caller's turn. Returns false if the time is over before that. */
-  boolean enter(String resource, long nanos) throws InterruptedException {
+  public boolean enter(String resource, long nanos) throws InterruptedException {
     Line line =
         lines.compute(
             resource,
@@ -47,7 +47,7 @@ final class LocalWaitQueues {
     }
   }
 
-  void leave(String resource) {
+  public void leave(String resource) {
     lines.get(resource).places.release();
     forget(resource);
   }
@@ -56,11 +56,11 @@ final class LocalWaitQueues {
    * Blocks until a caller whose turn it is may wait at a node. Returns false if the time is over
    * before that.
    */
-  boolean beginWait(long nanos) throws InterruptedException {
+  public boolean beginWait(long nanos) throws InterruptedException {
     return waits.tryAcquire(nanos, TimeUnit.NANOSECONDS);
   }
 
-  void endWait() {
+  public void endWait() {
     waits.release();
   }
 
