@@ -64,7 +64,7 @@ groups:
           summary: "the disk of {{ $labels.instance }} has {{ $value | humanizePercentage }} left"
           description: >-
             A node whose disk is full takes no part in the cluster. Free up space on the disk of raft.dir. See
-            docs/operating/cluster.md#a-full-disk.
+            docs/operating/failures.md#a-disk-is-full.
 
       - alert: SelarasSlowDisk
         expr: selaras_disk_slow == 1 or selaras_disk_sync_seconds > 0.05
@@ -83,14 +83,14 @@ groups:
           summary: "{{ $labels.instance }} has found damaged files ({{ $labels.kind }})"
           description: >-
             They are repaired from the other machines, but the disk may be failing. Check it, then run selaras damage
-            dismiss. See docs/operating/damage.md#what-to-do.
+            dismiss. See docs/operating/failures.md#damage-is-reported.
 
       - alert: SelarasRolledBack
         expr: selaras_damage_reports{kind="rollback"} > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} reports that the cluster has lost confirmed data"
-          description: selaras damage list shows where the only copy is saved. See docs/operating/damage.md#after-a-rollback.
+          description: selaras damage list shows where the only copy is saved. See docs/operating/failures.md#a-rollback-is-reported.
 
       - alert: SelarasDamageUnknown
         expr: selaras_damage_checked == 0
@@ -98,7 +98,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot read its damage reports"
-          description: A disk hangs, or the node may not read a folder. See docs/operating/damage.md#evidence.
+          description: A disk hangs, or the node may not read a folder. See docs/operating/failures.md#evidence.
 
       - alert: SelarasCertificateEnds
         # a short-lived certificate is overdue only in the last quarter of its lifetime
@@ -313,7 +313,7 @@ groups:
         annotations:
           summary: "Redis is not responding to {{ $labels.instance }}"
           description: >-
-            Queue and cache return 503; locks keep working. See docs/operating/redis-failures.md#redis-is-gone.
+            Queue and cache return 503; locks keep working. See docs/operating/failures.md#redis-is-unreachable.
 
       - alert: SelarasRedisWaits
         expr: selaras_redis_failover_state{state="serving"} == 0
@@ -323,7 +323,7 @@ groups:
           summary: "{{ $labels.instance }} waits for a Redis master with a majority"
           description: >-
             Queue and cache return 503. Start the servers that selaras status calls awaited. See
-            docs/operating/redis-failures.md#queues-wait-for-a-redis-server.
+            docs/operating/failures.md#queues-wait-for-a-redis-server.
 
       - alert: SelarasRedisServerMissing
         expr: min by (job, cluster, namespace, env, member) (selaras_redis_failover_server_ready) == 0
@@ -333,7 +333,7 @@ groups:
           summary: "the Redis of {{ $labels.member }} confirms no changes"
           description: >-
             If one more of three servers fails, queue and cache return 503. The command selaras status says why. See
-            docs/operating/redis-failures.md#a-redis-server-is-missing.
+            docs/operating/failures.md#a-redis-server-is-missing.
 
       - alert: SelarasRedisMasterChangesOften
         expr: >-
@@ -342,7 +342,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: the nodes have chosen a Redis master {{ $value }} times in ten minutes
-          description: The log of the nodes has the reason for each change. See docs/operating/redis-failures.md#the-master-of-redis-changes-often.
+          description: The log of the nodes has the reason for each change. See docs/operating/failures.md#the-redis-master-changes-often.
 
       - alert: SelarasRedisEvicts
         expr: selaras_redis_warnings{setting="maxmemory-policy"} > 0
@@ -357,7 +357,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Redis has lost changes that were acknowledged
-          description: Messages may be missing or be delivered again. selaras doctor says when and about how much. See docs/operating/redis-failures.md#lost-data-in-redis.
+          description: Messages may be missing or be delivered again. selaras doctor says when and about how much. See docs/operating/failures.md#redis-has-lost-data.
 
       - alert: SelarasRedisLacksReplicas
         expr: >-

@@ -53,7 +53,10 @@ final class ManualLinksTest {
     assertThat(broken).isEmpty();
   }
 
-  /** A node makes its navigation and its search from the links that begin these rows. */
+  /**
+   * A node makes its navigation and its search from the links that begin these rows. A page that
+   * only forwards the links in {@code released-links.txt} stays out of both.
+   */
   @Test
   void frontPage_beginsOneRowWithEachPage() {
     ManualPage front = ManualPage.of("docs/README.md");
@@ -64,6 +67,7 @@ final class ManualLinksTest {
             .toList();
     List<Path> pages =
         PAGES.stream()
+            .filter(page -> !page.text().startsWith("# Moved\n"))
             .map(ManualPage::file)
             .filter(file -> file.startsWith("docs") && !file.equals(front.file()))
             .toList();

@@ -143,7 +143,7 @@ final class AofPreparation {
         cause
             + ". The files stay in "
             + directory.folder()
-            + ". Restore a backup, or see docs/reference/redis.md#load-damaged-files",
+            + ". Restore a backup, or see docs/operating/failures.md#load-damaged-redis-files",
         damage);
   }
 }

@@ -11,7 +11,7 @@ import selaras.cli.terminal.SuggestedCommand;
 
 /** What the members say about damaged files on their machines. */
 record DamageReport(List<NodeReport> members) {
-  private static final String HELP = "docs/operating/damage.md";
+  private static final String HELP = "docs/operating/failures.md#damage-is-reported";
 
   /** One open report, and the node that has it. */
   record Item(NodeReport node, JsonObject json) {

@@ -194,14 +194,13 @@ final class ProductionChecks {
       add(
           CHANGE,
           "fail-over",
-          "Queues work, but %s: docs/operating/redis-failures.md#a-redis-server-is-missing"
+          "Queues work, but %s: docs/operating/failures.md#a-redis-server-is-missing"
               .formatted(String.join(", and ", failover.problems())));
     } else {
       add(
           CHANGE,
           "fail-over",
-          failover.summary()
-              + " (docs/operating/redis-failures.md#queues-wait-for-a-redis-server)");
+          failover.summary() + " (docs/operating/failures.md#queues-wait-for-a-redis-server)");
     }
   }
 

@@ -73,7 +73,7 @@ public final class RedisCommands {
             () ->
                 new CommandFailure(
                     "nothing to recover: the nodes do not choose the master of this Redis."
-                        + " See docs/operating/redis-failures.md#redis-is-gone"));
+                        + " See docs/operating/failures.md#redis-is-unreachable"));
   }
 
   private static CommandFailure nothingToRecover(FailoverReport report) {

@@ -53,7 +53,7 @@ final class RedisSetupChecks {
           finding(
               "note",
               "checksums",
-              "Selaras keeps no checksums of an external Redis's files, so a damaged disk can lose or change data unnoticed. Use storage with checksums: docs/operating/damage.md"));
+              "Selaras keeps no checksums of an external Redis's files, so a damaged disk can lose or change data unnoticed. Use storage with checksums: docs/concepts/guarantees.md#a-faulty-disk-or-clock"));
     }
     findings.add(upgrade(nodes));
     return findings;

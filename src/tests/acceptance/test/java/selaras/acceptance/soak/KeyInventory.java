@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** The kinds of Redis keys for which the manual states a bound. */
 record KeyInventory(List<String> kinds, Pattern pattern) {
-  static final Path PAGE = Path.of("docs/reference/redis-keys.md");
+  static final Path PAGE = Path.of("docs/internals/redis-keys.md");
 
   private static final Pattern CODE = Pattern.compile("`(.+?)`");
   private static final Pattern ROW = Pattern.compile("\\| (`[^|]+) \\| [^|]+ \\| \\S[^|]* \\|");
