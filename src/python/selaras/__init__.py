@@ -1,6 +1,6 @@
 """Locks, queues and a cache of a Selaras cluster. Start with Selaras, or with AsyncSelaras for asyncio."""
 
-from ._aio import AsyncCache, AsyncLock, AsyncSelaras, AsyncWorker
+from ._aio import AsyncCache, AsyncLock, AsyncPool, AsyncSelaras, AsyncWorker
 from ._aio_jobs import AsyncJob, AsyncJoin
 from ._cache import Cache, Entry
 from ._client import Selaras
@@ -24,6 +24,7 @@ from ._jobs import Job, JobState, JobStatus
 from ._joins import Join, Part
 from ._lock import Lock
 from ._messages import JoinOutcome, Message, Outgoing
+from ._pool import Pool
 from ._schedules import ScheduledJob, ScheduleStatus
 from ._values import Fence
 from ._worker import Worker
@@ -33,6 +34,7 @@ __all__ = [
     "AsyncJob",
     "AsyncJoin",
     "AsyncLock",
+    "AsyncPool",
     "AsyncSelaras",
     "AsyncWorker",
     "Cache",
@@ -54,6 +56,7 @@ __all__ = [
     "Outgoing",
     "Part",
     "PartlySentError",
+    "Pool",
     "ProblemError",
     "QueueFullError",
     "Reject",

@@ -13,7 +13,7 @@ import sys
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
 from functools import partial
-from typing import TYPE_CHECKING, Any, Literal, TypeVar
+from typing import TYPE_CHECKING, Any, Literal
 
 from ._aio_calls import Calls, in_thread
 from ._aio_jobs import AsyncJob, AsyncJoin, filling, parts_in
@@ -28,6 +28,7 @@ from ._joins import JoinOptions, Pages, Part, Which, create, prepare_after, reop
 from ._lease import Leased
 from ._lock import HeldLock, Lock, LockOptions
 from ._messages import JobOptions, Message, MessageOptions, Outgoing
+from ._pool import Pool, PoolWorkerOptions
 from ._schedules import ScheduleStatus
 from ._sender import Send, reply_to, stored_in, unless_caller_has_gone
 from ._values import Duration, Fence, seconds, segment
@@ -35,8 +36,6 @@ from ._worker import Worker, WorkerOptions
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
-
-T = TypeVar("T")
 
 _NESTED_TASKS = 5
 
@@ -75,6 +74,30 @@ class AsyncWorker:
     async def stop(self, grace: Duration = 25) -> bool:
         """Like Worker.stop."""
         return await in_thread(lambda: self._worker.stop(grace))
+
+
+class AsyncPool:
+    """Has the methods of Pool."""
+
+    def __init__(self, pool: Pool) -> None:
+        self._pool = pool
+        self.concurrency = pool.concurrency
+
+    async def __aenter__(self) -> AsyncPool:
+        return self
+
+    async def __aexit__(self, *failure: object) -> None:
+        await self.close()
+
+    def worker(
+        self, queue: str, handler: Callable[[Message], Awaitable[object]], **options: Unpack[PoolWorkerOptions]
+    ) -> AsyncWorker:
+        """Adds a queue whose handlers run in the current event loop."""
+        tasks = _HandlerTasks(handler)
+        return AsyncWorker(self._pool._add(queue, lambda messages: handler(messages[0]), tasks, None, options))
+
+    async def close(self, grace: Duration = 25) -> bool:
+        return await in_thread(lambda: self._pool.close(grace))
 
 
 class AsyncCache:
@@ -294,8 +317,7 @@ class AsyncSelaras:
         self, queue: str, handler: Callable[[Message], Awaitable[object]], **options: Unpack[WorkerOptions]
     ) -> AsyncWorker:
         """Starts a worker whose handlers run in the current event loop."""
-        tasks = _HandlerTasks(handler, lambda messages: messages[0])
-        return AsyncWorker(self._client._start_worker(queue, tasks, 1, False, **options))
+        return AsyncPool(self._client._pool_of_one(options)).worker(queue, handler, **options)
 
     def batch_worker(
         self,
@@ -306,8 +328,11 @@ class AsyncSelaras:
         **options: Unpack[WorkerOptions],
     ) -> AsyncWorker:
         """Like worker, with a list of up to `size` messages. The loss of any of their leases cancels the task."""
-        tasks = _HandlerTasks(handler, lambda messages: messages)
-        return AsyncWorker(self._client._start_worker(queue, tasks, size, True, **options))
+        tasks = _HandlerTasks(handler)
+        return AsyncWorker(self._client._pool_of_one(options)._add(queue, handler, tasks, size, options))
+
+    def pool(self, *, concurrency: int) -> AsyncPool:
+        return AsyncPool(self._client.pool(concurrency=concurrency))
 
     async def run(self, grace: Duration = 25) -> None:
         """Waits until SIGTERM or SIGINT, or until no worker runs. Then it closes the client, also if cancelled."""
@@ -335,22 +360,21 @@ async def _close(work: Callable[[], None]) -> None:
 class _HandlerTasks:
     """Runs each handler as a task of the current event loop, with a new context."""
 
-    def __init__(self, handler: Callable[[T], Awaitable[object]], argument_of: Callable[[list[Message]], T]) -> None:
+    def __init__(self, handler: object) -> None:
         if not callable(handler):
             raise TypeError(f"the handler must be a function, not {handler!r}")
-        self._call: Callable[[list[Message]], object] = lambda messages: handler(argument_of(messages))
         self._loop = asyncio.get_running_loop()
         self._tasks: dict[asyncio.Task[None], Run] = {}
         self._idle: asyncio.Future[None] | None = None
         """A task of its own awaits this while handlers run. So it is cancelled if a shutdown cancels all tasks."""
 
-    def start(self, runs: list[Run], busy: int) -> None:
+    def start(self, runs: list[Run]) -> None:
         self._loop.call_soon_threadsafe(self._create, runs, context=contextvars.Context())
 
     def is_broken(self) -> bool:
         return self._loop.is_closed()
 
-    def close(self) -> None:
+    def trim(self) -> None:
         """The tasks have ended, or were cancelled."""
 
     def _create(self, runs: list[Run]) -> None:
@@ -371,7 +395,7 @@ class _HandlerTasks:
         try:
             if run.begin():
                 with _CancelOnLoss(run.messages, run.messages):
-                    result = self._call(batch := list(run.messages))
+                    result = run.handler(batch := list(run.messages))
                     run.returned(await result if inspect.isawaitable(result) else result, batch)
         except GeneratorExit:
             raise

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import contextvars
-import inspect
-import math
 import os
 import signal
 import ssl
@@ -13,28 +10,30 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import Future
 from contextlib import contextmanager
-from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, TypedDict
 
+from ._address import tls_context
 from ._cache import Cache
 from ._consumer import Consumer
 from ._definitions import QueueDefinition, ScheduleDefinition
-from ._handling import Handlers, HandlerThreads
+from ._handling import check_handler
 from ._history import JobFilter, RerunSummary, list_pages, rerun_all
 from ._jobs import Job, Jobs, JobStatus, NamedJob, path_of
 from ._joins import Join, JoinOptions, Pages, Part, Which, create, filling, prepare_after, reopen, require_complete
-from ._lease import LEASE_MIN_SECONDS
 from ._lock import Lock, LockBlock, LockOptions, acquire, process_name
 from ._messages import JobOptions, Message, MessageOptions, Outgoing, encode_properties
 from ._node import Node
+from ._pool import Pool
+from ._receiver import Receiver
 from ._schedules import ScheduleStatus, schedule_status_of
 from ._sender import Send, Sender, reply_to, unless_caller_has_gone
 from ._setups import Setups
-from ._threads import now, side_by_side
+from ._slots import Slots
+from ._threads import now
 from ._transport import Call, Transport
 from ._values import Duration, Fence, given, seconds, segment
-from ._worker import POLL_MAX, Work, Worker, WorkerOptions
+from ._worker import Work, Worker, WorkerOptions, stop_all
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -69,7 +68,7 @@ class Selaras:
             nodes = os.environ.get("SELARAS_NODES") or _LOCAL_NODES
         addresses = [node.strip() for node in (nodes.split(",") if isinstance(nodes, str) else nodes) if node.strip()]
         tls = _tls(authority)
-        members = [Node(address, tls) for address in addresses]
+        members = [Node(address, tls, len(addresses) == 1) for address in addresses]
         self._use(Transport(members, _token(token), callable(token), seconds("timeout", timeout, 0.001)), name)
 
     def _use(self, transport: Transport, name: str | None) -> None:
@@ -78,6 +77,7 @@ class Selaras:
         self._jobs = Jobs(transport, self._sender)
         self._name = name
         self._workers: set[Worker] = set()
+        self._receivers: dict[int, Receiver] = {}
         self._setups = Setups()
         self.cache = Cache(self._transport)
 
@@ -191,7 +191,7 @@ class Selaras:
 
         Use it for declarations and the workers that depend on them. Any other failure is logged, and raised by run().
         """
-        _check_handler(setup)
+        check_handler(setup)
         return self._setups.start(setup)
 
     def declare_queue(self, queue: str, /, **definition: Unpack[QueueDefinition]) -> None:
@@ -219,8 +219,7 @@ class Selaras:
 
     def worker(self, queue: str, handler: Callable[[Message], object], **options: Unpack[WorkerOptions]) -> Worker:
         """Starts a worker in the background. A return acknowledges the message, and gives a job its result."""
-        _check_handler(handler)
-        return self._start_worker(queue, HandlerThreads(lambda messages: handler(messages[0])), 1, False, **options)
+        return self._pool_of_one(options).worker(queue, handler, **options)
 
     def batch_worker(
         self,
@@ -231,30 +230,25 @@ class Selaras:
         **options: Unpack[WorkerOptions],
     ) -> Worker:
         """Starts a worker whose handler gets a list of up to `size` messages. It does not wait for a list to fill."""
-        _check_handler(handler)
-        return self._start_worker(queue, HandlerThreads(handler), size, True, **options)
+        check_handler(handler)
+        return self._pool_of_one(options)._add(queue, handler, None, size, options)
 
-    def _start_worker(
-        self,
-        queue: str,
-        handlers: Handlers,
-        size: int,
-        takes_lists: bool,
-        /,
-        *,
-        concurrency: int = 1,
-        lease: Duration = 30,
-        selector: str | None = None,
-        time_limit: Duration | None = None,
-    ) -> Worker:
-        if not isinstance(concurrency, int) or concurrency < 1:
-            raise ValueError(f"concurrency must be at least 1, not {concurrency!r}")
-        if not isinstance(size, int) or not 1 <= size <= POLL_MAX:
-            raise ValueError(f"size must be from 1 to {POLL_MAX}, not {size!r}")
-        length = seconds("lease", lease, LEASE_MIN_SECONDS)
-        consumer = Consumer(self._transport, queue, process_name(self._name), length, selector)
-        limit = math.inf if time_limit is None else seconds("time_limit", time_limit, 0.001)
-        worker = Worker(consumer, Work(handlers, size, takes_lists, concurrency, limit))
+    def pool(self, *, concurrency: int) -> Pool:
+        """Returns a pool, whose workers together run at most `concurrency` handlers at once."""
+        return Pool(self._receiver, self._start_worker, concurrency, is_shared=True)
+
+    def _pool_of_one(self, options: WorkerOptions) -> Pool:
+        if "priority" in options or "weight" in options:
+            raise TypeError("priority and weight are for the workers of a pool")
+        return Pool(self._receiver, self._start_worker, options.get("concurrency", 1), is_shared=False)
+
+    def _receiver(self) -> Receiver:
+        """A forked process has none of its parent's threads."""
+        return self._receivers.get(os.getpid()) or self._receivers.setdefault(os.getpid(), Receiver(self._transport))
+
+    def _start_worker(self, slots: Slots, work: Work) -> Worker:
+        consumer = Consumer(self._transport, work.queue, process_name(self._name), work.lease, work.selector)
+        worker = Worker(consumer, work, slots)
         self._workers -= {old for old in list(self._workers) if not old.running and not old.failure}
         self._workers.add(worker)
         return worker
@@ -273,11 +267,7 @@ class Selaras:
         workers = self._begin_stop()
         self._setups.close(end)
         workers |= self._begin_stop()  # those that a setup has just started
-
-        def stop(worker: Worker) -> None:
-            worker.stop(max(0, end - now()))
-
-        list(side_by_side([partial(contextvars.copy_context().run, stop, worker) for worker in workers]))
+        stop_all(workers, max(0, end - now()))
         self._jobs.end_waits()
         self._jobs.open_joins.drain(end)
         self._transport.pending.drain(max(end, now() + _DRAIN_TIMEOUTS * self._transport.timeout))
@@ -331,13 +321,6 @@ def stop_signals() -> Iterator[list[int]]:
         restore()
 
 
-def _check_handler(handler: object) -> None:
-    if not callable(handler):
-        raise TypeError(f"the handler must be a function, not {handler!r}")
-    if inspect.iscoroutinefunction(handler):
-        raise TypeError("a handler with async def needs AsyncSelaras")
-
-
 def _token(token: str | Callable[[], str] | None) -> Callable[[], str | None]:
     if callable(token):
         return token
@@ -352,4 +335,4 @@ def _tls(authority: str | os.PathLike[str] | ssl.SSLContext | None) -> ssl.SSLCo
     if authority is None or isinstance(authority, ssl.SSLContext):
         return authority
     Path(authority).stat()  # the error of ssl would not name a missing file
-    return ssl.create_default_context(cafile=authority)
+    return tls_context(authority)

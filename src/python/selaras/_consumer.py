@@ -9,19 +9,16 @@ from dataclasses import replace
 from functools import partial
 from itertools import groupby
 from typing import Any
-from urllib.parse import quote, urlencode
 
 from ._errors import SelarasError, may_pass
 from ._failures import Reject, log_failure, nack_of
 from ._lease import Lease
 from ._messages import Fail, Message
-from ._node import Unreadable
 from ._shared import ENTRIES_MAX, send_together
-from ._threads import Cancelled, Flag, log, now, side_by_side
-from ._transport import Call, Transport, backoff
+from ._threads import Cancelled, Flag, backoff, log, now, side_by_side
+from ._transport import Call, Transport
 from ._values import given, millis, segment, to_json
 
-_POLL_SECONDS = 5
 _SHORT_CALL_SECONDS = 2
 _UNCONFIRMED = "is unconfirmed, but an earlier attempt has probably succeeded"
 
@@ -33,37 +30,14 @@ class Consumer:
         self._worker = name
         self._name = f"{name}#{uuid.uuid4()}"
         self._visibility = {"visibility_ms": millis("lease", lease)}
-        self._selector = selector
-        self._unanswered: str | None = None
-        self._withdrawn: str | None = None
         self.queue = queue
         self.lease = lease
         self.node_count = transport.node_count
-
-    def poll(self, most: int, cancel: Flag) -> tuple[dict[str, Any], float]:
-        """Asks one node for messages, and returns its answer and the time of asking.
-
-        Before that, it gives back the messages of a poll whose response was lost.
-        """
-        self._withdraw(self._transport.timeout, cancel)
-        wait = min(_POLL_SECONDS, self.lease / 3)
-        poll_id = uuid.uuid4().hex
-        query = {"wait_ms": millis("wait", wait), "max": most, "poll_id": poll_id, "consumer": self._name}
-        path = f"/queue/consume/{self._segment}?{urlencode(query | self._visibility, quote_via=quote)}"
-        call = Call("POST", path, given(selector=self._selector), wait, needs_id=False, once=True)
-        self._unanswered, sent = poll_id, now()
-        try:
-            answer = self._transport.send(call, _POLL_SECONDS, cancel)
-        except SelarasError as failure:
-            # The delivery of an unreadable message must count, so that it ends as a dead letter.
-            if not failure.may_have_been_applied or isinstance(failure, Unreadable):
-                self._unanswered = None
-            raise
-        self._unanswered = None
-        return answer, sent
+        self.entry = given(queue=queue, consumer=self._name, selector=selector, **self._visibility)
+        """How a grant names this consumer."""
 
     def message_of(self, delivery: dict[str, Any], sent: float, fail: Fail) -> Message:
-        lease = Lease(f"the message {delivery['message_id']} of {self.queue!r}", self.lease, sent)
+        lease = Lease(f"the lease on the message {delivery['message_id']} of {self.queue!r}", self.lease, sent)
         return Message(lease, self.queue, delivery, fail, self._save_checkpoint)
 
     def _save_checkpoint(self, message: Message, checkpoint: bytes) -> None:
@@ -113,8 +87,16 @@ class Consumer:
             if message._lease.is_stale():
                 message._lease.end()
 
-    def ack(self, messages: list[Message], on_end: Callable[[list[str]], object], stopping: Flag, cancel: Flag) -> None:
-        self._settle("ack", messages, {"brief": True} if len(messages) > 1 else {}, stopping, cancel, on_end)
+    def ack(
+        self,
+        messages: list[Message],
+        on_end: Callable[[list[str]], object],
+        stopping: Flag,
+        cancel: Flag,
+        credit: dict[str, Any] | None = None,
+    ) -> None:
+        members = given(brief=len(messages) > 1 or None) | (credit or {})
+        self._settle("ack", messages, members, stopping, cancel, on_end)
 
     def nack(self, messages: list[Message], stopping: Flag, cancel: Flag) -> None:
         """Neighbours that have failed alike share a call."""
@@ -131,14 +113,18 @@ class Consumer:
         with suppress(SelarasError, Cancelled):
             self._transport.send(self._call("heartbeat", {"consumer": self._name}), _SHORT_CALL_SECONDS, cancel)
 
-    def end_polls(self) -> None:
-        with suppress(SelarasError):
-            self._withdraw(_SHORT_CALL_SECONDS, Flag())
+    def withdraw(self, poll_id: str, stopping: Flag) -> None:
+        """Gives back the messages of a grant whose result was lost."""
+        call = self._call("nack", {"poll_id": poll_id, "consumer": self._name})
+        if stopping.is_set():
+            self._transport.send(call, _SHORT_CALL_SECONDS, Flag())
+        else:
+            self._transport.send(call, None, stopping)
 
-    def close(self) -> None:
+    def close(self, last_poll_id: str | None) -> None:
         """Lets another consumer be the single active one, even if the last poll arrives after this call."""
         with suppress(SelarasError):
-            closed = self._call("heartbeat", given(consumer=self._name, closed=True, poll_id=self._withdrawn))
+            closed = self._call("heartbeat", given(consumer=self._name, closed=True, poll_id=last_poll_id))
             self._transport.send(closed, _SHORT_CALL_SECONDS, Flag())
 
     def _settle(
@@ -214,13 +200,6 @@ class Consumer:
         outcomes = list(zip(receipts, answers, strict=True))
         yield {receipt: it for receipt, it in outcomes if it is not None}
         yield from side_by_side([partial(alone, receipt) for receipt, it in outcomes if it is None])
-
-    def _withdraw(self, timeout: float, cancel: Flag) -> None:
-        if self._unanswered:
-            self._withdrawn = self._unanswered
-            body = {"poll_id": self._unanswered, "consumer": self._name}
-            self._transport.send(self._call("nack", body), timeout, cancel)
-            self._unanswered = None
 
     def _call(self, verb: str, body: dict[str, Any] | bytes) -> Call:
         return Call("POST", f"/queue/{verb}/{self._segment}", body, needs_id=False)

@@ -22,7 +22,7 @@ _JOB_SECONDS = 1
 
 
 class Extensions:
-    """One thread watches all leases and time limits. It makes no call itself, since a call can hang."""
+    """Watches leases and time limits. It makes no call on its own thread, since a call can hang."""
 
     def __init__(self, consumer: Consumer, runs: Callable[[], list[Run]], give_up: Callable[[Run], None]) -> None:
         self._consumer = consumer
@@ -30,19 +30,18 @@ class Extensions:
         self._give_up = give_up
         self._stop_seconds = min(STOP_SECONDS, consumer.lease / 3)
         self._retry = consumer.lease / 30
-        self._pause_max = min(self._retry, _PAUSE_MAX_SECONDS)
+        self.pause_max = min(self._retry, _PAUSE_MAX_SECONDS)
         self._open: set[Message] = set()
         self._is_restarting = False
         self._next_call = self._next_for_jobs = 0.0
 
-    def keep_until(self, ended: Flag) -> None:
-        while not ended.wait(max(self._look(ended) - now(), _PAUSE_MIN_SECONDS)):
-            pass
+    def look(self, ended: Flag) -> float:
+        """Returns the seconds until it is to look again."""
+        return max(self._look(ended) - now(), _PAUSE_MIN_SECONDS)
 
     def _look(self, ended: Flag) -> float:
-        """Returns when to look again."""
         moment = now()
-        again, due, jobs = moment + self._pause_max, [], []
+        again, due, jobs = moment + self.pause_max, [], []
         runs = self._runs()
         self._restart_clocks(runs, moment, ended)
         for run in runs:

@@ -31,16 +31,38 @@ class Retry(Exception):
 def nack_of(failure: BaseException, is_aborted: bool) -> dict[str, Any]:
     """Returns the members of the nack."""
     error = {"error": _text(failure)}
-    if isinstance(failure, Reject):
+    request = _request_in(failure)
+    if isinstance(request, Reject):
         return {**error, "dead": True}
-    if isinstance(failure, Retry):
-        return {**error, "delay_ms": failure.delay_ms}
+    if isinstance(request, Retry):
+        return {**error, "delay_ms": request.delay_ms}
     # A stop, a failure of the cluster or the cancellation of another job in a list is not the fault of the message.
     # A batch that is partly stored is not excused, since each delivery would store that part again.
     cause = failure if isinstance(failure, SelarasError) else failure.__cause__
     if is_aborted or isinstance(cause, UnavailableError | QueueFullError | CancelRequestedError):
         return {**error, "excused": True}
     return error
+
+
+def _request_in(failure: BaseException) -> Reject | Retry | None:
+    """Returns the outermost Reject or Retry, even if a task group or `raise ... from` has wrapped it.
+
+    An exception that merely occurred while one of them was handled is a failure of its own.
+    """
+    chain, seen = [failure], {id(failure)}
+    for it in chain:  # which grows meanwhile
+        if isinstance(it, Reject | Retry):
+            return it
+        for inner in (*_members_of(it), it.__cause__):
+            if isinstance(inner, BaseException) and id(inner) not in seen:
+                seen.add(id(inner))
+                chain.append(inner)
+    return None
+
+
+def _members_of(failure: BaseException) -> tuple[object, ...]:
+    members = getattr(failure, "exceptions", ())  # of an ExceptionGroup
+    return members if isinstance(members, tuple) else ()
 
 
 def stack_trace_of(failure: BaseException) -> str:
@@ -64,10 +86,11 @@ def overdue(nack: dict[str, Any], cause: str) -> dict[str, Any]:
 
 def log_failure(failure: BaseException, queue: str, ids: list[str]) -> None:
     what = f"the message {ids[0]}" if len(ids) == 1 else f"each of the messages {', '.join(ids)}"
-    if isinstance(failure, Reject):
+    request = _request_in(failure)
+    if isinstance(request, Reject):
         log.warning("%s of %r becomes a dead letter: %s", what, queue, _text(failure))
-    elif isinstance(failure, Retry):
-        log.warning("%s of %r is to come again in %s ms: %s", what, queue, failure.delay_ms, _text(failure))
+    elif isinstance(request, Retry):
+        log.warning("%s of %r is to come again in %s ms: %s", what, queue, request.delay_ms, _text(failure))
     elif isinstance(failure, CancelRequestedError):
         log.info("%s of %r is given up: %s", what, queue, failure)
     else:
@@ -84,9 +107,8 @@ def _text(failure: BaseException) -> str:
 def _with_causes(failure: BaseException) -> list[BaseException]:
     chain = [failure]
     for it in chain:  # which grows meanwhile
-        members = getattr(it, "exceptions", ())  # of an ExceptionGroup
         cause = it.__cause__ if it.__suppress_context__ else it.__context__
-        for inner in (*(members if isinstance(members, tuple) else ()), cause):
+        for inner in (*_members_of(it), cause):
             if isinstance(inner, BaseException) and len(chain) < _CAUSES_MAX and not any(inner is x for x in chain):
                 chain.append(inner)
     return chain

@@ -7,7 +7,7 @@ import inspect
 import math
 import threading
 from collections.abc import Callable
-from queue import SimpleQueue
+from queue import Empty, SimpleQueue
 from typing import Any, Protocol
 
 from ._failures import log_failure, nack_of, overdue, stack_trace_of
@@ -21,6 +21,9 @@ STOP_SECONDS = 1
 """How long a handler may take to stop after its time limit, or after its message was taken away."""
 _CANCEL_SECONDS = 10
 """How long it may take to stop after a cancellation, before it counts as stuck."""
+_IDLE_SECONDS = 10
+
+Handler = Callable[[list[Message]], object]
 
 current_run: contextvars.ContextVar[Run | None] = contextvars.ContextVar("current_run", default=None)
 
@@ -29,8 +32,15 @@ class Run:
     """One call of a handler, for one message or a list. It notes what is to become of each."""
 
     def __init__(
-        self, takes_list: bool, time_limit: float, stopping: Flag, aborting: Flag, on_end: Callable[[Run], None]
+        self,
+        handler: Handler,
+        takes_list: bool,
+        time_limit: float,
+        stopping: Flag,
+        aborting: Flag,
+        on_end: Callable[[Run], None],
     ) -> None:
+        self.handler = handler
         self._takes_list = takes_list
         self._time_limit = time_limit
         self._stopping = stopping
@@ -136,51 +146,78 @@ class Run:
 
 
 class Handlers(Protocol):
-    """Where the handler of a worker runs. Each run that it gets must come to its end()."""
+    """Where handlers run. Each run that it gets must come to its end(). None of its methods may block."""
 
-    def start(self, runs: list[Run], busy: int) -> None:
-        """`busy` is the number of runs that have not ended, with these."""
+    def start(self, runs: list[Run]) -> None:
+        """Raises RuntimeError if it can start none of them."""
 
     def is_broken(self) -> bool:
         """Whether no run can begin or end any more."""
 
-    def close(self) -> None: ...
+    def trim(self) -> None:
+        """Frees what no run is using, since a worker has ended."""
 
 
 class HandlerThreads:
-    """Starts threads as they are needed, and keeps them. Each run has a new context, but thread locals stay."""
+    """Starts threads as they are needed, and ends idle ones. Each run has a new context, but thread locals stay."""
 
-    def __init__(self, handler: Callable[[list[Message]], object]) -> None:
-        self._handler = handler
+    def __init__(self) -> None:
         self._runs: SimpleQueue[Run | None] = SimpleQueue()
-        self._threads = 0
+        self._mutex = threading.Lock()
+        self._threads = self._open_runs = 0
 
-    def start(self, runs: list[Run], busy: int) -> None:
-        while self._threads < busy:
-            spawn("handler", self._work)
-            self._threads += 1
+    def start(self, runs: list[Run]) -> None:
+        with self._mutex:
+            while self._threads < self._open_runs + len(runs):
+                spawn("handler", self._work)
+                self._threads += 1
+            self._open_runs += len(runs)
         for run in runs:
             self._runs.put(run)
 
     def is_broken(self) -> bool:
         return False
 
-    def close(self) -> None:
-        for _ in range(self._threads):
+    def trim(self) -> None:
+        for _ in range(self._threads - self._open_runs):
             self._runs.put(None)
 
     def _work(self) -> None:
-        while run := self._runs.get():
+        while self._take_next() or not self._may_end():
+            pass
+
+    def _take_next(self) -> bool:
+        try:
+            run = self._runs.get(timeout=_IDLE_SECONDS)
+        except Empty:
+            return False
+        if run:
             contextvars.Context().run(self._handle, run)
+        return run is not None
+
+    def _may_end(self) -> bool:
+        with self._mutex:
+            is_spare = self._threads > self._open_runs
+            self._threads -= is_spare
+        return is_spare
 
     def _handle(self, run: Run) -> None:
         try:
             if run.begin():
-                run.returned(self._handler(batch := list(run.messages)), batch)
+                run.returned(run.handler(batch := list(run.messages)), batch)
         except BaseException as failure:
             run.fail(failure, run.messages)
         finally:
+            with self._mutex:
+                self._open_runs -= 1
             run.end()
+
+
+def check_handler(handler: object) -> None:
+    if not callable(handler):
+        raise TypeError(f"the handler must be a function, not {handler!r}")
+    if inspect.iscoroutinefunction(handler):
+        raise TypeError("a handler with async def needs AsyncSelaras")
 
 
 def _refuse_unrun(result: Any) -> None:

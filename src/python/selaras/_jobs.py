@@ -13,8 +13,8 @@ from ._errors import JobFailedError, JobTimeoutError, SelarasError, UnavailableE
 from ._messages import Outgoing
 from ._pending import Pending
 from ._sender import Send, Sender, outgoing
-from ._threads import Cancelled, Flag, now
-from ._transport import Call, Transport, backoff
+from ._threads import Cancelled, Flag, backoff, now
+from ._transport import Call, Transport
 from ._values import Duration, Fence, millis, seconds, segment
 
 JobState: TypeAlias = Literal["waiting", "running", "succeeded", "failed", "cancelled", "expired"]

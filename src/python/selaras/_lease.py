@@ -48,7 +48,7 @@ class Lease:
         if not self.is_ours():
             return False
         if self.left() <= 0:
-            self.lose("its lease has ended without a renewal")
+            self.lose("it has expired without a renewal")
         return not self._is_over
 
     def note_failed_renewal(self, failure: BaseException) -> None:

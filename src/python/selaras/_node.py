@@ -1,233 +1,205 @@
-"""One node of the cluster, and the connections to it."""
+"""One node of the cluster, which is asked over its link, or else over HTTP."""
 
 from __future__ import annotations
 
-import http.client
-import json
 import os
-import select
-import socket
+import random
 import ssl
-from collections import deque
-from contextlib import suppress
-from dataclasses import dataclass
-from decimal import Decimal
-from typing import Any
-from urllib.parse import urlsplit
+import threading
+import time
+import weakref
+from collections.abc import Callable
+from contextlib import nullcontext
+from functools import partial
 
-from ._budget import RepeatBudget
-from ._errors import SelarasError, UnavailableError
-from ._threads import Cancelled, Flag, now, spawn
+from ._address import Address
+from ._connections import AwaitReply, Connections, Turns
+from ._link import DECLINED, Link
+from ._link_opener import LinkOpener
+from ._responses import NoResponse, Reply, Request, Response
+from ._routing import Health
+from ._threads import Cancelled, Flag, now
+
+PROBE = Request("GET", "/health/live", None, "")
 
 _BUSY_SECONDS = 1
-_CONNECT_SECONDS = 2
-_IDLE_MAX = 64
-_IDLE_SECONDS = 20
+_YOUNG_LINK_SECONDS = 1
 _PROBE_SECONDS = 3
+_UNWATCHED_WAIT_SECONDS = 5
+_CONNECTIONS_WITHOUT_LINK = 4
+_FINISHING_CONNECTIONS = 2
 _REDIS_PATHS = ("/queue/produce/", "/queue/ack/", "/queue/nack/", "/topic/publish/")
-_RESPONSE_MAX_BYTES = 256 << 20
-_TRUST_ADVICE = "check the address, and SELARAS_AUTHORITY or the option authority"
+_OTHER_KINDS = ("/queue", "/job", "/join", "/lock", "/cache", "/role")
+_FINISHING_PATHS = ("/queue/ack/", "/queue/nack/", "/queue/extend/", "/queue/heartbeat/", "/lock/renew", "/unlock")
+_random = random.SystemRandom()
+"""Differs between processes, even if the application seeds them alike."""
+
+OnOverdue = Callable[[bool], float]
+"""Is told whether the attempt is on a link. Returns until when to wait for it, or 0."""
 
 
-@dataclass(frozen=True)
-class Response:
-    status: int
-    body: dict[str, Any]
-    retry_after: float
+def _give_up(is_on_link: bool) -> float:
+    return 0
 
 
-class NoResponse(Exception):
-    def __init__(self, why: str | BaseException, was_sent: bool) -> None:
-        self.is_untrusted = isinstance(why, ssl.SSLCertVerificationError)
-        text = str(why) or type(why).__name__
-        super().__init__(f"its certificate is not trusted ({text}); {_TRUST_ADVICE}" if self.is_untrusted else text)
-        self.is_silence = isinstance(why, TimeoutError)
-        self.was_sent = was_sent
+class _Channels:
+    """What one process has open to a node."""
 
+    def __init__(self, address: Address) -> None:
+        self.opener = LinkOpener(address)
+        self.connections = Connections(address)
+        self._beside_link = Turns(1)
+        self._without_link = Turns(_CONNECTIONS_WITHOUT_LINK)
+        self._finishing = Turns(_FINISHING_CONNECTIONS)
 
-def is_untrusted(failure: BaseException) -> bool:
-    """Whether a call has failed at the certificate of a node."""
-    cause = failure.__cause__
-    return isinstance(failure, UnavailableError) and isinstance(cause, NoResponse) and cause.is_untrusted
-
-
-class Unreadable(SelarasError):
-    """A node has answered with a value that Python cannot read."""
+    def turns_for(self, path: str) -> Turns:
+        """Calls that keep or end a lease never queue behind others."""
+        if path.startswith(_FINISHING_PATHS):
+            return self._finishing
+        return self._without_link if self.opener.is_blocked else self._beside_link
 
 
 class Node:
-    """Safe for many threads. It has no mutex, since a fork could copy one that is locked."""
+    """Safe for many threads. A forked process gets channels of its own, and never touches those of its parent."""
 
-    def __init__(self, address: str, tls: ssl.SSLContext | None) -> None:
-        url = urlsplit(address if "://" in address else f"http://{address}")
-        if url.scheme not in ("http", "https") or not url.hostname or url.username or url.query:
-            raise ValueError("the address of a node must look like host:8001 or https://host:8443")
-        self._host = url.hostname
-        self._port = url.port or (8001 if "://" not in address else 443 if url.scheme == "https" else 80)
-        self._base = url.path.rstrip("/")
-        self._tls = (tls or ssl.create_default_context()) if url.scheme == "https" else None
-        self._idle: deque[tuple[http.client.HTTPConnection, int, float]] = deque()
+    def __init__(self, address: str, tls: ssl.SSLContext | None, is_only_address: bool = False) -> None:
+        self._address = Address(address, tls, is_only_address)
+        self._by_process: dict[int, _Channels] = {}
         self._heard = 0.0
-        self._stored = 0.0
-        self._repeats = RepeatBudget()
-        self.address = f"{url.scheme}://{url.netloc}"
+        self._served: dict[str, float] = {}
+        self.health = Health()
+        self.address = self._address.text
+        weakref.finalize(self, _close, self._by_process)
 
     def ask(
-        self,
-        method: str,
-        path: str,
-        data: bytes | None,
-        headers: dict[str, str],
-        timeout: float,
-        cancel: Flag,
-        spare: float = 0,
+        self, request: Request, timeout: float, cancel: Flag, wait: float = 0, on_overdue: OnOverdue = _give_up
     ) -> Response:
         """Makes one attempt of a call. Raises NoResponse unless the node itself has answered.
 
-        The attempt may use `spare` seconds beyond its timeout if the node is only busy.
+        The node may hold the call for `wait` seconds of the timeout.
         """
-        needs_redis = path.startswith(_REDIS_PATHS)
-        response, text = self._exchange(method, path, data, headers, timeout, cancel, spare if needs_redis else 0)
-        try:
-            body = json.loads(text, parse_int=_integer)
-        except RecursionError:
-            raise Unreadable("the response is nested too deeply for Python", may_have_been_applied=True) from None
-        except ValueError:
-            body = None
-        if not isinstance(body, dict) or (response.status >= 300 and "title" not in body):
-            raise NoResponse(f"status {response.status}, but not from Selaras", was_sent=True)
-        if needs_redis and response.status < 300:
-            self._stored = now()
-        pause = response.getheader("Retry-After", "")
-        return Response(response.status, body, int(pause) if pause.isdecimal() else 0)
+        return self.exchange(request, timeout, cancel, wait, on_overdue).parse()
 
-    def watch(self, ended: Flag, silent: Flag) -> None:
-        """Sets `silent` if the node stops answering before `ended`. A long wait alone would not notice that."""
+    def exchange(
+        self, request: Request, timeout: float, cancel: Flag, wait: float = 0, on_overdue: OnOverdue = _give_up
+    ) -> Reply:
+        end, channels, reply = now() + timeout, self._channels(), None
+        # The role is asked of all nodes, and most of them need no link.
+        link = channels.opener.link if request.path == "/role" else self.link(request.authorization, end, cancel)
+        if link and link.takes(request):
+            reply = _ask_link(link, request, partial(_await_reply, end, partial(on_overdue, True)), cancel)
+        if reply is None or reply.status == DECLINED:
+            await_reply: AwaitReply = partial(_await_reply, end, partial(on_overdue, False))
+            if wait > _UNWATCHED_WAIT_SECONDS:
+                await_reply = partial(self._await_watched, end, cancel, await_reply)
+            # A call that waits needs a connection of its own, or it would hold up the call that it waits for.
+            with nullcontext() if wait else channels.turns_for(request.path).take(end, cancel):
+                reply = channels.connections.exchange(request, end, await_reply, cancel)
+        self._heard = now()
+        if reply.status < 300:
+            self._served[_kind_of(request.path)] = now()
+        elif reply.status >= 500:
+            self.note_server_error()
+        return reply
 
-        def probe() -> None:
-            while not ended.wait(_PROBE_SECONDS):
-                if now() - self._heard > _PROBE_SECONDS / 2:
-                    try:
-                        self._exchange("GET", "/health/live", None, {}, _PROBE_SECONDS, ended)
-                    except (NoResponse, Cancelled):
-                        silent.set()
-                        return
+    def is_serving(self, path: str) -> bool:
+        """Whether similar calls succeed here, so that another node would wait for the same Redis or leader."""
+        return now() - self._served.get(_kind_of(path), 0) <= _BUSY_SECONDS
 
-        spawn("probe", probe)
+    def note_answer(self, is_limited: bool = False) -> None:
+        self.health = self.health.rested(now(), _random.random(), False) if is_limited else self.health.answered()
+
+    def note_failure(self) -> None:
+        self.health = self.health.rested(now(), _random.random(), True)
+
+    def note_server_error(self) -> None:
+        """Behind a single address, only a new connection can reach another node."""
+        channels = self._channels()
+        link = channels.opener.link
+        if self._address.is_only and link and time.monotonic() - link.opened >= _YOUNG_LINK_SECONDS:
+            link.retire()
+            channels.connections.close()
+
+    def link(self, authorization: str, end: float, cancel: Flag) -> Link | None:
+        """Opens the link if necessary. Returns None if calls are to use HTTP."""
+        return self._channels().opener.await_link(authorization, end, cancel)
+
+    def blocks_links(self) -> bool:
+        return self._channels().opener.is_blocked
 
     def close(self) -> None:
-        with suppress(IndexError):
-            while True:
-                self._idle.pop()[0].close()
+        _close(self._by_process)
 
-    def _exchange(
-        self,
-        method: str,
-        path: str,
-        data: bytes | None,
-        headers: dict[str, str],
-        timeout: float,
-        cancel: Flag,
-        spare: float = 0,
-    ) -> tuple[http.client.HTTPResponse, bytes]:
-        end = now() + timeout
-        connection = self._reuse() or self._connect(min(timeout, _CONNECT_SECONDS))
-        sock = connection.sock
-        try:
-            with cancel.listening(lambda: _hang_up(sock)):
-                sock.settimeout(max(end - now(), 0.001))
-                with suppress(ConnectionError):  # a node may refuse a large body before it has read all of it
-                    connection.request(method, self._base + path, data, headers)
-                if spare > 0:
-                    end = self._await_response(sock, end, spare)
-                response = connection.getresponse()
-                text = _read(response, end)
-        except BaseException as failure:
-            _hang_up(sock)
-            connection.close()
-            if isinstance(failure, http.client.InvalidURL):
-                raise ValueError(f"the path {path!r} must be percent-encoded") from None
-            if not isinstance(failure, OSError | http.client.HTTPException):
-                raise
-            if cancel.is_set():
-                raise Cancelled from None
-            self.close()  # what has ended this connection has probably ended the idle ones too
-            raise NoResponse(failure, was_sent=True) from None
-        self._heard = now()
-        if response.will_close or cancel.is_set() or len(self._idle) >= _IDLE_MAX:
-            connection.close()
-        else:
-            self._idle.append((connection, os.getpid(), now()))
-        return response, text
+    def _channels(self) -> _Channels:
+        process = os.getpid()
+        if channels := self._by_process.get(process):
+            return channels
+        for parent in self._by_process.keys() - {process}:
+            if inherited := self._by_process.pop(parent, None):
+                inherited.connections.close()
+        return self._by_process.setdefault(process, _Channels(self._address))
 
-    def _await_response(self, sock: socket.socket, end: float, spare: float) -> float:
-        """Returns the end of the attempt. If this node serves other calls, the next would wait for the same Redis."""
-        if _is_readable(sock, max(end - now(), 0.001)):
-            return end
-        if now() - self._stored > _BUSY_SECONDS or self._repeats.try_spend():
+    def _await_watched(self, end: float, cancel: Flag, then: AwaitReply, has_arrived: Callable[[float], bool]) -> float:
+        """HTTP has no pings, so a long wait alone would not notice a node that has stopped answering."""
+        while not _arrives(has_arrived, min(end, now() + _PROBE_SECONDS)):
+            if now() >= end:
+                return then(has_arrived)
+            if now() - self._heard > _PROBE_SECONDS / 2:
+                limit = now() + _PROBE_SECONDS
+                await_reply = partial(_await_reply, limit, lambda: 0)
+                try:
+                    self._channels().connections.exchange(PROBE, limit, await_reply, cancel)
+                except NoResponse:
+                    raise TimeoutError("the node has fallen silent") from None
+                self._heard = now()
+        return end
+
+
+def _kind_of(path: str) -> str:
+    if path.startswith(_REDIS_PATHS):
+        return "store"
+    return next((it for it in _OTHER_KINDS if path.startswith(it)), "other")
+
+
+def _await_reply(end: float, on_overdue: Callable[[], float], has_arrived: Callable[[float], bool]) -> float:
+    """Returns until when the rest of the reply may take."""
+    while not _arrives(has_arrived, end):
+        if not (end := on_overdue()):
             raise TimeoutError("timed out")
-        sock.settimeout(spare)
-        return now() + spare
-
-    def _reuse(self) -> http.client.HTTPConnection | None:
-        with suppress(IndexError):
-            while True:
-                connection, owner, since = self._idle.pop()
-                if owner == os.getpid() and now() - since < _IDLE_SECONDS and _is_open(connection.sock):
-                    return connection
-                connection.close()
-        return None
-
-    def _connect(self, timeout: float) -> http.client.HTTPConnection:
-        connection = (
-            http.client.HTTPSConnection(self._host, self._port, timeout=timeout, context=self._tls)
-            if self._tls
-            else http.client.HTTPConnection(self._host, self._port, timeout=timeout)
-        )
-        try:
-            connection.connect()
-        except OSError as failure:
-            connection.close()
-            raise NoResponse(failure, was_sent=False) from None
-        return connection
+    return max(end, now() + _PROBE_SECONDS)
 
 
-def _integer(digits: str) -> int:
-    """int() refuses a text of more than 4,300 digits."""
-    return int(digits) if len(digits) < 600 else int(Decimal(digits))
+def _arrives(has_arrived: Callable[[float], bool], end: float) -> bool:
+    while not has_arrived(min(max(end - now(), 0.001), _PROBE_SECONDS)):
+        if now() >= end:
+            return False
+    return True
 
 
-def _read(response: http.client.HTTPResponse, end: float) -> bytes:
-    text = bytearray()
-    with response:
-        while part := response.read1(1 << 16):
-            text += part
-            if len(text) > _RESPONSE_MAX_BYTES or (now() > end and response.length != 0):
-                raise http.client.HTTPException("the response is too long or too slow")
-        if response.length:
-            raise http.client.HTTPException("the response is cut off")
-    return bytes(text)
+def _ask_link(link: Link, request: Request, await_reply: AwaitReply, cancel: Flag) -> Reply:
+    outcomes: list[Reply | NoResponse] = []
+    ended = threading.Event()
 
+    def end(outcome: Reply | NoResponse) -> None:
+        outcomes.append(outcome)
+        ended.set()
 
-def _is_readable(sock: socket.socket, seconds: float) -> bool:
-    if not hasattr(select, "poll"):  # Windows, whose select() takes any descriptor
-        return bool(select.select([sock], [], [], seconds)[0])
-    poll = select.poll()
-    poll.register(sock, select.POLLIN)
-    return bool(poll.poll(1000 * seconds))
-
-
-def _is_open(sock: socket.socket) -> bool:
-    """An idle connection has nothing to read, unless the node has closed it."""
-    sock.settimeout(0)
+    call_id = link.start(request, end)
     try:
-        sock.recv(1)
-    except OSError as failure:
-        return isinstance(failure, BlockingIOError | ssl.SSLWantReadError)
-    return False
+        with cancel.listening(ended.set):
+            await_reply(ended.wait)
+    except TimeoutError as failure:
+        raise NoResponse(failure, was_sent=True) from None
+    finally:
+        link.cancel(call_id)
+    if not outcomes:
+        raise Cancelled
+    if isinstance(outcome := outcomes.pop(), NoResponse):
+        raise outcome
+    return outcome
 
 
-def _hang_up(sock: socket.socket) -> None:
-    """Wakes a thread that reads, and ends the connection even if a forked process has a copy of it."""
-    with suppress(OSError):
-        socket.socket.shutdown(sock, socket.SHUT_RDWR)  # that of SSLSocket is not safe beside a reader
+def _close(by_process: dict[int, _Channels]) -> None:
+    if channels := by_process.pop(os.getpid(), None):
+        channels.opener.close()
+        channels.connections.close()

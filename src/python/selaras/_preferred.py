@@ -7,7 +7,8 @@ import random
 from collections.abc import Sequence
 from contextlib import suppress
 
-from ._node import Node, NoResponse, Unreadable
+from ._node import Node
+from ._responses import NoResponse, Request, Unreadable
 from ._threads import Cancelled, Flag, now, spawn
 
 _REFRESH_SECONDS = 10
@@ -26,31 +27,27 @@ class PreferredNode:
 
     def __init__(self, nodes: Sequence[Node]) -> None:
         self._nodes = nodes
-        self._cooldowns = [_Cooldown() for _ in nodes]
         self._spreading = _Spreading()
         self._master: int | None = None
         self._next_refresh = now() + _FIRST_REFRESH_SECONDS if len(nodes) > 1 else math.inf
         self._cancel = Flag()
 
-    def index_or(self, usual: int) -> int:
-        master = self._master
-        return usual if master is None or self._spreading.is_on or now() < self._cooldowns[master].end else master
+    @property
+    def index(self) -> int | None:
+        return None if self._spreading.is_on else self._master
 
-    def avoid(self, index: int) -> None:
-        self._cooldowns[index].begin()
-
-    def refresh_if_due(self, headers: dict[str, str]) -> None:
+    def refresh_if_due(self, authorization: str) -> None:
         if now() >= self._next_refresh:
             self._next_refresh = now() + _REFRESH_SECONDS
             cancel = self._cancel = Flag()
             with suppress(RuntimeError):  # the process can start no more threads
-                spawn("roles", lambda: self._refresh(headers, cancel))
+                spawn("roles", lambda: self._refresh(authorization, cancel))
 
     def close(self) -> None:
         self._cancel.set()
 
-    def _refresh(self, headers: dict[str, str], cancel: Flag) -> None:
-        reports = [_ask(node, headers, cancel) for node in self._nodes]
+    def _refresh(self, authorization: str, cancel: Flag) -> None:
+        reports = [_ask(node, authorization, cancel) for node in self._nodes]
         epochs = {index: it["master_epoch"] for index, it in enumerate(reports) if "master_epoch" in it}
         # A node that is cut off may not know yet that its Redis has been replaced.
         master = self._master = max(epochs, key=epochs.__getitem__, default=None)
@@ -59,30 +56,13 @@ class PreferredNode:
             self._spreading.observe(reports[master].get("cpu_percent", 0), loads)
 
 
-def _ask(node: Node, headers: dict[str, str], cancel: Flag) -> dict[str, int]:
+def _ask(node: Node, authorization: str, cancel: Flag) -> dict[str, int]:
     """Returns the numbers that a node reports about itself. Older nodes have none."""
     with suppress(NoResponse, Unreadable, Cancelled):
         if not cancel.is_set():
-            body = node.ask("GET", "/role", None, headers, _ANSWER_SECONDS, cancel).body
+            body = node.ask(Request("GET", "/role", None, authorization), _ANSWER_SECONDS, cancel).body
             return {name: value for name, value in body.items() if isinstance(value, int)}
     return {}
-
-
-class _Cooldown:
-    """The time after a failure in which a node is not preferred. It doubles if the node fails again soon."""
-
-    _FIRST_SECONDS = 10
-    _LONGEST_SECONDS = 160
-    _RELAPSE_SECONDS = 60
-
-    end = -math.inf
-    _length = 0
-
-    def begin(self) -> None:
-        if now() >= self.end:
-            is_relapse = now() - self.end < self._RELAPSE_SECONDS
-            self._length = min(2 * self._length, self._LONGEST_SECONDS) if is_relapse else self._FIRST_SECONDS
-            self.end = now() + self._length * _random.uniform(0.7, 1)
 
 
 class _Spreading:

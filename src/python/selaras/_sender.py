@@ -17,9 +17,9 @@ from typing import Any, Literal, TypeVar
 from ._errors import PartlySentError, ProblemError, SelarasError, UnavailableError, error_of
 from ._messages import Message, Outgoing, encode_properties
 from ._shared import SHARED_MAX_BYTES, Outcome, SharedCalls, send_together
-from ._threads import Flag, log, now, task_cancel
+from ._threads import Flag, backoff, log, now, task_cancel
 from ._traces import given_or_current
-from ._transport import Call, Transport, backoff
+from ._transport import Call, Transport
 from ._values import Fence, fence_member, given, millis, segment, to_json
 
 T = TypeVar("T")

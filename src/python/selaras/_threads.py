@@ -6,6 +6,7 @@ import contextvars
 import logging
 import math
 import os
+import random
 import threading
 import time
 from collections import deque
@@ -26,6 +27,11 @@ _CLOCK: int | None = getattr(time, "CLOCK_BOOTTIME", getattr(time, "CLOCK_MONOTO
 
 def now() -> float:
     return time.monotonic() if _CLOCK is None else time.clock_gettime(_CLOCK)
+
+
+def backoff(failures: int) -> float:
+    """Returns a pause that grows from about 50 ms to a second."""
+    return min(0.025 * 2.0 ** min(failures, 6), 1) * random.uniform(0.7, 1)
 
 
 class LogLimit:

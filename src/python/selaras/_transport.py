@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import os
 import random
 import uuid
@@ -13,24 +14,24 @@ from typing import Any
 
 from ._budget import RepeatBudget
 from ._errors import SelarasError, UnavailableError, describe, error_of
-from ._node import Node, NoResponse, Response
+from ._link import Link
+from ._node import PROBE, Node
 from ._pending import Pending
 from ._preferred import PreferredNode
-from ._threads import Cancelled, Flag, now, task_cancel
+from ._responses import NoResponse, Request, Response
+from ._route import Route
+from ._routing import Policy, meaning_of
+from ._threads import Cancelled, Flag, backoff, now, task_cancel
 from ._values import to_json
 
 _ATTEMPT_SECONDS = 3
 _AFTER_WAIT_SECONDS = 5
-_UNWATCHED_WAIT_SECONDS = 5
 _UNSHARED_SECONDS = 5
 _UNSHARED_PATHS_MAX = 1000
 _REPEAT_MAX_SECONDS = 240
 """The cluster remembers a request id for five minutes. A later repetition could take effect a second time."""
 _MASTER_PATHS = ("/queue/", "/topic/", "/job/", "/join/")
-_LIMITS_OF_NODE = ("queue busy", "too many calls", "too many waiters", "too many large bodies")
-
-_Request = tuple[str, bytes | None, dict[str, str]]
-"""The path, the body and the headers."""
+_FREE_PATHS = ("/lock/renew", "/queue/extend/", "/queue/heartbeat/")
 
 
 class Series:
@@ -69,6 +70,14 @@ class Call:
     is_strict_write: bool = False
     """Other cache calls stay with the usual node, which has the copies."""
 
+    @property
+    def policy(self) -> Policy:
+        """Renewals must not be late, and each node has its own cache."""
+        if self.once or self.wait:
+            return "once" if self.once else "patient"
+        is_cache_read = self.method == "GET" and self.path.startswith("/cache/")
+        return "free" if is_cache_read or self.path.startswith(_FREE_PATHS) else "budgeted"
+
     def encode(self, request_id: str | None) -> tuple[str, bytes | None]:
         data = to_json(self.body) if isinstance(self.body, dict) else self.body
         if request_id is None:
@@ -80,6 +89,33 @@ class Call:
         return self.path, b'%b,"request_id":"%b"}' % (data[:-1], request_id.encode())
 
 
+@dataclass(frozen=True)
+class Way:
+    """The node from which workers receive for now, and how they reach it."""
+
+    node: Node
+    link: Link | None
+    authorization: str
+
+    def judge(self, outcome: Response | NoResponse) -> bool:
+        """Notes the failure of a poll or subscription. Returns whether a new way is needed."""
+        if isinstance(outcome, NoResponse):
+            self.node.note_failure()
+            return True
+        meaning = meaning_of(outcome.status, outcome.body.get("title"))
+        if meaning in ("decided", "limited"):
+            self.node.note_answer(is_limited=meaning == "limited")
+        else:
+            self.node.note_failure()
+            self.node.note_server_error()
+        return meaning != "decided"
+
+    def failure_of(self, failure: NoResponse) -> UnavailableError:
+        error = UnavailableError(f"receiving has failed at {self.node.address}: {failure}", None, failure.was_sent)
+        error.__cause__ = failure
+        return error
+
+
 class Transport:
     def __init__(
         self, nodes: Sequence[Node], token: Callable[[], str | None], has_token_function: bool, timeout: float
@@ -87,12 +123,12 @@ class Transport:
         if not nodes:
             raise ValueError("nodes must name at least one node")
         self._nodes = nodes
-        self._current = random.SystemRandom().randrange(len(self._nodes))
+        self._usual = random.SystemRandom().randrange(len(self._nodes))
         self._preferred = PreferredNode(nodes)
         self._token = token
         self._idle_series: deque[Series] = deque(maxlen=1024)
         self._unshared_until: dict[str, float] = {}
-        self._retries = RepeatBudget()
+        self._budget = RepeatBudget()
         self.pending = Pending("calls")
         self.node_count = len(nodes)
         self.has_token_function = has_token_function
@@ -110,6 +146,36 @@ class Transport:
             return self._token()
         except Exception:
             return None
+
+    def way_to_master(self) -> Way:
+        """Makes one attempt to reach the best node for queues."""
+        route = Route(self._in_order(True), self._budget, "once", _ATTEMPT_SECONDS, math.inf)
+        route.start()
+        node = route.node
+        try:
+            authorization = self._authorization(None)
+        except NoResponse as failure:
+            raise Way(node, None, "").failure_of(failure) from failure
+        self._preferred.refresh_if_due(authorization)
+        try:
+            link = node.link(authorization, now() + _ATTEMPT_SECONDS, Flag())
+            if not (link or node.blocks_links()):
+                raise NoResponse(TimeoutError("the link has not opened"), was_sent=False)
+            if not link and node.health.is_failing:  # a silent node allows no link either
+                node.exchange(PROBE, _ATTEMPT_SECONDS, Flag())
+        except NoResponse as failure:
+            node.note_failure()
+            raise Way(node, None, "").failure_of(failure) from failure
+        node.note_answer()
+        return Way(node, link, authorization)
+
+    def _in_order(self, prefers_master: bool) -> list[Node]:
+        """The usual node is chosen at random, so that clients stay spread out."""
+        nodes = [*self._nodes[self._usual :], *self._nodes[: self._usual]]
+        if prefers_master and (master := self._preferred.index) is not None:
+            nodes.remove(self._nodes[master])
+            nodes.insert(0, self._nodes[master])
+        return nodes
 
     def may_share(self, path: str) -> bool:
         """One unavailable partition fails a whole shared call. So after a 503, its path shares none until these end."""
@@ -150,61 +216,51 @@ class Transport:
     def _repeat(self, call: Call, timeout: float, cancel: Flag, series: Series | None) -> dict[str, Any]:
         end = now() + max(timeout, call.wait + min(timeout, _AFTER_WAIT_SECONDS))
         path, data = call.encode(series.next_id() if series else None)
-        attempts = _Attempts(call, len(self._nodes), timeout)
-        token = call.token
+        attempts, token = _Attempts(call), call.token
         prefers_master = call.is_strict_write or call.path.startswith(_MASTER_PATHS)
-        index = self._preferred.index_or(self._current) if prefers_master else self._current
+        patience = timeout if call.once else min(_ATTEMPT_SECONDS, timeout / 3)
+        route = Route(self._in_order(prefers_master), self._budget, call.policy, patience, end)
+        route.start()
         while True:
             if not attempts.may_have_been_applied:
                 forgotten = now() + call.wait + _REPEAT_MAX_SECONDS
             elif series and now() > forgotten:
                 raise attempts.error()
-            node = self._nodes[index]
+            if cancel.is_set():
+                raise Cancelled
             # A shared call runs on a thread of the pool, where the function may not know the token of its callers.
             given, token = token, token if call.is_shared else None
+            outcome: Response | NoResponse
             try:
-                headers = self._headers(given)
+                authorization = self._authorization(given)
                 if prefers_master:
-                    self._preferred.refresh_if_due(headers)
-                response = self._ask(node, call, (path, data, headers), attempts.time_for_next(end), end, cancel)
+                    self._preferred.refresh_if_due(authorization)
+                outcome = route.ask(Request(call.method, path, data, authorization), call.wait, cancel)
             except NoResponse as failure:
-                attempts.unanswered(node, failure)
+                outcome = failure.with_traceback(None)
+                attempts.unanswered(route.node, failure)
             else:
-                if response.status < 300:
+                if outcome.status < 300:
                     self.last_decision = now()
-                    return response.body
-                if response.status == 503 and (call.has_several or not self.may_share(call.path)):
+                    return outcome.body
+                if outcome.status == 503 and (call.has_several or not self.may_share(call.path)):
                     self._stop_sharing(call.path)
                 # Callers cannot repeat alone what may have been applied, so the call itself needs a new token.
-                is_expired = response.status == 401 and attempts.may_have_been_applied and token and token == call.token
+                is_expired = outcome.status == 401 and attempts.may_have_been_applied and token and token == call.token
                 if is_expired and (token := self.token_of_caller()) and token != call.token:
                     continue
-                if response.body["title"] in _LIMITS_OF_NODE and response.status == 429:
-                    self._preferred.avoid(index)
-                    index = self._current
-                attempts.refused(node, response)
-                if response.status == 429:
-                    end = self._postponed(end, call, attempts, timeout)
-                    cancel.sleep(max(0, min(attempts.pause_for_room(response), end - now())))
-                    if now() >= end:
-                        raise attempts.error()
-                    if series and not attempts.may_have_been_applied:
-                        path, data = call.encode(series.next_id())  # the old id would get the same refusal
-                    continue
-            end = self._postponed(end, call, attempts, timeout)
-            index = self._leave(index)
-            if not call.once:
-                cancel.sleep(max(0, min(attempts.pause_after_failure(self._retries), end - now())))
-            if call.once or now() >= end:
+                attempts.refused(route.node, outcome)
+            route.end = end = self._postponed(end, call, attempts, timeout)
+            if isinstance(outcome, Response) and outcome.status == 429:
+                cancel.sleep(max(0, min(attempts.pause_for_room(outcome), end - now())))
+                if not route.start():
+                    raise attempts.error()
+                # A last attempt for room must not be cut short, or a full queue would look like an unknown outcome.
+                route.end = max(end, now() + route.patience)
+                if series and not attempts.may_have_been_applied:
+                    path, data = call.encode(series.next_id())  # the old id would get the same refusal
+            elif not route.go_on(outcome, cancel):
                 raise attempts.error()
-
-    def _leave(self, failed: int) -> int:
-        """Returns the next node. The usual one changes only if it has failed itself, so clients stay spread out."""
-        self._preferred.avoid(failed)
-        following = (failed + 1) % len(self._nodes)
-        if self._current == failed:
-            self._current = following
-        return following
 
     def _postponed(self, end: float, call: Call, attempts: _Attempts, timeout: float) -> float:
         persists = attempts.may_have_been_applied and call.persists_until and not call.persists_until.is_set()
@@ -212,62 +268,30 @@ class Transport:
             return now() + max(timeout, _ATTEMPT_SECONDS)
         return end
 
-    def _ask(self, node: Node, call: Call, request: _Request, timeout: float, end: float, cancel: Flag) -> Response:
-        if cancel.is_set():
-            raise Cancelled
-        if call.wait <= _UNWATCHED_WAIT_SECONDS:
-            return node.ask(call.method, *request, timeout, cancel, min(timeout, end - now() - timeout))
-        ended, abort = Flag(), Flag()
-        try:
-            node.watch(ended, abort)
-            with cancel.listening(abort.set):
-                return node.ask(call.method, *request, timeout, abort)
-        except Cancelled:
-            if cancel.is_set():
-                raise
-            raise NoResponse("the node has fallen silent", was_sent=True) from None
-        finally:
-            ended.set()
-
-    def _headers(self, given: str | None) -> dict[str, str]:
-        headers = {"Content-Type": "application/json"}
+    def _authorization(self, given: str | None) -> str:
         try:
             token = (given or self._token() or "").strip()
         except Exception as failure:
             raise NoResponse(f"no token: {failure!r}", was_sent=False) from failure
-        if token:
-            if not (token.isascii() and token.isprintable()):
-                raise NoResponse("the token must be one line of ASCII", was_sent=False)
-            headers["Authorization"] = f"Bearer {token}"
-        return headers
+        if not (token.isascii() and token.isprintable()):
+            raise NoResponse("the token must be one line of ASCII", was_sent=False)
+        return f"Bearer {token}" if token else ""
 
 
 class _Attempts:
     """What the attempts of one call have shown so far."""
 
-    def __init__(self, call: Call, nodes: int, timeout: float) -> None:
+    def __init__(self, call: Call) -> None:
         self._call = call
-        self._nodes = nodes
-        self._first_patience = timeout if call.once else min(_ATTEMPT_SECONDS, timeout / 3)
-        self._failures = 0
         self._refusals = 0
         self._internal_errors = 0
-        self._is_of_whole_cluster = False
         self._why = ""
         self._problem: dict[str, Any] | None = None
         self._untrusted: NoResponse | None = None
         self.may_have_been_applied = False
 
-    def time_for_next(self, end: float) -> float:
-        """Each round over the nodes is more patient, in case they are slow and not silent."""
-        patience = self._first_patience * min(1 + self._failures // self._nodes, 10)
-        # A last attempt for room must not be cut short, or a full queue would look like an unknown outcome.
-        left = max(end - now(), patience if self._refusals else 0.001)
-        return min(self._call.wait + patience, left)
-
     def unanswered(self, node: Node, failure: NoResponse) -> None:
         self.may_have_been_applied |= failure.was_sent
-        self._is_of_whole_cluster = False
         # The words of a node say most; then come a refused certificate, an error of the network, and a timeout.
         if not self._why or not (self._problem or self._untrusted or failure.is_silence):
             self._why = f"{node.address}: {failure}"
@@ -277,7 +301,6 @@ class _Attempts:
         """Raises the problem unless another attempt may succeed."""
         status, problem = response.status, response.body
         self._problem, self._why = problem, f"{node.address}: {describe(problem)}"
-        self._is_of_whole_cluster = problem["title"] in ("redis unavailable", "no quorum")
         if status >= 500:
             self.may_have_been_applied |= problem.get("may_have_been_applied", True)
             self._internal_errors += status == 500
@@ -299,13 +322,6 @@ class _Attempts:
             return backoff(self._refusals)
         return max(response.retry_after * random.uniform(1, 1.5), backoff(self._refusals))
 
-    def pause_after_failure(self, budget: RepeatBudget) -> float:
-        self._failures += 1
-        rounds, rest = divmod(self._failures, self._nodes)
-        if rest and self._is_of_whole_cluster and not budget.try_spend():
-            return backoff(rounds + 1)
-        return 0 if rest else backoff(rounds)
-
     def error(self) -> SelarasError:
         if self._problem and self._problem.get("status") == 429 and not self.may_have_been_applied:
             return error_of(self._problem)
@@ -313,8 +329,3 @@ class _Attempts:
         error = UnavailableError(f"{what} has failed at {self._why}", self._problem, self.may_have_been_applied)
         error.__cause__ = self._untrusted
         return error
-
-
-def backoff(failures: int) -> float:
-    """Returns a pause that grows from about 50 ms to a second."""
-    return min(0.025 * 2.0 ** min(failures, 6), 1) * random.uniform(0.7, 1)

@@ -34,6 +34,13 @@ def seconds(name: str, duration: Duration, least: float = 0) -> float:
     return value
 
 
+def whole_number(name: str, value: int, least: int, most: float = math.inf) -> int:
+    if not isinstance(value, int) or not least <= value <= most:
+        bounds = f"at least {least}" if most == math.inf else f"from {least} to {most}"
+        raise ValueError(f"{name} must be {bounds}, not {value!r}")
+    return value
+
+
 def millis(name: str, duration: Duration | None) -> int | None:
     """Rounds up, because 0 often means "never"."""
     if duration is None:

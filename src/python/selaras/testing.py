@@ -16,7 +16,8 @@ from ._client import Selaras
 from ._lease import Lease
 from ._local_node import LocalNode
 from ._messages import Message, decode_properties, encode_properties
-from ._node import Node, Response
+from ._node import Node
+from ._responses import Request, Response
 from ._threads import Flag, now
 from ._transport import Transport
 from ._values import given, to_json
@@ -48,7 +49,7 @@ class FakeMessage(Message):
             key=key, name=name, priority=priority, job_id=job_id, properties=encode_properties(properties)
         )
         delivery |= given(checkpoint=last_checkpoint)
-        lease = Lease(f"the message {delivery['message_id']}", math.inf, now())
+        lease = Lease(f"the lease on the message {delivery['message_id']}", math.inf, now())
         super().__init__(lease, queue, json.loads(to_json(delivery)), self._note, self._record)
         self.checkpoints: list[Any] = []
         """Each checkpoint that the handler has saved."""
@@ -124,7 +125,7 @@ class FakeSelaras(Selaras):
         self.cached = node.cached
         """The values of the cache. A test may fill it beforehand."""
 
-    def _start_worker(self, *ignored: object, **options: object) -> NoReturn:
+    def _start_worker(self, *ignored: object) -> NoReturn:
         raise TypeError("FakeSelaras runs no worker; call the handler with a FakeMessage, or use a real node")
 
 
@@ -149,23 +150,14 @@ class _RecordingNode(Node):
         self.cached: dict[str, Any] = {}
 
     def ask(
-        self,
-        method: str,
-        path: str,
-        data: bytes | None,
-        headers: dict[str, str],
-        timeout: float,
-        cancel: Flag,
-        spare: float = 0,
+        self, request: Request, timeout: float, cancel: Flag, wait: float = 0, on_overdue: object = None
     ) -> Response:
+        method, path, data, _ = request
         if path.startswith("/job/") and "?wait_ms=" in path:
             raise TypeError("FakeSelaras runs no job, so none has a result; use a real node")
         with self._mutex:
             answer = self._answer(method, path.partition("?")[0], json.loads(data or "{}"))
         return Response(answer.get("status", 200), answer, 0)
-
-    def watch(self, ended: Flag, silent: Flag) -> None:
-        """It never falls silent."""
 
     def _answer(self, method: str, path: str, body: dict[str, Any]) -> dict[str, Any]:
         match [method, *map(unquote, path.split("/")[1:])]:

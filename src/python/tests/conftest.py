@@ -1,20 +1,23 @@
 """A stand-in for a node, whose answers a test chooses. ClientCasesIT has the cases with a real cluster."""
 
 import inspect
+import itertools
 import json
 import threading
 import time
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import partial
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from urllib.parse import parse_qs
 
 import pytest
 from clock import Clock
+from stand_in_link import DECLINE, HANG_UP, Link, receive_over_http
 
 from selaras import AsyncSelaras, Selaras
 
 CLOCK = Clock()
-HANG_UP = object()
 GRANT = {"success": True, "lock_id": "L", "fencing_token": 5}
 SEND, CONSUME, ACK, NACK, EXTEND = (f"/queue/{verb}/q" for verb in ("produce", "consume", "ack", "nack", "extend"))
 EMPTY = {"success": True, "message": None}
@@ -62,32 +65,79 @@ def late(answer, seconds):
     return wait
 
 
+class Backlog:
+    """Answers consume calls with as many of its messages as they ask for."""
+
+    def __init__(self, queue, count=0):
+        self._queue = queue
+        self._numbers = itertools.count()
+        self._mutex = threading.Lock()
+        self.ready = []
+        self.add(count)
+
+    def add(self, count):
+        with self._mutex:
+            self.ready += [delivery(f"{self._queue}{next(self._numbers)}") for _ in range(count)]
+
+    def take(self, most):
+        with self._mutex:
+            taken, self.ready = self.ready[:most], self.ready[most:]
+        return {"messages": taken}
+
+
 @dataclass
 class Request:
     path: str
     body: dict
     token: str
     port: int
+    is_on_link: bool
 
 
 class Handler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     disable_nagle_algorithm = True
 
+    def ask(self, method, path, body, token, is_on_link=False):
+        """Returns the status and the text of the response, or HANG_UP."""
+        request = Request(path, body, token, self.client_address[1], is_on_link)
+        answer = self.server.record(method, request)
+        if isinstance(answer, Backlog):
+            answer = answer.take(int(parse_qs(path.partition("?")[2])["max"][0]))
+        elif callable(answer):
+            answer = answer(body) if inspect.signature(answer).parameters else answer()
+        if answer is HANG_UP or answer is DECLINE:
+            return (0, b"") if answer is DECLINE else HANG_UP
+        if isinstance(answer, dict):
+            return answer.get("status", 200), json.dumps(answer).encode()
+        # the page of a proxy, or JSON that is written already
+        return (502, answer.encode()) if isinstance(answer, str) else (200, answer)
+
+    def upgrade(self):
+        self.close_connection = True
+        self.server.upgrades += 1
+        if (behavior := self.server.on_upgrade()) is None:
+            self.server.links.append(Link(self))
+            self.server.links[-1].serve()
+        elif behavior is not HANG_UP:
+            self.send_error(behavior)
+
     def answer(self):
+        if self.path == "/link":
+            return self.upgrade()
         length = int(self.headers["Content-Length"] or 0)
         body = json.loads(self.rfile.read(length)) if length else {}  # raises if the client has cut the request off
-        request = Request(self.path, body, self.headers["Authorization"], self.client_address[1])
-        answer = self.server.record(self.command, request)
-        if callable(answer):
-            answer = answer(body) if inspect.signature(answer).parameters else answer()
+        ask = partial(self.ask, token=self.headers["Authorization"])
+        if self.path != "/receive":
+            answer = ask(self.command, self.path, body)
+        elif self.server.has_receive:
+            answer = receive_over_http(ask, body)
+        else:
+            answer = 404, json.dumps(problem(404, "not found")).encode()
         if answer is HANG_UP:
             self.close_connection = True
             return
-        if isinstance(answer, dict):
-            status, text = answer.get("status", 200), json.dumps(answer).encode()
-        else:  # the page of a proxy, or JSON that is written already
-            status, text = (502, answer.encode()) if isinstance(answer, str) else (200, answer)
+        status, text = answer
         self.send_response(status)
         self.send_header("Content-Length", str(len(text)))
         self.end_headers()
@@ -102,6 +152,10 @@ class Handler(BaseHTTPRequestHandler):
 class StandIn(ThreadingHTTPServer):
     request_queue_size = 200
     tls = None
+    has_receive = takes_carried_credit = True
+    holds_grants = is_mute = False
+    """Whether subscriptions ask no queue for now, and whether they send no notes."""
+    connections = upgrades = waited_ms = 0
 
     def __init__(self):
         super().__init__(("127.0.0.1", 0), Handler)
@@ -110,6 +164,9 @@ class StandIn(ThreadingHTTPServer):
         self.withdrawals = []
         """The nacks by poll_id. They are not among the requests, since any stop can cut off a poll and cause one."""
         self.answers = {}
+        self.links, self.subscriptions, self.violations = [], [], []
+        self.on_upgrade = lambda: None
+        """Returns None to accept a link, or else a status or HANG_UP."""
         self._mutex = threading.Lock()
 
     def on(self, path, *answers):
@@ -121,7 +178,7 @@ class StandIn(ThreadingHTTPServer):
         path = request.path.partition("?")[0]
         with self._mutex:
             answers = self.answers.get(f"{method} {path}") or self.answers.get(path, [{"success": True}])
-            if path == NACK and "poll_id" in request.body:
+            if path.startswith("/queue/nack/") and "poll_id" in request.body:
                 self.withdrawals.append(request.body)
                 return answers[-1]
             answer = answers.pop(0) if len(answers) > 1 else answers[0]
@@ -141,6 +198,7 @@ class StandIn(ThreadingHTTPServer):
 
     def get_request(self):
         connection, address = super().get_request()
+        self.connections += 1
         return self.tls.wrap_socket(connection, server_side=True) if self.tls else connection, address
 
     def handle_error(self, *ignored):
@@ -153,12 +211,22 @@ def running_node():
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         yield server
         server.shutdown()
+        assert not server.violations
 
 
 @pytest.fixture
 def node():
     with running_node() as server:
         yield server
+
+
+@pytest.fixture(params=["subscription", "no-websocket", "0.9", "0.9-no-websocket"])
+def way(request, node):
+    """Runs a test for each way in which workers can receive."""
+    node.has_receive = not request.param.startswith("0.9")
+    if request.param.endswith("no-websocket"):
+        node.on_upgrade = lambda: 400
+    return request.param
 
 
 @pytest.fixture(autouse=True)

@@ -80,6 +80,7 @@ def test_options_have_the_units_and_types_of_the_api(node, client):
         lambda client: client.worker("q", print, concurrency=0),
         lambda client: client.batch_worker("q", print, size=101),
         lambda client: client.worker("q", print, size=2),
+        lambda client: client.worker("q", print, priority=1),
         lambda client: client.reply(FakeMessage("no address"), 1),
         lambda client: Selaras("redis://somewhere"),
     ],

@@ -1,12 +1,10 @@
 import math
 import threading
 
-import pytest
-from conftest import NACK, SEND, delivery, problem, stored
+from conftest import NACK, SEND, delivery, late, problem, running_node, stored
 
-from selaras._budget import RepeatBudget
+from selaras import Selaras
 from selaras._consumer import Consumer
-from selaras._node import Node, NoResponse
 from selaras._shared import send_together
 from selaras._threads import Flag, now
 from selaras._transport import Call
@@ -32,20 +30,18 @@ def test_messages_that_fail_alike_share_a_nack(node, client):
     }
 
 
-def test_budget_allows_a_burst_and_refills(skip_time):
-    budget = RepeatBudget()
-    assert 10 <= sum(budget.try_spend() for _ in range(100)) < 20
-    skip_time(1)
-    assert budget.try_spend()
-
-
-def test_without_budget_a_slow_call_stays_at_a_busy_node_and_leaves_a_silent_one(node):
-    overdue = threading.Event()
-    node.on(SEND, lambda: {"success": overdue.wait(20)})
-    asked = Node(node.address, None)
-    asked._repeats.try_spend = overdue.set
-    with pytest.raises(NoResponse):
-        asked.ask("POST", SEND, b"{}", {}, 0.1, Flag(), 60)
-    asked._stored = math.inf
-    assert asked.ask("POST", SEND, b"{}", {}, 1, Flag(), 60).body["success"]
-    asked.close()
+def test_without_budget_a_slow_call_stays_at_a_busy_node_and_leaves_a_silent_one(node, monkeypatch):
+    end = threading.Event()
+    monkeypatch.setattr("selaras._transport._ATTEMPT_SECONDS", 0.2)
+    monkeypatch.setattr("selaras._route._OPEN_SECONDS", 60)
+    with running_node() as other, Selaras([node.address, other.address], timeout=4) as client:
+        transport = client._transport
+        transport._usual, transport._preferred._next_refresh = 0, math.inf
+        transport._budget.level = lambda moment: "none"
+        other.on(SEND, {"message_id": "other"})
+        node.on(SEND, late({"message_id": "busy"}, 2.5), lambda: end.wait(60) and {})
+        transport._nodes[0].is_serving = lambda path: True
+        assert client.send("q", 1) == "busy"
+        transport._nodes[0].is_serving = lambda path: False
+        assert client.send("q", 1) == "other"
+    end.set()

@@ -27,7 +27,7 @@ def cluster(node, skip_time, monkeypatch):
     monkeypatch.setattr(_preferred, "spawn", lambda name, work: work())
     monkeypatch.setattr(_preferred, "_ANSWER_SECONDS", 20)
     with running_node() as master, Selaras([node.address, master.address], token="secret", timeout=60) as client:
-        client._transport._current = 0
+        client._transport._usual = 0
         node.on(SEND, {"message_id": "usual"})
         master.on(SEND, {"message_id": "master"})
         master.on("/role", {"master_epoch": 1})
@@ -71,9 +71,10 @@ def test_failing_node_is_tried_less_and_less(cluster, failure):
     cluster.master.on(SEND, failure)
     cluster.master.requests.clear()
     assert {cluster.after(10) for _ in range(20)} == {"usual"}
-    assert 4 <= len(cluster.master.bodies(SEND)) <= 6
+    attempts = len({it["request_id"] for it in cluster.master.bodies(SEND)})
+    assert 5 <= attempts <= 9  # after rests of 4, 8, 16, 32 and 64 seconds, less their jitter
     cluster.master.on(SEND, {"message_id": "master"})
-    assert cluster.after(160) == "master"
+    assert cluster.after(64) == "master"
 
 
 def test_flooded_cluster_moves_nothing(cluster):

@@ -17,7 +17,7 @@ from selaras._threads import Flag, run_pooled
 @pytest.fixture(autouse=True)
 def patience(monkeypatch):
     """These tests count calls and connections, so a slow machine must not make the client repeat any."""
-    for name in ("_transport._ATTEMPT_SECONDS", "_transport._UNSHARED_SECONDS", "_node._CONNECT_SECONDS"):
+    for name in ("_transport._ATTEMPT_SECONDS", "_transport._UNSHARED_SECONDS", "_connections._CONNECT_SECONDS"):
         monkeypatch.setattr(f"selaras.{name}", 60)
 
 

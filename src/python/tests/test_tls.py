@@ -1,8 +1,9 @@
 import ssl
 import subprocess
+import threading
 
 import pytest
-from conftest import CONSUME, EMPTY, SEND, stored
+from conftest import CONSUME, EMPTY, HANG_UP, SEND, stored
 
 from selaras import Selaras, UnavailableError
 
@@ -45,6 +46,23 @@ def test_worker_that_trusts_no_node_ends_the_run(node, authority):
     client.worker("q", print)
     with pytest.raises(UnavailableError, match=r"certificate is not trusted.*SELARAS_AUTHORITY"):
         client.run()
+
+
+def test_next_connection_resumes_the_session(node, authority):
+    node.on(SEND, HANG_UP, stored())
+    with Selaras(f"https://{node.address}", authority=authority, timeout=20) as client:
+        client.send("q", 1)
+    assert node.tls.session_stats()["hits"] >= 1
+
+
+def test_long_wait_over_http_notices_a_silent_node(node, authority, monkeypatch):
+    monkeypatch.setattr("selaras._node._PROBE_SECONDS", 0.1)
+    end = threading.Event()
+    node.on("/health/live", lambda: end.wait(60) and {})
+    node.on("/semaphore/s", lambda: end.wait(60) and {}, {"granted": True})
+    with Selaras(f"https://{node.address}", authority=authority) as client:
+        assert client.call("POST", "/semaphore/s", wait=3600)["granted"]
+    end.set()
 
 
 def test_missing_authority_is_named(tmp_path):

@@ -10,6 +10,8 @@ from conftest import ACK, CONSUME, EMPTY, EXTEND, HANG_UP, NACK, delivery, event
 
 from selaras import NotAllowedError, Reject, Retry, UnavailableError
 
+pytestmark = pytest.mark.usefixtures("way")
+
 HEARTBEAT = "/queue/heartbeat/q"
 DELIVERY = {"success": True, "message": 1, "message_id": "m", "receipt": "r", "deliveries": 1}
 
@@ -69,14 +71,15 @@ def test_stop_ends_although_handler_and_cluster_hang(node, client):
     end.set()
 
 
-def test_poll_that_a_stop_cuts_off_is_withdrawn(node, client):
+def test_poll_that_a_stop_cuts_off_is_withdrawn(node, client, way):
     end = threading.Event()
     node.on(CONSUME, lambda: end.wait(60) and DELIVERY)
     worker = client.worker("q", id)
     eventually(lambda: node.requests)
     worker.stop()
-    eventually(lambda: node.withdrawals)
-    assert f"poll_id={node.withdrawals[0]['poll_id']}&" in node.requests[0].path
+    eventually(lambda: node.bodies(HEARTBEAT))
+    assert f"poll_id={node.bodies(HEARTBEAT)[0]['poll_id']}&" in node.requests[0].path
+    assert node.withdrawals or way == "subscription"
     assert not node.bodies(NACK)
     end.set()
 
@@ -129,14 +132,13 @@ def test_listener_that_exits_or_blocks_holds_up_no_other_lease(node, client, exi
 
 def test_worker_fails_with_the_thread_of_its_leases(node, client, monkeypatch):
     monkeypatch.setattr("selaras._extensions.Extensions._look", lambda *_: 1 / 0)
-    node.on(CONSUME, EMPTY)
-    client.worker("q", id)
+    node.on(CONSUME, DELIVERY, EMPTY)
+    client.worker("q", lambda message: eventually(lambda: not message.held))
     with pytest.raises(ZeroDivisionError):
         client.run()
 
 
-def test_only_handler_starts_after_the_acknowledgement_before(node, client, monkeypatch):
-    monkeypatch.setattr("selaras._worker._ACK_SECONDS", 20)
+def test_only_handler_starts_after_the_acknowledgement_before(node, client):
     seen = []
     node.on(CONSUME, *map(delivery, range(5)), EMPTY)
     client.worker("q", lambda message: seen.append(len(node.receipts(ACK))))
@@ -281,7 +283,7 @@ def test_next_poll_waits_for_the_nack(node, client):
 
 
 def test_only_a_worker_with_one_handler_stands_by_and_says_why(node, client, caplog, monkeypatch):
-    monkeypatch.setattr("selaras._worker._QUIET_STANDBY_SECONDS", 0.2)
+    monkeypatch.setattr("selaras._intake._QUIET_STANDBY_SECONDS", 0.2)
     node.on(CONSUME, lambda: DELIVERY if node.bodies(HEARTBEAT) else {**EMPTY, "standby": "unconfirmed"})
     client.worker("q", id)
     eventually(lambda: "stands by: a client that seems to have died" in caplog.text)

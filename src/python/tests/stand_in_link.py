@@ -1,0 +1,215 @@
+"""The stand-in's side of links and subscriptions. It is written from the manual, and shares no code with the client."""
+
+import base64
+import hashlib
+import json
+import socket
+import struct
+import threading
+import time
+from contextlib import suppress
+from urllib.parse import quote, urlencode
+
+HANG_UP = object()
+DECLINE = object()
+OPERATIONS = [
+    *(f"POST /queue/{verb}/" for verb in ("produce", "consume", "ack", "nack", "extend", "heartbeat")),
+    *("POST /lock", "POST /lock/renew", "POST /unlock", "POST /cache", "GET /cache/", "DELETE /cache/", "GET /job//"),
+]
+PART_BYTES = 30_000
+
+
+def strings(*values):
+    return b"".join(struct.pack(">I", len(it)) + it for it in values)
+
+
+def in_background(work, *arguments):
+    threading.Thread(target=work, args=arguments, name="stand-in", daemon=True).start()
+
+
+def result_of(ask, grant, queues, is_over):
+    """Returns the JSON of a result. It asks each queue as a consume call would, so that tests can script those."""
+    began = time.monotonic()
+    while True:
+        responses, left = [], grant["max"]
+        for entry in sorted(queues, key=lambda it: -it.get("priority", 0)):
+            if most := min(left, grant.get("limits", {}).get(entry["queue"], left)):
+                query = urlencode({"max": most, "poll_id": grant["poll_id"], "consumer": entry["consumer"]})
+                answer = ask("POST", f"/queue/consume/{quote(entry['queue'])}?{query}", {})
+                if answer is HANG_UP:
+                    return HANG_UP
+                status, text = answer
+                count = text.count(b'"receipt"')
+                left -= count
+                if count or status != 200 or b'"standby"' in text or len(queues) == 1:
+                    head = json.dumps({"queue": entry["queue"], "status": status})[:-1].encode()
+                    responses.append(b'%b,"body":%b}' % (head, text))
+        if responses or is_over() or time.monotonic() > began + grant["wait_ms"] / 1000:
+            return b'{"pool":%d,"number":%d,"waited_ms":0,"responses":[%b]}' % (
+                grant["pool"],
+                grant["number"],
+                b",".join(responses),
+            )
+        time.sleep(0.01)
+
+
+def receive_over_http(ask, body):
+    results, done = [], threading.Event()
+
+    def serve(grant):
+        results.append(result_of(ask, grant, grant["queues"], done.is_set))
+        done.set()
+
+    threads = [threading.Thread(target=serve, args=(it,), name="stand-in", daemon=True) for it in body["credit"]]
+    for step in (threading.Thread.start, threading.Thread.join):
+        for thread in threads:
+            step(thread)
+    return HANG_UP if HANG_UP in results else (200, b'{"results":[%b]}' % b",".join(results))
+
+
+class Subscription:
+    def __init__(self, link, call_id, ask, body):
+        self._link, self._id, self._ask = link, call_id, ask
+        self._queues, self._numbers, self._ended, self._open = {}, {}, set(), set()
+        self._mutex = threading.Lock()
+        self.name = body["subscription"]
+        self.is_over = False
+        self.notes = []
+        self.take(body)
+
+    def take(self, note):
+        self.notes.append(note)
+        if not note and not self._link.server.is_mute:
+            self._link.send(9, self._id, strings(b"{}"))
+        for grant in note.get("credit", ()):
+            self.grant(grant)
+        self._ended.update((it["pool"], it["number"]) for it in note.get("end", ()))
+
+    def grant(self, grant):
+        pool = grant["pool"]
+        with self._mutex:
+            if self.is_over or grant["number"] <= self._numbers.get(pool, 0):
+                return
+            if pool in self._open:
+                self._link.server.violations.append(f"a second open grant: {grant}")
+            self._open.add(pool)
+            self._numbers[pool] = grant["number"]
+            self._queues[pool] = grant.get("queues") or self._queues[pool]
+        in_background(self._serve, grant)
+
+    def end(self):
+        with self._mutex:
+            self.is_over = True
+        while self._open:
+            time.sleep(0.01)
+        self._link.reply(self._id, 200, b'{"results":[]}')
+
+    def _serve(self, grant):
+        pool, server = grant["pool"], self._link.server
+
+        def is_over():
+            return self.is_over or (pool, grant["number"]) in self._ended
+
+        while server.holds_grants and not is_over():
+            time.sleep(0.01)
+        result = result_of(self._ask, grant, self._queues[pool], is_over)
+        with self._mutex:
+            if result is HANG_UP:
+                self._link.hang_up()
+            elif not server.is_mute:
+                result = result.replace(b'"waited_ms":0', b'"waited_ms":%d' % server.waited_ms, 1)
+                self._link.send(9, self._id, strings(b'{"results":[%b]}' % result))
+            self._open.discard(pool)
+
+
+class Link:
+    def __init__(self, handler):
+        self._handler = handler
+        self._mutex = threading.Lock()
+        self._subscriptions = {}
+        self.server = handler.server
+        self.is_silent = self.is_leaving = self.has_ended = False
+        self.cancels = []
+
+    def serve(self):
+        handler = self._handler
+        digest = hashlib.sha1(f"{handler.headers['Sec-WebSocket-Key']}258EAFA5-E914-47DA-95CA-C5AB0DC85B11".encode())
+        handler.send_response(101)
+        handler.send_header("Sec-WebSocket-Accept", base64.b64encode(digest.digest()).decode())
+        handler.send_header("Sec-WebSocket-Protocol", "selaras.json.v1")
+        handler.end_headers()
+        operations = [it.encode() for it in OPERATIONS + ["POST /receive"] * self.server.has_receive]
+        self.send(1, 0, struct.pack(">I", len(operations)) + strings(*operations) + bytes(4))
+        try:
+            while (message := self._read())[0] != 8:
+                if not self.is_silent:
+                    self._write(0x8A, b"") if message[0] == 9 else self._take(message[1])
+        finally:
+            self.has_ended = True
+            for subscription in self._subscriptions.values():
+                subscription.is_over = True
+
+    def hang_up(self):
+        with suppress(OSError):
+            socket.socket.shutdown(self._handler.connection, socket.SHUT_RDWR)
+
+    def reply(self, call_id, status, text):
+        self.send(5, call_id, struct.pack(">III", status, 0, self.is_leaving) + strings(text))
+
+    def send(self, kind, call_id, fields):
+        frame = struct.pack(">BI", kind, call_id) + fields
+        parts = [frame[at : at + PART_BYTES] for at in range(0, len(frame), PART_BYTES)]
+        if len(parts) > 1:
+            parts = [struct.pack(">BI", 7 if it is parts[-1] else 6, call_id) + it for it in parts]
+        for part in parts:
+            self._write(0x82, part)
+
+    def _write(self, first, payload):
+        size = bytes([len(payload)]) if len(payload) < 126 else struct.pack(">BH", 126, len(payload))
+        with self._mutex, suppress(OSError, ValueError):
+            if not self.is_silent:
+                self._handler.wfile.write(bytes([first]) + size + payload)
+
+    def _read(self):
+        read = self._handler.rfile.read
+        first, second = read(2)
+        size = {254: 2, 255: 8}.get(second)
+        size = int.from_bytes(read(size), "big") if size else second - 128
+        mask = read(4)
+        return first & 15, bytes(byte ^ mask[at % 4] for at, byte in enumerate(read(size)))
+
+    def _take(self, frame):
+        kind, call_id = struct.unpack(">BI", frame[:5])
+        fields, at = [], 5
+        for _ in range({2: 4, 9: 1}.get(kind, 0)):
+            size = int.from_bytes(frame[at : at + 4], "big")
+            fields.append(frame[at + 4 : at + 4 + size].decode())
+            at += 4 + size
+        if kind == 2:
+            self._begin(call_id, *fields)
+        elif kind == 9:
+            self._subscriptions[call_id].take(json.loads(fields[0]))
+        elif kind == 8:
+            in_background(self._subscriptions[call_id].end)
+        else:
+            self.cancels.append(call_id)
+            if call_id in self._subscriptions:
+                self._subscriptions[call_id].is_over = True
+
+    def _begin(self, call_id, method, path, token, text):
+        def ask(*request):
+            return self._handler.ask(*request, token or None, True)
+
+        body = json.loads(text or "{}")
+        if path == "/receive" and "/receive" not in self.server.answers:
+            self._subscriptions[call_id] = Subscription(self, call_id, ask, body)
+            self.server.subscriptions.append(self._subscriptions[call_id])
+        else:
+            in_background(self._answer, call_id, ask, method, path, body)
+
+    def _answer(self, call_id, ask, method, path, body):
+        for subscription in list(self._subscriptions.values()):
+            if self.server.takes_carried_credit and body.get("credit", {}).get("subscription") == subscription.name:
+                subscription.grant(body["credit"])
+        answer = ask(method, path, body)
+        self.hang_up() if answer is HANG_UP else self.reply(call_id, *answer)

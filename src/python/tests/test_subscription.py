@@ -1,0 +1,159 @@
+import json
+import os
+import threading
+
+import pytest
+from conftest import ACK, CONSUME, EXTEND, NACK, Backlog, delivery, eventually, late, problem
+
+from selaras import Selaras
+from selaras._errors import SelarasError
+from selaras._grants import parse_results
+
+
+def own_threads():
+    return {it for it in threading.enumerate() if it.name.startswith("selaras-")}
+
+
+def grants(subscription):
+    return [grant for note in list(subscription.notes) for grant in note.get("credit", ())]
+
+
+def test_idle_workers_share_one_subscription_and_have_no_threads(node, client, monkeypatch):
+    monkeypatch.setattr("selaras._handling._IDLE_SECONDS", 0.05)
+    monkeypatch.setattr("selaras._threads._IDLE_SECONDS", 0.05)
+    before, handled = own_threads(), []
+    for n in range(40):
+        node.on(f"/queue/consume/q{n}", Backlog(n, 1))
+        client.worker(f"q{n}", handled.append)
+    eventually(lambda: len(handled) == 40)
+    node.holds_grants = True
+    eventually(lambda: sorted(it.name for it in own_threads() - before) == ["selaras-link", "selaras-workers"])
+    assert sum(not it.is_over for it in node.subscriptions) == 1
+    client.close()
+    eventually(lambda: not own_threads() - before)
+
+
+@pytest.mark.parametrize("is_taken", [True, False])
+def test_acknowledgement_carries_the_next_grant_and_a_note_repeats_it(node, client, is_taken):
+    node.takes_carried_credit = is_taken
+    node.on(CONSUME, Backlog("q", 3))
+    client.worker("q", id)
+    eventually(lambda: len(node.bodies(ACK)) == 3)
+    credit = node.bodies(ACK)[0]["credit"]
+    assert (credit["subscription"], credit["max"], "queues" in credit) == (node.subscriptions[0].name, 1, False)
+
+
+def test_only_handler_waits_for_a_slow_acknowledgement_although_its_message_has_come(node, client):
+    answered, seen = [], []
+    node.on(CONSUME, Backlog("q", 2))
+    node.on(ACK, lambda: late(None, 1.3)() or answered.append(1) or {"success": True}, {"success": True})
+    client.worker("q", lambda message: seen.append(len(answered)))
+    eventually(lambda: len(seen) == 2)
+    assert seen == [0, 1]
+
+
+@pytest.mark.parametrize("waited_ms", [25_000, 0])
+def test_lease_counts_from_the_end_of_the_wait(node, client, skip_time, waited_ms):
+    node.holds_grants, node.waited_ms, extended = True, waited_ms, []
+    node.on(CONSUME, Backlog("q", 1))
+    client.worker("q", lambda message: extended.append(bool(node.bodies(EXTEND))), lease=45)
+    eventually(lambda: node.subscriptions)
+    skip_time(25)
+    node.holds_grants = False
+    eventually(lambda: extended)
+    assert extended == [not waited_ms]
+
+
+def test_silent_subscription_is_withdrawn_before_the_next_grant(node, client, monkeypatch):
+    monkeypatch.setattr("selaras._subscription._TICK_SECONDS", 0.05)
+    node.is_mute, seen = True, []
+    node.on(CONSUME, delivery(1), lambda: delivery(len(node.withdrawals)))
+    client.worker("q", lambda message: seen.append(message.body))
+    eventually(lambda: node.withdrawals)
+    node.is_mute = False
+    eventually(lambda: seen)
+    assert node.withdrawals[0]["poll_id"] == grants(node.subscriptions[0])[0]["poll_id"]
+    assert seen[0] > 0
+
+
+def test_subscription_that_the_node_ends_is_opened_again_without_a_withdrawal(node, client, caplog):
+    node.holds_grants = True
+    node.on(CONSUME, Backlog("q"))
+    client.worker("q", id)
+    eventually(lambda: node.subscriptions)
+    node.subscriptions[0].end()
+    eventually(lambda: len(node.subscriptions) == 2)
+    assert (node.withdrawals, caplog.text) == ([], "")
+
+
+def test_503_withdraws_only_its_queue_and_ends_the_subscription_cleanly(node, client):
+    node.on("/queue/consume/a", problem(503, "redis unavailable"), Backlog("a", 1))
+    node.on("/queue/consume/b", Backlog("b", 1))
+    pool, handled = client.pool(concurrency=2), []
+    for queue in "ab":
+        pool.worker(queue, handled.append)
+    eventually(lambda: len(handled) == 2)
+    assert (len(node.withdrawals), node.links[0].cancels) == (1, [])
+    assert node.subscriptions[0].is_over
+
+
+def test_refused_subscription_gives_way_to_polls_and_is_tried_again(node, client, skip_time):
+    node.on("/receive", problem(400, "bad request"))
+    node.on(CONSUME, Backlog("q", 1))
+    worker = client.worker("q", id)
+    eventually(lambda: node.bodies(ACK))
+    del node.answers["/receive"]
+    skip_time(60)
+    eventually(lambda: node.subscriptions)
+    assert worker.running
+
+
+def test_expired_token_is_replaced_by_a_new_subscription(node):
+    tokens = ["old"]
+    node.on(CONSUME, Backlog("q"))
+    with Selaras(node.address, token=lambda: tokens[-1]) as client:
+        client.worker("q", id)
+        eventually(lambda: len(node.bodies(CONSUME)) > 1)
+        node.on(CONSUME, lambda: delivery(1) if node.subscriptions[0].is_over else problem(401, "unauthorized"))
+        tokens.append("new")
+        eventually(lambda: node.bodies(ACK))
+    assert {it.token for it in node.requests[-3:]} == {"Bearer new"}
+
+
+def test_message_that_arrives_during_a_stop_goes_back_untried(node, client):
+    node.holds_grants = True
+    node.on(CONSUME, Backlog("q", 1))
+    worker = client.worker("q", lambda message: 1 / 0)
+    eventually(lambda: node.subscriptions)
+    assert worker.stop()
+    eventually(lambda: node.bodies(NACK))
+    assert node.bodies(NACK)[0]["untried"]
+
+
+def test_unreadable_message_spares_the_others_of_its_note():
+    responses = [{"queue": "a", "body": {"message": "DEEP"}}, {"queue": "b", "body": {"message": ['"]}\\', {}]}}]
+    text = json.dumps({"results": [{"responses": responses}]}).replace('"DEEP"', "[" * 500_000 + "]" * 500_000)
+    deep, other = parse_results(text.encode())[0]["responses"]
+    assert isinstance(deep["body"], SelarasError)
+    assert other == responses[1]
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_forked_child_fills_its_own_pool(node, client):
+    for queue in "ab":
+        node.on(f"/queue/consume/{queue}", Backlog(queue, 1))
+    pool = client.pool(concurrency=1)
+    worker = pool.worker("a", id)
+    eventually(lambda: node.bodies("/queue/ack/a"))
+    if (child := os.fork()) == 0:
+        try:
+            handled = threading.Event()
+            pool.worker("b", lambda message: handled.set())
+            is_fine = handled.wait(20) and not worker.running
+            client.close()
+            os._exit(not is_fine)
+        finally:
+            os._exit(2)
+    assert os.waitpid(child, 0)[1] == 0
+    node.answers["/queue/consume/a"][0].add(1)
+    eventually(lambda: len(node.bodies("/queue/ack/a")) == 2)
