@@ -84,7 +84,7 @@ def work_of(message):
     return message.body.get("work", {}) if isinstance(message.body, dict) else {}
 
 
-def worker(queue, forward_to=None, reply=None, **options):
+def worker(queue, forward_to=None, reply=None, owner=None, **options):
     async def handle(message):
         if forward_to:
             await result_of(client.send(forward_to, message.body, properties=message.properties))
@@ -100,13 +100,19 @@ def worker(queue, forward_to=None, reply=None, **options):
         if "parts" in work:
             async with entered(client.join_of(message)) as join:
                 await add_parts(join, work["parts"])
-        facts = {"deliveries": message.deliveries, "key": message.key, "priority": message.priority}
+        facts = {"queue": queue, "deliveries": message.deliveries, "key": message.key, "priority": message.priority}
         await do_work(work, message, message=message.body, join=message.join and vars(message.join), **facts)
         if "results" in work:
             return await list_of(client.results(message))
         return {"no JSON"} if "no_json" in work else "x" * work["length"] if "length" in work else work.get("result")
 
-    client.worker(queue, handle if WITH_TASKS else lambda message: complete(handle(message)), **options)
+    (owner or client).worker(queue, handle if WITH_TASKS else lambda message: complete(handle(message)), **options)
+
+
+def pool(concurrency, workers):
+    made = client.pool(concurrency=concurrency)
+    for each in workers:
+        worker(owner=made, **options_of(each))
 
 
 def batch_worker(queue, **options):
@@ -247,6 +253,7 @@ COMMANDS = {
     "declare_schedule": lambda name, definition: client.declare_schedule(name, **definition),
     "subscribe": client.subscribe,
     "worker": worker,
+    "pool": pool,
     "batch_worker": batch_worker,
     "run": run,
     "finish": finished.set,
