@@ -24,11 +24,10 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import selaras.client.http.WireClient;
 import selaras.client.http.socket.Address;
-import selaras.client.http.wire.Lane;
+import selaras.client.http.wire.Exchange;
 import selaras.client.http.wire.Payload;
 import selaras.client.http.wire.Request;
 import selaras.client.http.wire.Response;
-import selaras.client.http.wire.Urgency;
 import selaras.content.Content;
 import selaras.link.Frame;
 import selaras.link.FrameCodec;
@@ -141,8 +140,8 @@ public final class LinkSockets {
 
     CompletableFuture<Response> call(String method, String template, Payload body, int credit) {
       String path = template.replace("{}", QUEUE);
-      Request request = new Request(method, path, Map.of(), body, template, Lane.MESSAGES, credit);
-      return wire.send(node, request, Urgency.NORMAL, true).response();
+      Request request = new Request(method, path, Map.of(), body, template, credit);
+      return wire.send(node, Exchange.of(request, this)).response();
     }
   }
 

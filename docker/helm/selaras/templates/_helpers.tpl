@@ -17,6 +17,11 @@
 {{ if .Values.tls.secret }}https://%s:8443{{ else }}http://%s:8001{{ end }}
 {{- end }}
 
+{{/* The addresses of the nodes, separated by commas. */}}
+{{- define "selaras.urls" -}}
+{{- range $n, $host := include "selaras.hosts" . | splitList " " }}{{ if $n }},{{ end }}{{ printf (include "selaras.urlFormat" $) $host }}{{ end -}}
+{{- end }}
+
 {{/* The kind of object that holds the trusted CA certificates. */}}
 {{- define "selaras.caKind" -}}
 {{ if (.Values.tls.caBundle).configMap }}configMap{{ else }}secret{{ end }}
@@ -67,16 +72,12 @@ securityContext:
 
 {{/* A container that runs the command line. It must mount selaras.cliVolume at /etc/selaras. */}}
 {{- define "selaras.cliContainer" -}}
-{{- $urls := list }}
-{{- range include "selaras.hosts" . | splitList " " }}
-{{- $urls = append $urls (printf (include "selaras.urlFormat" $) .) }}
-{{- end }}
 {{- include "selaras.containerDefaults" . }}
 resources:
   requests: {cpu: 100m, memory: 128Mi}
   limits: {memory: 1Gi}
 env:
-  - {name: SELARAS_NODES, value: {{ join "," $urls | quote }}}
+  - {name: SELARAS_NODES, value: {{ include "selaras.urls" . | quote }}}
   - {name: SELARAS_TOKEN_FILE, value: /etc/selaras/token}
   {{- if .Values.tls.secret }}
   - {name: SELARAS_AUTHORITY, value: /etc/selaras/ca.crt}

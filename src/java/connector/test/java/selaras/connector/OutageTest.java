@@ -64,7 +64,17 @@ class OutageTest {
 
   /** Responds with a new message each time, unless the call is to be refused. */
   private void answer(HttpExchange exchange) throws IOException {
-    boolean isServed = !refuses.test(exchange.getRequestURI().getPath());
+    String path = exchange.getRequestURI().getPath();
+    if (path.equals("/link") || path.equals("/receive")) {
+      byte[] unknown =
+          "{\"type\":\"urn:selaras:problem:not-found\",\"detail\":\"no such path\"}"
+              .getBytes(StandardCharsets.UTF_8);
+      exchange.sendResponseHeaders(404, unknown.length);
+      exchange.getResponseBody().write(unknown);
+      exchange.close();
+      return;
+    }
+    boolean isServed = !refuses.test(path);
     String answer = "{\"type\":\"urn:selaras:problem:no-store\",\"title\":\"no store\"}";
     if (isServed) {
       String message =

@@ -24,6 +24,7 @@ import selaras.access.Role;
 import selaras.web.access.SqsCalls;
 import selaras.web.cache.CacheResource;
 import selaras.web.cache.WatchResource;
+import selaras.web.cluster.StatusResource;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.FastPath;
@@ -81,6 +82,7 @@ public class FastPathDispatcher {
       RequestLog log,
       LocksResource locks,
       LockViewsResource views,
+      StatusResource status,
       QueueResource queues,
       ReceiveResource receive,
       TransactionsResource transactions,
@@ -94,6 +96,7 @@ public class FastPathDispatcher {
     this.log = log;
     add(LocksResource.class, locks);
     add(LockViewsResource.class, views);
+    add(StatusResource.class, status);
     add(QueueResource.class, queues);
     add(ReceiveResource.class, receive);
     add(TransactionsResource.class, transactions);
@@ -156,7 +159,11 @@ public class FastPathDispatcher {
     int last = operation.lastIndexOf('/');
     Route withOne = routes.get(operation.substring(0, last + 1) + '{');
     int before = withOne == null ? operation.lastIndexOf('/', last - 2) : -1;
-    return before < 0 ? withOne : routes.get(operation.substring(0, before + 1) + "{/{");
+    if (before < 0) {
+      return withOne;
+    }
+    String start = operation.substring(0, before + 1);
+    return routes.getOrDefault(start + '{' + operation.substring(last), routes.get(start + "{/{"));
   }
 
   private static boolean isPlain(HttpServletRequest request, String path) {

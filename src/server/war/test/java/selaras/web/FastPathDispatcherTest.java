@@ -27,7 +27,7 @@ final class FastPathDispatcherTest {
   FastPathDispatcherTest() throws NoSuchMethodException {
     calls =
         new FastPathDispatcher(
-            null, null, null, null, null, null, null, null, null, null, null, null);
+            null, null, null, null, null, null, null, null, null, null, null, null, null);
   }
 
   @Test
@@ -41,7 +41,7 @@ final class FastPathDispatcherTest {
       assertThat(method.getParameterTypes()).as(method.toString()).singleElement().isIn(GIVEN);
       assertThat(method.getReturnType()).isEqualTo(CompletionStage.class);
       Operation operation = Operation.of(method).orElseThrow();
-      assertThat(operation.path()).matches("[^{]*(/\\{\\w+}){0,2}");
+      assertThat(operation.path()).matches("[^{]*(/\\{\\w+}(/[^/]+)?)?");
       String path = operation.path().replaceAll("\\{\\w+}", "any");
       assertThat(find(operation.method(), path, null, Map.of("Content-Type", "application/json")))
           .as(operation + " on the fast path")
@@ -53,6 +53,10 @@ final class FastPathDispatcherTest {
   @CsvSource({
     "POST, /lock,",
     "POST, /lock/renew,",
+    "POST, /locks,",
+    "POST, /semaphore/printers,",
+    "GET, /role,",
+    "POST, /transactions/a/commit, visible=later",
     "POST, /queue/produce/orders,",
     "POST, /topic/publish/orders,",
     "POST, /temporaries,",
@@ -94,6 +98,8 @@ final class FastPathDispatcherTest {
     "POST, /queue/purge/orders,",
     "GET, /status,",
     "GET, /job/a,",
+    "POST, /transactions/a/forget,",
+    "POST, /transactions//commit,",
     "GET, /job//a,",
     "GET, /job/a/b/cancel,",
     "GET, /job/a/{k}1,",

@@ -20,7 +20,7 @@ import selaras.link.Gateway;
 
 /**
  * Sends messages between the JMS providers of the release and of this build, each at a node of the
- * release and at one of this build. Their first calls go by HTTP, and the later ones over links.
+ * release and at one of this build.
  */
 final class MessagesOfTwoBuilds {
   private static final int LARGE = 64 << 10;

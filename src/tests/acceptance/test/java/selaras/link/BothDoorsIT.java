@@ -48,7 +48,9 @@ final class BothDoorsIT {
 
       assertThat(link.answers).containsExactlyElementsOf(http.answers);
       assertThat(link.succeeded).as("operations with a success here").containsAll(operations);
-      assertThat(link.refused).as("operations with a refusal here").containsAll(operations);
+      assertThat(link.refused)
+          .as("operations with a refusal here, if they take any input")
+          .containsAll(operations.stream().filter(it -> !it.equals("GET /role")).toList());
     }
   }
 
@@ -56,13 +58,16 @@ final class BothDoorsIT {
     String queue = "/queue/" + door.name;
     node.send("PUT", 1, queue, "application/json", "{\"partitions\":1,\"depth_max\":8}").ok();
     try {
+      door.call(200, GET, Route.ROLE.of(), "");
       locks(door);
+      severalLocks(door);
       cache(door);
       watches(door);
       wrongMessages(door);
       messages(door);
       receipts(door);
       transactions(door);
+      twoPhases(door);
       jobs(door);
       topics(door);
       temporaries(door);
@@ -83,6 +88,21 @@ final class BothDoorsIT {
     door.call(200, POST, Route.UNLOCK.of(), id);
     door.call(400, POST, Route.RENEW_LOCK.of(), "{}");
     door.call(400, POST, Route.UNLOCK.of(), "");
+  }
+
+  private static void severalLocks(Door door) throws IOException {
+    String both = "{'resources':[{'resource_id':'$-1'},{'resource_id':'$-2'}],'holder_id':'%s'}";
+    JsonObject lock = door.call(200, POST, Route.LOCKS.of(), both.formatted("a"));
+    String id = "{'lock_id':" + lock.get("lock_id") + "}";
+    door.call(409, POST, Route.LOCKS.of(), both.formatted("b"));
+    door.call(200, POST, Route.RENEW_LOCKS.of(), "{'locks':[" + id + "]}");
+    door.call(400, POST, Route.RENEW_LOCKS.of(), "{}");
+    door.call(200, POST, Route.UNLOCK.of(), id);
+
+    Target semaphore = Route.SEMAPHORE.of(door.name + "/permits");
+    JsonObject permit = door.call(200, POST, semaphore, "{'permits':1,'holder_id':'a'}");
+    door.call(409, POST, semaphore, "{'permits':1,'holder_id':'b'}");
+    door.call(200, POST, Route.UNLOCK.of(), "{'lock_id':" + permit.get("lock_id") + "}");
   }
 
   private static void cache(Door door) throws IOException {
@@ -228,6 +248,21 @@ final class BothDoorsIT {
     door.call(200, POST, Route.TRANSACTION.of(door.name), work);
     door.call(409, POST, Route.TRANSACTION.of(door.name + "-stale"), work);
     door.call(200, GET, Route.CONSUME.of(door.name).with("ack", "auto").with("max", 9), "");
+  }
+
+  private static void twoPhases(Door door) throws IOException {
+    Payload work = batch(door, "{'queue':'$'}", bytes(1_000));
+    String kept = door.name + "-kept";
+    door.call(400, "PUT", Route.TRANSACTION.of(kept).with("when_full", "wrong"), work);
+    door.call(200, "PUT", Route.TRANSACTION.of(kept), work);
+    door.call(400, POST, Route.COMMIT.of(kept).with("visible", "wrong"), "");
+    door.call(200, POST, Route.COMMIT.of(kept), "");
+    Target dropped = Route.TRANSACTION.of(door.name + "-dropped");
+    door.call(200, "PUT", dropped, work);
+    door.call(400, DELETE, dropped.with("coordinator", "wrong"), "");
+    door.call(200, DELETE, dropped, "");
+    Target consume = Route.CONSUME.of(door.name).with("ack", "auto").with("max", 9);
+    assertThat(door.call(200, GET, consume, "").getAsJsonArray("delivered")).hasSize(1);
   }
 
   private static void jobs(Door door) throws IOException {

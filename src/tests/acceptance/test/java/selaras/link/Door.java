@@ -27,7 +27,7 @@ import selaras.testing.http.Api;
 /** Makes calls by HTTP or over a link, and notes their answers without ids and times. */
 final class Door {
   private static final Pattern CHANGING =
-      Pattern.compile(".*(_ms|_at|token|version|position|since)");
+      Pattern.compile(".*(_ms|_at|token|version|position|since|percent)");
   private static final List<String> OF_MESSAGE =
       List.of(
           "message",

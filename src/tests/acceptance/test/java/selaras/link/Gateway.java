@@ -9,7 +9,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A relay in front of a node, which refuses links, or passes them and counts what they carry. */
@@ -20,7 +19,6 @@ public final class Gateway implements AutoCloseable {
   private final int nodePort;
   private final boolean passesLinks;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-  private final AtomicInteger links = new AtomicInteger();
   private final AtomicLong linkBytes = new AtomicLong();
 
   public Gateway(int nodePort, boolean passesLinks) {
@@ -40,11 +38,6 @@ public final class Gateway implements AutoCloseable {
 
   public String address() {
     return "http://127.0.0.1:" + port();
-  }
-
-  /** Returns how many links the node has answered. */
-  public int links() {
-    return links.get();
   }
 
   /** Returns the bytes that links have carried in both directions, after the first ones of each. */
@@ -71,8 +64,8 @@ public final class Gateway implements AutoCloseable {
       boolean isLink = new String(start, ISO_8859_1).equals(HANDSHAKE);
       if (passesLinks || !isLink) {
         node.getOutputStream().write(start);
-        Thread.startVirtualThread(() -> copy(node, client, isLink, links::incrementAndGet));
-        copy(client, node, isLink, () -> {});
+        Thread.startVirtualThread(() -> copy(node, client, isLink));
+        copy(client, node, isLink);
       }
     } catch (IOException ended) {
       // the client sees a closed connection
@@ -81,7 +74,7 @@ public final class Gateway implements AutoCloseable {
     }
   }
 
-  private void copy(Socket from, Socket to, boolean isLink, Runnable afterHandshake) {
+  private void copy(Socket from, Socket to, boolean isLink) {
     byte[] buffer = new byte[64 << 10];
     try (to) {
       to.setTcpNoDelay(true);
@@ -89,9 +82,6 @@ public final class Gateway implements AutoCloseable {
       for (int count; (count = from.getInputStream().read(buffer)) >= 0; isFirst = false) {
         linkBytes.addAndGet(isLink && !isFirst ? count : 0);
         to.getOutputStream().write(buffer, 0, count);
-        if (isLink && isFirst) {
-          afterHandshake.run();
-        }
       }
     } catch (IOException ended) {
       // the other side sees a closed connection

@@ -86,11 +86,13 @@ public final class ClusterCalls implements AutoCloseable {
       tasks = new DelayedTasks(Optional.empty());
       transport =
           new HttpTransport(
-              ServiceNodes.parse(addresses()).sticky(), // a silent node delays a command only once
-              tasks,
-              clock,
-              () -> token.map(Supplier::get),
-              options.authority());
+                  ServiceNodes.parse(addresses())
+                      .sticky(), // a silent node delays a command only once
+                  tasks,
+                  clock,
+                  () -> token.map(Supplier::get),
+                  options.authority())
+              .startingWithHttp();
     }
     return transport;
   }

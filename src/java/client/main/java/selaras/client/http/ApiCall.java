@@ -1,7 +1,6 @@
 package selaras.client.http;
 
 import com.google.gson.JsonObject;
-import selaras.client.http.wire.Lane;
 import selaras.client.http.wire.Payload;
 import selaras.client.json.PlainJson;
 
@@ -20,9 +19,7 @@ public record ApiCall(String method, Target target, Payload payload, boolean nee
   public static final ApiCall HEALTH = get(Route.LOCKS.of().with("limit", 1));
 
   /** A call that any running node decides. */
-  public static final ApiCall ROLE = get(Target.of("/role"));
-
-  private static final int BULK_CHARS = 64 << 10;
+  public static final ApiCall ROLE = get(Route.ROLE.of());
 
   public ApiCall(String method, Target target, Payload payload) {
     this(method, target, payload, false, 0);
@@ -72,13 +69,19 @@ public record ApiCall(String method, Target target, Payload payload, boolean nee
     return target.route();
   }
 
-  /** A consumer without credit reads its messages as JSON, and a link would push them. */
-  Lane lane() {
-    if (route() == Route.CONSUME) {
-      return credit == 0 ? Lane.NONE : route().lane;
-    }
-    boolean hasMessages = route().lane == Lane.MESSAGES || route().lane == Lane.TOPICS;
-    return hasMessages && payload.length() > BULK_CHARS ? Lane.BULK : route().lane;
+  /** Returns whether the call waits for a link, which may offer it. */
+  boolean suitsLink() {
+    return switch (route()) {
+      case OTHER, RECEIVE, HOLD, OPEN_WATCH, RENEW_TEMPORARIES -> false;
+      case CONSUME ->
+          credit > 0; // otherwise it reads its messages as JSON, which a link would push
+      default -> true;
+    };
+  }
+
+  /** Returns whether the caller may be holding locks in a database, as in an XA transaction. */
+  boolean holdsOthersUp() {
+    return route() == Route.TRANSACTION || route() == Route.COMMIT;
   }
 
   /** Returns whether a second attempt has no effect of its own. A consume leases more messages. */

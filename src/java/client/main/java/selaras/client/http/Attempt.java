@@ -8,43 +8,53 @@ final class Attempt {
   /** Nodes respond within five seconds, unless the call waits. */
   private static final Duration LONGEST_ANSWER = Duration.ofSeconds(6);
 
-  /**
-   * The time that a request may take for each whole kilobyte on a slow line. Its progress cannot be
-   * seen, since the buffers of the sockets take megabytes.
-   */
-  private static final long NANOS_PER_KILOBYTE = 20_000_000;
-
-  private static final int KILOBYTE = 1_000;
-
   final ServiceNode node;
   final Exchange exchange;
   final long sent;
 
-  /** Whether its node was serving similar calls when this one was found to be slow. */
-  volatile boolean wasExcused;
+  /** How long its response may take before it is overdue. */
+  final Duration patience;
 
-  /** The time from which the node counts as silent. */
-  private long silentSince;
+  /** Whether an earlier attempt was overdue, so that a response shows that repeating helps. */
+  final boolean isRival;
 
-  Attempt(ServiceNode node, ApiCall call, Exchange exchange, long sent) {
+  boolean isOverdue;
+
+  /** When a part of the response was last seen to arrive, or null. */
+  private Long lastArrival;
+
+  Attempt(ServiceNode node, Exchange exchange, long sent, Duration patience, boolean isRival) {
     this.node = node;
     this.exchange = exchange;
     this.sent = sent;
-    this.silentSince = sent + call.payload().length() / KILOBYTE * NANOS_PER_KILOBYTE;
+    this.patience = patience;
+    this.isRival = isRival;
   }
 
   /** Returns whether more of the response has arrived since the last look. */
   boolean isArriving(long now) {
     boolean hasMore = exchange.hasReceivedMore();
     if (hasMore) {
-      silentSince = now;
+      lastArrival = now;
     }
     return hasMore;
   }
 
   /** Returns whether the node has been silent for longer than any response takes. */
   boolean isLost(long now) {
-    return now - silentSince >= LONGEST_ANSWER.toNanos();
+    return exchange.isSent() && silence(now) >= LONGEST_ANSWER.toNanos();
+  }
+
+  /** Returns whether only another request can show if its connection is alive. */
+  boolean mayBeOnDeadConnection(boolean waits, long now) {
+    return isOverdue
+        && exchange.isOverHttp()
+        && silence(now) >= 0
+        && (exchange.isReused() || !waits);
+  }
+
+  private long silence(long now) {
+    return now - (lastArrival == null ? sent + exchange.request().uploadNanos() : lastArrival);
   }
 
   void cancel() {

@@ -1,5 +1,8 @@
 package selaras.client.http;
 
+import selaras.client.http.routing.Situation.Policy;
+import selaras.client.http.wire.Request;
+
 /**
  * The kinds of calls. Each has its own {@link Slots}, so that thousands of callers of one kind
  * cannot delay another.
@@ -26,7 +29,6 @@ enum CallKind {
 
   private static final int MAX_CALLS = 100;
   private static final int MAX_LARGE_SENDS = 8;
-  private static final int LARGE_CHARS = 256 << 10;
 
   int maxInFlight() {
     return switch (this) {
@@ -34,6 +36,16 @@ enum CallKind {
       case LARGE_SEND -> MAX_LARGE_SENDS;
       default -> MAX_CALLS;
     };
+  }
+
+  Policy policy(CallTimeouts timeouts) {
+    if (timeouts.takesSilence()) {
+      return Policy.PATIENT;
+    }
+    if (timeouts.oneRound()) {
+      return Policy.ONE_ROUND;
+    }
+    return this == URGENT || this == CACHE ? Policy.FREE : Policy.BUDGETED;
   }
 
   boolean isSend() {
@@ -47,7 +59,7 @@ enum CallKind {
     if (call.equals(ApiCall.HEALTH)) {
       return URGENT;
     }
-    if (call.route().kind == SEND && call.payload().length() > LARGE_CHARS) {
+    if (call.route().kind == SEND && call.payload().length() > Request.MAX_LINK_CHARS) {
       return LARGE_SEND;
     }
     return call.method().equals("DELETE") ? OTHER : call.route().kind;

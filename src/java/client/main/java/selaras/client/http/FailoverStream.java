@@ -74,7 +74,7 @@ final class FailoverStream implements EventReader {
       if (asked.containsAll(transport.nodes.all())) {
         asked.clear();
       }
-      ServiceNode node = transport.nodes.next(one -> !asked.contains(one), now).orElseThrow();
+      ServiceNode node = ServiceNodes.first(transport.order(call, now), asked::contains, now);
       asked.add(node);
       opened = now;
       hasReceived = false;

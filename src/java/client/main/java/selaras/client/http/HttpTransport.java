@@ -20,7 +20,6 @@ import selaras.client.http.routing.RepeatBudget;
 import selaras.client.http.wire.Exchange;
 import selaras.client.http.wire.Request;
 import selaras.client.http.wire.Response;
-import selaras.client.http.wire.Urgency;
 
 /**
  * A transport that calls the nodes over their links, and else by HTTP/1.1, where a request is
@@ -35,10 +34,7 @@ public final class HttpTransport implements Transport {
   final LongSupplier nanos;
   final PreferredNodes preferences;
 
-  /** The budgets for repeating a slow call, and for retrying without a pause after a 503. */
-  final RepeatBudget afterSilence;
-
-  final RepeatBudget afterFailure;
+  final RepeatBudget budget;
 
   private final Supplier<Optional<String>> token;
   private final WireClient wire;
@@ -65,8 +61,7 @@ public final class HttpTransport implements Transport {
     this.delayedTasks = delayedTasks;
     this.nanos = nanos;
     this.preferences = new PreferredNodes(this, nanos.getAsLong());
-    this.afterSilence = new RepeatBudget(nanos);
-    this.afterFailure = new RepeatBudget(nanos);
+    this.budget = new RepeatBudget(nanos);
     this.token = token;
     this.series = new RequestSeries(nanos);
     for (CallKind kind : CallKind.values()) {
@@ -77,6 +72,12 @@ public final class HttpTransport implements Transport {
             nodes.all().stream().map(node -> node.address).toList(),
             authority.map(Authority::context),
             delayedTasks.threads().named("selaras-client-network-"));
+  }
+
+  /** Sends the first few calls by HTTP, which is quicker for a program that makes no more. */
+  public HttpTransport startingWithHttp() {
+    wire.startWithHttp();
+    return this;
   }
 
   @Override
@@ -96,20 +97,6 @@ public final class HttpTransport implements Transport {
   @Override
   public Dialogue open(ApiCall call, Dialogue.Listener listener) {
     return new LinkDialogue(this, call, listener);
-  }
-
-  /** Returns the node for the first attempt of a call. */
-  ServiceNode first(ApiCall call, long now) {
-    return preferred(call, now).or(() -> nodes.next(any -> true, now)).orElseThrow();
-  }
-
-  /** Opens a dialogue with one node; see {@link WireClient#converse}. */
-  Exchange converse(ServiceNode node, ApiCall call, Exchange.Notes notes) {
-    try {
-      return wire.converse(node.address, request(call, Map.of()), notes);
-    } catch (ConnectException | IllegalArgumentException e) {
-      return Exchange.failed(e);
-    }
   }
 
   private CompletableFuture<Answer> start(ApiCall call, CallTimeouts timeouts, Runnable atEnd) {
@@ -157,8 +144,14 @@ public final class HttpTransport implements Transport {
   /** Sends a call to one node, without a retry and without an effect on the order of the nodes. */
   CompletableFuture<Answer> sendTo(ServiceNode node, ApiCall call, Duration timeout) {
     long sent = nanos.getAsLong();
-    CompletableFuture<Response> asked = ask(node, call, CallKind.OTHER, true).response();
-    var bound = delayedTasks.after(timeout, () -> asked.cancel(true));
+    Exchange exchange = ask(node, call, CallKind.OTHER);
+    CompletableFuture<Response> asked = exchange.response();
+    Runnable giveUp =
+        () -> {
+          exchange.distrust();
+          asked.cancel(true);
+        };
+    var bound = delayedTasks.after(timeout, giveUp);
     return asked
         .whenComplete((response, failure) -> bound.cancel(false))
         .thenApply(response -> Answer.of(call, response, sent, sent).orElseThrow());
@@ -168,9 +161,18 @@ public final class HttpTransport implements Transport {
     return slots.get(kind);
   }
 
-  /** Returns the node to prefer for a call over the order of the nodes, if there is one. */
-  Optional<ServiceNode> preferred(ApiCall call, long now) {
-    return preferences.forCall(call, open.size(), now);
+  /** Returns the nodes in the order in which they suit a call. */
+  List<ServiceNode> order(ApiCall call, long now) {
+    return nodes.order(preferences.forCall(call, open.size(), now));
+  }
+
+  /** Returns the node for the first attempt of a call. */
+  ServiceNode first(ApiCall call, long now) {
+    return ServiceNodes.first(order(call, now), node -> false, now);
+  }
+
+  boolean isDown(ServiceNode node) {
+    return wire.isDown(node.address);
   }
 
   void ended(RetriedCall sending) {
@@ -197,45 +199,42 @@ public final class HttpTransport implements Transport {
     streams.remove(following);
   }
 
-  /**
-   * Sends one attempt of a call.
-   *
-   * @param mayReuse whether an idle connection may be used
-   */
-  Exchange ask(ServiceNode node, ApiCall call, CallKind kind, boolean mayReuse) {
-    Urgency urgency = kind == CallKind.URGENT ? Urgency.URGENT : Urgency.NORMAL;
-    try {
-      return wire.send(node.address, request(call, Map.of()), urgency, mayReuse);
-    } catch (ConnectException | IllegalArgumentException e) {
-      return Exchange.failed(e);
-    }
+  /** Sends one attempt of a call; see {@link Exchange#of}. */
+  Exchange ask(ServiceNode node, ApiCall call, Object group) {
+    return exchange(node, call, Map.of(), call.suitsLink(), it -> Exchange.of(it, group));
   }
 
-  /** Requests an event stream from one node; see {@link WireClient#stream}. */
+  /** Opens a dialogue with one node. */
+  Exchange converse(ServiceNode node, ApiCall call, Exchange.Notes notes) {
+    return exchange(node, call, Map.of(), true, it -> Exchange.withNotes(it, notes));
+  }
+
+  /** Requests an event stream from one node; see {@link Exchange#withEvents}. */
   Exchange stream(
       ServiceNode node,
       ApiCall call,
       Map<String, String> fields,
       Function<byte[], CompletionStage<?>> events) {
+    return exchange(node, call, fields, false, it -> Exchange.withEvents(it, events));
+  }
+
+  private Exchange exchange(
+      ServiceNode node,
+      ApiCall call,
+      Map<String, String> fields,
+      boolean suitsLink,
+      Function<Request, Exchange> kind) {
+    Map<String, String> all = new HashMap<>(fields);
     try {
-      return wire.stream(node.address, request(call, fields), events);
+      bearer().ifPresent(word -> all.put("Authorization", "Bearer " + word));
     } catch (ConnectException | IllegalArgumentException e) {
       return Exchange.failed(e);
     }
-  }
-
-  private Request request(ApiCall call, Map<String, String> fields) throws ConnectException {
-    Map<String, String> all = new HashMap<>(fields);
-    bearer().ifPresent(word -> all.put("Authorization", "Bearer " + word));
     String path = call.target().toString();
-    return new Request(
-        call.method(),
-        path,
-        all,
-        call.payload(),
-        call.route().template,
-        call.lane(),
-        call.credit());
+    String template = suitsLink ? call.route().template : "";
+    Request request =
+        new Request(call.method(), path, all, call.payload(), template, call.credit());
+    return wire.send(node.address, kind.apply(request));
   }
 
   /**

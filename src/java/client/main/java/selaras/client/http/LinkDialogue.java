@@ -1,14 +1,21 @@
 package selaras.client.http;
 
 import java.net.ConnectException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import selaras.client.http.link.NoLinkException;
 import selaras.client.http.wire.Exchange;
 import selaras.client.http.wire.Response;
 
 /** A dialogue with one node, whose failures count against that node's health. */
 final class LinkDialogue implements Dialogue {
+  /** How long it waits for its link. The handshake goes on, and serves the next dialogue. */
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  private static final Duration PATIENCE_AT_ONLY_NODE = Duration.ofSeconds(20);
+
   private final HttpTransport transport;
   private final ApiCall call;
   private final ServiceNode node;
@@ -30,11 +37,23 @@ final class LinkDialogue implements Dialogue {
               listener.heard(json, pushed);
             });
     exchange.response().whenComplete(this::ended);
-    end.whenComplete((answer, failure) -> exchange.response().cancel(true));
+    Duration patience = transport.nodes.all().size() == 1 ? PATIENCE_AT_ONLY_NODE : PATIENCE;
+    Future<?> bound = transport.delayedTasks.after(patience, this::failIfUnsent);
+    end.whenComplete(
+        (answer, failure) -> {
+          bound.cancel(false);
+          exchange.response().cancel(true);
+        });
+  }
+
+  private void failIfUnsent() {
+    if (!end.isDone() && exchange.withdraw()) {
+      fail("no link in time", false);
+    }
   }
 
   private void ended(Response response, Throwable failure) {
-    if (end.isDone()) {
+    if (exchange.response().isCancelled()) {
       return;
     }
     if (failure instanceof NoLinkException none) {
@@ -58,7 +77,9 @@ final class LinkDialogue implements Dialogue {
       fail("status " + status + ", but not from Selaras", true);
       return;
     }
-    if (!answer.get().isDecision() || answer.get().isLimitOfNode()) {
+    if (answer.get().isLimitOfNode()) {
+      node.limited(transport.nanos.getAsLong());
+    } else if (!answer.get().isDecision()) {
       nodeFailed(answer.get().description());
     }
     end.complete(answer.get().ofOnlyAttempt());
@@ -99,7 +120,7 @@ final class LinkDialogue implements Dialogue {
   public void abandon(String why) {
     if (!end.isDone()) {
       exchange.distrust();
-      fail(why, true);
+      fail(why, !exchange.withdraw());
     }
   }
 

@@ -67,7 +67,7 @@ final class PreferredNodes {
     if (now - due >= 0 && nextRefresh.compareAndSet(due, now + REFRESH_NANOS)) {
       refresh();
     }
-    return (prefersLeader ? leader : besideMaster).filter(node -> node.cooldown.isOver(now));
+    return (prefersLeader ? leader : besideMaster).filter(node -> !transport.isDown(node));
   }
 
   /** Asks all nodes. The future completes when the choice has been updated. */

@@ -1,45 +1,40 @@
 package selaras.client.http;
 
+import static selaras.client.http.CallTimeouts.longer;
 import static selaras.client.http.CallTimeouts.shorter;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Predicate;
-import selaras.client.http.routing.RepeatBudget;
-import selaras.client.http.routing.Situation.Budget;
+import selaras.client.http.routing.Situation;
+import selaras.client.http.routing.Situation.Event;
+import selaras.client.http.routing.Situation.Policy;
+import selaras.client.http.routing.Step;
+import selaras.client.http.wire.Exchange;
 import selaras.client.http.wire.Response;
 
 /**
- * One call in flight with its retries. It is sent to one node after another until one decides it.
- * Earlier attempts stay open, since a slow node may still be the first to respond. If an attempt
- * takes longer than any response of a node, it counts as lost and can be replaced by a new one to
- * the same node. When all nodes have failed, the call pauses and starts again while there is time.
- * Safe for use by many threads.
- *
- * <p>An idle connection can die without a sign, and others with it. So after an attempt was silent
- * or broke, the call uses only new connections, and it does not wait long for the same node.
- *
- * <p>Repetitions that could add to an overload need the consent of a {@link RepeatBudget}.
+ * One call in flight. It turns responses and timers into events, and carries out the {@link Step}
+ * that each event leads to, until a node decides the call. Earlier attempts stay open, since a slow
+ * node may still be the first to respond. Safe for use by many threads.
  */
 final class RetriedCall {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+  private static final Duration HOLD = Duration.ofMillis(50);
 
-  /** How often a slow call asks the budget again. */
-  private static final Duration BUDGET_PAUSE = Duration.ofMillis(50);
+  /** The longest time that an attempt waits for a connection before it tries another node. */
+  private static final Duration LONGEST_UNSENT = Duration.ofSeconds(1);
 
   /** The longest time before a long wait is also sent to the next node. */
-  private static final Duration LONGEST_STAY = Duration.ofSeconds(30);
+  private static final Duration LONGEST_PATIENCE = Duration.ofSeconds(30);
 
   /**
    * How long a wait stays open beside the attempt that replaces it. If the node saw its end first,
@@ -47,130 +42,81 @@ final class RetriedCall {
    */
   private static final Duration OVERLAP = Duration.ofSeconds(3);
 
-  /** How long a call of the cache waits for a slot at most, while the service decides others. */
-  private static final Duration LONGEST_IN_LINE = Duration.ofSeconds(30);
-
-  /** The extra time of such a call, since a node that serves a peak may stall for a moment. */
-  private static final Duration EXTRA_IN_PEAK = Duration.ofSeconds(2);
-
   /** The length of a response that is too long to be parsed by the thread that reads all. */
   private static final int LARGE = 4 << 10;
 
   private static final int REQUEST_TIMEOUT = 408;
   private static final int TOO_MANY_REQUESTS = 429;
+  private static final int DECIDED = -1;
 
   private final HttpTransport transport;
   private final ApiCall call;
   private final CallTimeouts timeouts;
   private final CallKind kind;
-  private final Slots slots;
-  private final Object line;
-  private final Runnable turn = this::begin;
-  private final long created;
+  private final Policy policy;
   private final CompletableFuture<Answer> result = new CompletableFuture<>();
 
+  /** The number of attempts so far, or {@link #DECIDED}, which rules out any more. */
+  private final AtomicInteger count = new AtomicInteger();
+
   private final ReentrantLock lock = new ReentrantLock();
-  private final List<Attempt> attempts = new ArrayList<>();
-  private final Set<ServiceNode> asked = new HashSet<>();
-  private final Set<ServiceNode> askedAgain = new HashSet<>();
-  private Attempt latest;
-  private boolean mayReuse = true;
-  private boolean isRepeated;
-
-  /** The time from which the timeout counts, and the progress of the slots then. */
-  private long begun;
-
-  private long progress;
-  private Future<?> scheduled;
+  private final Turn turn;
+  private final Attempts attempts;
   private final Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
-  private Duration stay;
-  private boolean isUnderWay;
-
-  /** Whether the wait for a slot took so much time that a failure says little about the nodes. */
-  private boolean beganLate;
-
-  private Long firstSent;
-  private boolean mayHaveBeenApplied;
+  private List<ServiceNode> order;
+  private long firstSent;
+  private Future<?> scheduled;
   private String failure = "no answer";
-
-  /** The attempt that was first repeated for being slow, or null. */
-  private volatile Attempt overdue;
-
-  /** Set by the first repetition, or by a response that comes before it and so rules it out. */
-  private final AtomicBoolean isRepeatedOrDecided = new AtomicBoolean();
-
-  /**
-   * Whether the outcome is fixed. It is reported on another thread, and nothing is sent meanwhile.
-   */
-  private boolean isSettled;
 
   RetriedCall(HttpTransport transport, ApiCall call, CallTimeouts timeouts) {
     this.transport = transport;
     this.call = call;
     this.timeouts = timeouts;
     this.kind = CallKind.of(call, timeouts);
-    this.slots = transport.slots(kind);
-    this.line = kind.isSend() ? call.target().names() : kind;
-    this.stay = timeouts.beforeNext();
-    this.created = transport.nanos.getAsLong();
-    this.begun = created;
-    this.progress = slots.progress();
+    this.policy = call.route() == Route.RECEIVE ? Policy.ONCE : kind.policy(timeouts);
+    this.turn = new Turn(transport.slots(kind), kind, call, timeouts, now(), this::begin);
+    this.attempts = new Attempts(call, timeouts.waits());
+  }
+
+  private long now() {
+    return transport.nanos.getAsLong();
   }
 
   CompletableFuture<Answer> start() {
     result.whenComplete((answer, failed) -> end());
-    slots.enter(line, turn);
+    turn.enter();
     locked(
         () -> {
-          if (!isUnderWay) {
-            if (kind == CallKind.CACHE && !slots.isFailing()) {
-              restartInPeak(created);
-            }
-            wakeAfter(startsWork() ? timeouts.total().dividedBy(2) : timeouts.total());
+          if (turn.isInLine()) {
+            after(turn.queued(), this::checkLine);
           }
         });
     return result;
   }
 
-  private boolean startsWork() {
-    return kind.isSend() || kind == CallKind.LOCK;
+  private void checkLine() {
+    if (turn.isInLine()) {
+      turn.stillInLine(now());
+      if (turn.left(now()) <= 0) {
+        giveUp("too many other calls were waiting for a response");
+      } else {
+        after(timeouts.total(), this::checkLine);
+      }
+    }
   }
 
   private void begin() {
-    lock.lock();
-    try {
-      if (!isSettled && !result.isDone()) {
-        restartIfLineMoves();
-        isUnderWay = true;
-        beganLate = transport.nanos.getAsLong() - begun > timeouts.beforeNext().toNanos();
-        locked(this::askNext);
-        return;
-      }
-    } finally {
-      lock.unlock();
+    boolean hasBegun =
+        locked(
+            () -> {
+              firstSent = now();
+              turn.take(firstSent);
+              order = transport.order(call, firstSent);
+              restart();
+            });
+    if (!hasBegun) {
+      transport.slots(kind).leave(); // the call has failed before its turn
     }
-    slots.leave(); // the call has failed before its turn
-  }
-
-  /**
-   * Starts the timeout of a cache call anew while it waits for a slot behind calls that succeed.
-   * That timeout is for a cache that is away. If it counted the time in line, a peak of callers
-   * would go to the database, which is slower than the line.
-   */
-  private void restartIfLineMoves() {
-    if (kind == CallKind.CACHE) {
-      long now = transport.nanos.getAsLong();
-      long before = progress;
-      progress = slots.progress();
-      if (progress > before && now - created < LONGEST_IN_LINE.toNanos()) {
-        restartInPeak(now);
-      }
-    }
-  }
-
-  private void restartInPeak(long now) {
-    begun = now + EXTRA_IN_PEAK.toNanos();
-    stay = timeouts.total(); // early repetitions would add to the peak
   }
 
   boolean endsWith(CompletableFuture<Answer> answer) {
@@ -178,183 +124,216 @@ final class RetriedCall {
   }
 
   void endWait() {
-    locked(() -> List.copyOf(attempts).forEach(attempt -> attempt.exchange.endWait()));
+    locked(attempts::endWaits);
   }
 
   void fail(String why) {
     locked(() -> giveUp(why));
   }
 
-  /** Runs a step unless the call has ended. If the step throws, the call fails. */
-  private void locked(Runnable step) {
+  /** Runs a task unless the call has ended, and returns whether it did. An exception ends it. */
+  private boolean locked(Runnable task) {
     lock.lock();
     try {
-      if (!isSettled && !result.isDone()) {
-        step.run();
+      if (count.get() == DECIDED || result.isDone()) {
+        return false;
       }
+      task.run();
     } catch (RuntimeException | Error e) {
       giveUp(NoAnswerException.after(e, call));
     } finally {
       lock.unlock();
     }
+    return true;
   }
 
-  private void giveUp(String why) {
-    // an attempt that is still open may still be carried out
-    boolean perhaps = mayHaveBeenApplied || !attempts.isEmpty();
-    giveUp(new NoAnswerException(call + ": " + why, perhaps));
+  private void restart() {
+    proceed(Event.START, null, failure);
   }
 
-  private void giveUp(NoAnswerException none) {
-    isSettled = true;
-    // on another thread, since callbacks of the future must not run while the lock is held
-    transport.delayedTasks.executor().execute(() -> result.completeExceptionally(none));
-  }
-
-  /**
-   * Calls another node. If all nodes were called, starts a new round. If all of them may still
-   * respond, waits.
-   */
-  private void askNext() {
-    if (firstSent != null && call.route() == Route.RECEIVE) {
-      wakeAfter(timeouts.total());
-      return;
+  /** Asks the rule what follows from an event, and does it. */
+  private void proceed(Event event, Attempt subject, String why) {
+    long now = now();
+    Step step =
+        Step.next(
+            new Situation(
+                event,
+                policy,
+                order.stream().map(node -> attempts.viewOf(node, now)).toList(),
+                subject == null ? Step.NO_NODE : order.indexOf(subject.node),
+                subject != null && isBusy(subject, now),
+                transport.budget.level(),
+                now - firstSent,
+                turn.left(now)));
+    if (step.blames()) {
+      subject.node.failed(now, why);
     }
-    Optional<ServiceNode> next = next();
-    if (next.isEmpty()) {
-      asked.clear();
-      next = next();
+    if (step.spends()) {
+      transport.budget.spend();
     }
-    next.ifPresentOrElse(this::ask, () -> wakeAfter(stay));
-  }
-
-  private Optional<ServiceNode> next() {
-    long now = transport.nanos.getAsLong();
-    Predicate<ServiceNode> isFree = node -> !asked.contains(node) && !isAboutToAnswer(node, now);
-    Optional<ServiceNode> preferred =
-        firstSent == null ? transport.preferred(call, now) : Optional.empty();
-    return preferred.or(() -> transport.nodes.next(isFree, now));
-  }
-
-  private boolean isAboutToAnswer(ServiceNode node, long now) {
-    for (Attempt attempt : attempts) {
-      boolean mayBeDead = attempt.exchange.isReused() && call.isIdempotent();
-      if (attempt.node == node && !attempt.isLost(now) && !mayBeDead) {
-        return true;
-      }
+    switch (step.action()) {
+      case SEND -> send(order.get(step.node()), event, subject);
+      case WAIT -> checkAfter(patience());
+      case HOLD -> checkAfter(HOLD);
+      case PAUSE -> after(pauses.next(), this::restart);
+      case FAIL -> giveUp(failure);
     }
-    return false;
   }
 
-  private void ask(ServiceNode node) {
-    if (firstSent != null && !isRepeated) {
-      if (isRepeatedOrDecided.getAndSet(true)) {
+  private boolean isBusy(Attempt attempt, long now) {
+    long recently = now - Math.min(now - attempt.sent, LONGEST_PAUSE.toNanos()) / 2;
+    return !attempt.isLost(now) && attempt.node.hasServedSince(call, recently);
+  }
+
+  private Duration patience() {
+    if (timeouts.takesSilence()) {
+      Duration waited = Duration.ofNanos(now() - firstSent);
+      return longer(timeouts.beforeNext(), shorter(waited, LONGEST_PATIENCE));
+    }
+    return turn.isInPeak() ? timeouts.total() : timeouts.beforeNext();
+  }
+
+  private void send(ServiceNode node, Event event, Attempt subject) {
+    if (event == Event.UNSENT) {
+      if (!subject.exchange.withdraw()) {
+        checkAfter(subject.patience); // its connection has opened just now
         return;
       }
-      isRepeated = true;
+      attempts.remove(subject, false);
     }
-    asked.add(node);
-    wakeAfter(stay);
-    long sent = transport.nanos.getAsLong();
-    ApiCall its = firstSent == null ? call : call.repeated();
-    firstSent = firstSent == null ? sent : firstSent;
-    Attempt attempt = new Attempt(node, call, transport.ask(node, its, kind, mayReuse), sent);
-    if (timeouts.takesSilence() && !attempts.isEmpty()) {
-      transport.delayedTasks.after(OVERLAP, () -> locked(() -> cancelLost(node, sent)));
+    int before = count.getAndUpdate(it -> it == DECIDED ? it : it + 1);
+    if (before == DECIDED) {
+      return;
+    }
+    long sent = before == 0 ? firstSent : now();
+    // a second attempt at a node must not wait for the HTTP connection that the first one holds
+    boolean needsOwn = timeouts.waits() || call.holdsOthersUp() || attempts.hasOneAt(node);
+    Object group = needsOwn ? Exchange.UNLIMITED : kind;
+    Exchange exchange = transport.ask(node, before == 0 ? call : call.repeated(), group);
+    boolean isRival = event == Event.OVERDUE || (subject != null && subject.isRival);
+    Attempt attempt = new Attempt(node, exchange, sent, patience(), isRival);
+    if (timeouts.takesSilence() && attempts.hasOneAt(node)) {
+      transport.delayedTasks.after(OVERLAP, () -> locked(() -> attempts.cancelLostBefore(attempt)));
     } else {
-      cancelLost(node, sent);
+      attempts.cancelLostBefore(attempt);
     }
     attempts.add(attempt);
-    latest = attempt;
-    attempt
-        .exchange
-        .response()
-        .whenComplete(
-            (response, failed) -> {
-              Runnable next = () -> onResponse(attempt, response, failed);
-              if (failed != null || response.body().length() < LARGE) {
-                next.run();
-              } else {
-                transport.delayedTasks.executor().execute(next);
-              }
-            });
+    checkAfter(attempt.patience);
+    exchange.response().whenComplete((response, failed) -> ended(attempt, response, failed));
   }
 
-  private void cancelLost(ServiceNode node, long now) {
-    for (Attempt attempt : List.copyOf(attempts)) {
-      if (attempt.node == node && attempt.isLost(now)) {
-        mayHaveBeenApplied = true;
-        attempts.remove(attempt);
-        attempt.cancel();
+  private void checkAfter(Duration time) {
+    boolean isUnsent = attempts.latest().filter(it -> !it.exchange.isSent()).isPresent();
+    after(isUnsent ? shorter(time, LONGEST_UNSENT) : time, this::check);
+  }
+
+  /** Sets the only timer of the call, at the latest for its deadline. */
+  private void after(Duration time, Runnable task) {
+    if (scheduled != null) {
+      scheduled.cancel(false);
+    }
+    Duration left = Duration.ofNanos(turn.left(now()));
+    scheduled = transport.delayedTasks.after(shorter(time, left), () -> locked(task));
+  }
+
+  /** Looks at the latest attempt, which has had no response for a while. */
+  private void check() {
+    long now = now();
+    Attempt latest = attempts.latest().orElse(null);
+    if (latest == null) {
+      restart();
+    } else if (attempts.isArriving(now)) {
+      awaitResponse(latest.patience); // a second response would only share the slow line
+    } else if (!latest.exchange.isSent()) {
+      proceed(Event.UNSENT, latest, "no connection in time");
+    } else if (latest.exchange.age() < latest.patience.toNanos()) {
+      awaitResponse(latest.patience.minusNanos(latest.exchange.age()));
+    } else {
+      latest.isOverdue = true;
+      if (!latest.exchange.isOverHttp() || !isBusy(latest, now)) {
+        latest.exchange.distrust();
       }
+      proceed(Event.OVERDUE, latest, "no answer within " + latest.patience.toMillis() + " ms");
     }
   }
 
-  private void onResponse(Attempt attempt, Response response, Throwable failed) {
+  private void awaitResponse(Duration time) {
+    if (turn.left(now()) <= 0) {
+      giveUp(failure);
+    } else {
+      checkAfter(time);
+    }
+  }
+
+  /** A failure can be reported under the lock of another call, so it is handled elsewhere. */
+  private void ended(Attempt attempt, Response response, Throwable failed) {
+    if (failed != null) {
+      if (!attempt.exchange.response().isCancelled()) {
+        transport.delayedTasks.executor().execute(() -> locked(() -> broke(attempt, failed)));
+      }
+    } else if (response.body().length() < LARGE) {
+      responded(attempt, response);
+    } else {
+      transport.delayedTasks.executor().execute(() -> responded(attempt, response));
+    }
+  }
+
+  private void broke(Attempt attempt, Throwable why) {
+    boolean wasSent = !(why instanceof ConnectException || why instanceof IllegalArgumentException);
+    if (!attempts.remove(attempt, wasSent)) {
+      return;
+    }
+    if (why instanceof IllegalArgumentException) {
+      giveUp(why.getMessage()); // the token of the application is invalid, also at other nodes
+      return;
+    }
+    if (wasSent) {
+      attempt.exchange.distrust();
+    }
+    boolean isBreak =
+        wasSent && why instanceof IOException && !(why instanceof SocketTimeoutException);
+    Event event = isBreak && attempts.forgivesBreak(attempt.node) ? Event.BROKEN : Event.FAILED;
+    failed(event, attempt, why.toString());
+  }
+
+  private void responded(Attempt attempt, Response response) {
     try {
-      decide(attempt, response, failed);
+      Optional<Answer> answer = Answer.of(call, response, firstSent, attempt.sent);
+      if (answer.isEmpty()) {
+        locked(() -> foreign(attempt, response.status()));
+        return;
+      }
+      if (answer.get().isLimitOfNode()) {
+        attempt.node.limited(now());
+      }
+      if (!(timeouts.oneRound() ? answer.get().isSuccess() : answer.get().isDecision())) {
+        locked(() -> undecided(attempt, answer.get()));
+      } else if (answer.get().isPassingRefusal() && call.isChange() && !timeouts.waits()) {
+        locked(() -> refusedForNow(attempt, answer.get()));
+      } else {
+        decided(attempt, answer.get());
+      }
     } catch (RuntimeException | Error e) {
       locked(() -> giveUp(NoAnswerException.after(e, call)));
     }
   }
 
-  private void decide(Attempt attempt, Response response, Throwable failed) {
-    Optional<Answer> answer =
-        failed == null ? Answer.of(call, response, firstSent, attempt.sent) : Optional.empty();
-    if (answer.isPresent() && answer.get().isLimitOfNode()) {
-      attempt.node.cooldown.begin(transport.nanos.getAsLong());
-    }
-    if (answer.isPresent() && isDecision(answer.get()) && !mayHideChange(answer.get())) {
-      attempt.node.answered();
-      if (answer.get().status() != TOO_MANY_REQUESTS) {
-        noteServed(attempt);
-      }
-      complete(isRepeatedOrDecided.getAndSet(true) ? answer.get() : answer.get().ofOnlyAttempt());
-      return;
-    }
-    locked(
-        () -> {
-          if (!attempts.remove(attempt)) {
-            return; // the attempt was replaced as lost
-          }
-          if (failed != null) {
-            connectionFailed(attempt, failed);
-          } else if (answer.isEmpty()) {
-            foreign(attempt, response.status());
-          } else if (isDecision(answer.get())) {
-            refusedForNow(attempt.node, answer.get());
-          } else {
-            undecided(attempt.node, answer.get());
-          }
-        });
-  }
-
-  private void noteServed(Attempt attempt) {
-    long now = transport.nanos.getAsLong();
-    attempt.node.succeeded(call.lane(), now);
-    Attempt first = overdue;
-    if (first != null && first != attempt) {
-      boolean wasQuick = now - attempt.sent < timeouts.beforeNext().toNanos() / 2;
-      transport.afterSilence.helped(wasQuick);
-      if (wasQuick && first.wasExcused) {
-        first.exchange.distrust();
-      }
-    }
-  }
-
   private void foreign(Attempt attempt, int status) {
-    mayHaveBeenApplied = true; // a gateway may have passed the request on
-    if (status == REQUEST_TIMEOUT) {
-      attempt.exchange.distrust(); // some gateways end their idle connections in this way
-    } else {
-      attempt.exchange.avoidPeer();
+    if (attempts.remove(attempt, true)) { // a gateway may have passed the request on
+      if (status == REQUEST_TIMEOUT) {
+        attempt.exchange.distrust(); // some gateways end their idle connections in this way
+      } else {
+        attempt.exchange.avoidPeer();
+      }
+      failed(Event.FAILED, attempt, "status " + status + ", but not from Selaras");
     }
-    failed(attempt.node, "status " + status + ", but not from Selaras");
   }
 
-  /** Returns whether a refusal leaves open what other attempts of a change have done. */
-  private boolean mayHideChange(Answer answer) {
-    return answer.isPassingRefusal() && call.isChange() && !timeouts.waits();
+  private void undecided(Attempt attempt, Answer answer) {
+    if (attempts.remove(attempt, answer.mayHaveBeenApplied())) {
+      Event event = answer.isOfWholeCluster() ? Event.CLUSTER_FAILED : Event.FAILED;
+      failed(event, attempt, answer.description());
+    }
   }
 
   /**
@@ -362,180 +341,49 @@ final class RetriedCall {
    * attempt can have done that. Of these refusals, only that of a full queue comes after the node
    * has looked for an earlier attempt.
    */
-  private void refusedForNow(ServiceNode node, Answer answer) {
-    if (!attempts.isEmpty()) {
-      failure = node + ": " + answer.description();
-    } else if (mayHaveBeenApplied && !answer.isProblem("queue-full")) {
-      failedEverywhere(node, answer.description());
+  private void refusedForNow(Attempt attempt, Answer answer) {
+    if (!attempts.remove(attempt, false)) {
+      return;
+    }
+    if (attempts.latest().isPresent()) {
+      failure = attempt.node + ": " + answer.description();
+    } else if (attempts.mayHaveBeenApplied() && !answer.isProblem("queue-full")) {
+      failed(Event.CLUSTER_FAILED, attempt, answer.description());
     } else {
-      node.answered();
-      complete(answer);
+      decided(attempt, answer);
     }
   }
 
-  private void undecided(ServiceNode node, Answer answer) {
-    mayHaveBeenApplied |= answer.mayHaveBeenApplied();
-    if (answer.isOfWholeCluster()) {
-      failedEverywhere(node, answer.description());
-    } else {
-      failed(node, answer.description());
+  private void failed(Event event, Attempt attempt, String why) {
+    failure = attempt.node + ": " + why;
+    proceed(event, attempt, why);
+  }
+
+  /** Completes the call, but never under the lock, since the future's callbacks would run there. */
+  private void decided(Attempt attempt, Answer answer) {
+    attempt.node.answered();
+    if (answer.status() != TOO_MANY_REQUESTS) {
+      long now = now();
+      attempt.node.served(call, now);
+      if (attempt.isRival && (policy == Policy.BUDGETED || policy == Policy.ONE_ROUND)) {
+        transport.budget.helped(now - attempt.sent < timeouts.beforeNext().toNanos() / 2);
+      }
     }
-  }
-
-  /** Handles a failure that the next node would probably report too. */
-  private void failedEverywhere(ServiceNode node, String why) {
-    if (call.route() == Route.RECEIVE
-        || !hasBudget()
-        || timeouts.oneRound()
-        || trySpend(transport.afterFailure, false)) {
-      failed(node, why);
-    } else {
-      noteFailure(node, why);
-      wakeAfter(pauses.next());
-    }
-  }
-
-  /** Renewals must not be late, waits back off by themselves, and each node has its own cache. */
-  private boolean hasBudget() {
-    return kind != CallKind.URGENT && kind != CallKind.CACHE && !timeouts.takesSilence();
-  }
-
-  private boolean isDecision(Answer answer) {
-    return timeouts.oneRound() ? answer.isSuccess() : answer.isDecision();
-  }
-
-  /**
-   * Completes the call, but never while this thread holds the lock, since callbacks would run under
-   * it. That would happen if the response had already arrived when the callback was registered.
-   */
-  private void complete(Answer answer) {
+    Answer decision = count.getAndSet(DECIDED) == 1 ? answer.ofOnlyAttempt() : answer;
     if (lock.isHeldByCurrentThread()) {
-      isSettled = true;
-      transport.delayedTasks.executor().execute(() -> result.complete(answer));
+      transport.delayedTasks.executor().execute(() -> result.complete(decision));
     } else {
-      result.complete(answer);
+      result.complete(decision);
     }
   }
 
-  private void connectionFailed(Attempt attempt, Throwable why) {
-    if (why instanceof IllegalArgumentException) {
-      giveUp(why.getMessage()); // the token of the application is invalid, also at other nodes
-      return;
-    }
-    if (!(why instanceof ConnectException)) {
-      mayHaveBeenApplied = true;
-      mayReuse = false;
-      attempt.exchange.distrust();
-      if (why instanceof IOException
-          && call.route() != Route.RECEIVE
-          && askedAgain.add(attempt.node)) {
-        // the node may have closed an idle connection just when it was used again
-        ask(attempt.node);
-        return;
-      }
-    }
-    failed(attempt.node, why.toString());
+  private void giveUp(String why) {
+    giveUp(new NoAnswerException(call + ": " + why, attempts.mayHaveBeenApplied()));
   }
 
-  private void noteFailure(ServiceNode node, String why) {
-    failure = node + ": " + why;
-    node.failed(transport.nanos.getAsLong(), why);
-  }
-
-  private void failed(ServiceNode node, String why) {
-    noteFailure(node, why);
-    if (call.route() == Route.RECEIVE) {
-      giveUp(failure);
-    } else if (next().isPresent()) {
-      askNext();
-    } else if (attempts.isEmpty() && timeouts.oneRound()) {
-      giveUp(failure);
-    } else if (attempts.isEmpty()) {
-      wakeAfter(pauses.next());
-    }
-  }
-
-  private void wakeAfter(Duration time) {
-    long left = timeouts.total().toNanos() - (transport.nanos.getAsLong() - begun);
-    if (scheduled != null) {
-      scheduled.cancel(false);
-    }
-    Duration atMost = Duration.ofNanos(left);
-    scheduled = transport.delayedTasks.after(shorter(time, atMost), () -> locked(this::wake));
-  }
-
-  private void wake() {
-    if (!isUnderWay) {
-      restartIfLineMoves();
-    }
-    long now = transport.nanos.getAsLong();
-    boolean isArriving = false;
-    for (Attempt attempt : attempts) {
-      isArriving |= attempt.isArriving(now);
-    }
-    boolean isSilent = !isArriving && attempts.contains(latest);
-    boolean isOver = now - begun >= timeouts.total().toNanos();
-    // its time ran out in the line, which is no reason to replace the connections of all calls
-    isSilent &= !(isOver && beganLate && now - latest.sent < stay.toNanos());
-    if (isSilent && hasBudget() && !mayRepeat(now) && !isOver) {
-      wakeAfter(BUDGET_PAUSE);
-      return;
-    }
-    boolean isSuspect = isSilent && !latest.wasExcused;
-    if (isSuspect && !timeouts.takesSilence()) {
-      latest.exchange.distrust();
-    }
-    if (isOver) {
-      giveUp(isUnderWay ? failure : "too many other calls were waiting for a response");
-      return;
-    }
-    if (!isUnderWay) {
-      if (startsWork()) {
-        slots.postpone(line, turn);
-      }
-      wakeAfter(timeouts.total());
-      return;
-    }
-    if (isArriving) {
-      wakeAfter(stay); // a second response would only share the slow line with the first
-      return;
-    }
-    mayReuse &= !isSilent;
-    if (timeouts.takesSilence()) {
-      stay = shorter(stay.multipliedBy(2), LONGEST_STAY);
-    } else if (isSuspect) {
-      latest.node.failed(now, "no answer within " + stay.toMillis() + " ms");
-    }
-    if (timeouts.oneRound() && next().isEmpty()) {
-      giveUp(failure);
-    } else {
-      askNext();
-    }
-  }
-
-  /**
-   * Decides whether the latest attempt, which is slow, gets a rival. If its node serves nothing,
-   * the call needs no budget in the second half of the time that it had when it was sent.
-   */
-  private boolean mayRepeat(long now) {
-    long recently = now - Math.min(now - latest.sent, LONGEST_PAUSE.toNanos()) / 2;
-    boolean isBusy = !latest.isLost(now) && latest.node.hasSucceededSince(call.lane(), recently);
-    latest.wasExcused = isBusy;
-    boolean isLastChance = !isBusy && now - firstSent >= timeouts.total().toNanos() - (now - begun);
-    boolean isNoneLeft = transport.nodes.all().stream().allMatch(it -> isAboutToAnswer(it, now));
-    boolean may = isLastChance || isNoneLeft || trySpend(transport.afterSilence, isBusy);
-    if (may && overdue == null) {
-      overdue = latest;
-    }
-    return may;
-  }
-
-  private static boolean trySpend(RepeatBudget budget, boolean isDoubtful) {
-    boolean may = isDoubtful ? budget.level() == Budget.AMPLE : budget.level() != Budget.NONE;
-    if (may) {
-      budget.spend();
-    }
-    return may;
+  private void giveUp(NoAnswerException none) {
+    count.set(DECIDED);
+    transport.delayedTasks.executor().execute(() -> result.completeExceptionally(none));
   }
 
   private void end() {
@@ -550,26 +398,17 @@ final class RetriedCall {
 
   /** Cancels what belongs to a call that has ended. */
   private void cleanUp() {
-    boolean leaves;
+    Runnable leave;
     lock.lock();
     try {
-      leaves = isUnderWay;
-      isUnderWay = false;
+      leave = turn.end(!result.isCompletedExceptionally());
       if (scheduled != null) {
         scheduled.cancel(false);
       }
-      attempts.forEach(Attempt::cancel);
+      attempts.cancelAll();
     } finally {
       lock.unlock();
     }
-    if (leaves) {
-      boolean wasDecided = !result.isCompletedExceptionally();
-      if (wasDecided || !beganLate) {
-        slots.count(wasDecided);
-      }
-      slots.leave();
-    } else {
-      slots.withdraw(line, turn);
-    }
+    leave.run();
   }
 }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
+import selaras.client.http.routing.Situation;
+import selaras.client.http.routing.Step;
 import selaras.client.http.socket.Address;
 
 /**
@@ -99,19 +101,28 @@ public final class ServiceNodes {
     return nodes;
   }
 
-  /** Returns the next node to call, in order, with the nodes that failed recently last. */
-  Optional<ServiceNode> next(Predicate<ServiceNode> candidates, long now) {
-    ServiceNode best = null;
+  /**
+   * Returns the nodes in the order of preference, whatever their rests.
+   *
+   * @param best the node that suits a call better than the others
+   */
+  List<ServiceNode> order(Optional<ServiceNode> best) {
+    List<ServiceNode> order = new ArrayList<>(nodes.size());
+    best.ifPresent(order::add);
     for (ServiceNode node : nodes) {
-      if (candidates.test(node) && (best == null || rank(node, now) < rank(best, now))) {
-        best = node;
+      if (!order.contains(node) && !(staysWithNext && node.health().isFailing())) {
+        order.add(node);
       }
     }
-    return Optional.ofNullable(best);
+    nodes.stream().filter(node -> !order.contains(node)).forEach(order::add);
+    return order;
   }
 
-  private long rank(ServiceNode node, long now) {
-    return node.restLeft(now) + (staysWithNext && !node.isInUse() ? 1 : 0);
+  /** Returns the node that the routing rule calls first, among those that were not tried. */
+  static ServiceNode first(List<ServiceNode> order, Predicate<ServiceNode> isTried, long now) {
+    List<Situation.Node> views =
+        order.stream().map(node -> node.view(now, isTried.test(node), false)).toList();
+    return order.get(Step.first(views));
   }
 
   @Override

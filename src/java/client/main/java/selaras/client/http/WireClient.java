@@ -1,20 +1,19 @@
 package selaras.client.http;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import java.util.Set;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import selaras.client.http.link.LinkPool;
 import selaras.client.http.socket.Address;
+import selaras.client.http.socket.Dialer;
 import selaras.client.http.socket.Network;
+import selaras.client.http.socket.Peer;
 import selaras.client.http.socket.SocketWatch;
 import selaras.client.http.wire.Exchange;
-import selaras.client.http.wire.Request;
-import selaras.client.http.wire.Urgency;
 
 /**
  * Sends requests over links and connections of HTTP that are kept open for later ones. It repeats
@@ -23,7 +22,7 @@ import selaras.client.http.wire.Urgency;
  */
 public final class WireClient implements AutoCloseable {
   private final SocketWatch watch = new SocketWatch();
-  private final Map<Address, LinkPool> pools;
+  private final Map<Address, LinkPool> pools = new HashMap<>();
 
   /**
    * Creates a client, which opens no connection yet.
@@ -36,12 +35,11 @@ public final class WireClient implements AutoCloseable {
   }
 
   WireClient(Collection<Address> nodes, Network network, ThreadFactory threads) {
-    pools =
-        nodes.stream()
-            .distinct()
-            .collect(
-                Collectors.toUnmodifiableMap(
-                    node -> node, node -> new LinkPool(node, network, watch, threads)));
+    Set<Address> distinct = Set.copyOf(nodes);
+    for (Address node : distinct) {
+      Dialer dialer = new Dialer(node, network);
+      pools.put(node, new LinkPool(new Peer(node, distinct.size() == 1, dialer, watch, threads)));
+    }
     watch.start(threads, this::sweep);
   }
 
@@ -49,35 +47,19 @@ public final class WireClient implements AutoCloseable {
     pools.values().forEach(pool -> pool.sweep(now));
   }
 
-  /**
-   * Sends a request.
-   *
-   * @param mayReuse whether an idle connection may be used; otherwise a new one is opened
-   */
-  public Exchange send(Address node, Request request, Urgency urgency, boolean mayReuse) {
-    Exchange exchange = new Exchange(request, null);
-    pools.get(node).send(exchange, urgency, mayReuse);
-    return exchange;
+  /** See {@link LinkPool#startWithHttp}. */
+  void startWithHttp() {
+    pools.values().forEach(LinkPool::startWithHttp);
   }
 
-  /**
-   * Requests an event stream, on a new connection. The response is complete when the stream has
-   * ended, or if it is no event stream.
-   *
-   * @param events receives the bytes of the stream, and must not block. No more are read until its
-   *     result is complete
-   */
-  public Exchange stream(
-      Address node, Request request, Function<byte[], CompletionStage<?>> events) {
-    Exchange exchange = new Exchange(request, events);
-    pools.get(node).send(exchange, Urgency.NORMAL, false);
-    return exchange;
+  /** See {@link LinkPool#isDown}. */
+  boolean isDown(Address node) {
+    return pools.get(node).isDown();
   }
 
-  /** Opens a call that stays open. Only a link can carry it, so it waits for one. */
-  public Exchange converse(Address node, Request request, Exchange.Notes notes) {
-    Exchange exchange = Exchange.withNotes(request, notes);
-    pools.get(node).converse(exchange);
+  /** Sends an exchange as soon as there is a connection for it, and returns it. */
+  public Exchange send(Address node, Exchange exchange) {
+    pools.get(node).send(exchange);
     return exchange;
   }
 

@@ -3,13 +3,13 @@
  * next one if a node does not decide it. The package handles HTTP and JSON, and does not depend on
  * locks, queues or the cache.
  *
- * <p>{@code Transport.send(ApiCall, CallTimeouts) -> RetriedCall -> ServiceNodes -> WireClient}. A
- * node that responds with a success or a refusal has decided the call. A 503, any other server
- * error, a broken connection, a timeout or a response that is not from Selaras ({@code
- * OwnResponses}) does not decide it. Then the same request goes to the next node, and the earlier
- * attempt stays open, because the first decision of any node is valid. Therefore every call that
- * changes something either is idempotent or carries a request id ({@code ApiCall.withRequestId}),
- * which the transport numbers ({@code RequestSeries}).
+ * <p>{@code Transport.send(ApiCall, CallTimeouts) -> RetriedCall -> WireClient}, and the pure rule
+ * in {@code routing} chooses each step. A node that responds with a success or a refusal has
+ * decided the call. A 503, any other server error, a broken connection, a timeout or a response
+ * that is not from Selaras ({@code OwnResponses}) does not decide it. Then the same request goes to
+ * the next node, and the earlier attempt stays open, because the first decision of any node is
+ * valid. Therefore every call that changes something either is idempotent or carries a request id
+ * ({@code ApiCall.withRequestId}), which the transport numbers ({@code RequestSeries}).
  *
  * <p>The first attempt goes to the node that {@code PreferredNodes} names, if any. So consecutive
  * calls can reach different nodes, and a caller that needs an order must await each response.

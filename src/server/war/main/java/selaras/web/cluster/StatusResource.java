@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import selaras.access.Role;
 import selaras.access.TokenSync;
@@ -35,6 +37,7 @@ import selaras.store.Store;
 import selaras.store.StoreWarning;
 import selaras.web.http.Call;
 import selaras.web.http.ChecksRights;
+import selaras.web.http.FastPath;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.NameChecks;
 import selaras.web.http.RequiresRole;
@@ -188,15 +191,17 @@ public class StatusResource {
    */
   @GET
   @Path("role")
+  @FastPath
   @RequiresRole(Role.READER)
   @ChecksRights
-  public JsonAnswer role() {
-    return JsonAnswer.success()
-        .with("role", role(consensus.view()))
-        .with(
-            "master_epoch",
-            failover.status().filter(this::hasMaster).map(FailoverStatus::epoch).orElse(null))
-        .with("cpu_percent", cpu.percent().orElse(null));
+  public CompletionStage<JsonAnswer> role(@Context Call call) {
+    return CompletableFuture.completedFuture(
+        JsonAnswer.success()
+            .with("role", role(consensus.view()))
+            .with(
+                "master_epoch",
+                failover.status().filter(this::hasMaster).map(FailoverStatus::epoch).orElse(null))
+            .with("cpu_percent", cpu.percent().orElse(null)));
   }
 
   private boolean hasMaster(FailoverStatus status) {

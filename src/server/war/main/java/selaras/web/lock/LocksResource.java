@@ -60,6 +60,7 @@ public class LocksResource {
 
   @POST
   @Path("locks")
+  @FastPath
   @RequiresRole(Role.CLIENT)
   @ChecksRights
   @Reads(body = "resources(resource_id lock_type)" + LockRequests.TERMS)
@@ -69,6 +70,7 @@ public class LocksResource {
 
   @POST
   @Path("semaphore/{name: .+}")
+  @FastPath
   @RequiresRole(Role.CLIENT)
   @ChecksRights
   @Reads(body = "permits count" + LockRequests.TERMS)
@@ -105,6 +107,7 @@ public class LocksResource {
   /** Renews many locks, each with a result of its own. */
   @POST
   @Path("locks/renew")
+  @FastPath
   @RequiresRole(Role.CLIENT)
   @ChecksRights
   @Reads(body = "locks(lock_id ttl_ms)")

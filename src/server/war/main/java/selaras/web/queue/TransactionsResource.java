@@ -77,6 +77,7 @@ public class TransactionsResource {
    */
   @PUT
   @Path("/{transaction_id}")
+  @FastPath
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.CLIENT)
   @ChecksRights
@@ -190,6 +191,7 @@ public class TransactionsResource {
    */
   @POST
   @Path("/{transaction_id}/commit")
+  @FastPath
   @RequiresRole(Role.CLIENT)
   @ChecksRights
   @Reads(query = "principal visible coordinator")
@@ -203,6 +205,7 @@ public class TransactionsResource {
 
   @DELETE
   @Path("/{transaction_id}")
+  @FastPath
   @RequiresRole(Role.CLIENT)
   @ChecksRights
   @Reads(query = "principal coordinator")

@@ -10,10 +10,7 @@ import selaras.client.http.Target;
 import selaras.link.Gateway;
 import selaras.testing.cluster.TestCluster;
 
-/**
- * Runs the contract against three nodes, and so shows how the in-memory cluster has to behave. Its
- * clients begin by HTTP, and change to links after a few calls.
- */
+/** Runs the contract against three nodes, and so shows how the in-memory cluster has to behave. */
 class RealClusterIT extends ClusterContract {
   final TestCluster cluster = TestCluster.shared();
   private final List<Gateway> gateways = new CopyOnWriteArrayList<>();

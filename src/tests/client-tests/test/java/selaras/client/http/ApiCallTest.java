@@ -7,7 +7,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import selaras.client.http.wire.Lane;
 import selaras.client.http.wire.Payload;
 import selaras.content.Content;
 
@@ -23,22 +22,6 @@ final class ApiCallTest {
     assertThat(post.payload().text()).isEqualTo("{\"b\":1}");
     assertThat(ApiCall.delete(Target.of("/a").with("b", 1)).withRequestId("x"))
         .hasToString("DELETE /a?b=1&request_id=x");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "PRODUCE, 1000, MESSAGES",
-    "PRODUCE, 100000, BULK",
-    "TRANSACTION, 100000, BULK",
-    "PUBLISH, 1000, TOPICS",
-    "PUBLISH, 100000, BULK",
-    "ACK, 100000, RECEIPTS"
-  })
-  void largeSend_doesNotShareALinkWithSmallOnes(Route route, int chars, Lane lane) {
-    JsonObject body = new JsonObject();
-    body.addProperty("message", "x".repeat(chars));
-
-    assertThat(ApiCall.post(route.of("orders"), body).lane()).isEqualTo(lane);
   }
 
   @ParameterizedTest

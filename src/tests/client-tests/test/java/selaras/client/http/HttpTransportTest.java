@@ -36,16 +36,20 @@ final class HttpTransportTest {
   private static final Duration WAIT = Duration.ofSeconds(30);
   private static final CallTimeouts PATIENT =
       CallTimeouts.of(Duration.ofHours(3), Duration.ofHours(1));
+  private static final CallTimeouts POLL =
+      new CallTimeouts(Duration.ofHours(2), Duration.ofHours(1), true, false, false);
   private static final CallTimeouts HASTY = CallTimeouts.of(WAIT, Duration.ofMillis(50));
   private static final CallTimeouts OF_CACHE = CallTimeouts.of(Duration.ofSeconds(1));
   private static final String SUCCESS = "{\"success\":true,\"lock_id\":1,\"queue\":1,\"key\":1}";
   private static final int IDLE = 20;
   private static final int SLOTS = 100;
+  private static final int CONNECTIONS = 4;
 
   /** Tasks of the client wait here while {@link #holdsTasks} is set. */
   private final BlockingQueue<Runnable> heldTasks = new LinkedBlockingQueue<>();
 
   private volatile boolean holdsTasks;
+  private volatile boolean isSilent = true;
   private final DelayedTasks delayedTasks = new DelayedTasks(Optional.of(this::execute));
   private final AtomicLong clock = new AtomicLong();
   private ScriptedServer server;
@@ -98,7 +102,7 @@ final class HttpTransportTest {
             call.respond(200, SUCCESS);
           }
         });
-    Stream.generate(() -> post("/lock", PATIENT)).limit(IDLE).toList().forEach(it -> it.join());
+    Stream.generate(() -> post("/lock", POLL)).limit(IDLE).toList().forEach(it -> it.join());
     deadUpTo = server.accepted();
   }
 
@@ -156,59 +160,48 @@ final class HttpTransportTest {
 
   @Test
   void manyCallsOfOneKindAreOpen_otherKindsGoOn() throws IOException {
-    start(
-        call -> {
-          call.body();
-          if (!call.path().endsWith("/silent")) {
-            call.respond(200, SUCCESS);
-          }
-        });
-    CallTimeouts poll =
-        new CallTimeouts(Duration.ofHours(2), Duration.ofHours(1), true, false, false);
+    startIgnoringSilentPaths();
     for (int i = 0; i < 600; i++) {
-      post("/queue/consume/silent", poll);
+      post("/queue/consume/silent", POLL);
       Stream.of("/cache", "/queue/produce", "/queue/ack")
           .forEach(it -> post(it + "/silent", PATIENT));
     }
-    assertThat(post("/queue/consume/a", poll).join().isSuccess()).isTrue();
+    assertThat(post("/queue/consume/a", POLL).join().isSuccess()).isTrue();
     for (String path : List.of("/lock/renew", "/queue/extend/a", "/lock")) {
       assertThat(post(path, PATIENT).join().isSuccess()).isTrue();
     }
   }
 
-  private void startWithAllSlotsTaken() throws IOException {
+  private void startIgnoringSilentPaths() throws IOException {
     start(
         call -> {
           call.body();
-          if (!call.path().endsWith("/silent")) {
+          if (!isSilent || !call.path().endsWith("/silent")) {
             call.respond(200, SUCCESS);
           }
         });
+  }
+
+  private void startWithAllSlotsTaken() throws IOException {
+    startIgnoringSilentPaths();
     IntStream.range(0, SLOTS).forEach(slot -> post("/queue/produce/silent", PATIENT));
-    Eventually.holds("sent", WAIT, () -> server.calls().size() == SLOTS);
+    Eventually.holds("sent", WAIT, () -> server.calls().size() == CONNECTIONS);
   }
 
   @Test
-  void callTimesOutJustAfterItsTurn_leavesTheOtherConnectionsOpen() throws Exception {
-    startWithAllSlotsTaken();
+  void callTimesOutWaitingForAConnection_closesNoOther() throws Exception {
+    startIgnoringSilentPaths();
+    IntStream.range(0, CONNECTIONS).forEach(slot -> post("/queue/produce/silent", PATIENT));
+    Eventually.holds("sent", WAIT, () -> server.calls().size() == CONNECTIONS);
     post("/lock", PATIENT).join(); // leaves an idle connection
-    holdsTasks = true;
     CompletableFuture<Answer> late =
-        post(
-            "/queue/produce/silent",
-            CallTimeouts.of(Duration.ofMillis(100), Duration.ofMillis(30)));
+        post("/queue/produce/a", CallTimeouts.of(Duration.ofMillis(90)));
     clock.addAndGet(Duration.ofMillis(90).toNanos());
-    server.calls().getFirst().respond(200, SUCCESS);
-    Eventually.holds("it is sent", WAIT, () -> server.calls().size() == SLOTS + 2);
-    clock.addAndGet(Duration.ofMillis(10).toNanos());
-    while (!late.isDone()) {
-      heldTasks.take().run(); // its timer need not be the first, since other calls leave tasks too
-    }
-    holdsTasks = false;
-    assertThat(late).isCompletedExceptionally();
 
+    assertThatThrownBy(late::join).hasCauseInstanceOf(NoAnswerException.class);
     assertThat(post("/lock", PATIENT)).succeedsWithin(WAIT);
-    assertThat(server.accepted()).isEqualTo(SLOTS + 1);
+    assertThat(server.calls().getLast().connection())
+        .isEqualTo(server.calls().get(CONNECTIONS).connection());
   }
 
   @Test
@@ -221,7 +214,10 @@ final class HttpTransportTest {
     heldTasks.take().run(); // the timeout
     Runnable report = heldTasks.take();
     holdsTasks = false;
-    server.calls().getFirst().respond(200, SUCCESS); // frees a slot and a connection
+    isSilent = false;
+    for (Call call : List.copyOf(server.calls())) {
+      call.respond(200, SUCCESS); // frees a slot and a connection
+    }
     assertThat(post("/queue/produce/next", PATIENT)).succeedsWithin(WAIT);
     report.run();
     assertThat(late).isCompletedExceptionally();

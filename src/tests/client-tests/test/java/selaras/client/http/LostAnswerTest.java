@@ -63,11 +63,12 @@ final class LostAnswerTest {
 
   private HttpTransport transportTo(ServerSocket node, DelayedTasks delayedTasks) {
     return new HttpTransport(
-        ServiceNodes.parse("http://127.0.0.1:" + node.getLocalPort()),
-        delayedTasks,
-        clock::get,
-        Optional::empty,
-        Optional.empty());
+            ServiceNodes.parse("http://127.0.0.1:" + node.getLocalPort()),
+            delayedTasks,
+            clock::get,
+            Optional::empty,
+            Optional.empty())
+        .startingWithHttp();
   }
 
   /** Reads a request, stops the node, and returns the first line of the request. */

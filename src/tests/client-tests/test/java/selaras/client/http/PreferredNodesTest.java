@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import selaras.client.http.routing.Cooldown;
 import selaras.client.http.wire.Payload;
 import selaras.client.http.wire.ScriptedServer;
 import selaras.testing.Eventually;
@@ -179,19 +178,7 @@ final class PreferredNodesTest {
     transport.send(post("/queue/produce/a"), CallTimeouts.of(WAIT, Duration.ofMillis(100))).join();
     master.status = 200;
     transport.preferences.refresh().join();
-    assertThat(transport.preferred(post("/queue/produce/a"), clock.get())).isEmpty();
-  }
-
-  @Test
-  void nodeThatKeepsFailing_isTriedLessAndLess() {
-    Cooldown cooldown = new Cooldown();
-    int tries = 0;
-    for (int second = 0; second < 600; second++) {
-      pass(1);
-      tries += cooldown.isOver(clock.get()) ? 1 : 0;
-      cooldown.begin(clock.get());
-    }
-    assertThat(tries).isBetween(7, 9);
+    assertThat(send()).isEqualTo("usual");
   }
 
   @Test

@@ -42,8 +42,9 @@ final class RepeatBudgetTest {
   private volatile boolean isSecondQuick;
 
   RepeatBudgetTest() throws IOException {
+    // as waits, they all get an HTTP connection
     ApiCall call = ApiCall.post(Route.PRODUCE.of("a"), new JsonObject());
-    CallTimeouts timeouts = CallTimeouts.of(WAIT, Duration.ofMillis(50));
+    CallTimeouts timeouts = new CallTimeouts(WAIT, Duration.ofMillis(50), true, false, false);
     sends = Stream.generate(() -> transport.send(call, timeouts)).limit(CALLS).toList();
     Eventually.holds("sent", WAIT, () -> first.calls().size() == CALLS && timers.size() == CALLS);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,8 +36,10 @@ final class ServiceNodesTest {
     sticky.all().getFirst().failed(0, "a test");
 
     long later = Duration.ofHours(1).toNanos();
-    assertThat(usual.next(any -> true, later)).contains(usual.all().getFirst());
-    assertThat(sticky.next(any -> true, later)).contains(sticky.all().getLast());
+    assertThat(ServiceNodes.first(usual.order(Optional.empty()), any -> false, later))
+        .isSameAs(usual.all().getFirst());
+    assertThat(ServiceNodes.first(sticky.order(Optional.empty()), any -> false, later))
+        .isSameAs(sticky.all().getLast());
     assertThat(sticky).hasToString(usual.toString());
   }
 

@@ -59,7 +59,6 @@ import selaras.client.http.wire.Request;
 import selaras.client.http.wire.ScriptedServer;
 import selaras.client.http.wire.ScriptedServer.Call;
 import selaras.client.http.wire.ScriptedServer.Script;
-import selaras.client.http.wire.Urgency;
 import selaras.testing.Certificate;
 import selaras.testing.Eventually;
 
@@ -168,7 +167,7 @@ final class WireClientTest {
   }
 
   private Exchange send(Request request) {
-    return client.send(node, request, Urgency.NORMAL, true);
+    return client.send(node, Exchange.of(request, Exchange.UNLIMITED));
   }
 
   private String post(String body) {
@@ -188,10 +187,6 @@ final class WireClientTest {
     return new Request("POST", path, Map.of(), Payload.of(body));
   }
 
-  private String getOnNewConnection() {
-    return client.send(node, GET, Urgency.NORMAL, false).response().join().body();
-  }
-
   private void assertNotSent(String reason) {
     assertThatThrownBy(() -> post("a"))
         .cause()
@@ -207,7 +202,7 @@ final class WireClientTest {
       String body = "0123456789".repeat(size / 10 + 1).substring(0, size);
       assertThat(post(body).equals(body)).as("%d bytes", size).isTrue();
     }
-    // the response to the first request can come before the thread that connected has let go
+    // a response can come before the thread that has written its request lets go
     assertThat(server.accepted()).isLessThan(server.calls().size());
   }
 
@@ -332,13 +327,13 @@ final class WireClientTest {
     BlockingQueue<String> parts = new LinkedBlockingQueue<>();
     CompletableFuture<Void> taken = new CompletableFuture<>();
     Exchange stream =
-        client.stream(
-            node,
+        Exchange.withEvents(
             GET,
             bytes -> {
               parts.add(new String(bytes, UTF_8));
               return taken;
             });
+    client.send(node, stream);
     assertThat(parts.take()).isEqualTo("one");
     server.calls().getFirst().write("3\r\ntwo\r\n0\r\n\r\n");
     assertThat(post("other")).isEqualTo("other");
@@ -369,15 +364,16 @@ final class WireClientTest {
 
   @Test
   void name_isResolvedForEachConnection() throws Exception {
-    int port = at("127.0.0.1", 0, call -> call.answer(200, "old")).port();
+    String last = "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 3\r\n\r\nold";
+    int port = at("127.0.0.1", 0, call -> call.write(last)).port();
     at(secondLoopback(), port, call -> call.answer(200, "new"));
     connect("http://selaras:" + port);
     addresses = List.of();
     assertNotSent("UnknownHostException: selaras");
     addresses = List.of("127.0.0.1");
-    assertThat(getOnNewConnection()).isEqualTo("old");
+    assertThat(send(GET).response().join().body()).isEqualTo("old");
     addresses = List.of(secondLoopback());
-    assertThat(getOnNewConnection()).isEqualTo("new");
+    assertThat(send(GET).response().join().body()).isEqualTo("new");
   }
 
   private static String secondLoopback() {

@@ -4,220 +4,267 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.ConnectException;
-import java.net.ProtocolException;
-import java.nio.ByteBuffer;
-import java.util.EnumMap;
-import java.util.EnumSet;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
-import selaras.client.http.socket.Address;
-import selaras.client.http.socket.Dialer;
-import selaras.client.http.socket.Network;
-import selaras.client.http.socket.SocketWatch;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
+import selaras.client.http.socket.Dials;
+import selaras.client.http.socket.Peer;
 import selaras.client.http.wire.ConnectionPool;
 import selaras.client.http.wire.Exchange;
-import selaras.client.http.wire.Lane;
 import selaras.client.http.wire.Request;
-import selaras.client.http.wire.Urgency;
 
 /**
- * The links to one node, in front of its connections of HTTP. A link is opened in the background
- * after the node has offered it in responses, so no call waits for one, and nodes of release 0.4
- * are never asked. Each {@link Lane} has its own. Safe for use by many threads.
+ * The link to one node, in front of its HTTP connections. Calls wait while the link opens. It is
+ * replaced if it is silent, broken or old, and never because a call is slow. If the node or a
+ * gateway refuses it, calls use HTTP until a later attempt succeeds. Safe for use by many threads;
+ * no exchange is sent or completed under the lock.
  */
 public final class LinkPool implements AutoCloseable {
   private static final Logger LOG = System.getLogger("selaras.client");
 
-  /** A program that makes fewer calls than this needs no link. */
+  /** The HTTP connections of each group of calls if there is no link. Beside one, it is one. */
+  private static final int CONNECTIONS_WITHOUT_LINK = 4;
+
+  /** A program that starts with HTTP and makes fewer calls than this needs no link. */
   private static final int FIRST_OFFERS = 3;
 
-  /** The pauses between attempts to open a link that is refused, or breaks soon. */
-  private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** See {@link Dials#areOverdue}. The first handshake of a JVM is slow, and resumes no session. */
+  private static final Duration FIRST_DIAL_INTERVAL = Duration.ofSeconds(1);
 
-  private static final long MAX_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final Duration DIAL_INTERVAL = Duration.ofMillis(400);
 
-  private final ConnectionPool pool;
-  private final Dialer dialer;
-  private final SocketWatch watch;
-  private final Set<NodeLink> all = ConcurrentHashMap.newKeySet();
-  private final Map<Lane, LaneLink> lanes = new EnumMap<>(Lane.class);
-  private volatile boolean isClosed;
-  private CompletableFuture<NodeLink> shared;
+  /** After this time without a response to the first upgrade, short calls try HTTP meanwhile. */
+  private static final Duration UPGRADE_PATIENCE = Duration.ofSeconds(2);
 
-  /**
-   * The link of one lane. An old link serves until its successor does, since every concurrent call
-   * would otherwise open a connection, each with a TLS handshake.
-   */
-  private static final class LaneLink {
-    private volatile NodeLink link;
-    private volatile NodeLink replaced;
-    private int offers;
-    private boolean isOpening;
-    private long pauseNanos;
-    private long lastAttempt;
+  private static final Duration PAUSE = Duration.ofMillis(250);
+  private static final Duration FIRST_LONG_PAUSE = Duration.ofSeconds(1);
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
-    boolean send(Exchange exchange) {
-      NodeLink current = link;
-      NodeLink former = replaced;
-      if (current == null || !current.send(exchange)) {
-        return former != null && former.send(exchange);
-      }
-      if (former != null && former != current) {
-        former.retire();
-      }
-      return true;
+  private final Peer peer;
+  private final ConnectionPool http;
+  private final LinkOpener opener;
+  private volatile NodeLink link;
+  private volatile boolean usesHttp;
+
+  /** The header fields of the latest call, with which the next link is opened. */
+  private volatile Map<String, String> credentials = Map.of();
+
+  /** Why the latest attempt has failed, or null. */
+  private volatile IOException failure;
+
+  // guarded by this object
+  private final Set<Exchange> line = new LinkedHashSet<>();
+  private final Dials dials;
+  private long pausedUntil = System.nanoTime();
+  private Duration longPause = FIRST_LONG_PAUSE;
+  private int offers = FIRST_OFFERS;
+  private boolean isClosed;
+
+  public LinkPool(Peer peer) {
+    this.peer = peer;
+    this.http =
+        new ConnectionPool(peer, () -> usesHttp ? CONNECTIONS_WITHOUT_LINK : 1, this::offered);
+    this.opener = new LinkOpener(peer, http);
+    this.dials = peer.newDials();
+  }
+
+  /** Lets calls use HTTP until there have been enough of them to make a link worthwhile. */
+  public synchronized void startWithHttp() {
+    usesHttp = true;
+    offers = 0;
+  }
+
+  /** Returns whether the link is silent, or the node could not be reached to open one. */
+  public boolean isDown() {
+    NodeLink current = link;
+    return current == null || current.isRetired()
+        ? !usesHttp && failure != null
+        : current.isSilent();
+  }
+
+  public void send(Exchange exchange) {
+    if (!exchange.request().fitsLink() && exchange.notes() == null) {
+      http.send(exchange);
+      return;
     }
-
-    boolean needsNewLink() {
-      NodeLink current = link;
-      return current == null || current.isRetired() || current.isOld();
-    }
-
-    synchronized boolean beginOpening() {
-      long now = System.nanoTime();
-      offers = Math.min(offers + 1, FIRST_OFFERS);
-      boolean isNeeded = !isOpening && offers == FIRST_OFFERS && needsNewLink();
-      if (!isNeeded
-          || (pauseNanos > 0
-              && now - lastAttempt < (link == null ? pauseNanos : FIRST_PAUSE_NANOS))) {
-        return false;
-      }
-      pauseNanos =
-          link == null
-              ? Math.max(FIRST_PAUSE_NANOS, Math.min(2 * pauseNanos, MAX_PAUSE_NANOS))
-              : FIRST_PAUSE_NANOS;
-      lastAttempt = now;
-      isOpening = true;
-      return true;
-    }
-
-    /**
-     * @param opened null after a failure
-     */
-    synchronized void endOpening(NodeLink opened) {
-      if (link != null && !link.isRetired()) {
-        replaced = link;
-      }
-      if (opened == null && replaced != null) {
-        replaced.retire(); // its name may lead elsewhere by now, or the node has too many links
-      }
-      link = opened;
-      isOpening = false;
+    credentials = exchange.request().fields();
+    NodeLink current = link;
+    if (!isUsable(current)) {
+      await(exchange).run();
+    } else if (!current.send(exchange)) {
+      sendAgainOrBeside(current, exchange);
+    } else if (needsSuccessor(current)) {
+      openIfDue(System.nanoTime());
     }
   }
 
-  public LinkPool(Address node, Network network, SocketWatch watch, ThreadFactory threads) {
-    this.dialer = new Dialer(node, network);
-    this.watch = watch;
-    this.pool = new ConnectionPool(node, dialer, watch, threads, this::offered);
-    EnumSet.complementOf(EnumSet.of(Lane.NONE)).forEach(lane -> lanes.put(lane, new LaneLink()));
-  }
-
-  /** Sends an exchange over a link if one is open that takes it, and else by HTTP. */
-  public void send(Exchange exchange, Urgency urgency, boolean mayReuse) {
-    LaneLink lane = mayReuse ? lanes.get(exchange.request().lane()) : null;
-    if (lane == null || !lane.send(exchange)) {
-      pool.send(exchange, urgency, mayReuse);
-    } else if (lane.needsNewLink()) {
-      offered(exchange.request());
+  private void sendAgainOrBeside(NodeLink refusing, Exchange exchange) {
+    if (refusing.isRetired()) {
+      send(exchange);
+    } else if (exchange.notes() == null) {
+      http.send(exchange);
+    } else {
+      exchange.response().completeExceptionally(new NoLinkException("not offered", true));
     }
   }
 
-  /** Sends an exchange that needs a link, once there is one. */
-  public void converse(Exchange exchange) {
-    shared(exchange.request())
-        .whenComplete(
-            (link, failure) -> {
-              if (failure != null) {
-                exchange.response().completeExceptionally(failure);
-              } else if (!link.offers(exchange.request())) {
-                exchange.response().completeExceptionally(new NoLinkException("not offered", true));
-              } else if (!link.send(exchange)) {
-                exchange.response().completeExceptionally(new ConnectException("the link ended"));
-              }
-            });
+  private static boolean isUsable(NodeLink it) {
+    return it != null && !it.isRetired() && !it.isSilent();
   }
 
-  private synchronized CompletableFuture<NodeLink> shared(Request request) {
-    if (shared == null
-        || shared.isCompletedExceptionally()
-        || (shared.isDone() && shared.join().isRetired())) {
-      CompletableFuture<NodeLink> opening = new CompletableFuture<>();
-      shared = opening;
+  private boolean needsSuccessor(NodeLink it) {
+    return it.isOld() || (peer.isOnlyAddress() && it.hasFailed());
+  }
+
+  /** Puts an exchange in line if there is hope of a link. Returns what to do outside the lock. */
+  private synchronized Runnable await(Exchange exchange) {
+    long now = System.nanoTime();
+    if (isClosed || (usesHttp && exchange.notes() == null)) {
+      return () -> http.send(exchange);
+    }
+    if (isUsable(link)) {
+      return () -> send(exchange);
+    }
+    IOException recent = failure;
+    if (recent != null && now - pausedUntil < 0) {
+      return () -> exchange.response().completeExceptionally(recent);
+    }
+    line.add(exchange);
+    openIfDue(now);
+    peer.watch().sweepSoon();
+    return () -> exchange.response().whenComplete((response, failed) -> leave(exchange));
+  }
+
+  private synchronized void leave(Exchange exchange) {
+    line.remove(exchange);
+  }
+
+  /** Notes that an HTTP response has offered the link. */
+  private synchronized void offered(Request request) {
+    offers = Math.min(offers + 1, FIRST_OFFERS);
+    if (usesHttp && request.fitsLink() && offers == FIRST_OFFERS) {
+      openIfDue(System.nanoTime());
+    }
+  }
+
+  private synchronized void openIfDue(long now) {
+    if (!isClosed && dials.count() == 0 && now - pausedUntil >= 0) {
+      dials.start(this::dial, now);
+    }
+  }
+
+  private void dial() {
+    try {
+      adopt(opener.open(credentials, link != null)).run();
+    } catch (NoLinkException | ConnectException e) {
+      LOG.log(Level.DEBUG, "{0} has no link: {1}", peer.address().origin(), e);
+      failed(e).forEach(exchange -> divert(exchange, e));
+    }
+    sendWaiting();
+  }
+
+  private void sendWaiting() {
+    for (Exchange exchange : release(any -> isUsable(link))) {
       try {
-        pool.dials().execute(() -> open(request, opening));
-      } catch (RejectedExecutionException e) {
-        opening.completeExceptionally(new ConnectException("the client is closed"));
-      }
-    }
-    return shared;
-  }
-
-  private void open(Request request, CompletableFuture<NodeLink> opening) {
-    try {
-      opening.complete(connect(request).welcomed().get());
-    } catch (ProtocolException e) {
-      opening.completeExceptionally(new NoLinkException(e.getMessage(), false));
-    } catch (IOException | RuntimeException | ExecutionException | InterruptedException e) {
-      opening.completeExceptionally(new ConnectException(e.toString()));
-    }
-  }
-
-  /** Notes that the node offers the link for a request, and opens one if that is due. */
-  private void offered(Request request) {
-    LaneLink lane = lanes.get(request.lane());
-    if (lane != null && lane.beginOpening()) {
-      try {
-        pool.dials().execute(() -> lane.endOpening(open(request)));
-      } catch (RejectedExecutionException e) {
-        LOG.log(Level.TRACE, "the client is closed", e);
+        send(exchange);
+      } catch (RuntimeException | Error e) { // the others must not be forgotten
+        exchange.response().completeExceptionally(e);
       }
     }
   }
 
-  /** Returns null if there is no link to be had. */
-  private NodeLink open(Request request) {
-    try {
-      return connect(request);
-    } catch (IOException | RuntimeException e) {
-      LOG.log(Level.DEBUG, "{0} is called by HTTP, without a link: {1}", pool.node().origin(), e);
-      return null;
+  private synchronized Runnable adopt(NodeLink opened) {
+    NodeLink former = link;
+    if (!dials.finish()) {
+      return opened::retire;
+    }
+    dials.cancelAll();
+    failure = null;
+    usesHttp = false;
+    longPause = FIRST_LONG_PAUSE;
+    pause(PAUSE);
+    if (isUsable(former) && !needsSuccessor(former)) {
+      return opened::retire; // the silence has ended, and the calls need not move
+    }
+    link = opened;
+    return former == null ? () -> {} : former::replaced;
+  }
+
+  /** Returns the exchanges that have waited in vain. */
+  private synchronized List<Exchange> failed(IOException why) {
+    boolean isRefused = why instanceof NoLinkException;
+    if (!dials.finish()) {
+      return List.of();
+    }
+    failure = isRefused || !isUsable(link) ? why : null;
+    usesHttp = isRefused;
+    if (isRefused) {
+      dials.cancelAll();
+      pause(longPause);
+      longPause = longPause.multipliedBy(2);
+      longPause = longPause.compareTo(LONGEST_PAUSE) < 0 ? longPause : LONGEST_PAUSE;
+    } else {
+      pause(isUsable(link) ? FIRST_LONG_PAUSE : PAUSE);
+    }
+    if (isRefused && link != null && needsSuccessor(link)) {
+      link.retire(); // its name may lead elsewhere by now
+    }
+    return release(exchange -> !isUsable(link));
+  }
+
+  private void divert(Exchange exchange, IOException why) {
+    if (why instanceof NoLinkException && exchange.notes() == null) {
+      http.send(exchange);
+    } else {
+      exchange.response().completeExceptionally(why);
     }
   }
 
-  private NodeLink connect(Request request) throws IOException {
-    Dialer.Route route = dialer.open(true);
-    NodeLink link = new NodeLink(route, pool, watch, all::remove);
-    all.add(link);
-    try {
-      if (isClosed) {
-        throw new IOException("the client is closed");
-      }
-      ByteBuffer early = LinkHandshake.run(route.conduit(), pool.node(), request.fields());
-      link.open(early);
-      return link;
-    } catch (IOException | RuntimeException e) {
-      link.fail(e);
-      throw e;
-    }
+  private void pause(Duration atMost) {
+    long nanos = atMost.toNanos();
+    pausedUntil = System.nanoTime() + ThreadLocalRandom.current().nextLong(nanos / 2, nanos);
   }
 
+  private synchronized List<Exchange> release(Predicate<Exchange> which) {
+    List<Exchange> released = line.stream().filter(which).toList();
+    released.forEach(line::remove);
+    return released;
+  }
+
+  /** Does what has become due with time. */
   public void sweep(long now) {
-    pool.sweep(now);
-    all.forEach(link -> link.sweep(now));
+    http.sweep(now);
+    opener.sweep(now);
+    sendWaiting();
+    if (link == null && opener.isUpgradingSince(now - UPGRADE_PATIENCE.toNanos())) {
+      release(exchange -> !exchange.mayTakeLong()).forEach(http::send);
+    }
+    dialIfAwaited(now);
+  }
+
+  private synchronized void dialIfAwaited(long now) {
+    boolean hasStuckCalls = link != null && link.isSilent() && link.hasCalls();
+    if (!line.isEmpty() || hasStuckCalls) {
+      if (dials.areOverdue(now, link == null ? FIRST_DIAL_INTERVAL : DIAL_INTERVAL)) {
+        dials.start(this::dial, now);
+      }
+      openIfDue(now);
+      peer.watch().sweepSoon();
+    }
   }
 
   @Override
   public void close() {
-    isClosed = true;
-    pool.close();
-    all.forEach(NodeLink::writeClose);
-    all.forEach(link -> link.fail(new IOException("the client is closed")));
+    synchronized (this) {
+      isClosed = true;
+      dials.cancelAll();
+    }
+    http.close();
+    release(exchange -> true).forEach(http::send); // which fails them
+    opener.close();
   }
 }

@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.ProtocolException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedChannelException;
@@ -21,13 +22,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import selaras.client.http.socket.Dialer;
+import selaras.client.http.socket.Peer;
 import selaras.client.http.socket.SocketWatch;
 import selaras.client.http.wire.Carrier;
 import selaras.client.http.wire.ConnectionPool;
 import selaras.client.http.wire.Exchange;
-import selaras.client.http.wire.Request;
 import selaras.client.http.wire.Response;
-import selaras.client.http.wire.Urgency;
 import selaras.link.Frame;
 import selaras.link.FrameCodec;
 import selaras.link.FrameParts;
@@ -39,30 +39,32 @@ import selaras.link.WebSockets;
  * A link to a node, for many exchanges at a time. The threads of the callers write their calls, and
  * the thread of {@link SocketWatch} reads all replies.
  *
- * <p>A link is never closed under open calls, since the node would end their waits. One that is
- * silent or replaced is retired instead: it gets no new calls, and is closed after its last one.
+ * <p>A link that is replaced is retired: it gets no new calls, and is closed after its last one,
+ * since the node would end their waits. Only a link that does not answer a ping fails its calls.
  * Safe for use by many threads.
  */
 final class NodeLink implements Carrier {
-  /** A larger request has a connection of its own, and delays no other. */
-  private static final int MAX_REQUEST_CHARS = 256 << 10;
-
   /** Half as many as a node takes, which also counts cancelled calls for a while. */
   private static final int MAX_CALLS = 1_000;
 
   private static final int MAX_PUSHED = 10_000;
   private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long MAX_UNUSED_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final long MIN_PING_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final long FIRST_PONG_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long MAX_PONG_NANOS = TimeUnit.SECONDS.toNanos(4);
   private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(6);
+
+  final long opened = System.nanoTime();
 
   private final Dialer.Route route;
   private final ConnectionPool pool;
+  private final Peer peer;
   private final SocketWatch watch;
   private final Consumer<NodeLink> onClosed;
-  private final long opened = System.nanoTime();
   private final AtomicInteger ids = new AtomicInteger();
   private final Map<Integer, Pending> calls = new ConcurrentHashMap<>();
-  private final CompletableFuture<NodeLink> welcomed = new CompletableFuture<>();
+  private final CompletableFuture<Void> welcomed = new CompletableFuture<>();
   private final FrameParts parts = new FrameParts();
   private final WebSocketReader reader =
       new WebSocketReader(Frame.MAX_PART_BYTES, false, this::received);
@@ -78,10 +80,16 @@ final class NodeLink implements Carrier {
   private volatile long lastUsed = opened;
   private volatile long lastWritten = opened;
 
-  /** Whether it gets no calls until the node has said something, and since when. */
-  private volatile boolean isInDoubt = true;
+  /** Whether nothing has arrived since the latest ping, and when that was sent. */
+  private volatile boolean isInDoubt;
 
-  private volatile long doubtedSince = opened;
+  private volatile long doubtedSince = opened - MIN_PING_GAP_NANOS;
+
+  /** How long a pong may take. It doubles after each false alarm, which has cost a handshake. */
+  private volatile long pongNanos = FIRST_PONG_NANOS;
+
+  private volatile boolean isSilent;
+  private volatile boolean hasFailed;
   private volatile boolean isOld;
   private volatile boolean isRetired;
   private volatile boolean isClosed;
@@ -89,17 +97,16 @@ final class NodeLink implements Carrier {
 
   private record Pending(Exchange exchange, List<PushedMessage> pushed) {}
 
-  NodeLink(
-      Dialer.Route route, ConnectionPool pool, SocketWatch watch, Consumer<NodeLink> onClosed) {
+  NodeLink(Dialer.Route route, ConnectionPool pool, Peer peer, Consumer<NodeLink> onClosed) {
     this.route = route;
     this.pool = pool;
-    this.watch = watch;
+    this.peer = peer;
+    this.watch = peer.watch();
     this.onClosed = onClosed;
   }
 
   /** Starts to watch the socket, after the bytes that have come with the handshake. */
   void open(ByteBuffer early) throws IOException {
-    doubtedSince = System.nanoTime();
     reader.read(early);
     key = watch.add(route.conduit().channel(), this);
   }
@@ -117,18 +124,50 @@ final class NodeLink implements Carrier {
     isRetired = true;
   }
 
-  /** Returns false if the exchange has to be sent by HTTP. */
+  /** Returns whether the node is late with a pong. */
+  boolean isSilent() {
+    return isSilent;
+  }
+
+  /** Returns whether the node has reported an error, so that another node may do better. */
+  boolean hasFailed() {
+    return hasFailed;
+  }
+
+  boolean hasCalls() {
+    return !calls.isEmpty();
+  }
+
+  /**
+   * Retires it for a successor. If it is silent, its calls fail so that they can move. The socket
+   * stays open for a while, since a wait keeps its place only if the node sees it repeated first.
+   */
+  void replaced() {
+    isRetired = true;
+    if (isSilent) {
+      failCalls(silence());
+    }
+  }
+
+  private static IOException silence() {
+    return new SocketTimeoutException("the link is silent");
+  }
+
+  /** Returns false if the link is retired or full, or does not offer the operation. */
   boolean send(Exchange exchange) {
-    boolean isUnfit = isInDoubt || isBackedUp || calls.size() >= MAX_CALLS;
-    if (isRetired || (exchange.notes() == null && (isUnfit || !takes(exchange.request())))) {
+    boolean isFull = exchange.notes() == null && (isBackedUp || calls.size() >= MAX_CALLS);
+    if (isRetired || isFull || !welcome.operations().contains(exchange.request().operation())) {
       return false;
     }
     int id = ids.incrementAndGet();
     ByteBuffer frame = FrameCodec.encode(exchange.request().asFrame(id, welcome.knowsBytes()));
-    exchange.begin(this, true);
+    if (!exchange.begin(this, true)) {
+      return true;
+    }
     lastUsed = System.nanoTime();
     calls.put(id, new Pending(exchange, new ArrayList<>()));
     if (isRetired && calls.remove(id) != null) {
+      exchange.takeBack();
       return false;
     }
     write(WebSockets.BINARY, frame);
@@ -145,12 +184,8 @@ final class NodeLink implements Carrier {
   }
 
   /** Completes when the node has named its operations, and fails if the link ends before that. */
-  CompletableFuture<NodeLink> welcomed() {
+  CompletableFuture<Void> welcomed() {
     return welcomed;
-  }
-
-  boolean offers(Request request) {
-    return welcome.operations().contains(request.operation());
   }
 
   @Override
@@ -161,11 +196,6 @@ final class NodeLink implements Carrier {
   @Override
   public boolean isSuperseded() {
     return isRetired;
-  }
-
-  private boolean takes(Request request) {
-    return offers(request)
-        && request.body().length() + request.path().length() <= MAX_REQUEST_CHARS;
   }
 
   private void write(int opcode, ByteBuffer payload) {
@@ -245,6 +275,10 @@ final class NodeLink implements Carrier {
   private void received(int opcode, ByteBuffer payload) throws IOException {
     lastHeard = System.nanoTime();
     isInDoubt = false;
+    if (isSilent) {
+      isSilent = false;
+      pongNanos = Math.min(2 * pongNanos, MAX_PONG_NANOS);
+    }
     switch (opcode) {
       case WebSockets.BINARY -> receivedPart(payload);
       case WebSockets.PING -> {
@@ -268,7 +302,7 @@ final class NodeLink implements Carrier {
     Frame frame = parts.join(payload);
     if (frame instanceof Frame.Welcome first) {
       welcome = first;
-      welcomed.complete(this);
+      welcomed.complete(null);
     } else if (frame instanceof Frame.Note note
         && call != null
         && call.exchange().notes() != null) {
@@ -295,7 +329,8 @@ final class NodeLink implements Carrier {
     if (reply.status() == Frame.Reply.DECLINED && call.exchange().notes() != null) {
       call.exchange().response().completeExceptionally(new ConnectException("declined"));
     } else if (reply.status() == Frame.Reply.DECLINED) {
-      pool.send(call.exchange(), Urgency.NORMAL, true);
+      call.exchange().takeBack();
+      pool.send(call.exchange());
     } else {
       Optional<String> retryAfter = Optional.of(reply.retryAfter()).filter(it -> !it.isEmpty());
       call.exchange()
@@ -306,23 +341,23 @@ final class NodeLink implements Carrier {
 
   @Override
   public void distrust(long since) {
-    pool.distrust(route.peer(), since);
     doubt(System.nanoTime());
   }
 
   private void doubt(long now) {
-    if (!isInDoubt && !isClosed) {
+    if (!isInDoubt && !isClosed && now - doubtedSince >= MIN_PING_GAP_NANOS) {
       doubtedSince = now;
       isInDoubt = true;
       write(WebSockets.PING, ByteBuffer.allocate(0));
+      watch.sweepSoon();
     }
   }
 
   @Override
   public void avoidPeer() {
-    pool.avoid(route.peer());
+    peer.dialer().avoid(route.peer());
     if (System.nanoTime() - opened >= MIN_AGE_NANOS) {
-      isRetired = true;
+      hasFailed = true;
     }
   }
 
@@ -331,20 +366,37 @@ final class NodeLink implements Carrier {
     if (key == null) {
       return;
     }
-    boolean isIdle = calls.isEmpty() && now - lastUsed >= MAX_UNUSED_NANOS;
-    boolean isSilent = isInDoubt && now - doubtedSince >= MAX_SILENCE_NANOS;
     isOld = now - opened >= MAX_AGE_NANOS;
-    if (isSilent || isIdle) {
+    if (calls.isEmpty() && now - lastUsed >= MAX_UNUSED_NANOS) {
       isRetired = true;
     }
-    if (isRetired && calls.isEmpty()) {
+    if (isRetired && calls.isEmpty() && !isSilent) {
       writeClose();
       fail(new ClosedChannelException());
+    } else if (isInDoubt) {
+      judge(now);
     } else if (now - lastHeard >= PING_NANOS) {
       doubt(now);
     } else if (now - lastWritten >= PING_NANOS) {
       write(WebSockets.PING, ByteBuffer.allocate(0)); // a node ends a link that says nothing
     }
+  }
+
+  /** Decides what a missing pong means. The ping may be behind a large request on a slow line. */
+  private void judge(long now) {
+    long upload =
+        calls.values().stream()
+            .mapToLong(it -> it.exchange().request().uploadNanos())
+            .max()
+            .orElse(0);
+    long silence = now - doubtedSince - upload;
+    if (silence >= MAX_SILENCE_NANOS) {
+      fail(silence());
+    } else if (silence >= pongNanos && !isSilent) {
+      isSilent = true;
+      pool.distrust(route.peer(), doubtedSince);
+    }
+    watch.sweepSoon();
   }
 
   /** Says that the link ends, since a gateway counts an end without that as an error. */
@@ -362,6 +414,10 @@ final class NodeLink implements Carrier {
     watch.wakeUp(); // which releases the socket
     onClosed.accept(this);
     welcomed.completeExceptionally(why);
+    failCalls(why);
+  }
+
+  private void failCalls(Throwable why) {
     for (Integer id : List.copyOf(calls.keySet())) {
       Pending call = calls.remove(id);
       if (call != null) {

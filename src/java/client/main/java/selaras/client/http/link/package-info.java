@@ -2,8 +2,8 @@
  * Internal: the client's side of the link, a WebSocket that carries many calls at a time. {@code
  * docs/reference/link.md} describes it.
  *
- * <p>{@code LinkPool -> NodeLink}. The pool opens links in the background ({@code LinkHandshake}),
- * and sends by HTTP what none of them takes.
+ * <p>{@code LinkPool -> LinkOpener -> NodeLink}. The pool keeps one link to its node, lets calls
+ * wait for it, and sends by HTTP what the link does not take.
  *
  * <p>The JDK's {@code WebSocket} can only be opened by its {@code HttpClient}, whose trouble with
  * names, addresses and closing {@link selaras.client.http.wire} describes. Speed is the lesser

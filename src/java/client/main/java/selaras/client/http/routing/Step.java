@@ -1,5 +1,6 @@
 package selaras.client.http.routing;
 
+import java.util.List;
 import java.util.function.IntPredicate;
 import selaras.client.http.routing.Situation.Budget;
 import selaras.client.http.routing.Situation.Event;
@@ -28,6 +29,12 @@ public record Step(Action action, int node, boolean spends, boolean blames) {
     /** Backs off, and then starts again. */
     PAUSE,
     FAIL
+  }
+
+  /** Returns the index of the node at which a call without an open attempt starts. */
+  public static int first(List<Node> nodes) {
+    return next(new Situation(Event.START, Policy.FREE, nodes, NO_NODE, false, Budget.NONE, 0, 1))
+        .node();
   }
 
   public static Step next(Situation it) {

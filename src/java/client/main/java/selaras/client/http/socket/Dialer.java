@@ -71,10 +71,8 @@ public final class Dialer {
    */
   public Route open(boolean isForLink) throws IOException {
     ProxySelector selector = network.proxies();
-    URI origin = URI.create(node.origin());
-    List<Proxy> proxies = selector == null ? null : selector.select(origin);
     IOException failure = null;
-    for (Proxy proxy : proxies == null || proxies.isEmpty() ? List.of(Proxy.NO_PROXY) : proxies) {
+    for (Proxy proxy : proxies(selector)) {
       try {
         return proxy.type() == Proxy.Type.HTTP
             ? openThrough(proxy, isForLink)
@@ -82,12 +80,21 @@ public final class Dialer {
       } catch (IOException e) {
         failure = e;
         if (proxy.type() == Proxy.Type.HTTP) {
-          selector.connectFailed(origin, proxy.address(), e);
+          selector.connectFailed(URI.create(node.origin()), proxy.address(), e);
           failure = new IOException("through the proxy " + proxy.address() + ": " + e, e);
         }
       }
     }
     throw failure;
+  }
+
+  public boolean usesProxy() {
+    return proxies(network.proxies()).stream().anyMatch(it -> it.type() == Proxy.Type.HTTP);
+  }
+
+  private List<Proxy> proxies(ProxySelector selector) {
+    List<Proxy> proxies = selector == null ? null : selector.select(URI.create(node.origin()));
+    return proxies == null || proxies.isEmpty() ? List.of(Proxy.NO_PROXY) : proxies;
   }
 
   private Route openThrough(Proxy proxy, boolean isForLink) throws IOException {

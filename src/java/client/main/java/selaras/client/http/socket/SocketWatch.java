@@ -11,6 +11,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 
 /**
@@ -20,8 +21,10 @@ import java.util.function.LongConsumer;
 public final class SocketWatch implements AutoCloseable {
   private static final Logger LOG = System.getLogger("selaras.client");
   private static final long SWEEP_MILLIS = 1_000;
+  private static final long QUICK_SWEEP_MILLIS = 50;
 
   private final Selector selector;
+  private final AtomicBoolean isHurried = new AtomicBoolean();
 
   /** The owner of a socket. */
   public interface Listener {
@@ -56,15 +59,27 @@ public final class SocketWatch implements AutoCloseable {
     selector.wakeup();
   }
 
+  /** Brings the next sweep forward, for a caller that is waiting for a moment to come. */
+  public void sweepSoon() {
+    if (!isHurried.getAndSet(true)) {
+      selector.wakeup();
+    }
+  }
+
+  private long interval() {
+    return isHurried.get() ? QUICK_SWEEP_MILLIS : SWEEP_MILLIS;
+  }
+
   private void run(LongConsumer sweep) {
     ByteBuffer buffer = ByteBuffer.allocate(Conduit.READ_BYTES);
     long swept = System.nanoTime();
     try {
       while (selector.isOpen()) {
         Thread.interrupted(); // each select would return at once
-        selector.select(key -> ((Listener) key.attachment()).ready(key, buffer), SWEEP_MILLIS);
+        selector.select(key -> ((Listener) key.attachment()).ready(key, buffer), interval());
         long now = System.nanoTime();
-        if (now - swept >= TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS)) {
+        if (now - swept >= TimeUnit.MILLISECONDS.toNanos(interval())) {
+          isHurried.set(false);
           swept = now;
           runSweep(sweep, now);
         }

@@ -26,6 +26,7 @@ final class Connection implements Carrier {
   private final long opened = System.nanoTime();
   private final AtomicReference<Use> current = new AtomicReference<>();
   private volatile SelectionKey key;
+  private volatile boolean isUsed;
 
   /** When the last response arrived, by {@link System#nanoTime}. */
   private volatile long idleSince;
@@ -48,10 +49,10 @@ final class Connection implements Carrier {
     }
   }
 
-  Connection(Route route, ConnectionPool pool, SocketWatch watch) {
+  Connection(Route route, ConnectionPool pool) {
     this.route = route;
     this.pool = pool;
-    this.watch = watch;
+    this.watch = pool.peer.watch();
   }
 
   /** Starts to watch the socket. */
@@ -75,7 +76,7 @@ final class Connection implements Carrier {
 
   @Override
   public void avoidPeer() {
-    pool.avoid(route.peer());
+    pool.peer.dialer().avoid(route.peer());
     if (idleSince - opened >= MIN_AGE_NANOS) {
       pool.closeIfIdle(this);
     }
@@ -83,10 +84,28 @@ final class Connection implements Carrier {
 
   /**
    * Sends a request. If its response is cancelled, the connection is closed, which the node sees.
+   *
+   * @param onEnd runs once, when the exchange no longer needs the connection
    */
-  void begin(Exchange exchange, boolean wasIdle) {
-    Use use = new Use(exchange, exchange.request().encode(pool.node(), route.endsAtProxy()));
-    exchange.begin(this, wasIdle);
+  void begin(Exchange exchange, Runnable onEnd) {
+    if (!exchange.begin(this, isUsed)) {
+      pool.release(this);
+      onEnd.run();
+      return;
+    }
+    isUsed = true;
+    try {
+      send(exchange);
+    } catch (RuntimeException | Error e) {
+      exchange.response().completeExceptionally(e);
+      close();
+    }
+    exchange.response().whenComplete((response, failure) -> onEnd.run());
+  }
+
+  private void send(Exchange exchange) {
+    Use use =
+        new Use(exchange, exchange.request().encode(pool.peer.address(), route.endsAtProxy()));
     current.set(use);
     exchange
         .response()
@@ -199,7 +218,7 @@ final class Connection implements Carrier {
     if (response.status() < Response.SERVER_ERROR) {
       return age < MAX_AGE_NANOS && response.status() != REQUEST_TIMEOUT;
     }
-    pool.avoid(route.peer());
+    pool.peer.dialer().avoid(route.peer());
     return age < MIN_AGE_NANOS;
   }
 

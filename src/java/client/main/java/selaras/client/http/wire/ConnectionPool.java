@@ -3,149 +3,175 @@ package selaras.client.http.wire;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import selaras.client.http.socket.Address;
-import selaras.client.http.socket.Dialer;
-import selaras.client.http.socket.SocketWatch;
+import java.util.function.IntSupplier;
+import selaras.client.http.socket.Dials;
+import selaras.client.http.socket.Peer;
 
 /**
- * The connections to one node. The one that was used last is used next, so that those of a peak
- * become idle and are closed. Safe for use by many threads.
+ * The HTTP connections to one node. Each group of requests may use only a few at a time, and the
+ * rest wait in its line. A new connection goes to whichever request is next, so a slow handshake is
+ * not wasted. The connection that was used last is used next, so that those of a peak become idle
+ * and are closed. Safe for use by many threads.
  */
 public final class ConnectionPool implements AutoCloseable {
-  /**
-   * How many connections are opened at the same time. Each takes a thread, for long if the name
-   * server or the node is silent.
-   */
-  private static final int MAX_DIALS = 16;
-
-  private static final int IDLE_THREAD_SECONDS = 10;
+  private static final int MAX_DIALS = 4;
+  private static final Duration DIAL_INTERVAL = Duration.ofSeconds(1);
 
   /** Receives each request whose response has offered the link. */
   final Consumer<Request> onLinkOffer;
 
-  private final Address node;
-  private final Dialer dialer;
-  private final SocketWatch watch;
-  private final ThreadPoolExecutor dials;
-  private final ThreadPoolExecutor urgentDials;
+  final Peer peer;
+
+  private final IntSupplier perGroup;
   private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
   private final Set<Connection> all = ConcurrentHashMap.newKeySet();
-  private final Set<Exchange> unconnected = ConcurrentHashMap.newKeySet();
-  private volatile boolean closed;
 
-  public ConnectionPool(
-      Address node,
-      Dialer dialer,
-      SocketWatch watch,
-      ThreadFactory threads,
-      Consumer<Request> onLinkOffer) {
-    this.node = node;
-    this.dialer = dialer;
-    this.watch = watch;
-    this.dials = executor(threads);
-    this.urgentDials = executor(threads);
-    this.onLinkOffer = onLinkOffer;
-  }
+  /** The number of changes since a thread last looked for requests that can start. */
+  private final AtomicInteger changes = new AtomicInteger();
 
-  private static ThreadPoolExecutor executor(ThreadFactory threads) {
-    ThreadPoolExecutor executor =
-        new ThreadPoolExecutor(
-            MAX_DIALS,
-            MAX_DIALS,
-            IDLE_THREAD_SECONDS,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            threads);
-    executor.allowCoreThreadTimeOut(true);
-    return executor;
-  }
+  // guarded by this object
+  private final Map<Object, Group> groups = new LinkedHashMap<>();
+  private final Dials dials;
+  private boolean isClosed;
 
-  public Address node() {
-    return node;
-  }
-
-  /** Returns the threads that open connections. They end with the pool. */
-  public Executor dials() {
-    return dials;
-  }
-
-  public void send(Exchange exchange, Urgency urgency, boolean mayReuse) {
-    if (mayReuse && sendOnIdle(exchange)) {
-      return;
-    }
-    ThreadPoolExecutor executor = urgency == Urgency.URGENT ? urgentDials : dials;
-    Runnable dial = () -> dial(exchange, mayReuse);
-    unconnected.add(exchange);
-    exchange
-        .response()
-        .whenComplete(
-            (response, failure) -> {
-              if (unconnected.remove(exchange)) {
-                executor.remove(dial);
-              }
-            });
-    try {
-      executor.execute(dial);
-    } catch (RejectedExecutionException e) {
-      notSent(exchange, "the client is closed", e);
-    }
-  }
-
-  private boolean sendOnIdle(Exchange exchange) {
-    for (Connection latest; (latest = idle.pollFirst()) != null; ) {
-      if (latest.isOpen()) {
-        latest.begin(exchange, true);
-        return true;
-      }
-    }
-    return false;
+  private static final class Group {
+    final Set<Exchange> line = new LinkedHashSet<>();
+    int sent;
   }
 
   /**
-   * Opens a connection, unless one has become idle meanwhile. If the exchange has ended by then,
-   * the connection serves the next one: a handshake may take longer than a call waits.
+   * @param perGroup how many connections each group may use now
    */
-  private void dial(Exchange exchange, boolean mayReuse) {
-    if (exchange.response().isDone() || (mayReuse && sendOnIdle(exchange))) {
-      unconnected.remove(exchange);
-      return;
-    }
-    try {
-      Connection opened = open();
-      if (unconnected.remove(exchange)) {
-        opened.begin(exchange, false);
-      } else {
-        release(opened);
-      }
-    } catch (IOException | RuntimeException | Error e) {
-      notSent(exchange, e instanceof ConnectException ? e.getMessage() : e.toString(), e);
+  public ConnectionPool(Peer peer, IntSupplier perGroup, Consumer<Request> onLinkOffer) {
+    this.peer = peer;
+    this.perGroup = perGroup;
+    this.onLinkOffer = onLinkOffer;
+    this.dials = peer.newDials();
+  }
+
+  public void send(Exchange exchange) {
+    if (enter(exchange)) {
+      exchange.response().whenComplete((response, failure) -> leave(exchange));
+      advance();
+    } else {
+      exchange.response().completeExceptionally(new ConnectException("the client is closed"));
     }
   }
 
-  private Connection open() throws IOException {
-    Connection opened = new Connection(dialer.open(false), this, watch);
-    all.add(opened);
-    try {
-      if (closed) {
-        throw new ConnectException("the client is closed");
+  private synchronized boolean enter(Exchange exchange) {
+    return !isClosed
+        && groups.computeIfAbsent(exchange.group, it -> new Group()).line.add(exchange);
+  }
+
+  private synchronized void leave(Exchange exchange) {
+    groups.get(exchange.group).line.remove(exchange);
+  }
+
+  /** Starts what can start. Only one thread does so at a time, so that the calls do not nest. */
+  private void advance() {
+    if (changes.getAndIncrement() == 0) {
+      for (int seen = 1; seen > 0; seen = changes.addAndGet(-seen)) {
+        for (Runnable start; (start = next()) != null; ) {
+          start.run();
+        }
       }
-      opened.open();
-      return opened;
-    } catch (IOException | RuntimeException e) {
-      opened.close();
-      throw e;
     }
+  }
+
+  /** Pairs a request with an idle connection. Otherwise dials as needed, and returns null. */
+  private synchronized Runnable next() {
+    int wanted = 0;
+    for (Map.Entry<Object, Group> entry : groups.entrySet()) {
+      Group group = entry.getValue();
+      int ready = ready(entry.getKey(), group);
+      Connection connection = ready == 0 ? null : takeIdle();
+      if (connection != null) {
+        Exchange exchange = group.line.iterator().next();
+        group.line.remove(exchange);
+        group.sent++;
+        return () -> connection.begin(exchange, () -> ended(group));
+      }
+      wanted += ready;
+    }
+    if (wanted > 0 && !isClosed) {
+      long now = System.nanoTime();
+      if (dials.count() < Math.min(wanted, MAX_DIALS) || dials.areOverdue(now, DIAL_INTERVAL)) {
+        dials.start(this::dial, now);
+      }
+      peer.watch().sweepSoon();
+    }
+    return null;
+  }
+
+  /** Returns how many requests of a group lack only a connection. */
+  private int ready(Object name, Group group) {
+    int limit = name == Exchange.UNLIMITED ? Integer.MAX_VALUE : perGroup.getAsInt();
+    return Math.max(0, Math.min(group.line.size(), limit - group.sent));
+  }
+
+  private Connection takeIdle() {
+    Connection latest = idle.pollFirst();
+    while (latest != null && !latest.isOpen()) {
+      latest = idle.pollFirst();
+    }
+    return latest;
+  }
+
+  private void ended(Group group) {
+    synchronized (this) {
+      group.sent--;
+    }
+    advance();
+  }
+
+  private void dial() {
+    Connection opened = null;
+    try {
+      opened = new Connection(peer.dialer().open(false), this);
+      all.add(opened);
+      opened.open();
+      if (!adopt(opened)) {
+        opened.close();
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      if (opened != null) {
+        opened.close();
+      }
+      String why = e instanceof ConnectException ? e.getMessage() : e.toString();
+      dialFailed().forEach(it -> notSent(it, why, e));
+    }
+    advance();
+  }
+
+  private synchronized boolean adopt(Connection opened) {
+    return dials.finish() && idle.offerFirst(opened);
+  }
+
+  /** Returns the requests that have waited in vain. */
+  private synchronized List<Exchange> dialFailed() {
+    List<Exchange> failed = new ArrayList<>();
+    if (dials.finish()) {
+      groups.forEach(
+          (name, group) -> {
+            if (ready(name, group) > 0) {
+              failed.addAll(group.line);
+              group.line.clear();
+            }
+          });
+    }
+    return failed;
   }
 
   private static void notSent(Exchange exchange, String why, Throwable cause) {
@@ -160,20 +186,16 @@ public final class ConnectionPool implements AutoCloseable {
     all.remove(connection);
   }
 
-  /** Makes new connections prefer other addresses than this one. */
-  public void avoid(InetAddress peer) {
-    dialer.avoid(peer);
-  }
-
   /** See {@link Exchange#distrust}. */
   public void distrust(InetAddress silent, long since) {
-    avoid(silent);
+    peer.dialer().avoid(silent);
     closeIdleBefore(since);
   }
 
-  /** Closes the connections that have been idle for too long. */
+  /** Closes the connections that have been idle for too long, and starts the dials that are due. */
   public void sweep(long now) {
     closeIdleBefore(now - Carrier.MAX_IDLE_NANOS);
+    advance();
   }
 
   private void closeIdleBefore(long time) {
@@ -192,10 +214,14 @@ public final class ConnectionPool implements AutoCloseable {
 
   @Override
   public void close() {
-    closed = true;
-    dials.shutdownNow();
-    urgentDials.shutdownNow();
-    unconnected.forEach(exchange -> notSent(exchange, "the client is closed", null));
+    List<Exchange> unsent = new ArrayList<>();
+    synchronized (this) {
+      isClosed = true;
+      dials.cancelAll();
+      groups.values().forEach(group -> unsent.addAll(group.line));
+      groups.values().forEach(group -> group.line.clear());
+    }
+    unsent.forEach(exchange -> notSent(exchange, "the client is closed", null));
     all.forEach(connection -> connection.fail(new IOException("the client is closed")));
     idle.clear();
   }

@@ -14,20 +14,24 @@ import selaras.link.PushedMessage;
 
 /** A request with its response. Safe for use by many threads. */
 public final class Exchange {
+  /** The group of requests that each get an HTTP connection at once, since they may take long. */
+  public static final Object UNLIMITED = new Object();
+
   private final Request request;
+  final Object group;
 
   /** Receives the body of an event stream as it arrives; null for other requests. */
   final Function<byte[], CompletionStage<?>> events;
 
+  private final Notes notes;
   private final CompletableFuture<Response> response = new CompletableFuture<>();
-  private volatile Optional<Carrier> connection = Optional.empty();
+  private final AtomicBoolean hasReceived = new AtomicBoolean();
+  private volatile Optional<Carrier> carrier = Optional.empty();
   private volatile boolean isReused;
   private volatile long begun;
-  private final AtomicBoolean hasReceived = new AtomicBoolean();
+  private boolean isWithdrawn;
 
-  private Notes notes;
-
-  /** The frames that follow the request, and wait for a link to write it. Guarded by itself. */
+  /** The frames that follow the request, and wait until a link has written it. */
   private final List<IntFunction<Frame>> unsaid = new ArrayList<>(0);
 
   private Consumer<IntFunction<Frame>> link;
@@ -37,26 +41,40 @@ public final class Exchange {
     void heard(String json, List<PushedMessage> pushed);
   }
 
-  /** Returns an exchange that stays open on a link. */
-  public static Exchange withNotes(Request request, Notes notes) {
-    Exchange exchange = new Exchange(request, null);
-    exchange.notes = notes;
-    return exchange;
-  }
-
-  /** Returns null unless the call stays open. */
-  public Notes notes() {
-    return notes;
-  }
-
-  public Exchange(Request request, Function<byte[], CompletionStage<?>> events) {
+  private Exchange(
+      Request request, Object group, Function<byte[], CompletionStage<?>> events, Notes notes) {
     this.request = request;
+    this.group = group;
     this.events = events;
+    this.notes = notes;
+  }
+
+  /**
+   * @param group requests of one group take turns on a few HTTP connections, and delay no others
+   */
+  public static Exchange of(Request request, Object group) {
+    return new Exchange(request, group, null, null);
+  }
+
+  /**
+   * Returns the request of an event stream. Its response is complete when the stream has ended, or
+   * if it is no event stream.
+   *
+   * @param events receives the bytes of the stream, and must not block. No more are read until its
+   *     result is complete
+   */
+  public static Exchange withEvents(Request request, Function<byte[], CompletionStage<?>> events) {
+    return new Exchange(request, UNLIMITED, events, null);
+  }
+
+  /** Returns a call that stays open, which only a link can carry. */
+  public static Exchange withNotes(Request request, Notes notes) {
+    return new Exchange(request, UNLIMITED, null, notes);
   }
 
   /** Returns an exchange that has failed before anything was sent. */
   public static Exchange failed(Exception why) {
-    Exchange none = new Exchange(null, null);
+    Exchange none = of(null, UNLIMITED);
     none.response.completeExceptionally(why);
     return none;
   }
@@ -74,10 +92,56 @@ public final class Exchange {
     return request;
   }
 
-  public void begin(Carrier its, boolean wasIdle) {
+  /** Returns null unless the call stays open. */
+  public Notes notes() {
+    return notes;
+  }
+
+  public boolean mayTakeLong() {
+    return group == UNLIMITED;
+  }
+
+  /** Gives the request to a carrier. Returns false if it must not be sent any more. */
+  public synchronized boolean begin(Carrier its, boolean wasIdle) {
+    if (isWithdrawn || response.isDone()) {
+      return false;
+    }
     begun = System.nanoTime();
     isReused = wasIdle;
-    connection = Optional.of(its);
+    carrier = Optional.of(its);
+    return true;
+  }
+
+  /** Takes the request back from a link that has not carried it out. */
+  public synchronized void takeBack() {
+    carrier = Optional.empty();
+    link = null;
+  }
+
+  /** Cancels the request if it is still waiting for a connection, and returns whether it was. */
+  public boolean withdraw() {
+    synchronized (this) {
+      if (isSent()) {
+        return false;
+      }
+      isWithdrawn = true;
+    }
+    response.cancel(true);
+    return true;
+  }
+
+  public boolean isSent() {
+    return carrier.isPresent();
+  }
+
+  /** Returns the nanoseconds since the request was sent. */
+  public long age() {
+    return System.nanoTime() - begun;
+  }
+
+  /** Returns whether it was sent by HTTP, where no ping can show that the connection is alive. */
+  public boolean isOverHttp() {
+    return carrier.orElse(null) instanceof Connection;
   }
 
   /** Returns whether the request was sent on an idle connection, which may have died meanwhile. */
@@ -104,49 +168,45 @@ public final class Exchange {
     follow(id -> new Frame.Note(id, json));
   }
 
-  private void follow(IntFunction<Frame> frame) {
-    synchronized (unsaid) {
-      if (response.isDone()) {
-        return;
-      }
-      if (link == null) {
-        unsaid.add(frame);
-      } else {
-        link.accept(frame);
-      }
+  private synchronized void follow(IntFunction<Frame> frame) {
+    if (response.isDone()) {
+      return;
+    }
+    if (link == null) {
+      unsaid.add(frame);
+    } else {
+      link.accept(frame);
     }
   }
 
   /** Notes that a link has written the request, and takes the frames that follow it. */
-  public void written(Consumer<IntFunction<Frame>> to) {
-    synchronized (unsaid) {
-      link = to;
-      unsaid.forEach(to);
-      unsaid.clear();
-    }
+  public synchronized void written(Consumer<IntFunction<Frame>> to) {
+    link = to;
+    unsaid.forEach(to);
+    unsaid.clear();
   }
 
   /** Returns when anything last arrived on its link, or the present time if it has none. */
   public long lastHeard() {
-    return connection.map(Carrier::lastHeard).orElseGet(System::nanoTime);
+    return carrier.map(Carrier::lastHeard).orElseGet(System::nanoTime);
   }
 
   /** Returns whether its link gets no new calls. */
   public boolean isSuperseded() {
-    return connection.filter(Carrier::isSuperseded).isPresent();
+    return carrier.filter(Carrier::isSuperseded).isPresent();
   }
 
   /** Reports that the response came from the wrong server, so another connection may do better. */
   public void avoidPeer() {
-    connection.ifPresent(Carrier::avoidPeer);
+    carrier.ifPresent(Carrier::avoidPeer);
   }
 
   /**
-   * Reports that the connection is silent or broken. What has ended it, such as a firewall that
-   * forgot it or a machine that is gone, has probably ended others too. So the idle connections
-   * that have not responded since this request was sent are closed.
+   * Reports that the connection may be dead. A link checks that with a ping. With HTTP, the idle
+   * connections that have not responded since this request was sent are closed: whatever has ended
+   * this one, such as a firewall that forgot it, has probably ended them too.
    */
   public void distrust() {
-    connection.ifPresent(its -> its.distrust(begun));
+    carrier.ifPresent(its -> its.distrust(begun));
   }
 }

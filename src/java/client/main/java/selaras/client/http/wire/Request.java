@@ -15,7 +15,7 @@ import selaras.link.Frame;
  *
  * @param path the encoded path with its query, after the base path of the node
  * @param fields further header fields, whose values must not contain line breaks
- * @param template the path with <code>{}</code> for its name, if the request has a lane
+ * @param template the path with <code>{}</code> for its name, or empty if no link takes the request
  * @param credit see {@link Frame.Ask}
  */
 public record Request(
@@ -24,11 +24,28 @@ public record Request(
     Map<String, String> fields,
     Payload body,
     String template,
-    Lane lane,
     int credit) {
+  public static final int MAX_LINK_CHARS = 256 << 10;
+
+  private static final int KILOBYTE = 1_000;
+  private static final long NANOS_PER_KILOBYTE = 20_000_000;
+
   /** Creates a request that no link takes. */
   public Request(String method, String path, Map<String, String> fields, Payload body) {
-    this(method, path, fields, body, "", Lane.NONE, 0);
+    this(method, path, fields, body, "", 0);
+  }
+
+  /** Returns whether a link may take it. A large request would delay all others there. */
+  public boolean fitsLink() {
+    return !template.isEmpty() && body.length() + path.length() <= MAX_LINK_CHARS;
+  }
+
+  /**
+   * Returns how long the request may take to reach the node on a slow line. Its progress cannot be
+   * seen, since the buffers of the sockets take megabytes.
+   */
+  public long uploadNanos() {
+    return body.length() / KILOBYTE * NANOS_PER_KILOBYTE;
   }
 
   /** Returns the operation as {@link Frame.Welcome} names it. */

@@ -1,6 +1,6 @@
 /**
- * Internal: requests and responses, and HTTP/1.1 for those that no link carries. These are the
- * first calls to a node, rare and large ones, event streams, and all calls where there is no link.
+ * Internal: requests and responses, and HTTP/1.1 for those that no link carries. These are rare and
+ * large ones, event streams, and all calls where there is no link.
  *
  * <p>{@code ConnectionPool -> Connection -> ResponseReader}. An {@code Exchange} is a request with
  * its response, and its {@code Carrier} is a connection or a link.

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import selaras.client.http.socket.Dialer;
+import selaras.client.http.socket.Peer;
 import selaras.client.http.socket.PlainConduit;
 import selaras.client.http.socket.SocketWatch;
 import selaras.client.http.wire.Exchange;
-import selaras.client.http.wire.Lane;
 import selaras.client.http.wire.Payload;
 import selaras.client.http.wire.Request;
 import selaras.link.Frame;
@@ -47,9 +47,12 @@ final class NodeLinkTest {
     watch.start(Thread::new, now -> {});
     link =
         new NodeLink(
-            new Dialer.Route(new PlainConduit(channel), here, false), null, watch, closed -> {});
+            new Dialer.Route(new PlainConduit(channel), here, false),
+            null,
+            new Peer(null, true, null, watch, null),
+            closed -> {});
     link.open(
-        ofNode(
+        LinkNode.message(
             WebSockets.BINARY, FrameCodec.encode(new Frame.Welcome(List.of("POST /lock"), true))));
   }
 
@@ -92,7 +95,7 @@ final class NodeLinkTest {
 
   @Test
   void closeOfTheNode_isAnswered() throws IOException {
-    ByteBuffer close = ofNode(WebSockets.CLOSE, ByteBuffer.allocate(0));
+    ByteBuffer close = LinkNode.message(WebSockets.CLOSE, ByteBuffer.allocate(0));
     node.getOutputStream().write(close.array(), 0, close.limit());
 
     List<Integer> opcodes = new ArrayList<>();
@@ -103,15 +106,8 @@ final class NodeLinkTest {
 
   private Exchange sent() {
     Exchange exchange =
-        new Exchange(
-            new Request("POST", "/lock", Map.of(), Payload.NONE, "/lock", Lane.LOCKS, 0), null);
+        Exchange.of(new Request("POST", "/lock", Map.of(), Payload.NONE, "/lock", 0), "locks");
     assertThat(link.send(exchange)).isTrue();
     return exchange;
-  }
-
-  static ByteBuffer ofNode(int opcode, ByteBuffer payload) {
-    ByteBuffer message = ByteBuffer.allocate(WebSockets.MAX_HEAD_BYTES + payload.remaining());
-    WebSockets.putOfNode(message, opcode, payload);
-    return message.flip();
   }
 }

@@ -17,8 +17,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import selaras.link.Frame;
 
-/** A server on this machine that passes each request to a script, which writes any bytes. */
+/**
+ * A server on this machine that passes each request to a script, which writes any bytes. It refuses
+ * links, and does not count those connections.
+ */
 public final class ScriptedServer implements AutoCloseable {
   private static final Pattern LENGTH = Pattern.compile("Content-Length: (\\d+)");
   private static final int BACKLOG = 1_000;
@@ -102,19 +106,23 @@ public final class ScriptedServer implements AutoCloseable {
       while (true) {
         Socket socket = door.accept();
         sockets.add(socket);
-        int number = accepted.incrementAndGet();
-        Thread.ofVirtual().start(() -> serve(socket, number));
+        Thread.ofVirtual().start(() -> serve(socket));
       }
     } catch (IOException closed) {
       // the test has ended
     }
   }
 
-  private void serve(Socket socket, int number) {
+  private void serve(Socket socket) {
     try (socket) {
       InputStream in = new BufferedInputStream(socket.getInputStream());
-      while (true) {
-        Call call = new Call(number, head(in), socket, in);
+      String head = head(in);
+      if (head.startsWith("GET " + Frame.PATH + " ")) {
+        new Call(0, head, socket, in).respond(404, "");
+        throw new EOFException();
+      }
+      for (int number = accepted.incrementAndGet(); ; head = head(in)) {
+        Call call = new Call(number, head, socket, in);
         calls.add(call);
         script.run(call);
       }
