@@ -27,6 +27,11 @@ public final class CreditShares {
       this.weight = weight;
     }
 
+    /** Lets the queue begin so many of its own turns later. */
+    public void delay(double turns) {
+      pass += (long) (turns * STRIDE / weight);
+    }
+
     private long nextPass() {
       return Math.max(pass, level.pass);
     }

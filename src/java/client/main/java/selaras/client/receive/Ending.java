@@ -37,9 +37,11 @@ enum Ending {
       return cause instanceof NoAnswerException it && !it.mayHaveBeenApplied() ? REFUSED : BROKEN;
     } else if (reply.isSuccess()) {
       return CLEAN;
+    } else if (wasHeard) {
+      return BROKEN;
     } else if (LASTING_REFUSALS.contains(reply.status())) {
       return NOT_OFFERED;
     }
-    return wasHeard || (reply.status() >= 500 && !reply.isProblem("node-stops")) ? BROKEN : REFUSED;
+    return reply.status() >= 500 && !reply.isProblem("node-stops") ? BROKEN : REFUSED;
   }
 }

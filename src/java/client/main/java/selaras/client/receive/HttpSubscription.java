@@ -76,7 +76,9 @@ final class HttpSubscription {
       deadline = now + LONG_WAIT.toNanos();
     }
     Duration wait = Duration.ofNanos(deadline - now);
-    begin(calls.size() == MAX_CALLS - 1 ? shorter(wait, SHORT_WAIT) : wait);
+    boolean isBrief =
+        calls.size() == MAX_CALLS - 1 || waiting.stream().anyMatch(OutgoingGrant::skipsAQueue);
+    begin(isBrief ? shorter(wait, SHORT_WAIT) : wait);
   }
 
   private void awaitOthers() {

@@ -32,6 +32,8 @@ final class OutgoingGrant {
 
   boolean isAbandoned;
 
+  boolean wasRefused;
+
   /** When it was first sent in its present subscription, by the clock of the leases. */
   private long sent;
 
@@ -46,6 +48,11 @@ final class OutgoingGrant {
 
   Duration waitLeft() {
     return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
+  }
+
+  /** Returns whether it leaves out a queue, which may be able to take messages again soon. */
+  boolean skipsAQueue() {
+    return limits.asMap().values().stream().anyMatch(it -> it.getAsInt() == 0);
   }
 
   boolean isOverdueBy(Duration time) {

@@ -263,8 +263,8 @@ public final class SharedCredit extends CreditHolder {
         demand.answer().completeExceptionally(new NoAnswerException(response.description(), true));
       } else {
         await(demand.deliver(response), () -> {});
+        await(demand.whenTaken(), () -> {});
       }
-      await(demand.whenTaken(), () -> {});
     });
     endUnwanted(demands);
     advance();

@@ -143,9 +143,21 @@ public final class SharedSubscription {
     for (OutgoingGrant grant : unanswered) {
       switch (ending) {
         case BROKEN -> grant.holder.broke();
-        case REFUSED -> grant.holder.unserved(Duration.ZERO);
+        case REFUSED -> retryOnce(grant);
         default -> submit(grant);
       }
+    }
+  }
+
+  /**
+   * The next subscription goes to another node. If that fails too, a consume call finds out why.
+   */
+  private void retryOnce(OutgoingGrant grant) {
+    if (grant.wasRefused) {
+      grant.holder.unserved(Duration.ZERO);
+    } else {
+      grant.wasRefused = true;
+      submit(grant);
     }
   }
 

@@ -21,6 +21,7 @@ final class SoleCredit extends CreditHolder implements Seat {
   private JsonObject nextTerms;
   private CompletableFuture<?> lateReturn = CompletableFuture.completedFuture(null);
   private volatile boolean isRecovering;
+  private boolean hasBroken;
   private boolean hasLeft;
 
   SoleCredit(SharedSubscription subscription) {
@@ -80,9 +81,11 @@ final class SoleCredit extends CreditHolder implements Seat {
     if (response == null) {
       unserved(Duration.ZERO);
     } else if (response.status() >= Response.SERVER_ERROR) {
+      hasBroken = true;
       broke();
     } else {
       open = null;
+      hasBroken = false;
       lateReturn = current.deliver(response);
       lateReturn.thenRun(() -> subscription.steps.execute(this::advance));
     }
@@ -91,7 +94,8 @@ final class SoleCredit extends CreditHolder implements Seat {
   @Override
   void broke() {
     open = null;
-    isRecovering = true;
+    isRecovering = hasBroken; // a single break only takes a new subscription
+    hasBroken = true;
     current.broke();
     advance();
   }

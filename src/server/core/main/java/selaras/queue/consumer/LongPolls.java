@@ -179,7 +179,13 @@ public final class LongPolls implements AutoCloseable {
   /** Returns whether a call has left the queue empty, and nothing has been announced since. */
   public boolean isKnownEmpty(String name, Consume terms) {
     SharedPolls known = awaited.get(name);
-    return known != null && known.isKnownEmpty(terms);
+    return known != null && known.test(terms, WaitingLine::isKnownEmpty);
+  }
+
+  /** Returns whether more than a regular poll suggests that the queue has messages. */
+  public boolean hasNews(String name, Consume terms) {
+    SharedPolls known = awaited.get(name);
+    return known != null && known.test(terms, WaitingLine::hasNews);
   }
 
   /** Runs a task after a delay, unless this node stops first. */

@@ -13,6 +13,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import selaras.async.CallBatch;
 import selaras.async.Futures;
@@ -102,9 +103,9 @@ final class SharedPolls {
     return found;
   }
 
-  synchronized boolean isKnownEmpty(Consume command) {
+  synchronized boolean test(Consume command, Predicate<WaitingLine> condition) {
     WaitingLine line = lines.get(LineKey.of(command));
-    return line != null && line.isKnownEmpty();
+    return line != null && condition.test(line);
   }
 
   /**
@@ -198,10 +199,12 @@ final class SharedPolls {
       if (line != null) {
         line.expectMessage();
         begun = beginIfDue(line);
-        wakeIfDue(line);
       }
     }
     begun.ifPresent(poll -> startPoll(line, poll));
+    if (line != null) {
+      wakeInTurn(line, beginWake(line));
+    }
   }
 
   private synchronized Optional<SharedPoll> beginIfDue(WaitingLine line) {
@@ -210,24 +213,30 @@ final class SharedPolls {
 
   private void pollIfDue(WaitingLine line) {
     beginIfDue(line).ifPresent(poll -> CallBatch.later(() -> startPoll(line, poll), threads));
-    wakeIfDue(line);
-  }
-
-  private synchronized void wakeIfDue(WaitingLine line) {
-    if (!isStopped && returnsInFlight == 0) {
-      line.beginWake().ifPresent(it -> CallBatch.later(() -> wake(line, it), threads));
+    Optional<LongPoll> first = beginWake(line);
+    if (first.isPresent()) {
+      CallBatch.later(() -> CallBatch.include(() -> wakeInTurn(line, first)), threads);
     }
   }
 
-  /** In a batch, the next watcher is woken before the call of this one is executed. */
-  private void wake(WaitingLine line, LongPoll watcher) {
-    CallBatch.include(() -> {
-      watcher.end(new ConsumeOutcome.Delivered(List.of()));
-      synchronized (this) {
-        line.endWake();
-        pollIfDue(line);
-      }
-    });
+  private synchronized Optional<LongPoll> beginWake(WaitingLine line) {
+    return isStopped || returnsInFlight > 0 ? Optional.empty() : line.beginWake();
+  }
+
+  /** Wakes watchers until enough of them look. Their calls share this thread's batch. */
+  private void wakeInTurn(WaitingLine line, Optional<LongPoll> first) {
+    for (Optional<LongPoll> next = first; next.isPresent(); next = afterWake(line)) {
+      next.get().end(new ConsumeOutcome.Delivered(List.of()));
+    }
+  }
+
+  private synchronized Optional<LongPoll> afterWake(WaitingLine line) {
+    line.endWake();
+    Optional<LongPoll> next = beginWake(line);
+    if (next.isEmpty()) {
+      pollIfDue(line);
+    }
+    return next;
   }
 
   private void startPoll(WaitingLine line, SharedPoll poll) {

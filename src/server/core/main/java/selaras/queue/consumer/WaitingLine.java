@@ -44,6 +44,9 @@ final class WaitingLine {
 
   private int sparedPolls;
 
+  /** Whether nothing but a regular poll suggests that the queue has messages. */
+  private boolean isOnlyDoubted;
+
   /*
    * One shared poll at a time is in flight. It is due when a consumer waits and the queue is not known to be empty.
    * It fetches messages for the first consumer in the line, or for all consumers at the front of the line that
@@ -149,6 +152,7 @@ final class WaitingLine {
 
   /** Counts a notification which may name a new message. */
   void signal(String message) {
+    isOnlyDoubted = false;
     emptiness.signal(message);
   }
 
@@ -157,7 +161,9 @@ final class WaitingLine {
     boolean maySpare = line.stream().allMatch(it -> it.kind() == LongPoll.Kind.SPARING_WATCH);
     if (!maySpare || line.isEmpty() || ++sparedPolls >= SPARED_POLLS) {
       sparedPolls = 0;
+      boolean hadNews = hasNews();
       signal("");
+      isOnlyDoubted = !hadNews;
     }
   }
 
@@ -165,6 +171,10 @@ final class WaitingLine {
   void expectMessage() {
     expectsMessage = true;
     signal("");
+  }
+
+  boolean hasNews() {
+    return !emptiness.isEmpty() && !isOnlyDoubted;
   }
 
   boolean isKnownEmpty() {
@@ -212,6 +222,7 @@ final class WaitingLine {
    */
   void consumed(long signalsBefore, List<Delivery> found) {
     emptiness.consumed(signalsBefore, found);
+    isOnlyDoubted = false;
     if (!found.isEmpty() && found.getLast().isLast()) {
       justEmptiedUntil = nanos.getAsLong() + JUST_NANOS;
     }

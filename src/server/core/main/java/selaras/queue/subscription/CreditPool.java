@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
+import java.util.concurrent.ThreadLocalRandom;
 import selaras.async.CallBatch;
 import selaras.async.Futures;
 import selaras.credit.CreditShares;
@@ -29,13 +29,12 @@ import selaras.queue.subscription.GrantResult.Refused;
  * <p>Thread-safe: all state belongs to the steps.
  */
 final class CreditPool {
-  /** A client that waits less than this wants to know what the queue has right now. */
-  private static final Duration MIN_TRUSTING_WAIT = Duration.ofMillis(50);
+  private static final Duration BACKED_UP_PAUSE = Duration.ofMillis(20);
 
   private static final ConsumeOutcome NOTHING = new ConsumeOutcome.Delivered(List.of());
 
   private final LongPolls lines;
-  private final Consumer<GrantResult> results;
+  private final ResultReceiver results;
   private final SerialSteps steps = new SerialSteps();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private CreditShares shares = new CreditShares();
@@ -58,14 +57,21 @@ final class CreditPool {
     long roundBegan = arrived;
     Future<?> timeout;
 
-    /** Whether it ends as soon as no candidate is left, or after the present round. */
-    boolean isOverdue;
+    int looks;
 
+    /** Whether it ends after the present round. */
     boolean isCut;
 
     Open(CreditGrant grant) {
       this.grant = grant;
-      this.isOverdue = grant.waitAtMost().isZero();
+    }
+
+    Duration waitLeft() {
+      return grant.waitAtMost().minusNanos(System.nanoTime() - arrived);
+    }
+
+    boolean isOverdue() {
+      return !waitLeft().isPositive();
     }
   }
 
@@ -77,6 +83,9 @@ final class CreditPool {
 
     /** Whether it is consumed even if the queue is known to be empty. */
     boolean mustLook;
+
+    /** Whether only a regular poll has woken it, so that it is most likely empty. */
+    boolean isDoubtful;
 
     Member(CreditShares shares, PooledQueue queue) {
       super(shares, queue.priority(), queue.weight());
@@ -92,7 +101,7 @@ final class CreditPool {
     }
   }
 
-  CreditPool(LongPolls lines, Consumer<GrantResult> results) {
+  CreditPool(LongPolls lines, ResultReceiver results) {
     this.lines = lines;
     this.results = results;
   }
@@ -155,7 +164,7 @@ final class CreditPool {
 
   private void advance() {
     while (!isInRound && !closed.isDone()) {
-      if (open != null && (!open.responses.isEmpty() || (open.isCut && !isClosing))) {
+      if (open != null && hasResult(open)) {
         report(takeOpen());
       } else if (isClosing) {
         takeOpen();
@@ -167,6 +176,12 @@ final class CreditPool {
         return;
       }
     }
+  }
+
+  private boolean hasResult(Open its) {
+    return !its.responses.isEmpty()
+        || (its.isCut && !isClosing)
+        || (its.isOverdue() && its.looks >= members.size());
   }
 
   private Open takeOpen() {
@@ -182,7 +197,7 @@ final class CreditPool {
     open = next;
     next = null;
     open.grant.queues().ifPresent(this::replaceQueues);
-    if (open.grant.waitAtMost().compareTo(MIN_TRUSTING_WAIT) < 0) {
+    if (open.grant.waitAtMost().compareTo(results.minTrustingWait()) < 0) {
       members.forEach(member -> member.mustLook = true);
     }
   }
@@ -191,30 +206,45 @@ final class CreditPool {
     members.forEach(Member::unwatch);
     shares = new CreditShares();
     members = queues.stream().map(queue -> new Member(shares, queue)).toList();
+    if (latestNumber > 1) {
+      // Over HTTP, each grant gets a new pool. These delays let each queue be first by its weight.
+      members.forEach(member -> member.delay(ThreadLocalRandom.current().nextExponential()));
+    }
   }
 
   /** Begins a round, or cuts the open grant. Returns false if the grant has to wait instead. */
   private boolean spend() {
     Open its = open;
+    if (results.isBackedUp()) {
+      wakeAfter(BACKED_UP_PAUSE);
+      return false;
+    }
     List<Member> candidates = new ArrayList<>();
     for (Member member : members) {
       if ((member.watch == null || member.mustLook) && isCandidate(member)) {
         candidates.add(member);
       }
     }
+    if (its.looks > 0 && candidates.stream().anyMatch(it -> !it.isDoubtful)) {
+      candidates.removeIf(it -> it.isDoubtful); // they get one round of each grant
+    }
     if (!candidates.isEmpty()) {
       beginRound(
           shares.divide(its.grant.max(), candidates, it -> its.grant.limitOf(it.queue.name())));
-    } else if (its.isOverdue) {
+    } else if (its.isOverdue()) {
       its.isCut = true;
     } else if (its.responses.isEmpty()) {
-      if (its.timeout == null) {
-        Duration left = its.grant.waitAtMost().minusNanos(System.nanoTime() - its.arrived);
-        its.timeout = lines.after(left, () -> step(() -> its.isOverdue = true));
-      }
+      wakeAfter(its.waitLeft());
       return false;
     }
     return true;
+  }
+
+  private void wakeAfter(Duration time) {
+    if (open.timeout != null) {
+      open.timeout.cancel(false);
+    }
+    open.timeout = lines.after(time, () -> step(() -> {}));
   }
 
   /** Watches the queue instead if it is known to be empty. */
@@ -228,6 +258,9 @@ final class CreditPool {
         && lines.isKnownEmpty(member.queue.name(), terms.get())) {
       watch(member, terms.get());
       return false;
+    }
+    if (member.isDoubtful && terms.isPresent()) {
+      member.isDoubtful = !lines.hasNews(member.queue.name(), terms.get());
     }
     return terms.isPresent();
   }
@@ -250,6 +283,7 @@ final class CreditPool {
         step(() -> {
           if (turn.equals(member.watch)) {
             member.watch = null;
+            member.isDoubtful = !lines.hasNews(queue, terms);
             if (open != null && outcome != null && !outcome.equals(NOTHING)) {
               open.responses.add(new Consumed(queue, terms, outcome));
             }
@@ -277,6 +311,8 @@ final class CreditPool {
     String queue = member.queue.name();
     Consume command = terms.inPoll(its.grant.pollId()).atMost(its.grant.max());
     member.unwatch();
+    member.isDoubtful = false;
+    its.looks++;
     return lines
         .look(queue, command.atMost(max))
         .handle((found, failure) ->

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
 import selaras.queue.consumer.LongPolls;
 
 /** The pools of one client on this node. Thread-safe. */
@@ -25,7 +24,7 @@ public final class CreditSubscription {
   private static final Duration MAX_AGE = Duration.ofSeconds(50);
 
   private final LongPolls lines;
-  private final Consumer<GrantResult> results;
+  private final ResultReceiver results;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Map<Integer, Sized> pools = new HashMap<>();
   private final long opened = System.nanoTime();
@@ -40,7 +39,7 @@ public final class CreditSubscription {
 
   private record Sized(CreditPool pool, int queues) {}
 
-  CreditSubscription(LongPolls lines, Consumer<GrantResult> results) {
+  CreditSubscription(LongPolls lines, ResultReceiver results) {
     this.lines = lines;
     this.results = results;
   }

@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import selaras.access.Owner;
 import selaras.queue.consumer.LongPolls;
 
@@ -25,9 +24,8 @@ public final class OpenSubscriptions implements AutoCloseable {
    * Opens a subscription, which has already ended if this node is stopping.
    *
    * @param id the name by which its owner can {@link #find} it
-   * @param results must not block
    */
-  public CreditSubscription open(Owner owner, Optional<String> id, Consumer<GrantResult> results) {
+  public CreditSubscription open(Owner owner, Optional<String> id, ResultReceiver results) {
     CreditSubscription opened = new CreditSubscription(lines, results);
     Optional<Name> name = id.map(it -> new Name(owner, it));
     all.add(opened);

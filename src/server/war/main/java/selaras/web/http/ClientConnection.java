@@ -79,6 +79,9 @@ public interface ClientConnection {
 
     /** Sends messages and the note that describes them. Does not block. */
     void send(List<PushedMessage> messages, String json);
+
+    /** Returns whether this link, or all links together, have too much that is not written. */
+    boolean isBackedUp();
   }
 
   /** The part of the server that has the connections. */

@@ -63,6 +63,11 @@ final class CallNotes implements ClientConnection.Notes {
   }
 
   @Override
+  public boolean isBackedUp() {
+    return outbox.isFull() || outbox.areAllFull();
+  }
+
+  @Override
   public void send(List<PushedMessage> messages, String json) {
     unwritten.incrementAndGet();
     outbox.add(messages, new Frame.Note(id, json), unwritten::decrementAndGet);

@@ -96,10 +96,9 @@ public class OpenLinks {
     Owner owner = call.owner();
     places
         .take(owner)
-        .ifPresent(
-            reached -> {
-              throw Problem.tooMany(reached);
-            });
+        .ifPresent(reached -> {
+          throw Problem.tooMany(reached);
+        });
     CompletableFuture<WebConnection> upgraded = new CompletableFuture<>();
     var handshake = LinkRequest.Handshake.of(call.request());
     ClientConnection client = call.connection();
@@ -145,11 +144,6 @@ public class OpenLinks {
           System.Logger.Level.DEBUG, "a link has no selector, and uses the server's streams", e);
     }
     return new StreamSocket(connection.getInputStream(), connection.getOutputStream());
-  }
-
-  /** Returns whether so much is not written that no link takes further calls. */
-  boolean areFull() {
-    return unwrittenChars.get() >= OutgoingFrames.MAX_CHARS_OF_ALL;
   }
 
   boolean mayLogRefusal() {

@@ -153,6 +153,10 @@ final class OutgoingFrames {
     return chars >= MAX_CHARS;
   }
 
+  boolean areAllFull() {
+    return charsOfAllLinks.get() >= MAX_CHARS_OF_ALL;
+  }
+
   private void writeSoon() {
     try {
       if (beginWriting()) {

@@ -274,7 +274,7 @@ final class ServedLink {
                 atEnd.run();
               });
         };
-    if ((!open.isOpen() || outbox.isFull() || links.areFull())
+    if ((!open.isOpen() || outbox.isFull() || outbox.areAllFull())
         && server.kindOf(call) != FastPath.Kind.ALWAYS_EXECUTE) {
       replies.send(Frame.Reply.declined(ask.id()), () -> {});
       return;

@@ -7,6 +7,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -20,6 +21,7 @@ import selaras.queue.subscription.CreditGrant;
 import selaras.queue.subscription.CreditSubscription;
 import selaras.queue.subscription.GrantResult;
 import selaras.queue.subscription.OpenSubscriptions;
+import selaras.queue.subscription.ResultReceiver;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.ChecksRights;
@@ -62,16 +64,9 @@ public class ReceiveResource {
     if (credit.isEmpty()) {
       throw Problem.badMember("credit", "is required, unless the call comes over a link");
     }
-    Queue<GrantResult> results = new ConcurrentLinkedQueue<>();
-    CompletableFuture<Void> hasResult = new CompletableFuture<>();
-    CreditSubscription subscription =
-        subscriptions.open(
-            call.owner(),
-            Optional.empty(),
-            result -> {
-              results.add(result);
-              hasResult.complete(null);
-            });
+    Collected collected = new Collected();
+    Queue<GrantResult> results = collected.results;
+    CreditSubscription subscription = subscriptions.open(call.owner(), Optional.empty(), collected);
     CompletableFuture<List<GrantResult>> outcome = new CompletableFuture<>();
     CompletableFuture<List<GrantResult>> allowed = call.waitFor(outcome);
     outcome.whenComplete((any, failure) -> subscription.close());
@@ -90,7 +85,7 @@ public class ReceiveResource {
         });
     CallBatch.include(() -> {
       orFail(outcome, () -> credit.forEach(it -> GrantRequests.spend(it, subscription)));
-      hasResult.thenRun(subscription::close);
+      collected.hasResult.thenRun(subscription::close);
     });
     return largeResponses
         .ofMessages(allowed, all -> all.stream().mapToLong(GrantResult::chars).sum())
@@ -102,20 +97,7 @@ public class ReceiveResource {
     GrantAnswers answers = new GrantAnswers(heartbeats, call.attachments().isPresent());
     CompletableFuture<JsonAnswer> outcome = new CompletableFuture<>();
     CreditSubscription subscription =
-        subscriptions.open(
-            call.owner(),
-            id,
-            result -> {
-              if (outcome.isDone()) {
-                subscriptions.returnToQueues(result);
-              } else {
-                notes.send(
-                    call.attachments()
-                        .map(it -> it.readable(GrantAnswers.pushed(result)))
-                        .orElse(List.of()),
-                    answers.of(List.of(result)).text());
-              }
-            });
+        subscriptions.open(call.owner(), id, new Noted(call, notes, answers, outcome));
     CompletableFuture<JsonAnswer> allowed = call.waitFor(outcome);
     outcome.whenComplete((any, failure) -> subscription.close());
     subscription.ended().thenRun(() -> outcome.complete(answers.of(List.of())));
@@ -139,6 +121,54 @@ public class ReceiveResource {
       subscription.end(GrantRequests.pool(end), GrantRequests.number(end));
     }
     note.optionalIds("drop", CreditSubscription.MAX_QUEUES).forEach(subscription::drop);
+  }
+
+  /** The results of an HTTP call. */
+  private static final class Collected implements ResultReceiver {
+    final Queue<GrantResult> results = new ConcurrentLinkedQueue<>();
+    final CompletableFuture<Void> hasResult = new CompletableFuture<>();
+
+    @Override
+    public void accept(GrantResult result) {
+      results.add(result);
+      hasResult.complete(null);
+    }
+
+    /** Each call repeats all grants with a short wait, and must not look at every queue. */
+    @Override
+    public Duration minTrustingWait() {
+      return Duration.ofMillis(50);
+    }
+  }
+
+  /** Sends results as notes, for as long as the call is open. */
+  private final class Noted implements ResultReceiver {
+    private final Call call;
+    private final Notes notes;
+    private final GrantAnswers answers;
+    private final CompletableFuture<?> outcome;
+
+    Noted(Call call, Notes notes, GrantAnswers answers, CompletableFuture<?> outcome) {
+      this.call = call;
+      this.notes = notes;
+      this.answers = answers;
+      this.outcome = outcome;
+    }
+
+    @Override
+    public void accept(GrantResult result) {
+      if (outcome.isDone()) {
+        subscriptions.returnToQueues(result);
+      } else {
+        var pushed = call.attachments().map(it -> it.readable(GrantAnswers.pushed(result)));
+        notes.send(pushed.orElse(List.of()), answers.of(List.of(result)).text());
+      }
+    }
+
+    @Override
+    public boolean isBackedUp() {
+      return notes.isBackedUp();
+    }
   }
 
   private static void orFail(CompletableFuture<?> outcome, Runnable work) {

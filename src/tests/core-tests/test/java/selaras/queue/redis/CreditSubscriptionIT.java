@@ -31,6 +31,7 @@ import selaras.queue.subscription.CreditSubscription;
 import selaras.queue.subscription.GrantResult;
 import selaras.queue.subscription.OpenSubscriptions;
 import selaras.queue.subscription.PooledQueue;
+import selaras.queue.subscription.ResultReceiver;
 import selaras.testing.Eventually;
 import selaras.testing.neighbour.RealRedis;
 
@@ -43,10 +44,11 @@ class CreditSubscriptionIT {
   private final OpenSubscriptions subscriptions = new OpenSubscriptions(node.longPolls);
   private final String prefix = UUID.randomUUID() + "-";
 
-  private final class Client {
+  private final class Client implements ResultReceiver {
     final BlockingQueue<GrantResult> results = new LinkedBlockingQueue<>();
     final CreditSubscription subscription =
-        subscriptions.open(Owner.NOBODY, Optional.empty(), results::add);
+        subscriptions.open(Owner.NOBODY, Optional.empty(), this);
+    volatile boolean isBackedUp;
     Optional<List<PooledQueue>> queues;
     CreditGrant latest;
 
@@ -60,6 +62,16 @@ class CreditSubscriptionIT {
       queues = Optional.empty();
       subscription.grant(latest);
       return this;
+    }
+
+    @Override
+    public void accept(GrantResult result) {
+      results.add(result);
+    }
+
+    @Override
+    public boolean isBackedUp() {
+      return isBackedUp;
     }
 
     Client grant(int max) {
@@ -213,6 +225,34 @@ class CreditSubscriptionIT {
       bodies.addAll(client.bodies());
     }
     assertThat(bodies).hasSize(20).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void clientThatReadsSlowly_getsNothingUntilItHasCaughtUp() throws Exception {
+    send("a", 1, "1");
+    Client slow = new Client(queue("a"));
+    slow.isBackedUp = true;
+    slow.grant(1);
+    assertThat(new Client(queue("a")).grant(1).bodies()).containsExactly("1");
+
+    send("a", 1, "2");
+    slow.isBackedUp = false;
+    assertThat(slow.bodies()).containsExactly("2");
+  }
+
+  @Test
+  void poolThatIsNewForEachGrant_asOverHttp_starvesNoQueue() throws Exception {
+    send("a", 40, "1");
+    send("b", 40, "2");
+    List<String> bodies = new ArrayList<>();
+    for (int number = 2; number < 42; number++) {
+      Client once = new Client(queue("a"), queue("b"));
+      once.subscription.grant(
+          new CreditGrant(1, number, "p" + number, 1, LONG, Map.of(), once.queues));
+      bodies.addAll(once.bodies());
+      once.subscription.close();
+    }
+    assertThat(bodies).contains("1", "2");
   }
 
   @Test
