@@ -45,12 +45,7 @@ final class OutboxTable {
   private static final String FIRST_PAGE = "order by refused, destination, id limit " + PAGE;
 
   private static final String WITH_EARLIER_ROWS =
-      """
-      select ordering_key, (select e.id from selaras_outbox e where e.%s
-        and e.ordering_key = o.ordering_key and e.destination = o.destination
-        order by e.id limit 1) < id
-      from selaras_outbox o where ordering_key is not null and id in %s
-      """;
+      "select ordering_key, (%s limit 1) < id from selaras_outbox o where id in %s";
 
   private static final String OUTLINES =
       """
@@ -122,17 +117,20 @@ final class OutboxTable {
 
   /** Returns the oldest sendable rows of a key. */
   List<OutboxRow> sendableOfKey(String destination, String key, int max) throws SQLException {
-    return select(
-        sql.dialect().isKeyOpen() + " and ordering_key = ? and destination = ?",
-        "order by id limit " + max,
-        key,
-        destination);
+    SqlDialect dialect = sql.dialect();
+    List<Long> ids =
+        sql.query(
+            dialect.byIndex(dialect.idsOfKey("?", "?") + "limit " + max),
+            row -> row.getLong(1),
+            key,
+            destination);
+    return ids.isEmpty() ? List.of() : sendableWithIds(ids);
   }
 
   /** Returns those of the rows that wait for no refused row. They may have to wait for others. */
   List<OutboxRow> sendableWithIds(List<Long> ids) throws SQLException {
     SqlList list = new SqlList(ids);
-    return select("refused is not true and id in " + list.sql(), "", list.after());
+    return select("refused is not true and id in " + list.sql(), "order by id", list.after());
   }
 
   /** Returns the keys of those rows that are not the first of their key. */
@@ -142,7 +140,9 @@ final class OutboxTable {
     Set<String> keys =
         new HashSet<>(
             sql.query(
-                dialect.byIndex(WITH_EARLIER_ROWS.formatted(dialect.isKeyOpen(), list.sql())),
+                dialect.byIndex(
+                    WITH_EARLIER_ROWS.formatted(
+                        dialect.idsOfKey("o.ordering_key", "o.destination"), list.sql())),
                 row -> row.getBoolean(2) ? row.getString(1) : null,
                 list.after()));
     keys.remove(null);

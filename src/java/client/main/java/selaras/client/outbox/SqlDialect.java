@@ -80,9 +80,26 @@ enum SqlDialect {
     return this != POSTGRESQL ? query : hint + query.replace("; ", "; " + hint) + "; commit";
   }
 
-  /** Returns the condition for rows that are not refused, as the index on the keys needs it. */
-  String isKeyOpen() {
-    return this == POSTGRESQL ? "refused is not true" : "refused = false";
+  /**
+   * Returns a query for the IDs of a key's rows, in order. After a bulk of one key, planners expect
+   * that key everywhere and would walk the primary key, so this leaves them only the key's index.
+   * PostgreSQL needs a range for that, since it ignores the order of a column with one value.
+   *
+   * @param key an SQL expression, which can refer to the outer table {@code o}
+   */
+  String idsOfKey(String key, String destination) {
+    String query =
+        this == POSTGRESQL
+            ? """
+              select e.id from selaras_outbox e, lateral (select %s as name) k
+              where e.ordering_key between k.name and k.name and e.destination = %s
+                and e.refused is not true order by e.ordering_key, e.id
+              """
+            : """
+              select e.id from selaras_outbox e use index (selaras_outbox_held)
+              where e.ordering_key = %s and e.destination = %s and e.refused = false order by e.id
+              """;
+    return query.formatted(key, destination);
   }
 
   /**
