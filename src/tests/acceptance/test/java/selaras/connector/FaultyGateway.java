@@ -45,7 +45,8 @@ final class FaultyGateway implements AutoCloseable {
       String path = exchange.getRequestURI().toString();
       String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
       Answer answer = node.send(exchange.getRequestMethod(), 1, path, "application/json", body);
-      if (path.startsWith("/queue/consume/") && answer.json().containsKey("receipt")) {
+      boolean isConsuming = path.startsWith("/queue/consume/") || path.equals("/receive");
+      if (isConsuming && answer.text().contains("\"receipt\"")) {
         if (responses.incrementAndGet() <= loses) {
           exchange.sendResponseHeaders(504, -1);
           return;

@@ -20,6 +20,7 @@ public final class Gateway implements AutoCloseable {
   private final boolean passesLinks;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private final AtomicLong linkBytes = new AtomicLong();
+  private final AtomicLong mostConnections = new AtomicLong();
 
   public Gateway(int nodePort, boolean passesLinks) {
     this.nodePort = nodePort;
@@ -45,11 +46,17 @@ public final class Gateway implements AutoCloseable {
     return linkBytes.get();
   }
 
+  /** Returns the most connections that were open at the same time. */
+  long mostConnections() {
+    return mostConnections.get();
+  }
+
   private void accept() {
     try {
       while (true) {
         Socket client = listening.accept();
         sockets.add(client);
+        mostConnections.accumulateAndGet(sockets.size(), Math::max);
         Thread.startVirtualThread(() -> serve(client));
       }
     } catch (IOException closed) {

@@ -147,7 +147,9 @@ class FramesTest {
               List.of(content(random)),
               500,
               random.nextBoolean());
-      case 2 -> id % 2 == 0 ? new Frame.Cancel(id) : new Frame.EndWait(id);
+      case 2 ->
+          List.of(new Frame.Cancel(id), new Frame.EndWait(id), new Frame.Note(id, text(random)))
+              .get(Math.floorMod(id, 3));
       case 3 -> new Frame.Reply(id, 429, "1", random.nextBoolean(), text(random));
       default ->
           new Frame.Push(

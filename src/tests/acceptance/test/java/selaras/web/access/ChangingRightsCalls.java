@@ -59,9 +59,8 @@ abstract class ChangingRightsCalls {
     String form = "Action=ReceiveMessage&QueueUrl=wait-sqs&WaitTimeSeconds=14";
     var refused =
         List.of(
-            begun(
-                () ->
-                    wanda.post(1, "/queue/produce/wait-full", "{\"message\":2,\"wait_ms\":14000}")),
+            begun(() ->
+                wanda.post(1, "/queue/produce/wait-full", "{\"message\":2,\"wait_ms\":14000}")),
             begun(() -> wanda.get(1, "/queue/consume/wait-poll?wait_ms=14000")),
             begun(() -> wanda.send("POST", 1, "/", "application/x-www-form-urlencoded", form)),
             begun(() -> wanda.post(1, "/lock", lock("wait-lock", ",\"wait_ms\":14000"))));
@@ -144,6 +143,22 @@ abstract class ChangingRightsCalls {
         .doesNotContain(kept);
     assertThat(operator.get(1, "/topic/feed-1").ok().text())
         .doesNotContain(lost, named.string("queue"));
+  }
+
+  @Test
+  void pool_getsNothingFromAQueueThatIsTakenAway_andStillServesTheOthers() {
+    Api paula = node.limit("paula", "consume queues pooled-*");
+    String queues = "[{\"queue\":\"pooled-lost\",\"priority\":1},{\"queue\":\"pooled-kept\"}]";
+    String grant =
+        "{\"credit\":[{\"pool\":1,\"number\":1,\"poll_id\":\"p\",\"max\":2,\"queues\":%s}]}";
+    operator.post(1, "/queue/produce/pooled-lost", "{\"message\":\"secret\"}").ok();
+    operator.post(1, "/queue/produce/pooled-kept", "{\"message\":\"open\"}").ok();
+
+    node.limit("paula", "consume queue pooled-kept");
+
+    assertThat(paula.post(1, "/receive", grant.formatted(queues)).ok().text())
+        .contains("paula may not consume from the queue pooled-lost", "\"open\"")
+        .doesNotContain("secret");
   }
 
   @Test
