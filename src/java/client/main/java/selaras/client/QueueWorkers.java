@@ -198,10 +198,11 @@ final class QueueWorkers {
     worker
         .loop()
         .allSettled()
-        .thenRun(() -> {
-          workers.remove(worker);
-          messaging.handlers().remove(worker.running());
-        });
+        .thenRun(
+            () -> {
+              workers.remove(worker);
+              messaging.handlers().remove(worker.running());
+            });
   }
 
   /**

@@ -175,10 +175,11 @@ public class Node implements ServletContextListener {
     parts.temporaries.start(parts.settings.sweepInterval, parts.queueTimer);
     parts.forwarders.start(parts.settings.sweepInterval);
     parts.queueNotifications.onPublished(parts.forwarders::wake);
-    parts.queueNotifications.onGrown(partition -> {
-      parts.store.refreshUsage();
-      parts.pages.pager.noteGrowth(partition);
-    });
+    parts.queueNotifications.onGrown(
+        partition -> {
+          parts.store.refreshUsage();
+          parts.pages.pager.noteGrowth(partition);
+        });
     parts.jobParts.start(parts.settings.sweepInterval);
     parts.queueNotifications.start(parts.longPolls);
     parts.longPolls.start();

@@ -187,13 +187,14 @@ public final class ConsumeLoop {
     }
     boolean wasAnswered = sent.answer().isDone();
     sent.answer()
-        .whenComplete((answer, failure) -> {
-          if (!wasAnswered && failure == null && isQuickToHandOver(answer)) {
-            endPoll(answer, null);
-          } else {
-            source.executor().execute(() -> endPoll(answer, failure));
-          }
-        });
+        .whenComplete(
+            (answer, failure) -> {
+              if (!wasAnswered && failure == null && isQuickToHandOver(answer)) {
+                endPoll(answer, null);
+              } else {
+                source.executor().execute(() -> endPoll(answer, failure));
+              }
+            });
   }
 
   /** Returns whether its polls are grants of a subscription, which may wait for much longer. */
@@ -232,11 +233,12 @@ public final class ConsumeLoop {
     Poll ended = poll;
     ended
         .withdrawIfNeeded()
-        .thenRun(() -> {
-          pollEnded.complete(null);
-          stepAfter(pause);
-          ended.taken();
-        });
+        .thenRun(
+            () -> {
+              pollEnded.complete(null);
+              stepAfter(pause);
+              ended.taken();
+            });
   }
 
   /** Takes the outcome of a poll, and returns the pause before the next one. */
@@ -346,11 +348,12 @@ public final class ConsumeLoop {
       hasCheckedQueue = true;
       source
           .isUnknown()
-          .thenAccept(isUnknown -> {
-            if (isUnknown) {
-              log(Level.INFO, "the queue does not exist yet; waiting for its first message");
-            }
-          });
+          .thenAccept(
+              isUnknown -> {
+                if (isUnknown) {
+                  log(Level.INFO, "the queue does not exist yet; waiting for its first message");
+                }
+              });
     }
   }
 

@@ -43,10 +43,11 @@ final class OpenHandovers {
     open.add(handover);
     message
         .settled()
-        .thenRun(() -> {
-          open.remove(handover);
-          onSettled.run();
-        });
+        .thenRun(
+            () -> {
+              open.remove(handover);
+              onSettled.run();
+            });
     scheduleCheck();
     return handover;
   }

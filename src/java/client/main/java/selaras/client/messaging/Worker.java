@@ -100,10 +100,11 @@ public final class Worker implements Recipient {
 
   @Override
   public void start(Handover handover) {
-    threads.run(() -> {
-      previous.join(); // ends with that message's lease at the latest
-      handover.run(this::handle);
-    });
+    threads.run(
+        () -> {
+          previous.join(); // ends with that message's lease at the latest
+          handover.run(this::handle);
+        });
   }
 
   private void handle(MessageLease message) {

@@ -42,9 +42,10 @@ public final class CreditRide implements AutoCloseable {
 
   @Override
   public void close() {
-    holder.subscription.steps.execute(() -> {
-      holder.subscription.rides.remove(holder, this);
-      take().ifPresent(it -> it.sendAsNote().run());
-    });
+    holder.subscription.steps.execute(
+        () -> {
+          holder.subscription.rides.remove(holder, this);
+          take().ifPresent(it -> it.sendAsNote().run());
+        });
   }
 }

@@ -102,13 +102,14 @@ public final class Demand {
     }
     try {
       CompletableFuture<Answer> call = origin.poll(pollId, atMost, wait);
-      call.whenComplete((response, failure) -> {
-        if (failure == null) {
-          answer.complete(response);
-        } else {
-          answer.completeExceptionally(failure);
-        }
-      });
+      call.whenComplete(
+          (response, failure) -> {
+            if (failure == null) {
+              answer.complete(response);
+            } else {
+              answer.completeExceptionally(failure);
+            }
+          });
       answer.whenComplete((response, failure) -> call.cancel(true));
       endOfWait.thenRun(() -> origin.endWait(call));
     } catch (RuntimeException | Error e) {

@@ -134,15 +134,16 @@ public final class SharedCredit extends CreditHolder {
 
     @Override
     public void leave() {
-      subscription.steps.execute(() -> {
-        hasLeft = true;
-        members.remove(this);
-        queues = null;
-        if (open != null) {
-          subscription.end(open);
-        }
-        advance();
-      });
+      subscription.steps.execute(
+          () -> {
+            hasLeft = true;
+            members.remove(this);
+            queues = null;
+            if (open != null) {
+              subscription.end(open);
+            }
+            advance();
+          });
     }
   }
 
@@ -235,12 +236,14 @@ public final class SharedCredit extends CreditHolder {
   /** Holds back the next grant until a future has completed. */
   private void await(CompletableFuture<?> end, Runnable then) {
     untaken++;
-    end.thenRun(() ->
-        subscription.steps.execute(() -> {
-          untaken--;
-          then.run();
-          advance();
-        }));
+    end.thenRun(
+        () ->
+            subscription.steps.execute(
+                () -> {
+                  untaken--;
+                  then.run();
+                  advance();
+                }));
   }
 
   private Map<String, Demand> endGrant() {
@@ -253,19 +256,22 @@ public final class SharedCredit extends CreditHolder {
   @Override
   void answered(Map<String, Answer> responses) {
     Map<String, Demand> demands = endGrant();
-    responses.forEach((queue, response) -> {
-      Demand demand = demands.get(queue);
-      if (demand == null) {
-        return; // it had no credit, so this can only be a refusal
-      }
-      if (response.status() >= Response.SERVER_ERROR) {
-        subscription.nodeFailed(response.description());
-        demand.answer().completeExceptionally(new NoAnswerException(response.description(), true));
-      } else {
-        await(demand.deliver(response), () -> {});
-        await(demand.whenTaken(), () -> {});
-      }
-    });
+    responses.forEach(
+        (queue, response) -> {
+          Demand demand = demands.get(queue);
+          if (demand == null) {
+            return; // it had no credit, so this can only be a refusal
+          }
+          if (response.status() >= Response.SERVER_ERROR) {
+            subscription.nodeFailed(response.description());
+            demand
+                .answer()
+                .completeExceptionally(new NoAnswerException(response.description(), true));
+          } else {
+            await(demand.deliver(response), () -> {});
+            await(demand.whenTaken(), () -> {});
+          }
+        });
     endUnwanted(demands);
     advance();
   }

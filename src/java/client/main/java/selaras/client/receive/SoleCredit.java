@@ -31,11 +31,12 @@ final class SoleCredit extends CreditHolder implements Seat {
   @Override
   public void ask(Demand demand) {
     JsonObject terms = demand.origin.terms();
-    subscription.steps.execute(() -> {
-      next = demand;
-      nextTerms = terms;
-      advance();
-    });
+    subscription.steps.execute(
+        () -> {
+          next = demand;
+          nextTerms = terms;
+          advance();
+        });
   }
 
   private void advance() {
@@ -68,10 +69,11 @@ final class SoleCredit extends CreditHolder implements Seat {
       demand.endOfWait.thenRun(() -> subscription.steps.execute(() -> subscription.end(grant)));
       demand
           .answer()
-          .exceptionally(cancelled -> {
-            subscription.steps.execute(() -> subscription.abandon(grant));
-            return null;
-          });
+          .exceptionally(
+              cancelled -> {
+                subscription.steps.execute(() -> subscription.abandon(grant));
+                return null;
+              });
     }
   }
 
@@ -118,9 +120,10 @@ final class SoleCredit extends CreditHolder implements Seat {
 
   @Override
   public void leave() {
-    subscription.steps.execute(() -> {
-      hasLeft = true;
-      advance();
-    });
+    subscription.steps.execute(
+        () -> {
+          hasLeft = true;
+          advance();
+        });
   }
 }

@@ -131,18 +131,20 @@ public final class LongPolls implements AutoCloseable {
     (known == null
             ? consumeOrEmpty(name, waiter.command())
             : known.consumeFirst(waiter.command(), mayTrustLine))
-        .thenAccept(found -> {
-          if (found.isEmpty()) {
-            // without the lock, since this may send the response
-            join(name, waiter, wait, endOfWait).ifPresent(waiter::end);
-          } else {
-            deliver(name, waiter, found);
-          }
-        })
-        .exceptionally(failure -> {
-          waiter.fail(Futures.causeOf(failure));
-          return null;
-        });
+        .thenAccept(
+            found -> {
+              if (found.isEmpty()) {
+                // without the lock, since this may send the response
+                join(name, waiter, wait, endOfWait).ifPresent(waiter::end);
+              } else {
+                deliver(name, waiter, found);
+              }
+            })
+        .exceptionally(
+            failure -> {
+              waiter.fail(Futures.causeOf(failure));
+              return null;
+            });
     return waiter.outcome();
   }
 
@@ -289,10 +291,11 @@ public final class LongPolls implements AutoCloseable {
   private CompletableFuture<List<Delivery>> consumeOrEmpty(String name, Consume command) {
     return queue
         .consume(name, command)
-        .exceptionallyCompose(failure ->
-            Futures.causeOf(failure) instanceof QueueBusyException
-                ? CompletableFuture.completedFuture(List.of())
-                : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(
+            failure ->
+                Futures.causeOf(failure) instanceof QueueBusyException
+                    ? CompletableFuture.completedFuture(List.of())
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private void deliver(String name, LongPoll waiter, List<Delivery> deliveries) {
@@ -322,12 +325,13 @@ public final class LongPolls implements AutoCloseable {
   /** Tries once to settle a message. The result is whether the queue has responded. */
   public CompletableFuture<Boolean> trySettle(String name, LeaseCommand command) {
     return Futures.begun(() -> queue.settle(name, command))
-        .handle((outcome, failure) -> {
-          if (failure != null) {
-            LOG.log(Level.DEBUG, "a message was not settled; its lease will end", failure);
-          }
-          return failure == null;
-        });
+        .handle(
+            (outcome, failure) -> {
+              if (failure != null) {
+                LOG.log(Level.DEBUG, "a message was not settled; its lease will end", failure);
+              }
+              return failure == null;
+            });
   }
 
   /** Refuses new waits, and ends the present ones once the polls in flight have delivered. */

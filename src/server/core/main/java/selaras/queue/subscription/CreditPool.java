@@ -108,21 +108,24 @@ final class CreditPool {
 
   /** The batch keeps a round trip out of the step, which would block all others. */
   private void step(Runnable change) {
-    CallBatch.include(() ->
-        steps.execute(() -> {
-          change.run();
-          advance();
-        }));
+    CallBatch.include(
+        () ->
+            steps.execute(
+                () -> {
+                  change.run();
+                  advance();
+                }));
   }
 
   void grant(CreditGrant grant) {
     Open arrived = new Open(grant);
-    step(() -> {
-      if (grant.number() > latestNumber && !isClosing) {
-        latestNumber = grant.number();
-        replaceNext(arrived);
-      }
-    });
+    step(
+        () -> {
+          if (grant.number() > latestNumber && !isClosing) {
+            latestNumber = grant.number();
+            replaceNext(arrived);
+          }
+        });
   }
 
   private void replaceNext(Open arrived) {
@@ -138,19 +141,21 @@ final class CreditPool {
 
   /** Ends a grant now. One that has not arrived yet, on an acknowledgement, will be ignored. */
   void end(int pool, long number) {
-    step(() -> {
-      if (number > latestNumber && !isClosing) {
-        latestNumber = number;
-        replaceNext(
-            new Open(
-                new CreditGrant(pool, number, "", 0, Duration.ZERO, Map.of(), Optional.empty())));
-      }
-      for (Open it : new Open[] {open, next}) {
-        if (it != null && it.grant.number() == number) {
-          it.isCut = true;
-        }
-      }
-    });
+    step(
+        () -> {
+          if (number > latestNumber && !isClosing) {
+            latestNumber = number;
+            replaceNext(
+                new Open(
+                    new CreditGrant(
+                        pool, number, "", 0, Duration.ZERO, Map.of(), Optional.empty())));
+          }
+          for (Open it : new Open[] {open, next}) {
+            if (it != null && it.grant.number() == number) {
+              it.isCut = true;
+            }
+          }
+        });
   }
 
   /**
@@ -279,31 +284,36 @@ final class CreditPool {
     String queue = member.queue.name();
     CompletableFuture<ConsumeOutcome> turn = lines.watch(queue, terms, members.size() > 1);
     member.watch = turn;
-    turn.whenComplete((outcome, failure) ->
-        step(() -> {
-          if (turn.equals(member.watch)) {
-            member.watch = null;
-            member.isDoubtful = !lines.hasNews(queue, terms);
-            if (open != null && outcome != null && !outcome.equals(NOTHING)) {
-              open.responses.add(new Consumed(queue, terms, outcome));
-            }
-          }
-        }));
+    turn.whenComplete(
+        (outcome, failure) ->
+            step(
+                () -> {
+                  if (turn.equals(member.watch)) {
+                    member.watch = null;
+                    member.isDoubtful = !lines.hasNews(queue, terms);
+                    if (open != null && outcome != null && !outcome.equals(NOTHING)) {
+                      open.responses.add(new Consumed(queue, terms, outcome));
+                    }
+                  }
+                }));
   }
 
   private void beginRound(Map<Member, Integer> credit) {
     Open its = open;
     its.roundBegan = System.nanoTime();
     List<CompletableFuture<Runnable>> looks = new ArrayList<>();
-    credit.forEach((member, max) ->
-        termsOf(member).ifPresent(terms -> looks.add(look(its, member, terms, max))));
+    credit.forEach(
+        (member, max) ->
+            termsOf(member).ifPresent(terms -> looks.add(look(its, member, terms, max))));
     isInRound = true;
     Futures.all(looks)
-        .thenAccept(ends ->
-            step(() -> {
-              isInRound = false;
-              ends.forEach(Runnable::run);
-            }));
+        .thenAccept(
+            ends ->
+                step(
+                    () -> {
+                      isInRound = false;
+                      ends.forEach(Runnable::run);
+                    }));
   }
 
   /** Consumes from one queue, and returns what the step at the end of the round does about it. */
@@ -315,19 +325,20 @@ final class CreditPool {
     its.looks++;
     return lines
         .look(queue, command.atMost(max))
-        .handle((found, failure) ->
-            () -> {
-              // a refused consumer has to keep asking, and an ack releases the next of its key
-              member.mustLook = failure != null || found.stream().anyMatch(CreditPool::hasKey);
-              if (failure != null) {
-                its.responses.add(new Refused(queue, command, Futures.causeOf(failure)));
-              } else if (!found.isEmpty()) {
-                its.responses.add(
-                    new Consumed(queue, command, new ConsumeOutcome.Delivered(found)));
-              } else if (members.contains(member)) {
-                watch(member, terms);
-              }
-            });
+        .handle(
+            (found, failure) ->
+                () -> {
+                  // a refused consumer has to keep asking, and an ack releases the next of its key
+                  member.mustLook = failure != null || found.stream().anyMatch(CreditPool::hasKey);
+                  if (failure != null) {
+                    its.responses.add(new Refused(queue, command, Futures.causeOf(failure)));
+                  } else if (!found.isEmpty()) {
+                    its.responses.add(
+                        new Consumed(queue, command, new ConsumeOutcome.Delivered(found)));
+                  } else if (members.contains(member)) {
+                    watch(member, terms);
+                  }
+                });
   }
 
   private static boolean hasKey(Delivery delivery) {

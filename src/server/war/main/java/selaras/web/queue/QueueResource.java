@@ -93,11 +93,12 @@ public class QueueResource {
 
   /** Stores messages, and fetches them for the consumers that wait on this node. */
   private CompletableFuture<List<ProduceOutcome>> store(String queue, Produce command) {
-    return piggyback.carry(() -> {
-      CompletableFuture<List<ProduceOutcome>> stored = queues.produce(queue, command);
-      longPolls.messagesComing(queue);
-      return stored;
-    });
+    return piggyback.carry(
+        () -> {
+          CompletableFuture<List<ProduceOutcome>> stored = queues.produce(queue, command);
+          longPolls.messagesComing(queue);
+          return stored;
+        });
   }
 
   @GET
@@ -139,10 +140,12 @@ public class QueueResource {
     return largeResponses
         .ofMessages(deliveries, Delivery::chars)
         .thenApply(all -> delivered(call, queue, command, all))
-        .exceptionallyCompose(failure ->
-            Futures.causeOf(failure) instanceof StandbyException standby
-                ? CompletableFuture.completedFuture(QueueAnswers.standby(queue, command, standby))
-                : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(
+            failure ->
+                Futures.causeOf(failure) instanceof StandbyException standby
+                    ? CompletableFuture.completedFuture(
+                        QueueAnswers.standby(queue, command, standby))
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private JsonAnswer delivered(Call call, String queue, Consume command, List<Delivery> all) {
@@ -196,20 +199,22 @@ public class QueueResource {
     if (grant.isEmpty()) {
       return ackWithinLimits(body);
     }
-    return CallBatch.inOneRoundTrip(() -> {
-      CompletionStage<JsonAnswer> acknowledged = ackWithinLimits(body);
-      grant.get().run();
-      return acknowledged;
-    });
+    return CallBatch.inOneRoundTrip(
+        () -> {
+          CompletionStage<JsonAnswer> acknowledged = ackWithinLimits(body);
+          grant.get().run();
+          return acknowledged;
+        });
   }
 
   private CompletionStage<JsonAnswer> ackWithinLimits(Body body) {
     // the second attempt knows the new limit, and refuses each result that exceeds it
     return checkAndAck(body)
-        .exceptionallyCompose(failure ->
-            Futures.causeOf(failure) instanceof ResultLimitLoweredException
-                ? checkAndAck(body)
-                : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(
+            failure ->
+                Futures.causeOf(failure) instanceof ResultLimitLoweredException
+                    ? checkAndAck(body)
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private CompletionStage<JsonAnswer> checkAndAck(Body body) {
@@ -225,10 +230,11 @@ public class QueueResource {
         () -> ackAll(queue, receipts.values(REFUSED), values, requestId, isBackground);
     if (body.flag("brief") && !receipts.hasRefused()) {
       return call.get()
-          .thenCompose(outcomes ->
-              outcomes.contains(LeaseOutcome.NOT_LATEST)
-                  ? results(queue, receipts, () -> CompletableFuture.completedFuture(outcomes))
-                  : CompletableFuture.completedFuture(QueueAnswers.success(queue)));
+          .thenCompose(
+              outcomes ->
+                  outcomes.contains(LeaseOutcome.NOT_LATEST)
+                      ? results(queue, receipts, () -> CompletableFuture.completedFuture(outcomes))
+                      : CompletableFuture.completedFuture(QueueAnswers.success(queue)));
     }
     return results(queue, receipts, call);
   }
@@ -258,11 +264,12 @@ public class QueueResource {
       boolean isBackground) {
     Supplier<CompletableFuture<List<LeaseOutcome>>> call =
         () ->
-            CallBatch.inOneRoundTrip(() -> {
-              var outcomes = queues.ackAll(queue, receipts, results, requestId);
-              jobWaits.acknowledging(receipts);
-              return outcomes;
-            });
+            CallBatch.inOneRoundTrip(
+                () -> {
+                  var outcomes = queues.ackAll(queue, receipts, results, requestId);
+                  jobWaits.acknowledging(receipts);
+                  return outcomes;
+                });
     // results can be large, and a caller may be waiting for them
     return isBackground && results.isEmpty() ? piggyback.ride(call) : call.get();
   }
@@ -285,9 +292,10 @@ public class QueueResource {
             ? body.jsonItems("results", count)
             : Collections.nCopies(count, "");
     String queue = body.call().name();
-    return receipts.checked((receipt, i) ->
-        values.putIfAbsent(
-            receipt, jobs.result(body, "results[" + i + "]", all.get(i), queue, receipt)));
+    return receipts.checked(
+        (receipt, i) ->
+            values.putIfAbsent(
+                receipt, jobs.result(body, "results[" + i + "]", all.get(i), queue, receipt)));
   }
 
   private static CompletionStage<JsonAnswer> results(
@@ -361,7 +369,8 @@ public class QueueResource {
   private CompletionStage<JsonAnswer> settle(String queue, LeaseCommand command) {
     return queues
         .settle(queue, command)
-        .thenApply(outcome ->
-            QueueAnswers.settled(QueueAnswers.success(queue), command.receipt(), outcome));
+        .thenApply(
+            outcome ->
+                QueueAnswers.settled(QueueAnswers.success(queue), command.receipt(), outcome));
   }
 }

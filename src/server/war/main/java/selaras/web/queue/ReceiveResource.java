@@ -72,21 +72,23 @@ public class ReceiveResource {
     outcome.whenComplete((any, failure) -> subscription.close());
     subscription
         .ended()
-        .thenRun(() -> {
-          if (!outcome.isDone() && !call.connection().isConnected()) {
-            outcome.cancel(false);
-          }
-          // without any result, the node is stopping
-          if (results.isEmpty()) {
-            outcome.completeExceptionally(Problem.nodeStops());
-          } else if (!outcome.complete(List.copyOf(results))) {
-            results.forEach(subscriptions::returnToQueues);
-          }
+        .thenRun(
+            () -> {
+              if (!outcome.isDone() && !call.connection().isConnected()) {
+                outcome.cancel(false);
+              }
+              // without any result, the node is stopping
+              if (results.isEmpty()) {
+                outcome.completeExceptionally(Problem.nodeStops());
+              } else if (!outcome.complete(List.copyOf(results))) {
+                results.forEach(subscriptions::returnToQueues);
+              }
+            });
+    CallBatch.include(
+        () -> {
+          orFail(outcome, () -> credit.forEach(it -> GrantRequests.spend(it, subscription)));
+          collected.hasResult.thenRun(subscription::close);
         });
-    CallBatch.include(() -> {
-      orFail(outcome, () -> credit.forEach(it -> GrantRequests.spend(it, subscription)));
-      collected.hasResult.thenRun(subscription::close);
-    });
     return largeResponses
         .ofMessages(allowed, all -> all.stream().mapToLong(GrantResult::chars).sum())
         .thenApply(new GrantAnswers(heartbeats, false)::of);
