@@ -81,9 +81,10 @@ public final class LinkPool implements AutoCloseable {
   /** Returns whether the link is silent, or the node could not be reached to open one. */
   public boolean isDown() {
     NodeLink current = link;
-    return current == null || current.isRetired()
-        ? !usesHttp && failure != null
-        : current.isSilent();
+    if (current == null || current.isRetired()) {
+      return !usesHttp && failure != null;
+    }
+    return current.isSilent();
   }
 
   public void send(Exchange exchange) {
