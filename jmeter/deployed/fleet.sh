@@ -18,7 +18,7 @@ fleet_programs_up() {
   local build
   for build in $BUILDS; do
     with_credentials "$build" start_client "${build}_fleet" "$(jars_of "$build")" deployed/SelarasFleet.java \
-      "$(addresses "$build" fleet installed_url)"
+      "$(of_build "$build" installed_urls)"
   done
   if takes_part rabbitmq; then
     start_client rabbitmq_fleet "$RABBIT_JARS" rabbitmq/RabbitFleet.java "$(for_machines "$NODES" rabbitmq_address)"
@@ -77,6 +77,7 @@ kill_machine() { # SIDE: the leading one
 
 restart_cluster() { # SIDE: with its data
   "$1_down" 2>/dev/null || true      # a killed machine has nothing to stop
+  sleep 1                            # until killed processes have released their ports
   if is_build "$1"; then of_build "$1" installed_start "$1"; else RABBIT_TLS=$HOME_DIR/peer rabbitmq_up; fi
 }
 
@@ -90,7 +91,7 @@ recovery_rows() { # SHAPE SIDE
   tell_fleet "$2" "start ${1/x/ }"
   recovery_row 'they start on a cluster that has just started' "$2"
   tell_fleet "$2" close
-  "$2_down"                          # its compilers would disturb the next side
+  "$2_down" || true                  # its compilers would disturb the next side
 }
 
 fleet_tables() { # ends the clusters
