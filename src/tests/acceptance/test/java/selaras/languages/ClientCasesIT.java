@@ -594,21 +594,68 @@ final class ClientCasesIT extends ClientCases {
             });
   }
 
-  /** The fallback to HTTP hides a broken handshake from all other cases. Python has no links. */
+  /** The fallback to HTTP hides a broken handshake from all other cases. */
   @Test
-  void nodeJs_sendsOverALink() throws Exception {
+  void workers_ofFortyQueues_shareALinkAndOneMoreConnectionPerNode() throws Exception {
     each(
         driver -> {
-          if (driver.name.startsWith("node-")) {
-            Eventually.holds(
-                "a send is answered over a link",
-                BOUND,
-                () -> {
-                  driver.run("send", "to:'$',message:1");
-                  return driver.network.hasLinkCarriedAMessage();
-                });
+          for (int i = 0; i < 40; i++) {
+            driver.start("worker", "queue:'$-" + i + "'");
           }
+          for (int i = 0; i < 40; i++) {
+            driver.start("send", "to:'$-" + i + "',message:1");
+          }
+
+          driver.event("began", 40);
+
+          assertThat(driver.network.hasLinkCarriedAMessage()).isTrue();
+          assertThat(driver.network.connectionsOpened()).isLessThanOrEqualTo(6);
         });
+  }
+
+  @Test
+  void pool_withBacklogs_takesOnlyWhatItsLimitsAllow() throws Exception {
+    each(
+        driver -> {
+          String backlog = "messages:" + messages(5, "{" + WAITS + "}");
+          driver.run("send_all", "to:'$-limited'," + backlog);
+          driver.run("send_all", "to:'$'," + backlog);
+
+          driver.run(
+              "pool",
+              "concurrency:3,workers:[{queue:'$-limited',concurrency:1,priority:1},{queue:'$'}]");
+
+          driver.event("began", 3);
+          Thread.sleep(Duration.ofSeconds(2));
+          assertThat(queuesBegun(driver))
+              .containsExactlyInAnyOrder(driver.name + "-limited", driver.name, driver.name);
+          assertThat(statistic(driver, "in_flight")).isEqualTo(2);
+          driver.run("finish", "");
+          driver.event("began", 10);
+        });
+  }
+
+  @Test
+  void pool_urgentMessages_getTheNextFreeSlots() throws Exception {
+    each(
+        driver -> {
+          String urgent = driver.name + "-urgent";
+          driver.run("send_all", "to:'$',messages:" + messages(3, "{" + WAITS + "}"));
+          driver.run("pool", "concurrency:1,workers:[{queue:'$'},{queue:'$-urgent',priority:1}]");
+          driver.event("began", 1);
+
+          driver.run("send_all", "to:'$-urgent',messages:" + messages(2, "%d"));
+          Thread.sleep(Duration.ofSeconds(1)); // the node may learn of them from another one
+          driver.run("finish", "");
+
+          driver.event("began", 5);
+          assertThat(queuesBegun(driver))
+              .containsExactly(driver.name, urgent, urgent, driver.name, driver.name);
+        });
+  }
+
+  private static List<String> queuesBegun(Driver driver) {
+    return driver.events("began").stream().map(it -> it.get("queue").getAsString()).toList();
   }
 
   private static int startRun(Driver driver, int graceMillis) {
