@@ -29,6 +29,8 @@ open module selaras.client {
       selaras.spring.boot.starter;
   exports selaras.client.json to
       selaras.jms;
+  exports selaras.client.local to
+      selaras.jms;
   exports selaras.client.messaging to
       selaras.jms;
   exports selaras.client.xa to

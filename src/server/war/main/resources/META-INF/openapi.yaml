@@ -631,6 +631,7 @@ paths:
             application/json:
               schema:
                 type: object
+                required: [success, results]
                 properties:
                   success: {type: boolean}
                   results:

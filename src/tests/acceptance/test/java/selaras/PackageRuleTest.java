@@ -317,6 +317,7 @@ final class PackageRuleTest {
             "selaras.client.memory",
             "selaras.client.messaging",
             "selaras.client.queue",
+            "selaras.client.receive",
             "selaras.client.schedule",
             "selaras.client.xa",
             "selaras.connector..")

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import selaras.client.exceptions.LockLostException;
-import selaras.client.http.ApplicationLoader;
 import selaras.client.lease.InterruptGuard;
 import selaras.client.lease.LockFence;
 import selaras.client.lease.LossReason;
+import selaras.client.local.ApplicationLoader;
 
 /**
  * A lock that this process holds until it is closed or lost. The client renews its lease

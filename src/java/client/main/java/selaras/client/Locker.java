@@ -20,7 +20,7 @@ import selaras.client.http.Backoff;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.Names;
 import selaras.client.lease.LossReason;
-import selaras.client.reentrant.LocalWaitQueues;
+import selaras.client.local.LocalWaitQueues;
 
 /**
  * Acquires locks. Each acquisition has a holder id of its own. So neither another thread nor a

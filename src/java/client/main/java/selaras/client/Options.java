@@ -9,9 +9,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import selaras.client.http.ApplicationLoader;
 import selaras.client.http.Authority;
 import selaras.client.http.BearerToken;
+import selaras.client.local.ApplicationLoader;
 
 /**
  * The options of a client. Immutable: each {@code with} method returns a changed copy.

@@ -3,7 +3,7 @@ package selaras.client.cache;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import selaras.client.http.Newest;
+import selaras.client.local.Newest;
 
 /**
  * The keys of copies that have not proved useful yet. They make room first, so that a scan of many

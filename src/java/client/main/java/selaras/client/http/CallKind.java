@@ -1,6 +1,6 @@
 package selaras.client.http;
 
-import selaras.client.http.routing.Situation.Policy;
+import selaras.client.http.routing.CallSituation.Policy;
 import selaras.client.http.wire.Request;
 
 /**

@@ -15,6 +15,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import selaras.client.http.wire.Exchange;
 import selaras.client.http.wire.Response;
+import selaras.client.local.Listeners;
 
 /**
  * A stream of events with failover: if the node ends the stream or stops sending, it continues at

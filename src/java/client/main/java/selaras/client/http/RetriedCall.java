@@ -13,17 +13,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
-import selaras.client.http.routing.Situation;
-import selaras.client.http.routing.Situation.Event;
-import selaras.client.http.routing.Situation.Policy;
-import selaras.client.http.routing.Step;
+import selaras.client.http.routing.CallSituation;
+import selaras.client.http.routing.CallSituation.Event;
+import selaras.client.http.routing.CallSituation.Policy;
+import selaras.client.http.routing.NextStep;
 import selaras.client.http.wire.Exchange;
 import selaras.client.http.wire.Response;
 
 /**
- * One call in flight. It turns responses and timers into events, and carries out the {@link Step}
- * that each event leads to, until a node decides the call. Earlier attempts stay open, since a slow
- * node may still be the first to respond. Safe for use by many threads.
+ * One call in flight. It turns responses and timers into events, and carries out the {@link
+ * NextStep} that each event leads to, until a node decides the call. Earlier attempts stay open,
+ * since a slow node may still be the first to respond. Safe for use by many threads.
  */
 final class RetriedCall {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
@@ -61,7 +61,7 @@ final class RetriedCall {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Turn turn;
-  private final Attempts attempts;
+  private final OpenAttempts attempts;
   private final Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
   private List<ServiceNode> order;
   private long firstSent;
@@ -75,7 +75,7 @@ final class RetriedCall {
     this.kind = CallKind.of(call, timeouts);
     this.policy = call.route() == Route.RECEIVE ? Policy.ONCE : kind.policy(timeouts);
     this.turn = new Turn(transport.slots(kind), kind, call, timeouts, now(), this::begin);
-    this.attempts = new Attempts(call, timeouts.waits());
+    this.attempts = new OpenAttempts(call, timeouts.waits());
   }
 
   private long now() {
@@ -154,13 +154,13 @@ final class RetriedCall {
   /** Asks the rule what follows from an event, and does it. */
   private void proceed(Event event, Attempt subject, String why) {
     long now = now();
-    Step step =
-        Step.next(
-            new Situation(
+    NextStep step =
+        NextStep.next(
+            new CallSituation(
                 event,
                 policy,
                 order.stream().map(node -> attempts.viewOf(node, now)).toList(),
-                subject == null ? Step.NO_NODE : order.indexOf(subject.node),
+                subject == null ? NextStep.NO_NODE : order.indexOf(subject.node),
                 subject != null && isBusy(subject, now),
                 transport.budget.level(),
                 now - firstSent,

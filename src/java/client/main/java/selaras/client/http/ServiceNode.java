@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
+import selaras.client.http.routing.CallSituation;
 import selaras.client.http.routing.Health;
-import selaras.client.http.routing.Situation;
 import selaras.client.http.socket.Address;
 
 /** A node and its health. Safe for use by many threads. */
@@ -39,9 +39,9 @@ final class ServiceNode {
     return health.get();
   }
 
-  Situation.Node view(long now, boolean isTried, boolean isOpen) {
+  CallSituation.Node view(long now, boolean isTried, boolean isOpen) {
     Health its = health();
-    return new Situation.Node(its.restLeft(now), its.isFailing(), isTried, isOpen);
+    return new CallSituation.Node(its.restLeft(now), its.isFailing(), isTried, isOpen);
   }
 
   void failed(long now, String why) {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
-import selaras.client.http.routing.Situation;
-import selaras.client.http.routing.Step;
+import selaras.client.http.routing.CallSituation;
+import selaras.client.http.routing.NextStep;
 import selaras.client.http.socket.Address;
 
 /**
@@ -120,9 +120,9 @@ public final class ServiceNodes {
 
   /** Returns the node that the routing rule calls first, among those that were not tried. */
   static ServiceNode first(List<ServiceNode> order, Predicate<ServiceNode> isTried, long now) {
-    List<Situation.Node> views =
+    List<CallSituation.Node> views =
         order.stream().map(node -> node.view(now, isTried.test(node), false)).toList();
-    return order.get(Step.first(views));
+    return order.get(NextStep.first(views));
   }
 
   @Override

@@ -9,9 +9,9 @@ import java.util.concurrent.ThreadFactory;
 import javax.net.ssl.SSLContext;
 import selaras.client.http.link.LinkPool;
 import selaras.client.http.socket.Address;
+import selaras.client.http.socket.Counterpart;
 import selaras.client.http.socket.Dialer;
 import selaras.client.http.socket.Network;
-import selaras.client.http.socket.Peer;
 import selaras.client.http.socket.SocketWatch;
 import selaras.client.http.wire.Exchange;
 
@@ -38,7 +38,8 @@ public final class WireClient implements AutoCloseable {
     Set<Address> distinct = Set.copyOf(nodes);
     for (Address node : distinct) {
       Dialer dialer = new Dialer(node, network);
-      pools.put(node, new LinkPool(new Peer(node, distinct.size() == 1, dialer, watch, threads)));
+      pools.put(
+          node, new LinkPool(new Counterpart(node, distinct.size() == 1, dialer, watch, threads)));
     }
     watch.start(threads, this::sweep);
   }

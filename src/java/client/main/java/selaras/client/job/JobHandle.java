@@ -14,10 +14,10 @@ import selaras.client.exceptions.RefusedException;
 import selaras.client.exceptions.UnavailableException;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
-import selaras.client.http.ApplicationLoader;
 import selaras.client.http.Backoff;
 import selaras.client.http.Route;
 import selaras.client.http.Target;
+import selaras.client.local.ApplicationLoader;
 
 /**
  * A job by its queue and its id, to await, read or cancel it. The handle has no state of the job:

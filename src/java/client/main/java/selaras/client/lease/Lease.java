@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import selaras.client.http.Listeners;
+import selaras.client.local.Listeners;
 
 /**
  * The local state of a lease that the cluster has granted. It is held until it is either lost or

@@ -7,10 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import selaras.client.handler.FailureText;
-import selaras.client.http.ApplicationLoader;
 import selaras.client.http.Backoff;
 import selaras.client.http.DelayedTasks;
 import selaras.client.http.LogLimit;
+import selaras.client.local.ApplicationLoader;
 
 /** Application code that is run in the background until an outage no longer makes it fail. */
 final class DeferredSetup {

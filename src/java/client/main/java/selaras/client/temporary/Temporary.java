@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import selaras.client.http.ApplicationLoader;
-import selaras.client.http.Listeners;
+import selaras.client.local.ApplicationLoader;
+import selaras.client.local.Listeners;
 
 /**
  * A temporary queue or topic. It lasts until it is closed, its client is closed, or its lease ends,

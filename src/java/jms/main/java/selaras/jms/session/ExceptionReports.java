@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import selaras.client.http.ApplicationLoader;
+import selaras.client.local.ApplicationLoader;
 
 /**
  * Tells the {@link ExceptionListener} of a connection about problems, one at a time and on a thread

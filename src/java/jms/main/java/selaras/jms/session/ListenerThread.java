@@ -5,8 +5,8 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import selaras.client.http.ApplicationLoader;
 import selaras.client.http.ClientThreads;
+import selaras.client.local.ApplicationLoader;
 import selaras.jms.session.Deliveries.Delivery;
 
 /**

@@ -180,30 +180,32 @@ final class ServedLink {
   }
 
   private void received(Frame frame) throws ProtocolException {
-    if (frame instanceof Frame.Cancel) {
-      Optional.ofNullable(calls.get(frame.id())).ifPresent(OpenCall::hangUp);
-    } else if (frame instanceof Frame.EndWait) {
-      Optional.ofNullable(calls.get(frame.id())).ifPresent(OpenCall::endWait);
-    } else if (frame instanceof Frame.Note note) {
-      OpenCall call = calls.get(note.id());
-      if (call != null) {
-        call.incoming().add(note.json());
-        arrived.add(new Arrived(call.incoming()::deliver, () -> true));
+    OpenCall call = calls.get(frame.id());
+    switch (frame) {
+      case Frame.Cancel it -> Optional.ofNullable(call).ifPresent(OpenCall::hangUp);
+      case Frame.EndWait it -> Optional.ofNullable(call).ifPresent(OpenCall::endWait);
+      case Frame.Note note -> {
+        if (call != null) {
+          call.incoming().add(note.json());
+          arrived.add(new Arrived(call.incoming()::deliver, () -> true));
+        }
       }
-    } else if (frame instanceof Frame.Ask ask) {
-      OpenCall call = new OpenCall(new CallNotes(ask.id(), outbox));
-      if (!unwritten.tryAcquire() || calls.putIfAbsent(ask.id(), call) != null) {
-        throw new ProtocolException("it has over " + MAX_CALLS + " open calls, or two with one id");
-      }
-      if (isHungUp) {
-        call.hangUp();
-      }
-      arrived.add(
-          new Arrived(
-              () -> serve(ask, call), () -> FinishingCalls.contain(ask.method(), ask.target())));
-    } else {
-      throw new ProtocolException("it has sent a frame of a node");
+      case Frame.Ask ask -> received(ask);
+      default -> throw new ProtocolException("it has sent a frame of a node");
     }
+  }
+
+  private void received(Frame.Ask ask) throws ProtocolException {
+    OpenCall call = new OpenCall(new CallNotes(ask.id(), outbox));
+    if (!unwritten.tryAcquire() || calls.putIfAbsent(ask.id(), call) != null) {
+      throw new ProtocolException("it has over " + MAX_CALLS + " open calls, or two with one id");
+    }
+    if (isHungUp) {
+      call.hangUp();
+    }
+    arrived.add(
+        new Arrived(
+            () -> serve(ask, call), () -> FinishingCalls.contain(ask.method(), ask.target())));
   }
 
   /** Returns false if this thread was blocked for so long that another one reads now. */

@@ -17,10 +17,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import selaras.client.http.routing.CallSituation;
 import selaras.client.http.routing.Health;
+import selaras.client.http.routing.NextStep;
 import selaras.client.http.routing.RepeatBudget;
-import selaras.client.http.routing.Situation;
-import selaras.client.http.routing.Step;
 
 /** Runs the cases that the clients of all languages share. */
 final class RoutingCasesTest {
@@ -99,30 +99,30 @@ final class RoutingCasesTest {
           JsonObject given = cases.getAsJsonObject("defaults").deepCopy();
           given.asMap().putAll(it.getAsJsonObject("given").asMap());
           JsonObject then = it.getAsJsonObject("then");
-          assertThat(Step.next(situation(given)))
+          assertThat(NextStep.next(situation(given)))
               .isEqualTo(
-                  new Step(
-                      Step.Action.valueOf(constant(then, "action")),
-                      then.has("node") ? then.get("node").getAsInt() : Step.NO_NODE,
+                  new NextStep(
+                      NextStep.Action.valueOf(constant(then, "action")),
+                      then.has("node") ? then.get("node").getAsInt() : NextStep.NO_NODE,
                       flag(then, "spends"),
                       flag(then, "blames")));
         });
   }
 
-  private static Situation situation(JsonObject given) {
-    return new Situation(
-        Situation.Event.valueOf(constant(given, "event")),
-        Situation.Policy.valueOf(constant(given, "policy")),
+  private static CallSituation situation(JsonObject given) {
+    return new CallSituation(
+        CallSituation.Event.valueOf(constant(given, "event")),
+        CallSituation.Policy.valueOf(constant(given, "policy")),
         objects(given, "nodes").stream().map(RoutingCasesTest::node).toList(),
         given.get("node").getAsInt(),
         flag(given, "busy"),
-        Situation.Budget.valueOf(constant(given, "budget")),
+        CallSituation.Budget.valueOf(constant(given, "budget")),
         nanos(given, "elapsed_ms"),
         nanos(given, "left_ms"));
   }
 
-  private static Situation.Node node(JsonObject it) {
-    return new Situation.Node(
+  private static CallSituation.Node node(JsonObject it) {
+    return new CallSituation.Node(
         nanos(it, "rest_ms"), flag(it, "failing"), flag(it, "tried"), flag(it, "open"));
   }
 

@@ -14,9 +14,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import selaras.client.http.socket.Conduit;
+import selaras.client.http.socket.Counterpart;
 import selaras.client.http.socket.Dialer;
 import selaras.client.http.socket.Handshake;
-import selaras.client.http.socket.Peer;
 import selaras.client.http.wire.ConnectionPool;
 import selaras.client.http.wire.Exchange;
 import selaras.client.http.wire.Payload;
@@ -31,12 +31,12 @@ import selaras.link.WebSockets;
 final class LinkOpener implements AutoCloseable {
   private static final int ANSWER_SECONDS = 5;
 
-  private final Peer peer;
+  private final Counterpart peer;
   private final ConnectionPool http;
   private final Set<NodeLink> all = ConcurrentHashMap.newKeySet();
   private volatile boolean isClosed;
 
-  LinkOpener(Peer peer, ConnectionPool http) {
+  LinkOpener(Counterpart peer, ConnectionPool http) {
     this.peer = peer;
     this.http = http;
   }

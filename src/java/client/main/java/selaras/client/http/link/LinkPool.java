@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
+import selaras.client.http.socket.Counterpart;
 import selaras.client.http.socket.Dials;
-import selaras.client.http.socket.Peer;
 import selaras.client.http.wire.ConnectionPool;
 import selaras.client.http.wire.Exchange;
 import selaras.client.http.wire.Request;
@@ -44,7 +44,7 @@ public final class LinkPool implements AutoCloseable {
   private static final Duration FIRST_LONG_PAUSE = Duration.ofSeconds(1);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
-  private final Peer peer;
+  private final Counterpart peer;
   private final ConnectionPool http;
   private final LinkOpener opener;
   private volatile NodeLink link;
@@ -64,7 +64,7 @@ public final class LinkPool implements AutoCloseable {
   private int offers = FIRST_OFFERS;
   private boolean isClosed;
 
-  public LinkPool(Peer peer) {
+  public LinkPool(Counterpart peer) {
     this.peer = peer;
     this.http =
         new ConnectionPool(peer, () -> usesHttp ? CONNECTIONS_WITHOUT_LINK : 1, this::offered);

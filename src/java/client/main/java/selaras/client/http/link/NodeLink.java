@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import selaras.client.http.socket.Counterpart;
 import selaras.client.http.socket.Dialer;
-import selaras.client.http.socket.Peer;
 import selaras.client.http.socket.SocketWatch;
 import selaras.client.http.wire.Carrier;
 import selaras.client.http.wire.ConnectionPool;
@@ -59,7 +59,7 @@ final class NodeLink implements Carrier {
 
   private final Dialer.Route route;
   private final ConnectionPool pool;
-  private final Peer peer;
+  private final Counterpart peer;
   private final SocketWatch watch;
   private final Consumer<NodeLink> onClosed;
   private final AtomicInteger ids = new AtomicInteger();
@@ -97,7 +97,7 @@ final class NodeLink implements Carrier {
 
   private record Pending(Exchange exchange, List<PushedMessage> pushed) {}
 
-  NodeLink(Dialer.Route route, ConnectionPool pool, Peer peer, Consumer<NodeLink> onClosed) {
+  NodeLink(Dialer.Route route, ConnectionPool pool, Counterpart peer, Consumer<NodeLink> onClosed) {
     this.route = route;
     this.pool = pool;
     this.peer = peer;

@@ -1,7 +1,7 @@
 package selaras.client.http.routing;
 
 import java.util.function.LongSupplier;
-import selaras.client.http.routing.Situation.Budget;
+import selaras.client.http.routing.CallSituation.Budget;
 
 /**
  * Limits how many calls are repeated at another node. All nodes share one Redis master and one

@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import selaras.client.http.socket.Counterpart;
 import selaras.client.http.socket.Dials;
-import selaras.client.http.socket.Peer;
 
 /**
  * The HTTP connections to one node. Each group of requests may use only a few at a time, and the
@@ -32,7 +32,7 @@ public final class ConnectionPool implements AutoCloseable {
   /** Receives each request whose response has offered the link. */
   final Consumer<Request> onLinkOffer;
 
-  final Peer peer;
+  final Counterpart peer;
 
   private final IntSupplier perGroup;
   private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
@@ -54,7 +54,7 @@ public final class ConnectionPool implements AutoCloseable {
   /**
    * @param perGroup how many connections each group may use now
    */
-  public ConnectionPool(Peer peer, IntSupplier perGroup, Consumer<Request> onLinkOffer) {
+  public ConnectionPool(Counterpart peer, IntSupplier perGroup, Consumer<Request> onLinkOffer) {
     this.peer = peer;
     this.perGroup = perGroup;
     this.onLinkOffer = onLinkOffer;

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import selaras.client.http.link.LinkNode.Upgrade;
 import selaras.client.http.socket.Address;
+import selaras.client.http.socket.Counterpart;
 import selaras.client.http.socket.Dialer;
 import selaras.client.http.socket.Network;
-import selaras.client.http.socket.Peer;
 import selaras.client.http.socket.SocketWatch;
 import selaras.client.http.wire.Exchange;
 import selaras.client.http.wire.Payload;
@@ -35,7 +35,7 @@ final class LinkPoolTest {
   LinkPoolTest() throws IOException {
     Address address = Address.of(node.uri());
     Dialer dialer = new Dialer(address, new Network(Optional.empty()));
-    pool = new LinkPool(new Peer(address, false, dialer, watch, Thread::new));
+    pool = new LinkPool(new Counterpart(address, false, dialer, watch, Thread::new));
   }
 
   @BeforeEach

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import selaras.client.http.socket.Counterpart;
 import selaras.client.http.socket.Dialer;
-import selaras.client.http.socket.Peer;
 import selaras.client.http.socket.PlainConduit;
 import selaras.client.http.socket.SocketWatch;
 import selaras.client.http.wire.Exchange;
@@ -49,7 +49,7 @@ final class NodeLinkTest {
         new NodeLink(
             new Dialer.Route(new PlainConduit(channel), here, false),
             null,
-            new Peer(null, true, null, watch, null),
+            new Counterpart(null, true, null, watch, null),
             closed -> {});
     link.open(
         LinkNode.message(

@@ -1,4 +1,4 @@
-package selaras.client.http;
+package selaras.client.local;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package selaras.client.http;
+package selaras.client.local;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

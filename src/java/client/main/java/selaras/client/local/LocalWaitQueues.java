@@ -1,4 +1,4 @@
-package selaras.client.reentrant;
+package selaras.client.local;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

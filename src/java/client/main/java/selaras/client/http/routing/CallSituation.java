@@ -11,7 +11,7 @@ import java.util.List;
  * @param elapsed the time since the first attempt
  * @param left the time until the deadline
  */
-public record Situation(
+public record CallSituation(
     Event event,
     Policy policy,
     List<Node> nodes,

@@ -1,4 +1,4 @@
-package selaras.client.http;
+package selaras.client.local;
 
 import java.util.function.Consumer;
 import java.util.function.Supplier;

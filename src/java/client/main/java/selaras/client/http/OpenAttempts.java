@@ -5,12 +5,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import selaras.client.http.routing.Situation;
+import selaras.client.http.routing.CallSituation;
 
 /**
  * The open attempts of a {@link RetriedCall}, and what the others have left. Guarded by its lock.
  */
-final class Attempts {
+final class OpenAttempts {
   /** A call that has this many open attempts sends no more just to test a connection. */
   private static final int ENOUGH = 3;
 
@@ -23,7 +23,7 @@ final class Attempts {
   /** Whether an attempt that is no longer open may have been carried out. */
   private boolean mayHaveBeenApplied;
 
-  Attempts(ApiCall call, boolean waits) {
+  OpenAttempts(ApiCall call, boolean waits) {
     this.call = call;
     this.waits = waits;
   }
@@ -68,7 +68,7 @@ final class Attempts {
     return mayHaveBeenApplied || !open.isEmpty();
   }
 
-  Situation.Node viewOf(ServiceNode node, long now) {
+  CallSituation.Node viewOf(ServiceNode node, long now) {
     boolean mayTest = call.isIdempotent() && open.size() < ENOUGH;
     boolean isOpen = false;
     for (Attempt it : open) {

@@ -7,7 +7,7 @@ import java.util.concurrent.ThreadFactory;
  *
  * @param isOnlyAddress whether the client has no other one, so that it may be a balancer's
  */
-public record Peer(
+public record Counterpart(
     Address address,
     boolean isOnlyAddress,
     Dialer dialer,

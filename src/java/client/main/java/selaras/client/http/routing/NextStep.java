@@ -2,10 +2,10 @@ package selaras.client.http.routing;
 
 import java.util.List;
 import java.util.function.IntPredicate;
-import selaras.client.http.routing.Situation.Budget;
-import selaras.client.http.routing.Situation.Event;
-import selaras.client.http.routing.Situation.Node;
-import selaras.client.http.routing.Situation.Policy;
+import selaras.client.http.routing.CallSituation.Budget;
+import selaras.client.http.routing.CallSituation.Event;
+import selaras.client.http.routing.CallSituation.Node;
+import selaras.client.http.routing.CallSituation.Policy;
 
 /**
  * The next step of a call, and the pure rule that chooses it. The Python and Node.js clients have
@@ -15,7 +15,7 @@ import selaras.client.http.routing.Situation.Policy;
  * @param spends whether the step takes one repetition from the budget
  * @param blames whether the event counts as a failure in the {@link Health} of its node
  */
-public record Step(Action action, int node, boolean spends, boolean blames) {
+public record NextStep(Action action, int node, boolean spends, boolean blames) {
   public static final int NO_NODE = -1;
 
   /** What the call does. */
@@ -33,11 +33,12 @@ public record Step(Action action, int node, boolean spends, boolean blames) {
 
   /** Returns the index of the node at which a call without an open attempt starts. */
   public static int first(List<Node> nodes) {
-    return next(new Situation(Event.START, Policy.FREE, nodes, NO_NODE, false, Budget.NONE, 0, 1))
+    return next(new CallSituation(
+            Event.START, Policy.FREE, nodes, NO_NODE, false, Budget.NONE, 0, 1))
         .node();
   }
 
-  public static Step next(Situation it) {
+  public static NextStep next(CallSituation it) {
     boolean isSlow = it.event() == Event.UNSENT || it.event() == Event.OVERDUE;
     if (it.left() <= 0) {
       return of(Action.FAIL, it.event() != Event.START && !(isSlow && it.isBusy()));
@@ -58,7 +59,7 @@ public record Step(Action action, int node, boolean spends, boolean blames) {
    * A node that serves nothing is left without budget in the second half of the call's time. One
    * that is merely busy is left only while the budget is ample.
    */
-  private static Step afterSilence(Situation it) {
+  private static NextStep afterSilence(CallSituation it) {
     int node = another(it);
     boolean blames = !it.isBusy() && it.policy() != Policy.PATIENT;
     if (node == NO_NODE) {
@@ -66,19 +67,19 @@ public record Step(Action action, int node, boolean spends, boolean blames) {
     }
     boolean isFree = it.policy() == Policy.FREE || it.policy() == Policy.PATIENT;
     if (isFree || (!it.isBusy() && it.left() <= it.elapsed())) {
-      return new Step(Action.SEND, node, false, blames);
+      return new NextStep(Action.SEND, node, false, blames);
     }
     boolean canSpend = it.budget() == Budget.AMPLE || (it.budget() == Budget.SOME && !it.isBusy());
-    return canSpend ? new Step(Action.SEND, node, true, blames) : of(Action.HOLD, false);
+    return canSpend ? new NextStep(Action.SEND, node, true, blames) : of(Action.HOLD, false);
   }
 
-  private static Step afterFailure(Situation it) {
+  private static NextStep afterFailure(CallSituation it) {
     int node = untried(it);
     if (node != NO_NODE) {
       boolean spends = it.event() == Event.CLUSTER_FAILED && it.policy() == Policy.BUDGETED;
       return spends && it.budget() == Budget.NONE
           ? of(Action.PAUSE, true)
-          : new Step(Action.SEND, node, spends, true);
+          : new NextStep(Action.SEND, node, spends, true);
     }
     if (it.nodes().stream().anyMatch(Node::isOpen)) {
       return of(Action.WAIT, true);
@@ -87,18 +88,18 @@ public record Step(Action action, int node, boolean spends, boolean blames) {
   }
 
   /** Returns an untried node, or else the first one of a new round. */
-  private static int another(Situation it) {
+  private static int another(CallSituation it) {
     int node = untried(it);
     return node != NO_NODE || it.policy() == Policy.ONE_ROUND
         ? node
         : best(it, index -> !it.nodes().get(index).isOpen());
   }
 
-  private static int untried(Situation it) {
+  private static int untried(CallSituation it) {
     return best(it, index -> !it.nodes().get(index).isTried() && !it.nodes().get(index).isOpen());
   }
 
-  private static int best(Situation it, IntPredicate isCandidate) {
+  private static int best(CallSituation it, IntPredicate isCandidate) {
     int best = NO_NODE;
     for (int index = 0; index < it.nodes().size(); index++) {
       if (isCandidate.test(index)
@@ -114,11 +115,13 @@ public record Step(Action action, int node, boolean spends, boolean blames) {
     return node.restLeft() == 0 ? 0 : 1 + (node.isFailing() ? node.restLeft() : 0);
   }
 
-  private static Step sendOrWait(int node, boolean blames) {
-    return node == NO_NODE ? of(Action.WAIT, false) : new Step(Action.SEND, node, false, blames);
+  private static NextStep sendOrWait(int node, boolean blames) {
+    return node == NO_NODE
+        ? of(Action.WAIT, false)
+        : new NextStep(Action.SEND, node, false, blames);
   }
 
-  private static Step of(Action action, boolean blames) {
-    return new Step(action, NO_NODE, false, blames);
+  private static NextStep of(Action action, boolean blames) {
+    return new NextStep(action, NO_NODE, false, blames);
   }
 }
