@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import selaras.testing.Gate;
 
 /**
@@ -27,6 +28,8 @@ public final class Relay {
   private final Gate forth;
   private final Gate back;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger connections = new AtomicInteger();
+  private final AtomicInteger mostConnections = new AtomicInteger();
 
   /**
    * @param targetPort the port of the node to which the connections are forwarded
@@ -47,6 +50,11 @@ public final class Relay {
 
   public int port() {
     return listening.getLocalPort();
+  }
+
+  /** Returns the highest number of connections that were open at the same time. */
+  public int mostConnections() {
+    return mostConnections.get();
   }
 
   /** Closes all current connections. Data of these connections that is held back never arrives. */
@@ -81,7 +89,9 @@ public final class Relay {
       return;
     }
     Thread.ofVirtual().start(() -> pump(far, near, back));
+    mostConnections.accumulateAndGet(connections.incrementAndGet(), Math::max);
     pump(near, far, forth);
+    connections.decrementAndGet();
     sockets.removeAll(List.of(near, far));
   }
 
