@@ -17,9 +17,10 @@ import selaras.client.messaging.TransactionalQueues;
  * The XA resources that share their branches outside of a container. Thread-safe.
  *
  * <p>An open branch keeps its leases, its messages and its client, and nobody reports that it has
- * been given up. So a branch is rolled back if no session has worked in it for a long time, unless
- * it is prepared or has a timeout of its own. A prepared branch is dropped once the cluster no
- * longer lists it as open, since recovery or an operator has then ended it.
+ * been given up. So a branch is rolled back a long time after all its sessions have ended their
+ * work or were closed, unless it is prepared or has a timeout of its own. Suspended work has not
+ * ended. A prepared branch is dropped once the cluster no longer lists it as open, since recovery
+ * or an operator has then ended it.
  */
 public final class ResourceManager {
   private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(5);
@@ -50,6 +51,8 @@ public final class ResourceManager {
 
   /** The XA resource of one session. */
   public final class SessionResource extends BranchResource {
+    private volatile boolean isClosed;
+
     private SessionResource() {
       super(ResourceManager.this.branches, () -> ResourceManager.this.calls, Container.NONE);
     }
@@ -70,10 +73,9 @@ public final class ResourceManager {
 
     @Override
     public synchronized void end(Xid xid, int flags) throws XAException {
-      Branch before = branch();
       super.end(xid, flags);
-      if (!isActive()) {
-        leave(before);
+      if (flags != TMSUSPEND || isClosed) {
+        leave(ResourceManager.this.branches.get(XaErrors.requireId(xid)));
       }
     }
 
@@ -86,7 +88,8 @@ public final class ResourceManager {
 
     /** Returns a future that is completed when the closed session no longer needs its client. */
     public CompletableFuture<Void> close() {
-      leave(branch());
+      isClosed = true;
+      withoutTimeout.values().forEach(it -> it.leave(this));
       return whenBranchesEnd().thenCompose(any -> whenCallsAreOver());
     }
 

@@ -237,6 +237,9 @@ class XaSessionTest {
   void abandonedBranchWithoutATimeout_isRolledBack_butNotOneInUse(int end) throws Exception {
     ResourceManager manager = impatientManager();
     BranchResource inUse = manager.newResource();
+    Xid outer = XidText.parse("xa-1.BA.AQ").orElseThrow();
+    inUse.start(outer, TMNOFLAGS);
+    inUse.end(outer, TMSUSPEND);
     inUse.start(TWO, TMNOFLAGS);
     XaSessionTransaction abandoned = new XaSessionTransaction(manager.newResource(), () -> {});
     abandoned.resource().start(ONE, TMNOFLAGS);
@@ -245,6 +248,9 @@ class XaSessionTest {
     }
 
     assertThat(abandoned.close()).succeedsWithin(Duration.ofMinutes(1));
+    assertThat(inUse.hasFailed()).isFalse();
+    inUse.end(TWO, TMSUCCESS);
+    inUse.start(outer, TMRESUME);
     assertThat(inUse.hasFailed()).isFalse();
   }
 
