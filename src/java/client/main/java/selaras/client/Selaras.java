@@ -102,7 +102,7 @@ public final class Selaras implements AutoCloseable {
     this.parts = parts;
     this.locker = new Locker(parts);
     this.readThrough = new ReadThrough(parts);
-    this.declarations = new Declarations(parts.delayedTasks());
+    this.declarations = new Declarations(parts.delayedTasks(), parts.options().timeout());
 
     Options options = parts.options();
     this.messaging =

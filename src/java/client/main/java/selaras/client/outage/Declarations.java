@@ -1,5 +1,6 @@
 package selaras.client.outage;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,7 @@ public final class Declarations {
   private final Set<Pending> pending = ConcurrentHashMap.newKeySet();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final DelayedTasks tasks;
+  private final Duration callTimeout;
 
   /** The destinations that a declaration may affect. */
   public interface Scope {
@@ -40,8 +42,9 @@ public final class Declarations {
     }
   }
 
-  public Declarations(DelayedTasks tasks) {
+  public Declarations(DelayedTasks tasks, Duration callTimeout) {
     this.tasks = tasks;
+    this.callTimeout = callTimeout;
   }
 
   /** Announces declarations that the caller is going to make. */
@@ -56,7 +59,7 @@ public final class Declarations {
    * Cancelling the future ends the attempts, and closing the client cancels it.
    */
   public CompletableFuture<Void> defer(Scope scope, Runnable setup) {
-    return new DeferredSetup(setup, begin(scope), tasks).start();
+    return new DeferredSetup(setup, begin(scope), tasks, callTimeout).start();
   }
 
   /** Returns whether the calling thread's messages for a destination have to wait. */

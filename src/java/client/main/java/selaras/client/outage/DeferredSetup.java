@@ -8,6 +8,7 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import selaras.client.handler.FailureText;
 import selaras.client.http.Backoff;
+import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
 import selaras.client.http.LogLimit;
 import selaras.client.local.ApplicationLoader;
@@ -22,18 +23,26 @@ final class DeferredSetup {
    */
   private static final Duration GRACE = Duration.ofMinutes(1);
 
+  private static final Duration LONGEST_CALL = Duration.ofDays(1);
+
   private final Runnable setup;
   private final Declarations.Pending pending;
   private final DelayedTasks tasks;
+
+  /** When an attempt counts as hanging. In an outage, one of its calls takes the whole timeout. */
+  private final Duration attemptLimit;
+
   private final Consumer<Runnable> asCaller = ApplicationLoader.ofCaller().listener(Runnable::run);
   private final Backoff pauses = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
   private final LogLimit logLimit = new LogLimit();
   private final CompletableFuture<Void> result = new CompletableFuture<>();
 
-  DeferredSetup(Runnable setup, Declarations.Pending pending, DelayedTasks tasks) {
+  DeferredSetup(
+      Runnable setup, Declarations.Pending pending, DelayedTasks tasks, Duration callTimeout) {
     this.setup = setup;
     this.pending = pending;
     this.tasks = tasks;
+    this.attemptLimit = GRACE.plus(CallTimeouts.shorter(callTimeout, LONGEST_CALL));
   }
 
   CompletableFuture<Void> start() {
@@ -63,7 +72,7 @@ final class DeferredSetup {
   }
 
   private void runSetup() {
-    Future<?> overdue = tasks.after(GRACE, pending::end);
+    Future<?> overdue = tasks.after(attemptLimit, pending::end);
     pending.declarer = Thread.currentThread();
     try {
       setup.run();

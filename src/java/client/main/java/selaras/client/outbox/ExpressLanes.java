@@ -155,9 +155,10 @@ final class ExpressLanes {
       return rows;
     }
     List<Long> ids = chosen.stream().map(it -> it.lastId).toList();
-    Set<String> withEarlierRows = table.keysWithEarlierRows(ids);
     Map<Long, OutboxRow> found = new HashMap<>();
     table.sendableWithIds(ids).forEach(row -> found.put(row.id(), row));
+    // asked last, since a refused or held row can be released at any moment
+    Set<String> withEarlierRows = table.keysWithEarlierRows(ids);
     for (Lane lane : chosen) {
       OutboxRow row = found.get(lane.lastId);
       // a database can reuse IDs after a failover

@@ -1,6 +1,8 @@
 package selaras.client.outbox;
 
+import java.lang.System.Logger.Level;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import selaras.client.http.LogLimit;
 import selaras.client.http.Names;
 import selaras.client.outage.Declarations;
 
@@ -19,11 +22,13 @@ import selaras.client.outage.Declarations;
  *
  * <p>The writer releases its rows, and keeps changing one of their errors until then. If that
  * stops, they are released by a successor: an instance that has completed its own declarations
- * since they were written. One that was running before may be an older version of the application.
+ * since they were written. One that was running before may be an older version of the application,
+ * so it only reports them as <em>orphans</em>.
  *
  * <p>Only {@link #review} is limited to the relay's thread.
  */
 final class HeldRows {
+  private static final System.Logger LOG = System.getLogger("selaras.client");
   private static final String MARK = "waits for the declarations of instance ";
 
   /** The SQL condition for a held row. */
@@ -32,6 +37,7 @@ final class HeldRows {
   private static final long REVIEW_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final int PAGES_PER_REVIEW = 20;
+  private static final int MAX_ORPHANS = 100;
 
   /** The rows of one destination that have the same error. */
   private record Group(String destination, String error, long firstId, long ageMillis) {
@@ -44,10 +50,12 @@ final class HeldRows {
 
   private final String name = Names.random();
   private final AtomicBoolean isDue = new AtomicBoolean(true);
+  private final LogLimit warnings = new LogLimit();
   private final SqlStatements sql;
   private final Declarations declarations;
   private final LongSupplier clock;
   private Map<String, Watch> watches = Map.of();
+  private volatile List<String> orphans = List.of();
   private volatile long declaredAt;
   private long reviewedAt;
   private long heartbeats;
@@ -67,6 +75,13 @@ final class HeldRows {
   /** Returns the error with which this instance inserts a row that must wait. */
   String mark() {
     return MARK + name;
+  }
+
+  /**
+   * Returns the errors of the rows whose writer has stopped, and which this instance leaves held.
+   */
+  List<String> orphans() {
+    return orphans;
   }
 
   void noteDeclarations() {
@@ -95,14 +110,18 @@ final class HeldRows {
     watch(groups);
     boolean hasReleased = false;
     Group ownWaiting = null;
+    List<Group> orphaned = new ArrayList<>();
     for (Group group : groups) {
       boolean isOwn = group.writer().equals(name);
       if (mustWait(group.destination())) {
         ownWaiting = isOwn ? group : ownWaiting;
       } else if (isOwn || isInherited(group)) {
         hasReleased |= release(group);
+      } else if (isSilent(group)) {
+        orphaned.add(group);
       }
     }
+    report(orphaned);
     if (ownWaiting != null) {
       heartbeats++;
       update("error = ?", List.of(ownWaiting.firstId()), mark() + " " + heartbeats);
@@ -139,8 +158,23 @@ final class HeldRows {
     watches = current;
   }
 
+  private void report(List<Group> orphaned) {
+    orphans = orphaned.stream().map(Group::error).distinct().limit(MAX_ORPHANS).toList();
+    if (!orphaned.isEmpty() && warnings.allows(reviewedAt)) {
+      LOG.log(
+          Level.WARNING,
+          "The outbox holds messages for {0} from an instance that stopped before it had made its"
+              + " declarations. Start an instance, or retry the refused messages",
+          orphaned.get(0).destination());
+    }
+  }
+
+  private boolean isSilent(Group group) {
+    return reviewedAt - watches.get(group.writer()).since() >= SILENCE_NANOS;
+  }
+
   private boolean isInherited(Group group) {
-    return reviewedAt - watches.get(group.writer()).since() >= SILENCE_NANOS
+    return isSilent(group)
         && TimeUnit.MILLISECONDS.toNanos(group.ageMillis()) >= reviewedAt - declaredAt;
   }
 

@@ -59,6 +59,11 @@ final class HikariSibling extends HikariDataSource implements RelayConnections.O
     return original.isClosed() || !original.equals(behind(database));
   }
 
+  @Override
+  public void reconnect() {
+    getHikariPoolMXBean().softEvictConnections();
+  }
+
   /** Follows credentials that the application rotates. */
   @Override
   public Credentials getCredentials() {

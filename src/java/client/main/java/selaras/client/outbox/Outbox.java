@@ -148,7 +148,7 @@ public final class Outbox implements AutoCloseable {
 
   /** Counts the messages in the table. */
   public OutboxStatus status() {
-    return queries.call(table::status);
+    return queries.call(() -> table.status(held.orphans()));
   }
 
   /**
@@ -161,7 +161,7 @@ public final class Outbox implements AutoCloseable {
 
   /** Returns the oldest 1,000 refused messages. Each holds up the later messages with its key. */
   public List<RefusedMessage> refused() {
-    return queries.call(table::refused);
+    return queries.call(() -> table.refused(held.orphans()));
   }
 
   /** Sends a refused message again. Returns false if there is no refused message with this ID. */

@@ -5,11 +5,13 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import selaras.client.exceptions.OutboxException;
 import selaras.client.job.UnsentJobs;
 
@@ -117,14 +119,28 @@ final class OutboxTable {
 
   /** Returns the oldest sendable rows of a key. */
   List<OutboxRow> sendableOfKey(String destination, String key, int max) throws SQLException {
+    List<Long> ids = idsOfKey(destination, key, max);
+    if (ids.isEmpty()) {
+      return List.of();
+    }
+    List<OutboxRow> rows = sendableWithIds(ids);
+    // an earlier row that was refused or held may have been released between the two queries
+    List<Long> oldest = idsOfKey(destination, key, max);
+    int count = 0;
+    while (count < Math.min(rows.size(), oldest.size())
+        && rows.get(count).id() == oldest.get(count)) {
+      count++;
+    }
+    return rows.subList(0, count);
+  }
+
+  private List<Long> idsOfKey(String destination, String key, int max) throws SQLException {
     SqlDialect dialect = sql.dialect();
-    List<Long> ids =
-        sql.query(
-            dialect.byIndex(dialect.idsOfKey("?", "?") + "limit " + max),
-            row -> row.getLong(1),
-            key,
-            destination);
-    return ids.isEmpty() ? List.of() : sendableWithIds(ids);
+    return sql.query(
+        dialect.byIndex(dialect.idsOfKey("?", "?") + "limit " + max),
+        row -> row.getLong(1),
+        key,
+        destination);
   }
 
   /** Returns those of the rows that wait for no refused row. They may have to wait for others. */
@@ -232,28 +248,37 @@ final class OutboxTable {
     return sql.update("delete from selaras_outbox where id = ? and refused", id) > 0;
   }
 
-  List<RefusedMessage> refused() throws SQLException {
+  /** Returns the condition for rows that must be retried or discarded. */
+  private static String isRefused(List<String> orphans) {
+    String isOrphan = orphans.stream().map(any -> " or error = ?").collect(Collectors.joining());
+    return "refused = true and (not " + HeldRows.IS_HELD + isOrphan + ")";
+  }
+
+  /** Lists the refused rows, including the held ones with these {@link HeldRows#orphans errors}. */
+  List<RefusedMessage> refused(List<String> orphans) throws SQLException {
     return sql.query(
         "select id, destination, message_id, error from selaras_outbox"
-            + " where refused = true and not "
-            + HeldRows.IS_HELD
+            + " where "
+            + isRefused(orphans)
             + " order by id limit 1000",
         row ->
             new RefusedMessage(
-                row.getLong(1), row.getString(2), row.getString(3), row.getString(4)));
+                row.getLong(1), row.getString(2), row.getString(3), row.getString(4)),
+        orphans.toArray());
   }
 
-  OutboxStatus status() throws SQLException {
+  OutboxStatus status(List<String> orphans) throws SQLException {
     String query =
         "select count(*), count(case when %1$s then 1 end), max(case when not (%1$s) then %2$s end) from selaras_outbox"
-            .formatted("refused and not " + HeldRows.IS_HELD, sql.dialect().age);
+            .formatted(isRefused(orphans), sql.dialect().age);
     return sql.query(
             query,
             row ->
                 new OutboxStatus(
                     row.getLong(1) - row.getLong(2),
                     row.getLong(2),
-                    Duration.ofMillis(Math.max(0, row.getLong(3)))))
+                    Duration.ofMillis(Math.max(0, row.getLong(3)))),
+            Collections.nCopies(2, orphans).stream().flatMap(List::stream).toArray())
         .get(0);
   }
 

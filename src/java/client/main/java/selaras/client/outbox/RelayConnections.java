@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 
 /**
@@ -15,9 +16,16 @@ import javax.sql.DataSource;
  */
 final class RelayConnections {
   private static final System.Logger LOG = System.getLogger("selaras.client");
+  private static final String READ_ONLY_TRANSACTION = "25006";
+  private static final int MYSQL_READ_ONLY = 1290;
+
+  /** How long the application's pool stands in for a copy that can no longer connect. */
+  private static final long FALLBACK_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private final DataSource database;
   private volatile DataSource chosen;
+  private volatile long chosenAt;
+  private volatile boolean hasLostOwnPool;
   private volatile boolean isClosed;
 
   /** A copy of the application's pool. */
@@ -28,6 +36,9 @@ final class RelayConnections {
     /** Returns whether the application has closed or replaced its pool. */
     boolean isOutdated();
 
+    /** Replaces the connections, each as soon as it is idle. */
+    void reconnect();
+
     void close();
   }
 
@@ -36,18 +47,48 @@ final class RelayConnections {
   }
 
   Connection borrow() throws SQLException {
-    DataSource source = chosen;
-    return (source == null || isOutdated(source) ? choose() : source).getConnection();
+    DataSource known = chosen;
+    DataSource source = known == null || isOutdated(known) ? choose() : known;
+    try {
+      return source.getConnection();
+    } catch (SQLException e) {
+      if (isClosed || !(source instanceof OwnPool own)) {
+        throw e;
+      }
+      discard(own); // the application's pool may have all the connections that the database allows
+      return choose().getConnection();
+    }
   }
 
-  private static boolean isOutdated(DataSource source) {
-    return source instanceof OwnPool own && own.isOutdated();
+  /** Leaves a server that a failover has made read-only. Nobody else resets the outbox's pool. */
+  void noteFailure(SQLException failure) {
+    boolean isReadOnly =
+        READ_ONLY_TRANSACTION.equals(failure.getSQLState())
+            || failure.getErrorCode() == MYSQL_READ_ONLY;
+    if (isReadOnly && chosen instanceof OwnPool own) {
+      own.reconnect();
+    }
+  }
+
+  private boolean isOutdated(DataSource source) {
+    return source instanceof OwnPool own
+        ? own.isOutdated()
+        : hasLostOwnPool && System.nanoTime() - chosenAt > FALLBACK_NANOS;
+  }
+
+  private synchronized void discard(OwnPool own) {
+    if (own.equals(chosen)) {
+      chosen = null;
+      hasLostOwnPool = true;
+      own.close();
+    }
   }
 
   private synchronized DataSource choose() throws SQLException {
     if (chosen == null || isOutdated(chosen)) {
       closeOwnPool();
       chosen = null;
+      chosenAt = System.nanoTime();
       chosen = openOwnPool();
       if (isClosed) {
         closeOwnPool();

@@ -124,6 +124,9 @@ final class SqlStatements {
           connection.setNetworkTimeout(Runnable::run, timeout);
         }
       }
+    } catch (SQLException e) {
+      connections.noteFailure(e);
+      throw e;
     }
   }
 

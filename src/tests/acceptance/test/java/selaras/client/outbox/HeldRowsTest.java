@@ -3,6 +3,7 @@ package selaras.client.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,9 +27,9 @@ final class HeldRowsTest {
       new SingleConnectionDataSource("jdbc:h2:mem:", true);
 
   private final JdbcTemplate sql = new JdbcTemplate(pool);
-  private final Declarations ofWriter = new Declarations(tasks);
+  private final Declarations ofWriter = newDeclarations();
   private final HeldRows writer = instance(ofWriter);
-  private final HeldRows older = instance(new Declarations(tasks));
+  private final HeldRows older = instance(newDeclarations());
 
   @BeforeEach
   void writeRow() {
@@ -39,6 +40,10 @@ final class HeldRowsTest {
         "insert into selaras_outbox (destination, message_id, entry, refused, error)"
             + " values ('topic:t', 'a', '{}', true, ?)",
         writer.mark());
+  }
+
+  private Declarations newDeclarations() {
+    return new Declarations(tasks, Duration.ofSeconds(10));
   }
 
   private HeldRows instance(Declarations declarations) {
@@ -60,13 +65,27 @@ final class HeldRowsTest {
   @Test
   void livingWriter_keepsItsRowsFromEverybody() throws SQLException {
     assertThat(isHeldAfterRunning(writer, older)).isTrue();
-    assertThat(isHeldAfterRunning(writer, older, instance(new Declarations(tasks)))).isTrue();
+    assertThat(isHeldAfterRunning(writer, older, instance(newDeclarations()))).isTrue();
+  }
+
+  @Test
+  void rowsOfADeadWriter_countAsRefused_andCanBeRetried() throws SQLException {
+    OutboxTable table = new OutboxTable(new SqlStatements(pool));
+    assertThat(isHeldAfterRunning(writer, older)).isTrue();
+    assertThat(table.refused(older.orphans())).isEmpty();
+    assertThat(table.status(older.orphans()).waiting()).isEqualTo(1);
+
+    assertThat(isHeldAfterRunning(older)).isTrue();
+    assertThat(table.status(older.orphans())).isEqualTo(new OutboxStatus(0, 1, Duration.ZERO));
+    assertThat(table.retry(table.refused(older.orphans()).get(0).id())).isTrue();
+    assertThat(isHeldAfterRunning(older)).isFalse();
+    assertThat(older.orphans()).isEmpty();
   }
 
   @Test
   void deadWriter_leavesItsRowsToASuccessorThatHasDeclared() throws SQLException {
     assertThat(isHeldAfterRunning(older)).isTrue();
-    Declarations declarations = new Declarations(tasks);
+    Declarations declarations = newDeclarations();
     Declarations.Pending pending = declarations.begin((isTopic, name) -> name.equals("t"));
     HeldRows successor = instance(declarations);
     assertThat(isHeldAfterRunning(older, successor)).isTrue();

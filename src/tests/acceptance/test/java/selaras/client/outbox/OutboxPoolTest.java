@@ -3,17 +3,20 @@ package selaras.client.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
-/** The outbox on a pool that is slow to lend its connection, and does not reset it. */
+/** The outbox on pools that are slow, do not reset their connections, or cannot connect. */
 final class OutboxPoolTest {
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(4);
 
@@ -40,6 +43,52 @@ final class OutboxPoolTest {
     assertThat(lease.isValid()).isFalse();
     assertThat(lease.renew()).isTrue();
     assertThat(lease.isValid()).isTrue();
+  }
+
+  @Test
+  void ownPool_leavesAReadOnlyServer_andFallsBackAtTheConnectionLimit() throws SQLException {
+    AtomicBoolean isAtLimit = new AtomicBoolean();
+    try (HikariDataSource application = new HikariDataSource()) {
+      application.setMaximumPoolSize(1);
+      application.setConnectionTimeout(3000);
+      application.setDataSource(
+          new DriverManagerDataSource("jdbc:h2:mem:limited") {
+            @Override
+            public Connection getConnection() throws SQLException {
+              if (isAtLimit.get()) {
+                throw new SQLException("too many connections", "53300");
+              }
+              return super.getConnection();
+            }
+          });
+      new ResourceDatabasePopulator(new ClassPathResource("h2.sql", Outbox.class))
+          .execute(application);
+      SqlStatements sql = new SqlStatements(application);
+      try {
+        int first = session(sql);
+        failAsReadOnly(sql);
+        int second = session(sql);
+        assertThat(second).isNotEqualTo(first);
+
+        isAtLimit.set(true);
+        failAsReadOnly(sql);
+        assertThat(session(sql)).as("the application's session").isLessThan(first);
+      } finally {
+        sql.close();
+      }
+    }
+  }
+
+  private static int session(SqlStatements sql) throws SQLException {
+    return sql.query("select session_id()", row -> row.getInt(1)).get(0);
+  }
+
+  private static void failAsReadOnly(SqlStatements sql) {
+    SqlStatements.RowReader<Void> failing =
+        row -> {
+          throw new SQLException("read-only", "25006");
+        };
+    assertThatThrownBy(() -> sql.query("select 1", failing)).hasMessage("read-only");
   }
 
   @Test
