@@ -108,7 +108,7 @@ public final class WorkerPool implements Subscription {
   private Subscription add(String queue, PoolShare share, Worker.Handler handler) {
     Worker worker = join(queue, share, workers.inCallersContext(handler));
     Subscription subscription = workers.start(worker);
-    worker.loop().checkQueue(); // a pool's polls never come back empty
+    worker.loop().checkQueueLater();
     unfinished.put(worker, subscription);
     worker.loop().stopped().thenRun(() -> members.remove(queue, new Member(share, worker)));
     worker

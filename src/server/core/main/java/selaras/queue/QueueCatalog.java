@@ -123,4 +123,7 @@ public interface QueueCatalog {
 
   /** Returns the names of queues that follow the given name, in order, at most {@code max}. */
   List<String> names(String after, int max);
+
+  /** Returns the definition that this node has read last, however long ago. Never blocks. */
+  Optional<QueueDefinition> lastKnown(String queue);
 }

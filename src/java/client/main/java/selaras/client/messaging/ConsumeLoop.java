@@ -51,6 +51,8 @@ public final class ConsumeLoop {
   /** How long the end of the loop waits for its last poll to be withdrawn. */
   private static final Duration LAST_POLL_TIMEOUT = Duration.ofSeconds(1);
 
+  private static final Duration MAX_CHECK_DELAY = Duration.ofMinutes(1);
+
   private static final int FEW_MESSAGES = 4;
 
   private final MessageSource source;
@@ -171,11 +173,14 @@ public final class ConsumeLoop {
       pollEnded.complete(null);
       return;
     }
-    nextPollWaits |= poll != null && isSubscribed();
+    nextPollWaits |= poll != null && seat.filter(Seat::isSubscribed).isPresent();
     Duration wait = nextPollWaits ? settings.pollWait() : shorter(GLANCE, settings.pollWait());
     Poll sent;
     try {
-      sent = new Poll(source, timeouts, max, recipient.pollWait(wait), poll);
+      Duration chosen = recipient.pollWait(wait);
+      sent =
+          new Poll(
+              source, timeouts, max, new Poll.Waits(chosen, recipient.grantWait(chosen)), poll);
       sent.send(seat);
     } catch (RuntimeException | Error e) {
       recipient.polled(null, e); // it counts on a poll, and has no room before that has ended
@@ -195,11 +200,6 @@ public final class ConsumeLoop {
                 source.executor().execute(() -> endPoll(answer, failure));
               }
             });
-  }
-
-  /** Returns whether its polls are grants of a subscription, which may wait for much longer. */
-  boolean isSubscribed() {
-    return seat.filter(Seat::isSubscribed).isPresent();
   }
 
   /** Returns a way for an acknowledgement to carry the next poll, if there is one now. */
@@ -255,6 +255,7 @@ public final class ConsumeLoop {
         return standBy(isUnconfirmed(answer));
       }
       standby = Duration.ZERO;
+      hasCheckedQueue |= answer.body().has("defined") || !messages.isEmpty();
       return answer.isSuccess()
           ? start(messages)
           : longer(refused(answer), spread(shorter(answer.retryAfter(), MAX_RETRY_AFTER)));
@@ -343,7 +344,7 @@ public final class ConsumeLoop {
    * Logs once if the queue does not exist. Its name may be wrong, and then the consumer would wait
    * forever.
    */
-  public void checkQueue() {
+  private void checkQueue() {
     if (!hasCheckedQueue) {
       hasCheckedQueue = true;
       source
@@ -355,6 +356,18 @@ public final class ConsumeLoop {
                 }
               });
     }
+  }
+
+  /** Does the same after a while, for a consumer whose polls never come back empty. */
+  public void checkQueueLater() {
+    long millis = ThreadLocalRandom.current().nextLong(MAX_CHECK_DELAY.toMillis());
+    source.delayedTasks.after(
+        MAX_CHECK_DELAY.plusMillis(millis).dividedBy(2),
+        () -> {
+          if (!stopped) {
+            checkQueue();
+          }
+        });
   }
 
   private Duration refused(Answer answer) {

@@ -40,6 +40,7 @@ final class Poll {
   private final MessageSource source;
   private final PollTimeouts timeouts;
   private final int max;
+  private final Waits waits;
   private final Demand demand;
   private final long sent;
   private final CompletableFuture<Answer> answer;
@@ -55,13 +56,16 @@ final class Poll {
   private volatile boolean mayHaveLostMessages = true;
   private volatile boolean isCancelled;
 
+  /** How long the node waits if the queue is empty: for a consume call, and for a grant. */
+  record Waits(Duration ofPoll, Duration ofGrant) {}
+
   /**
    * Makes the request, which {@link #send} then sends.
    *
-   * @param wait how long the node waits for a message if the queue is empty
    * @param previous the poll before this one, or null
    */
-  Poll(MessageSource source, PollTimeouts timeouts, int max, Duration wait, Poll previous) {
+  Poll(MessageSource source, PollTimeouts timeouts, int max, Waits waits, Poll previous) {
+    this.waits = waits;
     this.withdrawn =
         previous == null ? CompletableFuture.completedFuture(null) : previous.withdrawn;
     this.mayOvertakeWithdrawal = !withdrawn.isDone();
@@ -70,7 +74,7 @@ final class Poll {
     this.timeouts = timeouts;
     this.max = max;
     this.sent = source.clock.getAsLong();
-    this.demand = new Demand(new Calls(), max, wait);
+    this.demand = new Demand(new Calls(), max, waits.ofGrant());
     this.answer = demand.answer();
   }
 
@@ -87,7 +91,7 @@ final class Poll {
 
     @Override
     public Duration maxPollWait() {
-      return timeouts.maxWait();
+      return waits.ofPoll();
     }
 
     @Override

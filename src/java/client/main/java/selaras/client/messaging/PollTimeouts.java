@@ -33,11 +33,6 @@ final class PollTimeouts {
     this.mostOfLease = lease.minus(lease.dividedBy(10));
   }
 
-  /** Returns how long a consume call may wait, since nothing else shows that its node is alive. */
-  Duration maxWait() {
-    return settings.pollWait();
-  }
-
   /** Returns the timeouts of the next poll, which waits for the given time at its node. */
   CallTimeouts next(Duration wait) {
     Duration usual = wait.plus(beforeNext);

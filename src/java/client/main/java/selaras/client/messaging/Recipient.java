@@ -27,6 +27,15 @@ public interface Recipient {
     return proposed;
   }
 
+  /**
+   * Returns how long the same request waits if it is a grant of a subscription.
+   *
+   * @param pollWait what {@link #pollWait} has returned
+   */
+  default Duration grantWait(Duration pollWait) {
+    return pollWait;
+  }
+
   /** Returns whether it handles its messages one after the other, although it holds several. */
   default boolean isSerial() {
     return false;

@@ -25,6 +25,12 @@ public final class Worker implements Recipient {
   /** The same for a subscription, which says when the lease has begun. */
   private static final Duration GRANT_WAIT = Duration.ofSeconds(30);
 
+  /**
+   * Long enough for the node to rely on what it knows. Otherwise, instances that start together
+   * would each make it ask Redis about every queue.
+   */
+  private static final Duration FIRST_GRANT_WAIT = Duration.ofSeconds(3);
+
   private final Handler handler;
   private final ConsumeLoop loop;
   private final HandlerSlots threads;
@@ -84,8 +90,8 @@ public final class Worker implements Recipient {
   }
 
   @Override
-  public Duration pollWait(Duration proposed) {
-    return proposed.equals(POLL_WAIT) && loop.isSubscribed() ? GRANT_WAIT : proposed;
+  public Duration grantWait(Duration pollWait) {
+    return pollWait.equals(POLL_WAIT) ? GRANT_WAIT : FIRST_GRANT_WAIT;
   }
 
   @Override
@@ -133,7 +139,12 @@ public final class Worker implements Recipient {
       previous = message.settled();
     }
     try (CreditRide ride = possible.get()) {
-      threads.finish(() -> message.source.acknowledgeCarrying(message, ride));
+      ride.awaitEarlierSteps();
+      threads.finish(
+          () -> {
+            ride.awaitEarlierSteps();
+            message.source.acknowledgeCarrying(message, ride);
+          });
     }
   }
 }

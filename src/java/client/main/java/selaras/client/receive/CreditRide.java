@@ -3,6 +3,8 @@ package selaras.client.receive;
 import com.google.gson.JsonObject;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -12,6 +14,8 @@ import java.util.concurrent.atomic.AtomicReference;
  * closed.
  */
 public final class CreditRide implements AutoCloseable {
+  private static final int MAX_WAIT_MILLIS = 5;
+
   private final CreditHolder holder;
   private final AtomicReference<Waiting> waiting = new AtomicReference<>();
 
@@ -30,6 +34,20 @@ public final class CreditRide implements AutoCloseable {
   CreditRide(CreditHolder holder) {
     this.holder = holder;
     holder.subscription.steps.execute(() -> holder.subscription.rides.put(holder, this));
+  }
+
+  /**
+   * Blocks briefly until the steps before have run. A quick handler is often done while the thread
+   * that started it is still among them, and its grant would miss the acknowledgement.
+   */
+  public void awaitEarlierSteps() {
+    CountDownLatch reached = new CountDownLatch(1);
+    holder.subscription.steps.execute(reached::countDown);
+    try {
+      reached.await(MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   boolean offer(Waiting grant) {

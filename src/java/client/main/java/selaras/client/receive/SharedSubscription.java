@@ -74,6 +74,10 @@ public final class SharedSubscription {
     return delayedTasks.after(time, () -> steps.execute(step));
   }
 
+  void afterOrAtClose(Duration time, Runnable step) {
+    delayedTasks.afterOrAtClose(time, () -> steps.execute(step));
+  }
+
   void submit(OutgoingGrant grant) {
     long now = System.nanoTime();
     if (grant.isAbandoned || !isOffered() || delayedTasks.isClosed()) {
@@ -164,7 +168,7 @@ public final class SharedSubscription {
   private void pause() {
     Duration pause = pauses.next();
     pauseEndsAt = System.nanoTime() + pause.toNanos();
-    delayedTasks.afterOrAtClose(pause, () -> steps.execute(this::submitHeld));
+    afterOrAtClose(pause, this::submitHeld);
   }
 
   private void submitHeld() {

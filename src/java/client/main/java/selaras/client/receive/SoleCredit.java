@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import selaras.client.http.Answer;
 import selaras.client.http.wire.Payload;
 import selaras.client.http.wire.Response;
@@ -14,6 +15,9 @@ final class SoleCredit extends CreditHolder implements Seat {
   /** A longer selector or list of held messages would delay the grants of other consumers. */
   private static final int MAX_TERMS_CHARS = 16 << 10;
 
+  private static final int QUIET_RETRIES = 2;
+  private static final long MIN_PAUSE_MILLIS = 300;
+
   /** The demand of the open grant, and one that waits for that grant's late result. */
   private Demand current;
 
@@ -22,6 +26,11 @@ final class SoleCredit extends CreditHolder implements Seat {
   private CompletableFuture<?> lateReturn = CompletableFuture.completedFuture(null);
   private volatile boolean isRecovering;
   private boolean hasBroken;
+  private boolean isPausing;
+
+  /** The server errors in a row. */
+  private int failures;
+
   private boolean hasLeft;
 
   SoleCredit(SharedSubscription subscription) {
@@ -40,7 +49,7 @@ final class SoleCredit extends CreditHolder implements Seat {
   }
 
   private void advance() {
-    if (open != null || !lateReturn.isDone()) {
+    if (open != null || isPausing || !lateReturn.isDone()) {
       return;
     }
     Demand demand = next;
@@ -83,13 +92,36 @@ final class SoleCredit extends CreditHolder implements Seat {
     if (response == null) {
       unserved(Duration.ZERO);
     } else if (response.status() >= Response.SERVER_ERROR) {
-      hasBroken = true;
-      broke();
+      failed(response);
     } else {
       open = null;
       hasBroken = false;
+      failures = 0;
       lateReturn = current.deliver(response);
       lateReturn.thenRun(() -> subscription.steps.execute(this::advance));
+    }
+  }
+
+  /**
+   * Redis is probably overloaded or failing over, so the consumers of all queues get this at once.
+   * Another grant after a pause adds less load than a withdrawal and a call to every node.
+   */
+  private void failed(Answer response) {
+    boolean hasLeasedNothing = response.string("may_have_been_applied").equals("false");
+    if (hasLeasedNothing && ++failures <= QUIET_RETRIES && !open.isEnded && next == null) {
+      open = null;
+      next = current;
+      isPausing = true;
+      subscription.afterOrAtClose(
+          Duration.ofMillis(
+              ThreadLocalRandom.current().nextLong(MIN_PAUSE_MILLIS, 3 * MIN_PAUSE_MILLIS)),
+          () -> {
+            isPausing = false;
+            advance();
+          });
+    } else {
+      hasBroken = true;
+      broke();
     }
   }
 

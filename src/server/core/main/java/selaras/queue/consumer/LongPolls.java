@@ -184,6 +184,12 @@ public final class LongPolls implements AutoCloseable {
     return known != null && known.test(terms, WaitingLine::isKnownEmpty);
   }
 
+  /** Returns whether the queue is known to be empty, or enough calls are finding that out. */
+  public boolean isCovered(String name, Consume terms) {
+    SharedPolls known = awaited.get(name);
+    return known != null && known.test(terms, WaitingLine::isCovered);
+  }
+
   /** Returns whether more than a regular poll suggests that the queue has messages. */
   public boolean hasNews(String name, Consume terms) {
     SharedPolls known = awaited.get(name);

@@ -181,6 +181,13 @@ final class WaitingLine {
     return emptiness.isEmpty();
   }
 
+  /**
+   * Returns whether a watcher should join the line rather than look, as when many start at once.
+   */
+  boolean isCovered() {
+    return emptiness.isEmpty() || (looks >= width && !expectsMessage);
+  }
+
   /** Removes the watcher whose turn it is, if any. No other follows before {@link #endWake}. */
   Optional<LongPoll> beginWake() {
     boolean isDue =

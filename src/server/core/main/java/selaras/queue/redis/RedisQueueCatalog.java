@@ -179,8 +179,8 @@ public final class RedisQueueCatalog implements QueueCatalog {
         .or(() -> cache.getInOutage(queue).filter(any -> store.isMasterDown(DEFINITIONS)));
   }
 
-  /** Returns the definition that this node has last read, however long ago. */
-  Optional<QueueDefinition> lastKnown(String queue) {
+  @Override
+  public Optional<QueueDefinition> lastKnown(String queue) {
     return cache.lastKnown(queue);
   }
 

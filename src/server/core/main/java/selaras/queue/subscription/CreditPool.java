@@ -252,15 +252,13 @@ final class CreditPool {
     open.timeout = lines.after(time, () -> step(() -> {}));
   }
 
-  /** Watches the queue instead if it is known to be empty. */
+  /** Watches the queue instead if a look would tell nothing new. */
   private boolean isCandidate(Member member) {
     if (Math.min(open.grant.max(), open.grant.limitOf(member.queue.name())) == 0) {
       return false;
     }
     Optional<Consume> terms = termsOf(member);
-    if (terms.isPresent()
-        && !member.mustLook
-        && lines.isKnownEmpty(member.queue.name(), terms.get())) {
+    if (terms.isPresent() && !member.mustLook && mayWait(member.queue.name(), terms.get())) {
       watch(member, terms.get());
       return false;
     }
@@ -268,6 +266,13 @@ final class CreditPool {
       member.isDoubtful = !lines.hasNews(member.queue.name(), terms.get());
     }
     return terms.isPresent();
+  }
+
+  /**
+   * A larger pool must not wait for the looks of others, or a lower priority would get its credit.
+   */
+  private boolean mayWait(String queue, Consume terms) {
+    return members.size() == 1 ? lines.isCovered(queue, terms) : lines.isKnownEmpty(queue, terms);
   }
 
   /** Returns the terms of a queue, or adds their refusal to the responses. */

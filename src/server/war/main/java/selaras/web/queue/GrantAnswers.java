@@ -3,6 +3,7 @@ package selaras.web.queue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import selaras.link.PushedMessage;
+import selaras.queue.QueueCatalog;
 import selaras.queue.policy.ConsumerHeartbeats;
 import selaras.queue.policy.StandbyException;
 import selaras.queue.subscription.GrantResult;
@@ -18,7 +19,7 @@ import selaras.web.http.WholeResponse;
  *
  * @param arePushed whether the link carries the messages before the JSON
  */
-record GrantAnswers(ConsumerHeartbeats heartbeats, boolean arePushed) {
+record GrantAnswers(QueueCatalog catalog, ConsumerHeartbeats heartbeats, boolean arePushed) {
   private static final int OK = 200;
 
   static List<PushedMessage> pushed(GrantResult result) {
@@ -50,7 +51,10 @@ record GrantAnswers(ConsumerHeartbeats heartbeats, boolean arePushed) {
       return switch (response) {
         case Consumed it -> {
           var all = QueueAnswers.deliveries(it.outcome());
-          yield ok(answer, QueueAnswers.delivered(queue, it.command(), all, arePushed, heartbeats));
+          yield ok(
+              answer,
+              QueueAnswers.delivered(queue, it.command(), all, arePushed, heartbeats)
+                  .withFlag("defined", all.isEmpty() && catalog.lastKnown(queue).isPresent()));
         }
         case Refused it ->
             it.why() instanceof StandbyException standby

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import selaras.access.Role;
 import selaras.async.CallBatch;
+import selaras.queue.QueueCatalog;
 import selaras.queue.policy.ConsumerHeartbeats;
 import selaras.queue.subscription.CreditGrant;
 import selaras.queue.subscription.CreditSubscription;
@@ -43,6 +44,7 @@ public class ReceiveResource {
 
   @Inject private OpenSubscriptions subscriptions;
   @Inject private GrantRequests grants;
+  @Inject private QueueCatalog catalog;
   @Inject private ConsumerHeartbeats heartbeats;
   @Inject private LargeResponses largeResponses;
 
@@ -91,12 +93,12 @@ public class ReceiveResource {
         });
     return largeResponses
         .ofMessages(allowed, all -> all.stream().mapToLong(GrantResult::chars).sum())
-        .thenApply(new GrantAnswers(heartbeats, false)::of);
+        .thenApply(new GrantAnswers(catalog, heartbeats, false)::of);
   }
 
   private CompletionStage<JsonAnswer> converse(
       Call call, Optional<String> id, List<CreditGrant> credit, Notes notes) {
-    GrantAnswers answers = new GrantAnswers(heartbeats, call.attachments().isPresent());
+    GrantAnswers answers = new GrantAnswers(catalog, heartbeats, call.attachments().isPresent());
     CompletableFuture<JsonAnswer> outcome = new CompletableFuture<>();
     CreditSubscription subscription =
         subscriptions.open(call.owner(), id, new Noted(call, notes, answers, outcome));
