@@ -50,6 +50,10 @@ export class FrameReader {
   private readonly parts = new Map<number, Buffer[]>();
   private pendingBytes = 0;
 
+  hasBegun(id: number): boolean {
+    return this.parts.has(id);
+  }
+
   /** Returns nothing if more parts follow. */
   read(frame: Buffer): Frame | undefined {
     if (frame[0] !== PART && frame[0] !== LAST_PART) return decode(frame);

@@ -38,6 +38,8 @@ export interface Dialogue extends Exchange {
   readonly note: (json: string) => void;
   /** Asks for the reply now. */
   readonly end: () => void;
+  /** Whether a large frame has begun to arrive, and so holds up the later ones. */
+  readonly isReceiving: () => boolean;
 }
 
 /**
@@ -128,6 +130,7 @@ export class Link {
       fail: (why) => this.cancel(id, why),
       note: (json) => send(noteFrame(id, json)),
       end: () => send(endOfWaitFrame(id)),
+      isReceiving: () => this.frames.hasBegun(id),
     };
   }
 

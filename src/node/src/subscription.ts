@@ -124,12 +124,16 @@ export class Subscription implements Channel {
   private beat(): void {
     if (!this.route.isBest() || this.link.isRetired) return this.leave();
     // After a blocked event loop, timers run before the sockets are read. So let these have their turn first.
-    setImmediate(() => this.isSilent() && this.dialogue?.fail("the subscription has fallen silent"));
+    if (this.isSilent()) {
+      setImmediate(() => this.isSilent() && this.dialogue?.fail("the subscription has fallen silent"));
+    }
     this.unansweredSince = Math.min(this.unansweredSince, now());
     this.dialogue?.note("{}");
   }
 
+  /** A large result is a sign of life. If the link stalls in the middle of one, its pings end it. */
   private isSilent(): boolean {
+    if (this.dialogue?.isReceiving()) return false;
     const isOverdue = ({ grant }: Offer) => now() - (grant.sending?.time ?? Infinity) > WAIT_MS + OVERDUE_MS;
     return now() - this.unansweredSince >= UNANSWERED_MS || [...this.open.values()].some(isOverdue);
   }
@@ -159,9 +163,16 @@ export class Subscription implements Channel {
   private leave(): void {
     if (this.isClosed) return;
     this.stop();
-    const expire = () => setImmediate(() => this.dialogue?.fail("the subscription has not ended in time"));
-    this.ending = after(ENDING_MS, expire).unref();
+    this.expectEnd();
     this.dialogue?.end();
+  }
+
+  private expectEnd(): void {
+    const expire = () => {
+      if (this.dialogue?.isReceiving()) this.expectEnd();
+      else setImmediate(() => this.dialogue?.fail("the subscription has not ended in time"));
+    };
+    this.ending = after(ENDING_MS, expire).unref();
   }
 
   private replied(reply: RawResponse): void {

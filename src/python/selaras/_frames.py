@@ -50,6 +50,9 @@ class FrameReader:
         self._begun: dict[int, bytearray] = {}
         self._bytes = 0
 
+    def has_begun(self, call_id: int) -> bool:
+        return call_id in self._begun
+
     def read(self, message: bytes) -> Frame | None:
         """Returns None if more parts follow."""
         part = Frame(message)

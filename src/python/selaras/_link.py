@@ -88,7 +88,13 @@ class Link:
         has_capacity = len(self._calls) < _CALLS_MAX and len(self._unsent) < _UNSENT_MAX_BYTES
         is_small = len(request.path) + len(request.data or b"") <= _REQUEST_MAX_BYTES
         is_own_token = bool(request.authorization) or not self._has_token
-        return has_capacity and is_small and is_own_token and self.offers(request.method, request.path)
+        ends_with_reply = request.path != "/receive"  # on a link, that call stays open and sends notes
+        fits = has_capacity and is_small and is_own_token and ends_with_reply
+        return fits and self.offers(request.method, request.path)
+
+    def is_receiving(self, call_id: int) -> bool:
+        """Whether a large frame of the call has begun to arrive, and so holds up its later ones."""
+        return self._frames.has_begun(call_id)
 
     def start(
         self, request: Request, on_end: Callable[[Reply | NoResponse], object], on_note: Callable[[bytes], object] = id

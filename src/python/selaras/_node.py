@@ -88,6 +88,9 @@ class Node:
         link = channels.opener.link if request.path == "/role" else self.link(request.authorization, end, cancel)
         if link and link.takes(request):
             reply = _ask_link(link, request, partial(_await_reply, end, partial(on_overdue, True)), cancel)
+            if reply.status == 401 and not request.authorization:
+                link.retire()  # the token that a gateway has added to its handshake may have expired
+                reply = None
         if reply is None or reply.status == DECLINED:
             await_reply: AwaitReply = partial(_await_reply, end, partial(on_overdue, False))
             if wait > _UNWATCHED_WAIT_SECONDS:

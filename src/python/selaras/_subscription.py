@@ -74,7 +74,17 @@ class Subscription(Carrier):
         if self._call_id is None:
             return self._end(None)
         self._link.end_wait(self._call_id)
-        self._loop.later(_ENDING_SECONDS, partial(self._break, "the subscription has not ended in time"))
+        self._loop.later(_ENDING_SECONDS, self._expect_end)
+
+    def _expect_end(self) -> None:
+        if not self._has_ended and self._is_receiving():
+            self._loop.later(_ENDING_SECONDS, self._expect_end)
+        else:
+            self._break("the subscription has not ended in time")
+
+    def _is_receiving(self) -> bool:
+        """A large result is a sign of life. If the link stalls in the middle of one, its pings end it."""
+        return self._call_id is not None and self._link.is_receiving(self._call_id)
 
     def _flush(self) -> None:
         grants, self._unsent = [it for it in self._unsent if self._grants.get(it.pool) is it], []
@@ -104,7 +114,7 @@ class Subscription(Carrier):
     def _tick(self) -> None:
         if self._has_ended:
             return
-        self._quiet_ticks += 1
+        self._quiet_ticks = 1 if self._is_receiving() else self._quiet_ticks + 1
         if self._quiet_ticks > _SILENT_TICKS:
             return self._break("the subscription has fallen silent")
         self._loop.later(_TICK_SECONDS, self._tick)
@@ -148,6 +158,8 @@ class Subscription(Carrier):
             failure = self._failure_of(outcome.parse())
         except NoResponse as garbled:
             failure = self._failure_of(garbled)
+        if outcome.status == 401 and not self._authorization:
+            self._link.retire()  # the token that a gateway has added to its handshake may have expired
         if outcome.status in UNSUPPORTED:
             self._on_trouble(self, True)
             failure = UnavailableError(f"the subscription was refused: {failure}")

@@ -45,6 +45,12 @@ def test_gateway_that_blocks_websocket_gets_a_few_connections(node, client, refu
     assert len({it.port for it in node.requests}) <= 4
 
 
+def test_receive_call_that_expects_one_response_never_takes_the_link(node, client):
+    client.call("POST", "/cache")
+    client.call("POST", "/receive", {"credit": []})
+    assert (node.connections, node.upgrades) == (2, 1)
+
+
 def test_link_is_tried_again_after_a_refusal(node, client, skip_time):
     node.on_upgrade = lambda: 400
     client.call("POST", "/cache")
