@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,13 +36,16 @@ class HttpQueueIT {
   private static final Duration LONGER_THAN_THE_TEST = Duration.ofMinutes(1);
 
   /** The time after which the client calls a node again that has failed once. */
-  private static final Duration FIRST_REST = Duration.ofMillis(2_100);
+  private static final Duration FIRST_REST = Duration.ofMillis(4_100);
 
   private static final String MESSAGE =
       """
       {"success":true,"queue":"orders","message_id":"m","key":"k",\
       "message":{"a":[1.50,null]},"receipt":"r","deliveries":2}\
       """;
+
+  private static final String NO_SUCH_PATH =
+      problem("not-found").replaceFirst("}$", ",\"detail\":\"no such path\"}");
 
   private final InetAddress here = InetAddress.getLoopbackAddress();
   private final ClusterConnections connections = new ClusterConnections();
@@ -66,14 +70,20 @@ class HttpQueueIT {
               .computeIfAbsent(
                   exchange.getLocalAddress().getPort(), port -> new CopyOnWriteArrayList<>())
               .add(exchange.getRequestURI().getPath());
-          byte[] answer = body.getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(status, answer.length);
-          exchange.getResponseBody().write(answer);
-          exchange.close();
+          respond(exchange, status, body);
         });
+    // like a 0.9 node, so that the consumer makes plain consume calls
+    node.createContext("/receive", exchange -> respond(exchange, 404, NO_SUCH_PATH));
     node.start();
     nodes.add(node);
     return node.getAddress().getPort();
+  }
+
+  private static void respond(HttpExchange exchange, int status, String body) throws IOException {
+    byte[] answer = body.getBytes(StandardCharsets.UTF_8);
+    exchange.sendResponseHeaders(status, answer.length);
+    exchange.getResponseBody().write(answer);
+    exchange.close();
   }
 
   @Test
@@ -96,7 +106,7 @@ class HttpQueueIT {
   @Timeout(20)
   void consume_firstNodeRefuses_asksTheNext() throws Exception {
     int busy = node("/queue/consume/orders", 429, problem("too many waiters"));
-    int other = node("/queue/consume/orders", 200, MESSAGE);
+    int other = node("/queue/", 200, MESSAGE); // also takes the withdrawal of the repeated poll
 
     assertThat(polls(busy, other).next().message())
         .satisfies(

@@ -19,6 +19,8 @@ public final class SharedSubscription {
   /** How long a way is not tried again after the cluster has turned out not to have it. */
   private static final Duration RETRY_WAY_AFTER = Duration.ofSeconds(10);
 
+  private static final int MAX_OUTDONE = 3;
+
   final Transport transport;
   final LongSupplier clock;
   final SerialSteps steps = new SerialSteps();
@@ -36,6 +38,10 @@ public final class SharedSubscription {
   private volatile long offeredAgainAt = System.nanoTime();
   private long linkAgainAt = offeredAgainAt;
   private long pauseEndsAt = offeredAgainAt;
+  private boolean hasFailedSincePoll;
+
+  /** How often in a row a consume call has worked where a subscription had failed. */
+  private int outdone;
 
   /**
    * Creates a subscription, which opens with the first demand.
@@ -129,6 +135,18 @@ public final class SharedSubscription {
 
   void established() {
     pauses.reset();
+    outdone = 0;
+  }
+
+  /**
+   * Notes that a consume call has succeeded after a failure. If that keeps happening, a gateway
+   * probably does not let subscriptions through.
+   */
+  void pollHasWorked() {
+    if (hasFailedSincePoll && ++outdone >= MAX_OUTDONE) {
+      offeredAgainAt = System.nanoTime() + RETRY_WAY_AFTER.toNanos();
+    }
+    hasFailedSincePoll = false;
   }
 
   void linkEnded(Ending ending, List<OutgoingGrant> unanswered) {
@@ -166,6 +184,7 @@ public final class SharedSubscription {
   }
 
   private void pause() {
+    hasFailedSincePoll = true;
     Duration pause = pauses.next();
     pauseEndsAt = System.nanoTime() + pause.toNanos();
     afterOrAtClose(pause, this::submitHeld);

@@ -63,7 +63,13 @@ final class SoleCredit extends CreditHolder implements Seat {
 
   private void begin(Demand demand, JsonObject terms) {
     if (isRecovering) {
-      demand.answer().thenRun(() -> isRecovering = false);
+      demand
+          .answer()
+          .thenRun(
+              () -> {
+                isRecovering = false;
+                subscription.steps.execute(subscription::pollHasWorked);
+              });
       demand.poll(demand.max, Duration.ZERO);
     } else if (Payload.lengthOf(terms) > MAX_TERMS_CHARS) {
       demand.poll(demand.max, demand.waitAtNode());

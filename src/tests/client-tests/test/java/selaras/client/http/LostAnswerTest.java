@@ -55,7 +55,10 @@ final class LostAnswerTest {
           ApiCall.get(WrittenCalls.target("/queue/consume/orders?max=1&wait_ms=5000&poll_id=a")),
           CallTimeouts.of(Duration.ofMinutes(1)));
 
-      node.accept().close();
+      try (Socket first = node.accept()) {
+        // a connection that ends before anything was written makes no attempt
+        assertThat(first.getInputStream().read()).isEqualTo('G');
+      }
 
       assertThat(readAndDie(node)).contains("?max=1&wait_ms=0&poll_id=a");
     }
