@@ -114,7 +114,10 @@ final class FailoverCluster implements AutoCloseable {
     Eventually.holds(
         () -> "all servers work: " + machines.getFirst().status(),
         BOUND,
-        () -> machines.stream().map(Machine::status).allMatch(FailoverCluster::isHealthy));
+        () ->
+            machines.stream().map(Machine::status).allMatch(FailoverCluster::isHealthy)
+                && machines.stream().map(it -> it.failover().record().epoch()).distinct().count()
+                    == 1);
     String master = machines.getFirst().failover().record().master();
     return machines.stream().filter(it -> it.address().equals(master)).findFirst().orElseThrow();
   }
