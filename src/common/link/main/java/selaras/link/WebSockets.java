@@ -39,6 +39,9 @@ public final class WebSockets {
   /** Whoever can foresee a mask can choose the bytes that a proxy sees. */
   private static final SecureRandom RANDOM = new SecureRandom();
 
+  /** Masks are drawn in bulk, since all users of a SecureRandom in a process share one lock. */
+  private static final ByteBuffer MASKS = ByteBuffer.allocate(4096).position(4096);
+
   private WebSockets() {}
 
   /** Returns a value for the header {@code Sec-WebSocket-Key}. */
@@ -67,7 +70,7 @@ public final class WebSockets {
   /** Returns a message of a client, whose payload is masked. */
   public static ByteBuffer ofClient(int opcode, ByteBuffer payload) {
     ByteBuffer out = ByteBuffer.allocate(MAX_HEAD_BYTES + payload.remaining());
-    int mask = RANDOM.nextInt();
+    int mask = nextMask();
     putHead(out, opcode, payload.remaining(), MASKED);
     int from = out.putInt(mask).position();
     applyMask(out.put(payload).flip(), from, out.limit(), mask);
@@ -104,5 +107,12 @@ public final class WebSockets {
       twice = Long.rotateLeft(twice, Byte.SIZE);
       bytes.put(at, (byte) (bytes.get(at) ^ twice));
     }
+  }
+
+  private static synchronized int nextMask() {
+    if (!MASKS.hasRemaining()) {
+      RANDOM.nextBytes(MASKS.clear().array());
+    }
+    return MASKS.getInt();
   }
 }

@@ -26,7 +26,10 @@ import selaras.testing.cluster.TestCluster;
 /** The Java client's subscription on a real node, with a link and behind a gateway without. */
 final class SubscriptionIT {
   private static final Duration BOUND = Duration.ofSeconds(60);
-  private static final int QUEUES = 20;
+  private static final int QUEUES = 40;
+
+  /** Three for the subscription, and four each for acknowledgements, sends and other calls. */
+  private static final int WITHOUT_LINK = 15;
 
   /** Longer than the test, so that only a withdrawal brings a lost message back. */
   private static final Options LONG_LEASES = Options.defaults().withLease(Duration.ofMinutes(10));
@@ -46,7 +49,7 @@ final class SubscriptionIT {
       Eventually.holds("all have arrived", BOUND, () -> got.size() == 2 * QUEUES);
 
       assertThat(got).doesNotHaveDuplicates();
-      assertThat(gateway.mostConnections()).isLessThanOrEqualTo(withLinks ? 2 : QUEUES / 2);
+      assertThat(gateway.mostConnections()).isLessThanOrEqualTo(withLinks ? 2 : WITHOUT_LINK);
     }
   }
 

@@ -28,7 +28,9 @@ import selaras.client.http.wire.Response;
 final class RetriedCall {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
-  private static final Duration HOLD = Duration.ofMillis(50);
+  private static final Duration SHORTEST_HOLD = Duration.ofMillis(50);
+  private static final Duration LONGEST_HOLD = Duration.ofMillis(500);
+  private static final int HOLDS_PER_AGE = 20;
 
   /** The longest time that an attempt waits for a connection before it tries another node. */
   private static final Duration LONGEST_UNSENT = Duration.ofSeconds(1);
@@ -174,10 +176,16 @@ final class RetriedCall {
     switch (step.action()) {
       case SEND -> send(order.get(step.node()), event, subject);
       case WAIT -> checkAfter(patience());
-      case HOLD -> checkAfter(HOLD);
+      case HOLD -> checkAfter(hold(now));
       case PAUSE -> after(pauses.next(), this::restart);
       case FAIL -> giveUp(failure);
     }
+  }
+
+  /** Hundreds of stuck calls that each asked twenty times a second would add to an overload. */
+  private Duration hold(long now) {
+    Duration byAge = Duration.ofNanos((now - firstSent) / HOLDS_PER_AGE);
+    return shorter(longer(SHORTEST_HOLD, byAge), LONGEST_HOLD);
   }
 
   private boolean isBusy(Attempt attempt, long now) {

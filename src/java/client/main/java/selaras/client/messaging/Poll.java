@@ -136,6 +136,9 @@ final class Poll {
     boolean mayOvertake = response.isToRepetition() || mayOvertakeWithdrawal;
     boolean drops = mayOvertake && response.isSuccess() && droppedInARow < MAX_DROPPED;
     droppedInARow = drops ? droppedInARow + 1 : 0;
+    if (drops && response.isOnlyAttempt() && MessageSource.receipts(response).isEmpty()) {
+      mayHaveLostMessages = false; // otherwise each slow withdrawal would cause further ones
+    }
     return drops;
   }
 

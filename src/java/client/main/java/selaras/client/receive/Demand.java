@@ -4,7 +4,6 @@ import static selaras.client.http.CallTimeouts.shorter;
 
 import com.google.gson.JsonObject;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import selaras.client.http.Answer;
@@ -34,7 +33,7 @@ public final class Demand {
   private final CompletableFuture<Answer> answer = new CompletableFuture<>();
   private final CompletableFuture<Void> taken = new CompletableFuture<>();
   final CompletableFuture<Void> endOfWait = new CompletableFuture<>();
-  private volatile String pollId = UUID.randomUUID().toString();
+  private volatile String pollId = PollIds.next();
   private volatile Duration wait;
   private volatile boolean isSubscribed = true;
 
@@ -79,6 +78,11 @@ public final class Demand {
 
   CompletableFuture<Void> whenTaken() {
     return taken;
+  }
+
+  /** Returns whether its consumer waits for messages for as long as it takes, like a worker. */
+  boolean isPatient() {
+    return wait.compareTo(origin.maxPollWait()) > 0;
   }
 
   void joins(String grantsPollId) {

@@ -26,10 +26,8 @@ final class LinkSubscription {
   private static final String HEARTBEAT = "{}";
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
 
-  /** How long a node may be silent: usually, and when the client has a better one to go to. */
+  /** Giving up on a node costs a withdrawal for each queue, so slowness is not enough. */
   private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
-
-  private static final Duration MAX_SILENCE_WHEN_LEAVING = Duration.ofSeconds(2);
 
   /** A node gives up on Redis long before this. */
   private static final Duration MAX_OVERDUE = Duration.ofSeconds(30);
@@ -184,7 +182,7 @@ final class LinkSubscription {
     lastBeat = now;
     long silence = Math.min(now - dialogue.lastHeardNanos(), now - awaitedSince);
     boolean isLeaving = !dialogue.isAtBestNode();
-    if (silence > (isLeaving ? MAX_SILENCE_WHEN_LEAVING : MAX_SILENCE).toNanos()) {
+    if (silence > MAX_SILENCE.toNanos()) {
       abandon("no response to a heartbeat");
     } else if (open.values().stream().anyMatch(it -> it.isOverdueBy(MAX_OVERDUE))) {
       abandon("a grant has no result");

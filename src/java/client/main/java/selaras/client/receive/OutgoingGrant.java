@@ -34,6 +34,9 @@ final class OutgoingGrant {
 
   boolean wasRefused;
 
+  /** The demand of a consumer that need not learn of a failure soon, or null. */
+  Demand patient;
+
   /** When it was first sent in its present subscription, by the clock of the leases. */
   private long sent;
 
@@ -44,6 +47,13 @@ final class OutgoingGrant {
     this.max = max;
     this.queues = queues;
     this.deadline = System.nanoTime() + wait.toNanos();
+  }
+
+  /** A wait that has run out while the grant was held would make the node look at its queue. */
+  void renewWaitIfPatient() {
+    if (patient != null && !isEnded) {
+      deadline = System.nanoTime() + patient.waitAtNode().toNanos();
+    }
   }
 
   Duration waitLeft() {

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import selaras.client.http.Answer;
@@ -180,7 +179,7 @@ public final class SharedCredit extends CreditHolder {
       queues = new JsonArray();
       members.forEach(member -> queues.add(member.terms));
     }
-    open = new OutgoingGrant(this, UUID.randomUUID().toString(), credit, WAIT, queues);
+    open = new OutgoingGrant(this, PollIds.next(), credit, WAIT, queues);
     for (Member member : members) {
       int limit = member.hasDemand() ? member.demand.max : 0;
       if (limit < credit) {
@@ -217,7 +216,7 @@ public final class SharedCredit extends CreditHolder {
 
   private void poll(Member member, int max) {
     Demand demand = member.demand;
-    demand.joins(UUID.randomUUID().toString());
+    demand.joins(PollIds.next());
     demand.poll(max, Duration.ZERO);
     await(
         demand.whenTaken(),

@@ -38,6 +38,7 @@ public final class SharedSubscription {
   private volatile long offeredAgainAt = System.nanoTime();
   private long linkAgainAt = offeredAgainAt;
   private long pauseEndsAt = offeredAgainAt;
+  private Demand probe;
   private boolean hasFailedSincePoll;
 
   /** How often in a row a consume call has worked where a subscription had failed. */
@@ -88,7 +89,9 @@ public final class SharedSubscription {
     long now = System.nanoTime();
     if (grant.isAbandoned || !isOffered() || delayedTasks.isClosed()) {
       grant.holder.unserved(grant.waitLeft());
-    } else if (now - pauseEndsAt < 0 && grant.waitLeft().toNanos() < pauseEndsAt - now) {
+    } else if (grant.patient == null
+        && now - pauseEndsAt < 0
+        && grant.waitLeft().toNanos() < pauseEndsAt - now) {
       grant.holder.unserved(grant.waitLeft());
     } else if (now - pauseEndsAt < 0 || (link != null && link.isEnding())) {
       held.add(grant);
@@ -175,12 +178,24 @@ public final class SharedSubscription {
    * The next subscription goes to another node. If that fails too, a consume call finds out why.
    */
   private void retryOnce(OutgoingGrant grant) {
-    if (grant.wasRefused) {
+    if (grant.wasRefused && (grant.patient == null || tryProbe(grant.patient))) {
       grant.holder.unserved(Duration.ZERO);
     } else {
       grant.wasRefused = true;
       submit(grant);
     }
+  }
+
+  /**
+   * Lets one patient consumer at a time make a consume call, so that a failure adds little load.
+   */
+  boolean tryProbe(Demand demand) {
+    boolean isFree = probe == null || probe.answer().isDone();
+    if (isFree) {
+      probe = demand;
+      demand.answer().thenRun(() -> steps.execute(this::pollHasWorked));
+    }
+    return isFree;
   }
 
   private void pause() {
@@ -193,6 +208,7 @@ public final class SharedSubscription {
   private void submitHeld() {
     List<OutgoingGrant> all = List.copyOf(held);
     held.clear();
+    all.forEach(OutgoingGrant::renewWaitIfPatient);
     all.forEach(this::submit);
   }
 }

@@ -62,7 +62,7 @@ final class SoleCredit extends CreditHolder implements Seat {
   }
 
   private void begin(Demand demand, JsonObject terms) {
-    if (isRecovering) {
+    if (isRecovering && (!demand.isPatient() || subscription.tryProbe(demand))) {
       demand
           .answer()
           .thenRun(
@@ -78,6 +78,7 @@ final class SoleCredit extends CreditHolder implements Seat {
       queues.add(terms);
       OutgoingGrant grant =
           new OutgoingGrant(this, demand.pollId(), demand.max, demand.waitAtNode(), queues);
+      grant.patient = demand.isPatient() ? demand : null;
       current = demand;
       open = grant;
       subscription.submit(grant);
@@ -102,6 +103,7 @@ final class SoleCredit extends CreditHolder implements Seat {
     } else {
       open = null;
       hasBroken = false;
+      isRecovering = false;
       failures = 0;
       lateReturn = current.deliver(response);
       lateReturn.thenRun(() -> subscription.steps.execute(this::advance));

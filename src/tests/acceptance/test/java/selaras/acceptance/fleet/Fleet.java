@@ -35,7 +35,7 @@ final class Fleet {
     Path tests = Path.of(Fleet.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     List<String> command = new ArrayList<>(wrapper);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-XX:+UseSerialGC");
+    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.addAll(
         List.of("-cp", build.resolve("target/selaras-client.jar") + File.pathSeparator + tests));
     command.addAll(List.of(FleetProgram.class.getName(), prefix));

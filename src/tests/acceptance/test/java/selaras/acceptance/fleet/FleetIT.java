@@ -15,11 +15,14 @@ import selaras.testing.cluster.TestCluster;
 /** Each client reaches each node through a relay of its own, which counts the connections. */
 @Tag("faults")
 final class FleetIT {
+  /** Twenty cold clients would starve the tests beside this one. The benchmark has that many. */
+  private static final int INSTANCES = Integer.getInteger("selaras.fleet.instances", 4);
+
   private final TestCluster cluster = TestCluster.shared();
 
   @Test
   void fleetThatStartsTogether_needsTwoConnectionsPerClientAndNodeAtMost() throws Exception {
-    List<List<Relay>> relays = Stream.generate(this::relaysToNodes).limit(Fleet.INSTANCES).toList();
+    List<List<Relay>> relays = Stream.generate(this::relaysToNodes).limit(INSTANCES).toList();
 
     Fleet.run(cluster, List.of(), Path.of(""), relays.stream().map(FleetIT::addressesOf).toList());
 

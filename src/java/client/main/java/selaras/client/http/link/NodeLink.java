@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import selaras.client.http.socket.Counterpart;
 import selaras.client.http.socket.Dialer;
 import selaras.client.http.socket.SocketWatch;
@@ -140,12 +141,13 @@ final class NodeLink implements Carrier {
 
   /**
    * Retires it for a successor. If it is silent, its calls fail so that they can move. The socket
-   * stays open for a while, since a wait keeps its place only if the node sees it repeated first.
+   * stays open for a while, since a wait keeps its place only if the node sees it repeated first. A
+   * dialogue stays, since its owner can still end it cleanly if the node was only slow.
    */
   void replaced() {
     isRetired = true;
     if (isSilent) {
-      failCalls(silence());
+      failCalls(silence(), it -> it.notes() == null);
     }
   }
 
@@ -414,13 +416,13 @@ final class NodeLink implements Carrier {
     watch.wakeUp(); // which releases the socket
     onClosed.accept(this);
     welcomed.completeExceptionally(why);
-    failCalls(why);
+    failCalls(why, any -> true);
   }
 
-  private void failCalls(Throwable why) {
+  private void failCalls(Throwable why, Predicate<Exchange> which) {
     for (Integer id : List.copyOf(calls.keySet())) {
-      Pending call = calls.remove(id);
-      if (call != null) {
+      Pending call = calls.get(id);
+      if (call != null && which.test(call.exchange()) && calls.remove(id) != null) {
         call.exchange().response().completeExceptionally(why);
       }
     }
