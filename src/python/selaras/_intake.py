@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any
 
 from ._consumer import Consumer
-from ._errors import ProblemError, SelarasError
+from ._errors import ProblemError, SelarasError, UnavailableError
 from ._grants import Grant, Interrupted, Result
 from ._responses import Unreadable, is_untrusted
 from ._slots import Slots
@@ -59,6 +59,8 @@ class Intake:
         """Returns the body of the queue's response, or an empty one."""
         outcome = result.outcomes.get(self._consumer.queue)
         self._has_polled |= grant.is_accepted
+        if grant.is_accepted:  # an idle subscription has worked, although nothing was delivered
+            self._failures = 0
         if isinstance(outcome, SelarasError):
             self._take_failure(outcome, grant.poll_id, result.pauses.get(self._consumer.queue, 0))
             return {}
@@ -85,6 +87,8 @@ class Intake:
             self.failure = failure
         elif not self._slots.has_been_served and self._untrusted and self._failures >= self._consumer.node_count:
             self.failure = self._untrusted
+        elif self._failures == 1 and isinstance(failure, UnavailableError) and self._slots.has_been_served:
+            log.debug("the worker of %r subscribes again: %s", self._consumer.queue, failure)
         else:
             status = getattr(failure, "status", None)
             self._has_warned |= self.warn(status, f"cannot consume, and keeps trying: {failure}")
