@@ -4,6 +4,7 @@ import { Consumer } from "./consumer";
 import type { QueueDefinition, ScheduleDefinition } from "./definitions";
 import { Dispatcher, POLL_MAX } from "./dispatcher";
 import { type JobFilter, listJobs, rerunAll, type RerunSummary } from "./history";
+import { type Interceptor, Interceptors } from "./interceptors";
 import { Job, type JobName, Jobs, type JobStatus, pathOf } from "./jobs";
 import {
   type Join,
@@ -70,6 +71,8 @@ export interface ClientOptions {
   /** The name of this program in the console; by default that of its script. */
   name?: string;
   logger?: Logger;
+  /** Add properties to messages and wrap handlers. The first one is the outermost. */
+  interceptors?: readonly Interceptor[];
 }
 
 export interface SubscribeOptions {
@@ -103,12 +106,12 @@ export class Selaras {
   /** @internal */
   constructor(options: ClientOptions, standIn: Endpoint);
   constructor(options: ClientOptions = {}, standIn?: Endpoint) {
-    checkOptions(options, "nodes", "token", "authority", "timeoutMs", "name", "logger");
+    checkOptions(options, "nodes", "token", "authority", "timeoutMs", "name", "logger", "interceptors");
     const nodes = standIn ? [standIn] : nodesOf(options);
     const timeoutMs = millis("timeoutMs", options.timeoutMs ?? 10_000, 1);
     this.#transport = new Transport(nodes, tokenOf(options.token), timeoutMs, options.logger ?? console);
     this.#channels = new Channels(this.#transport);
-    this.#sender = new Sender(this.#transport);
+    this.#sender = new Sender(this.#transport, new Interceptors(options.interceptors));
     this.#jobs = new Jobs(this.#transport, this.#sender);
     this.#name = processName(options.name);
     this.#setups = new Setups(this.#transport, () => this.#onWorkerEnd());
@@ -324,7 +327,10 @@ export class Selaras {
     const leaseMs = millis("leaseMs", options.leaseMs ?? 30_000, LEASE_MIN_MS);
     const terms = { queue, leaseMs, selector, priority, weight };
     const consumer = new Consumer(this.#transport, dispatcher, this.#name, terms);
-    const worker = new Worker<T>(consumer, { ...work, concurrency: options.concurrency ?? 1, timeLimitMs });
+    const handler: BatchHandler = work.takesLists
+      ? work.handler
+      : (list) => this.#sender.interceptors.around(list[0]!, () => work.handler(list));
+    const worker = new Worker<T>(consumer, { ...work, handler, concurrency: options.concurrency ?? 1, timeLimitMs });
     this.#workers.add(worker);
     void worker.ended.then(() => {
       if (!worker.failure) this.#workers.delete(worker);

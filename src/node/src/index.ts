@@ -20,6 +20,7 @@ export {
 } from "./errors";
 export type { Problem } from "./errors";
 export type { JobFilter, RerunSummary } from "./history";
+export type { Interceptor } from "./interceptors";
 export type { Job, JobName, JobState, JobStatus, WaitOptions } from "./jobs";
 export type { Join, JoinOptions, JoinSource, JoinWork, Part, PartsOptions } from "./joins";
 export type { DisposableLock, Lock, LockOptions } from "./lock";

@@ -162,17 +162,21 @@ export class Jobs {
     return this.transport.send<T>(Object.assign({ isRepeatable: true }, call));
   }
 
+  withContext<T extends JobOptions>(queue: string, options: T): T {
+    return this.sender.interceptors.onSend(queue, options);
+  }
+
   async submit<R>(queue: string, body: unknown, options: JobOptions & { fence?: Fence }): Promise<Job<R>> {
     checkOptions(options, ...JOB_OPTIONS, "fence");
     const path = this.sender.pathOf("queue", queue);
-    const json = entryOf(body, withId(options), fenceMember(options.fence));
+    const json = entryOf(body, this.withContext(queue, withId(options)), fenceMember(options.fence));
     return this.stored(queue, await this.sender.store(path, json, !!options.fence));
   }
 
   async submitAll<R>(queue: string, jobs: Iterable<OutgoingJob>, options: { fence?: Fence }): Promise<Job<R>[]> {
     checkOptions(options, "fence");
     const path = this.sender.pathOf("queue", queue);
-    const entries = entriesOf(jobs, JOB_OPTIONS, withId);
+    const entries = entriesOf(jobs, JOB_OPTIONS, (it) => this.withContext(queue, withId(it)));
     return (await this.sender.storeMany(path, entries, options.fence)).map((it) => this.stored(queue, it));
   }
 

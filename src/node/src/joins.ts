@@ -71,8 +71,12 @@ export class Join extends Job<void> {
   submit<R = unknown>(queue: string, body: unknown, options: JobOptions = {}): Promise<Job<R>> {
     checkOptions(options, ...JOB_OPTIONS);
     segment(queue);
-    const entry = entryOf(body, { ...options, jobId: undefined });
-    const id = options.jobId ?? placed(options, this.#ids.nextFor(queue, entry));
+    const terms = { ...options, jobId: undefined };
+    const withContext = this.#jobs.withContext(queue, terms);
+    const entry = entryOf(body, withContext);
+    // The context must not change the id, since a retry may have another one.
+    const content = withContext === terms ? entry : entryOf(body, terms);
+    const id = options.jobId ?? placed(options, this.#ids.nextFor(queue, content));
     const job = new Job<R>(this.#jobs, { queue, id }, false, this.#parts.flush);
     // A random id is a duplicate only of a retried request.
     const isRandom = options.jobId === undefined && this.#ids.areRandom;
@@ -151,7 +155,8 @@ async function create(jobs: Jobs, options: JoinOptions): Promise<Join> {
   const path = pathOf("join", name);
   const hasPlace = name.id.startsWith("{") && name.id.lastIndexOf("}") > 1;
   const lastStep = then === undefined ? undefined : hasPlace ? `${name.id}:then` : `{${name.id}}then`;
-  const body = withMembers(lastStep ? entryOf(message ?? null, { ...terms, jobId: lastStep }) : "{}", {
+  const step = lastStep ? entryOf(message ?? null, jobs.withContext(name.queue, { ...terms, jobId: lastStep })) : "{}";
+  const body = withMembers(step, {
     deadline_ms: optionalMillis("deadlineMs", deadlineMs),
     fail_fast: failFast,
     only_on_success: onlyOnSuccess,

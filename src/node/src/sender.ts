@@ -1,5 +1,6 @@
 // Sends messages to queues and topics.
 import { errorOf, isRefusal, PartlySentError, SelarasError } from "./errors";
+import type { Interceptors } from "./interceptors";
 import { payload, stringify, withMembers } from "./json";
 import { encodeProperties, type JobOptions, type Message, type MessageOptions, type Outgoing } from "./messages";
 import { type Outcome, SHARED_MAX_BYTES, SharedCalls } from "./shared";
@@ -41,7 +42,10 @@ export class Sender {
   private readonly shared = new Map<string, SharedCalls<Entry>>();
   private hasWarned = false;
 
-  constructor(private readonly transport: Transport) {}
+  constructor(
+    private readonly transport: Transport,
+    readonly interceptors: Interceptors,
+  ) {}
 
   /** A temporary may be named as in JMSReplyTo. Any other such name can be that of a queue, and so stays as it is. */
   pathOf(kind: Kind, name: string): string {
@@ -56,7 +60,7 @@ export class Sender {
 
   async sendOne(path: string, body: unknown, options: SendOptions): Promise<string> {
     checkOptions(options, ...OPTIONS, "fence");
-    const json = entryOf(body, options, fenceMember(options.fence));
+    const json = entryOf(body, this.interceptors.onSend(nameIn(path), options), fenceMember(options.fence));
     return (await this.store(path, json, !!options.fence)).message_id;
   }
 
@@ -98,7 +102,9 @@ export class Sender {
 
   async sendMany(path: string, messages: Iterable<Outgoing>, options: { fence?: Fence }): Promise<string[]> {
     checkOptions(options, "fence");
-    return (await this.storeMany(path, entriesOf(messages, OPTIONS), options.fence)).map((it) => it.message_id);
+    const name = nameIn(path);
+    const entries = entriesOf(messages, OPTIONS, (it) => this.interceptors.onSend(name, it));
+    return (await this.storeMany(path, entries, options.fence)).map((it) => it.message_id);
   }
 
   storeMany(path: string, entries: string[], fence: Fence | undefined): Promise<Outcome[]> {
@@ -156,14 +162,18 @@ function pathOf(kind: Kind, name: string): string {
   return `${kind === "queue" ? PRODUCE : "/topic/publish/"}${segment(name)}`;
 }
 
+function nameIn(path: string): string {
+  return decodeURIComponent(path.slice(path.lastIndexOf("/") + 1));
+}
+
 function queueIn(path: string): string | undefined {
-  return path.startsWith(PRODUCE) ? decodeURIComponent(path.slice(PRODUCE.length)) : undefined;
+  return path.startsWith(PRODUCE) ? nameIn(path) : undefined;
 }
 
 export function entriesOf<T extends Outgoing>(
   messages: Iterable<T>,
   known: readonly (keyof T & string)[],
-  optionsOf: (message: T) => MessageOptions & JobOptions = (it) => it,
+  optionsOf: (message: T) => MessageOptions & JobOptions,
 ): string[] {
   return [...messages].map((message) => {
     if (message?.body === undefined) throw new TypeError("each message of a batch must have the form { body: ... }");

@@ -1,6 +1,6 @@
 // Fakes for unit tests, and a real node for integration tests.
 import { randomUUID } from "node:crypto";
-import { Selaras } from "./client";
+import { type ClientOptions, Selaras } from "./client";
 import type { Request } from "./exchange";
 import type { JobName } from "./jobs";
 import { parse, stringify } from "./json";
@@ -93,9 +93,9 @@ export class FakeSelaras extends Selaras {
   /** The values of the cache. A test may fill it beforehand. */
   readonly cached: Map<string, unknown>;
 
-  constructor() {
+  constructor({ interceptors }: Pick<ClientOptions, "interceptors"> = {}) {
     const node = new RecordingNode();
-    super({ token: "none" }, node);
+    super({ token: "none", interceptors }, node);
     ({ sent: this.sent, locked: this.locked, cached: this.cached, reruns: this.reruns } = node);
   }
 

@@ -54,13 +54,13 @@ final class Producer {
   }
 
   String send(Target to, Object message, SendOptions options) {
-    return send(to, entry(message, options.toMessageOptions()), options.fence())
+    return send(to, entry(to, message, options.toMessageOptions()), options.fence())
         .string("message_id");
   }
 
   JobHandle submit(String queue, Object message, JobOptions options) {
     Target to = toQueue(queue);
-    Payload.Message entry = entry(message, options.toMessageOptions());
+    Payload.Message entry = entry(to, message, options.toMessageOptions());
     return handle(queue, entry, send(to, entry, options.fence()));
   }
 
@@ -102,7 +102,7 @@ final class Producer {
     Set<Optional<LockFence>> fences = new HashSet<>();
     for (T message : messages) {
       SendOptions its = options.apply(message);
-      batch.add(entry(message, its.toMessageOptions()));
+      batch.add(entry(to, message, its.toMessageOptions()));
       fences.add(its.fence());
     }
     return sendBatch(to, batch, fences).stream().map(it -> it.string("message_id")).toList();
@@ -115,7 +115,7 @@ final class Producer {
     Set<Optional<LockFence>> fences = new HashSet<>();
     for (T message : messages) {
       JobOptions its = options.apply(message);
-      batch.add(entry(message, its.toMessageOptions()));
+      batch.add(entry(to, message, its.toMessageOptions()));
       fences.add(its.fence());
     }
     List<Answer> stored = sendBatch(to, batch, fences);
@@ -124,7 +124,8 @@ final class Producer {
         .toList();
   }
 
-  private Payload.Message entry(Object message, MessageOptions options) {
+  private Payload.Message entry(Target to, Object message, MessageOptions given) {
+    MessageOptions options = jobs.interceptors().onSend(to.names().get(0), given);
     return new Payload.Message(Content.ofJson(parts.json(message).toString()), options.members());
   }
 

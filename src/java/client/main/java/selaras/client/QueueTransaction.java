@@ -1,6 +1,7 @@
 package selaras.client;
 
 import java.util.Set;
+import java.util.function.Supplier;
 import selaras.client.exceptions.RefusedException;
 import selaras.client.exceptions.UnavailableException;
 import selaras.client.exceptions.UnknownOutcomeException;
@@ -121,7 +122,8 @@ public final class QueueTransaction {
   }
 
   /** Returns the place of the message in the transaction. */
-  private int add(String name, boolean isTopic, Object message, MessageOptions options) {
+  private int add(String name, boolean isTopic, Object message, MessageOptions given) {
+    MessageOptions options = jobs.interceptors().onSend(name, given);
     var outgoing = Outgoing.ofOwnJson(name, isTopic, parts.json(message).toString(), options);
     int max = queues.entriesMax(work.messageCount());
     synchronized (work) {
@@ -148,11 +150,11 @@ public final class QueueTransaction {
   }
 
   /** Runs a handler, and commits what it has sent together with the acknowledgement. */
-  <T> void handle(Work<T> handler, T content, MessageLease message, HandlerRun run)
+  <T> void handle(Work<T> handler, Supplier<T> content, MessageLease message, HandlerRun run)
       throws Exception {
     JobDelivery job = new JobDelivery(jobs, message);
     try {
-      job.run(() -> handler.handle(content, job, this));
+      job.run(() -> handler.handle(content.get(), job, this));
     } finally {
       end();
     }

@@ -76,7 +76,14 @@ final class QueueWorkers {
   <T> Worker.Handler listening(Type type, MessageHandler<T> handler) {
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(handler, "handler");
-    return (message, run) -> handler.handle((T) argument(message, type));
+    return (message, run) ->
+        jobs.interceptors()
+            .around(
+                message,
+                () -> {
+                  handler.handle((T) argument(message, type));
+                  return null;
+                });
   }
 
   @SuppressWarnings("unchecked") // the caller names the type
@@ -95,7 +102,7 @@ final class QueueWorkers {
     Objects.requireNonNull(handler, "handler");
     return (message, run) ->
         new QueueTransaction(parts, messaging.transactions(), jobs, true)
-            .handle(handler, (T) argument(message, type), message, run);
+            .handle(handler, () -> (T) argument(message, type), message, run);
   }
 
   private Subscription start(String queue, String selector, int threads, Worker.Handler handler) {

@@ -43,6 +43,7 @@ import selaras.client.lease.SleepAwareClock;
 import selaras.client.local.ApplicationLoader;
 import selaras.client.messaging.Messaging;
 import selaras.client.outage.Declarations;
+import selaras.client.queue.MessageInterceptor;
 import selaras.client.queue.ReceivedMessage;
 import selaras.client.schedule.ManagedSchedules;
 import selaras.client.temporary.NamedSubscription;
@@ -750,6 +751,15 @@ public final class Selaras implements AutoCloseable {
    */
   public WorkerPool pool(int concurrency) {
     return workers.pool(concurrency);
+  }
+
+  /**
+   * Adds an interceptor to all later sends and handler calls of this client, except those of JMS.
+   * Add it before you start workers. The first one added is the outermost.
+   */
+  public void addInterceptor(MessageInterceptor interceptor) {
+    List<MessageInterceptor> one = List.of(Objects.requireNonNull(interceptor, "interceptor"));
+    jobs.interceptors().add(() -> one);
   }
 
   /**

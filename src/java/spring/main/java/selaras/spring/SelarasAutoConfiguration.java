@@ -35,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 @AutoConfiguration(
     afterName = "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration",
     beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
-@EnableConfigurationProperties(SelarasProperties.class)
+@EnableConfigurationProperties({SelarasProperties.class, SelarasContextProperties.class})
 public class SelarasAutoConfiguration {
   /** Creates the options of the client from the properties. */
   @Bean
@@ -77,6 +77,12 @@ public class SelarasAutoConfiguration {
   @Bean
   static CacheSetup selarasCacheSetup(ConfigurableListableBeanFactory beans) {
     return new CacheSetup(beans);
+  }
+
+  /** Creates the post-processor that adds the interceptors to the clients. */
+  @Bean
+  static InterceptorBeans selarasInterceptorBeans(ConfigurableListableBeanFactory beans) {
+    return new InterceptorBeans(beans);
   }
 
   /** For applications with Jackson: messages and cached values are written by their own mapper. */

@@ -147,6 +147,7 @@ final class SelarasAutoConfigurationTest {
     }
     Set<String> existing = names("selaras", SelarasProperties.class);
     existing.addAll(names("selaras.jms", SelarasJmsProperties.class));
+    existing.addAll(names("selaras.context", SelarasContextProperties.class));
     assertThat(described).isEqualTo(existing).allMatch(ConfigurationPropertyName::isValid);
   }
 

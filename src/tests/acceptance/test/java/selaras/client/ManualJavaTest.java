@@ -81,6 +81,7 @@ final class ManualJavaTest {
     "docs/programming/java.md, 17",
     "docs/programming/jobs.md, 17",
     "docs/programming/pools.md, 17",
+    "docs/programming/context.md, 17",
     "docs/programming/joins.md, 17",
     "docs/programming/cache.md, 17",
     "docs/programming/outages.md, 17",

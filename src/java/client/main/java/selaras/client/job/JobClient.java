@@ -35,6 +35,7 @@ public final class JobClient {
   final Conversions conversions;
   private final Responses responses;
   private final UnsentJobs unsent;
+  private final Interceptors interceptors = new Interceptors();
   private volatile HostContainer container = HostContainer.NONE;
 
   /** How the client converts between the objects of a program and JSON. */
@@ -67,6 +68,10 @@ public final class JobClient {
   public JobClient with(StrictJson json) {
     var other = new Conversions(value -> JsonParser.parseString(json.write(value)), json::read);
     return new JobClient(messaging, other, responses);
+  }
+
+  public Interceptors interceptors() {
+    return interceptors;
   }
 
   public UnsentJobs unsent() {

@@ -47,7 +47,7 @@ public final class JobDelivery implements RunningJob {
   public void run(Callable<?> handler) throws Exception {
     Object result;
     try {
-      result = handler.call();
+      result = calls.interceptors().around(message, handler);
       hasEnded = true;
       joins.values().forEach(JoinParts::finish);
     } catch (Exception | Error e) {

@@ -27,7 +27,7 @@ final class JoinCreation {
     Optional<String> name = nameOf(options);
     this.isNamed = name.isPresent();
     String id = name.orElseGet(() -> newId(options));
-    options.lastStep.ifPresent(step -> addMessage(body, step, id));
+    options.lastStep.ifPresent(step -> addMessage(body, options.queue, step, id));
     ApiCall put = ApiCall.put(Target.of("/join/{}/{}", options.queue, id), body);
     Answer created =
         calls.successful(
@@ -62,9 +62,9 @@ final class JoinCreation {
     return hasBraces ? id + "-" + suffix : "{" + id + "}" + suffix;
   }
 
-  private void addMessage(JsonObject body, JoinOptions.LastStep step, String joinId) {
+  private void addMessage(JsonObject body, String queue, JoinOptions.LastStep step, String joinId) {
     MessageOptions options = step.options().toMessageOptions(any -> beside(joinId, "then"));
-    body.asMap().putAll(options.members().asMap());
+    body.asMap().putAll(calls.interceptors().onSend(queue, options).members().asMap());
     body.add("message", calls.conversions.json().apply(step.message()));
   }
 

@@ -64,7 +64,7 @@ public final class JoinParts {
     JsonElement content = calls.conversions.json().apply(message);
     MessageOptions all =
         options.requireNoFence().toMessageOptions(its -> defaultId(queue, content, its));
-    JsonObject part = all.members();
+    JsonObject part = calls.interceptors().onSend(queue, all).members();
     part.addProperty("queue", queue);
     part.add("message", content);
     return new JobHandle(calls, queue, all.jobId().orElseThrow(), batches.add(part));

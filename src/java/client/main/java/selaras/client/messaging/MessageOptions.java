@@ -96,6 +96,11 @@ public record MessageOptions(
         Optional.of(id));
   }
 
+  public MessageOptions withProperties(Map<String, Object> all) {
+    return new MessageOptions(
+        key, delay, dedupId, trace, all, priority, timeToLive, countedFrom, name, jobId);
+  }
+
   /** Throws an {@link IllegalArgumentException} if a value is out of its range. */
   public static void check(int priority, Duration timeToLive) {
     if (priority < 0 || priority > MAX_PRIORITY) {

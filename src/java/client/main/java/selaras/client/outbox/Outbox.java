@@ -119,7 +119,8 @@ public final class Outbox implements AutoCloseable {
       throw new IllegalArgumentException(
           "fence: the outbox may send after the lock is released; check the token in your database");
     }
-    return OutboxEntry.of(prefix, name, selaras.jobClient().json(message), options);
+    MessageOptions withContext = selaras.jobClient().interceptors().onSend(name, options);
+    return OutboxEntry.of(prefix, name, selaras.jobClient().json(message), withContext);
   }
 
   private void insert(OutboxEntry entry, Runnable cleanup) {

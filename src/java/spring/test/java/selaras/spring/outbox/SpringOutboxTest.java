@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.MDC;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.io.ClassPathResource;
@@ -102,6 +103,28 @@ final class SpringOutboxTest {
         });
 
     assertThat(relayed(outbox)).containsExactly("new", "outer");
+  }
+
+  @Test
+  void context_isThatOfTheInsert() {
+    application
+        .withPropertyValues("selaras.context.mdc-keys=tenant")
+        .run(
+            context -> {
+              Outbox outbox = SpringOutbox.start(selaras, database);
+              required.executeWithoutResult(
+                  any -> {
+                    MDC.put("tenant", "acme");
+                    outbox.submit("q", "with");
+                    MDC.remove("tenant");
+                    outbox.send("q", "without");
+                  });
+
+              assertThat(relayed(outbox)).containsExactly("with", "without");
+              assertThat(selaras.queue("q").browse("tenant = 'acme'", String.class))
+                  .extracting(ReceivedMessage::content)
+                  .containsExactly("with");
+            });
   }
 
   @Test

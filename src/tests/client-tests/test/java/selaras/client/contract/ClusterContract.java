@@ -12,6 +12,7 @@ abstract class ClusterContract
         LeaseCases,
         QueueCases,
         PoolCases,
+        ContextCases,
         SelectionCases,
         SettingsCases,
         PaceCases,
