@@ -7,7 +7,7 @@
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
 USUAL_LOADS='send-1 send-16 transact-1 listen-1 topic-3 request-1 large-1 job-1 miss-1 lock-1 lock-50 everyday fleet'
-MORE_LOADS='listen-16 job-16 slow'
+MORE_LOADS='listen-16 job-16 slow pool'
 USUAL_SHAPES='1x1 10x1 10x12 20x40'
 
 usage() {
@@ -51,6 +51,7 @@ EVERYDAY_RATE=200
 . "$HERE/deployed/sides.sh"
 . "$HERE/deployed/costs.sh"
 . "$HERE/deployed/fleet.sh"
+. "$HERE/deployed/pool.sh"
 
 check_option() { [[ ${!1} =~ ^($2)$ ]] || fail "$1 must be ${3:-${2/|/ or }}: ${!1}"; } # NAME PATTERN [DESCRIPTION]
 
@@ -126,7 +127,7 @@ if [[ $MACHINES == cloud && -z ${CLOUD_DIR:-} ]]; then exec "$HERE/cloud.sh" "$H
 NEEDS=redis-server prepare deployed programs rabbitmq etcd selaras baseline
 clusters_up
 trust_installed selaras
-if [ "$LOADS" != fleet ]; then
+if [[ $LOADS != fleet && $LOADS != pool ]]; then
   programs_up
   warm_up_sides
 fi
@@ -139,4 +140,5 @@ if has_load everyday; then
   latency_table $EVERYDAY_RATE 1 instant
 fi
 if has_load slow; then latency_table $SLOW_RATE $SLOW_HANDLERS slow; fi
+if has_load pool; then pool_table; fi
 if has_load fleet; then fleet_tables; fi
