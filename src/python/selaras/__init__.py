@@ -19,13 +19,16 @@ from ._errors import (
     UnavailableError,
 )
 from ._failures import Reject, Retry
+from ._handling import current_message
 from ._history import RerunSummary
+from ._interceptors import Interceptor
 from ._jobs import Job, JobState, JobStatus
 from ._joins import Join, Part
 from ._lock import Lock
 from ._messages import JoinOutcome, Message, Outgoing
 from ._pool import Pool
 from ._schedules import ScheduledJob, ScheduleStatus
+from ._tasks import AsyncTask, Task
 from ._values import Fence
 from ._worker import Worker
 
@@ -36,11 +39,13 @@ __all__ = [
     "AsyncLock",
     "AsyncPool",
     "AsyncSelaras",
+    "AsyncTask",
     "AsyncWorker",
     "Cache",
     "CancelRequestedError",
     "Entry",
     "Fence",
+    "Interceptor",
     "Job",
     "JobFailedError",
     "JobState",
@@ -67,6 +72,8 @@ __all__ = [
     "Selaras",
     "SelarasError",
     "StaleFenceError",
+    "Task",
     "UnavailableError",
     "Worker",
+    "current_message",
 ]

@@ -6,31 +6,28 @@ So no lease depends on the event loop, which a handler may block.
 from __future__ import annotations
 
 import asyncio
-import contextvars
-import inspect
 import math
-import sys
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
 from functools import partial
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any, Literal, overload
 
 from ._aio_calls import Calls, in_thread
+from ._aio_handling import CancelOnLoss, HandlerTasks
 from ._aio_jobs import AsyncJob, AsyncJoin, filling, parts_in
 from ._cache import QUICK_SECONDS, Cache, Entry, as_hit
 from ._client import TICK_SECONDS, ClientOptions, Selaras, stop_signals
 from ._definitions import QueueDefinition, ScheduleDefinition
 from ._errors import LockLostError, UnavailableError
-from ._handling import Run
 from ._history import JobFilter, RerunSummary, list_pages
 from ._jobs import JobStatus, NamedJob
 from ._joins import JoinOptions, Pages, Part, Which, create, prepare_after, reopen, require_complete
-from ._lease import Leased
 from ._lock import HeldLock, Lock, LockOptions
 from ._messages import JobOptions, Message, MessageOptions, Outgoing
 from ._pool import Pool, PoolWorkerOptions
 from ._schedules import ScheduleStatus
 from ._sender import Send, reply_to, stored_in, unless_caller_has_gone
+from ._tasks import AsyncTask, P, R, TaskOptions
 from ._values import Duration, Fence, seconds, segment
 from ._worker import Worker, WorkerOptions
 
@@ -93,7 +90,7 @@ class AsyncPool:
         self, queue: str, handler: Callable[[Message], Awaitable[object]], **options: Unpack[PoolWorkerOptions]
     ) -> AsyncWorker:
         """Adds a queue whose handlers run in the current event loop."""
-        tasks = _HandlerTasks(handler)
+        tasks = _tasks_for(handler)
         return AsyncWorker(self._pool._add(queue, lambda messages: handler(messages[0]), tasks, None, options))
 
     async def close(self, grace: Duration = 25) -> bool:
@@ -187,7 +184,7 @@ class AsyncSelaras:
         """Holds a lock for an async with block. A loss cancels the block, which then raises LockLostError."""
         lock = await self.acquire(resource, **options)
         try:
-            with _CancelOnLoss([lock]):
+            with CancelOnLoss([lock]):
                 yield lock
         except BaseException:
             with suppress(LockLostError):
@@ -198,7 +195,8 @@ class AsyncSelaras:
     async def send(
         self, queue: str, body: Any, *, fence: Fence | None = None, **options: Unpack[MessageOptions]
     ) -> str:
-        return await self._send(Send(self._sender.path_of("queue", queue), Outgoing(body, **options), fence))
+        path = self._sender.path_of("queue", queue)
+        return await self._send(self._sender.prepare(path, Outgoing(body, **options), fence))
 
     async def send_all(self, queue: str, messages: Iterable[Any], *, fence: Fence | None = None) -> list[str]:
         return await self._make(lambda: self._client.send_all(queue, messages, fence=fence), queue)
@@ -206,7 +204,8 @@ class AsyncSelaras:
     async def publish(
         self, topic: str, body: Any, *, fence: Fence | None = None, **options: Unpack[MessageOptions]
     ) -> str:
-        return await self._send(Send(self._sender.path_of("topic", topic), Outgoing(body, **options), fence))
+        path = self._sender.path_of("topic", topic)
+        return await self._send(self._sender.prepare(path, Outgoing(body, **options), fence))
 
     async def publish_all(self, topic: str, messages: Iterable[Any], *, fence: Fence | None = None) -> list[str]:
         return await self._make(lambda: self._client.publish_all(topic, messages, fence=fence), topic)
@@ -215,7 +214,7 @@ class AsyncSelaras:
         self, request: Message, body: Any, *, fence: Fence | None = None, **options: Unpack[MessageOptions]
     ) -> str | None:
         with unless_caller_has_gone():
-            return await self._send(reply_to(request, Outgoing(body, **options), fence))
+            return await self._send(self._sender.prepare(*reply_to(request, Outgoing(body, **options)), fence))
         return None
 
     async def submit(
@@ -328,8 +327,19 @@ class AsyncSelaras:
         **options: Unpack[WorkerOptions],
     ) -> AsyncWorker:
         """Like worker, with a list of up to `size` messages. The loss of any of their leases cancels the task."""
-        tasks = _HandlerTasks(handler)
+        tasks = _tasks_for(handler)
         return AsyncWorker(self._client._pool_of_one(options)._add(queue, handler, tasks, size, options))
+
+    @overload
+    def task(self, function: Callable[P, R], /) -> AsyncTask[P, R]: ...
+
+    @overload
+    def task(self, /, **options: Unpack[TaskOptions]) -> Callable[[Callable[P, R]], AsyncTask[P, R]]: ...
+
+    def task(self, function: Callable[P, R] | None = None, /, **options: Unpack[TaskOptions]) -> object:
+        """Like Selaras.task, but its submit is awaited."""
+        define = partial(AsyncTask, self, **options)
+        return define if function is None else define(function)
 
     def pool(self, *, concurrency: int) -> AsyncPool:
         return AsyncPool(self._client.pool(concurrency=concurrency))
@@ -357,85 +367,7 @@ async def _close(work: Callable[[], None]) -> None:
         await in_thread(work)
 
 
-class _HandlerTasks:
-    """Runs each handler as a task of the current event loop, with a new context."""
-
-    def __init__(self, handler: object) -> None:
-        if not callable(handler):
-            raise TypeError(f"the handler must be a function, not {handler!r}")
-        self._loop = asyncio.get_running_loop()
-        self._tasks: dict[asyncio.Task[None], Run] = {}
-        self._idle: asyncio.Future[None] | None = None
-        """A task of its own awaits this while handlers run. So it is cancelled if a shutdown cancels all tasks."""
-
-    def start(self, runs: list[Run]) -> None:
-        self._loop.call_soon_threadsafe(self._create, runs, context=contextvars.Context())
-
-    def is_broken(self) -> bool:
-        return self._loop.is_closed()
-
-    def trim(self) -> None:
-        """The tasks have ended, or were cancelled."""
-
-    def _create(self, runs: list[Run]) -> None:
-        if not self._idle or self._idle.done():
-            self._idle = self._loop.create_future()
-            self._sentinel = self._loop.create_task(asyncio.wait_for(self._idle, None))
-        for run in runs:
-            task = self._loop.create_task(self._handle(run, self._idle))
-            self._tasks[task] = run
-            task.add_done_callback(self._end)  # a task can be cancelled before its first step
-
-    def _end(self, task: asyncio.Task[None]) -> None:
-        self._tasks.pop(task).end()
-        if not self._tasks and self._idle and not self._idle.done():
-            self._idle.set_result(None)
-
-    async def _handle(self, run: Run, idle: asyncio.Future[None]) -> None:
-        try:
-            if run.begin():
-                with _CancelOnLoss(run.messages, run.messages):
-                    result = run.handler(batch := list(run.messages))
-                    run.returned(await result if inspect.isawaitable(result) else result, batch)
-        except GeneratorExit:
-            raise
-        except BaseException as failure:
-            run.fail(failure, run.messages, is_shutdown=idle.cancelled())
-
-
-class _CancelOnLoss:
-    """Cancels the block of the current task when a lease is lost, as asyncio.timeout does when its time is over."""
-
-    def __init__(self, leased: Sequence[Leased], messages: Sequence[Message] = ()) -> None:
-        """It does so too when all `messages` are jobs that are to be cancelled."""
-        self._leased = leased
-        self._messages = messages
-        self._task = asyncio.current_task()
-        self._is_inside = self._has_cancelled = False
-
-    def __enter__(self) -> None:
-        loop = asyncio.get_running_loop()
-        self._is_inside = True
-        for each in self._leased:
-            each._listen(lambda: loop.is_closed() or loop.call_soon_threadsafe(self._cancel))
-        for message in self._messages:
-            if message._cancel:
-                message._cancel.listen(lambda: loop.is_closed() or loop.call_soon_threadsafe(self._cancel_if_unwanted))
-
-    def _cancel_if_unwanted(self) -> None:
-        if all(message.cancel_requested for message in self._messages):
-            self._cancel()
-
-    def _cancel(self) -> None:
-        if self._is_inside and self._task and not self._has_cancelled:
-            self._has_cancelled = self._task.cancel()
-
-    def __exit__(self, kind: type[BaseException] | None, *failure: object) -> None:
-        self._is_inside = False
-        if not (self._has_cancelled and self._task):
-            return
-        if sys.version_info >= (3, 11) and self._task.uncancel():
-            return  # somebody else has cancelled the task too
-        if kind is asyncio.CancelledError:
-            lost = next((it._lease for it in self._leased if not it._lease.is_held()), None)
-            raise (lost.loss() if lost else self._messages[0]._cancellation()) from None
+def _tasks_for(handler: object) -> HandlerTasks:
+    if not callable(handler):
+        raise TypeError(f"the handler must be a function, not {handler!r}")
+    return HandlerTasks(asyncio.get_running_loop())

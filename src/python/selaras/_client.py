@@ -10,8 +10,10 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import Future
 from contextlib import contextmanager
+from dataclasses import replace
+from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal, TypedDict
+from typing import TYPE_CHECKING, Any, Literal, TypedDict, overload
 
 from ._address import tls_context
 from ._cache import Cache
@@ -19,6 +21,7 @@ from ._consumer import Consumer
 from ._definitions import QueueDefinition, ScheduleDefinition
 from ._handling import check_handler
 from ._history import JobFilter, RerunSummary, list_pages, rerun_all
+from ._interceptors import Interceptor, checked
 from ._jobs import Job, Jobs, JobStatus, NamedJob, path_of
 from ._joins import Join, JoinOptions, Pages, Part, Which, create, filling, prepare_after, reopen, require_complete
 from ._lock import Lock, LockBlock, LockOptions, acquire, process_name
@@ -27,9 +30,10 @@ from ._node import Node
 from ._pool import Pool
 from ._receiver import Receiver
 from ._schedules import ScheduleStatus, schedule_status_of
-from ._sender import Send, Sender, reply_to, unless_caller_has_gone
+from ._sender import Sender, reply_to, unless_caller_has_gone
 from ._setups import Setups
 from ._slots import Slots
+from ._tasks import P, R, Task, TaskOptions
 from ._threads import now
 from ._transport import Call, Transport
 from ._values import Duration, Fence, given, seconds, segment
@@ -49,6 +53,7 @@ class ClientOptions(TypedDict, total=False):
     authority: str | os.PathLike[str] | ssl.SSLContext | None
     timeout: Duration
     name: str | None
+    interceptors: Sequence[Interceptor]
 
 
 class Selaras:
@@ -62,6 +67,7 @@ class Selaras:
         authority: str | os.PathLike[str] | ssl.SSLContext | None = None,
         timeout: Duration = 10,
         name: str | None = None,
+        interceptors: Sequence[Interceptor] = (),
     ) -> None:
         """Makes no call. The defaults come from SELARAS_NODES, SELARAS_TOKEN(_FILE) and SELARAS_AUTHORITY."""
         if nodes is None:
@@ -69,11 +75,12 @@ class Selaras:
         addresses = [node.strip() for node in (nodes.split(",") if isinstance(nodes, str) else nodes) if node.strip()]
         tls = _tls(authority)
         members = [Node(address, tls, len(addresses) == 1) for address in addresses]
-        self._use(Transport(members, _token(token), callable(token), seconds("timeout", timeout, 0.001)), name)
+        transport = Transport(members, _token(token), callable(token), seconds("timeout", timeout, 0.001))
+        self._use(transport, name, interceptors)
 
-    def _use(self, transport: Transport, name: str | None) -> None:
+    def _use(self, transport: Transport, name: str | None, interceptors: Sequence[Interceptor]) -> None:
         self._transport = transport
-        self._sender = Sender(transport)
+        self._sender = Sender(transport, checked(interceptors))
         self._jobs = Jobs(transport, self._sender)
         self._name = name
         self._workers: set[Worker] = set()
@@ -97,7 +104,8 @@ class Selaras:
 
     def send(self, queue: str, body: Any, *, fence: Fence | None = None, **options: Unpack[MessageOptions]) -> str:
         """Stores a message, and returns its id. It waits for room if the queue is full."""
-        return self._sender.send_one(Send(self._sender.path_of("queue", queue), Outgoing(body, **options), fence))
+        path = self._sender.path_of("queue", queue)
+        return self._sender.send_one(self._sender.prepare(path, Outgoing(body, **options), fence))
 
     def send_all(self, queue: str, messages: Iterable[Any], *, fence: Fence | None = None) -> list[str]:
         """Stores any number of messages, each a body or an Outgoing, and returns their ids."""
@@ -105,7 +113,8 @@ class Selaras:
 
     def publish(self, topic: str, body: Any, *, fence: Fence | None = None, **options: Unpack[MessageOptions]) -> str:
         """Sends a message to all queues that are subscribed to the topic."""
-        return self._sender.send_one(Send(self._sender.path_of("topic", topic), Outgoing(body, **options), fence))
+        path = self._sender.path_of("topic", topic)
+        return self._sender.send_one(self._sender.prepare(path, Outgoing(body, **options), fence))
 
     def publish_all(self, topic: str, messages: Iterable[Any], *, fence: Fence | None = None) -> list[str]:
         """Is to publish what send_all is to send."""
@@ -116,7 +125,7 @@ class Selaras:
     ) -> str | None:
         """Answers a request at its replyTo or JMSReplyTo. Returns the reply's id, or None if the caller has gone."""
         with unless_caller_has_gone():
-            return self._sender.send_one(reply_to(request, Outgoing(body, **options), fence))
+            return self._sender.send_one(self._sender.prepare(*reply_to(request, Outgoing(body, **options)), fence))
         return None
 
     def submit(self, queue: str, body: Any, *, fence: Fence | None = None, **options: Unpack[JobOptions]) -> Job:
@@ -233,6 +242,17 @@ class Selaras:
         check_handler(handler)
         return self._pool_of_one(options)._add(queue, handler, None, size, options)
 
+    @overload
+    def task(self, function: Callable[P, R], /) -> Task[P, R]: ...
+
+    @overload
+    def task(self, /, **options: Unpack[TaskOptions]) -> Callable[[Callable[P, R]], Task[P, R]]: ...
+
+    def task(self, function: Callable[P, R] | None = None, /, **options: Unpack[TaskOptions]) -> object:
+        """Turns a function into a kind of job with its own queue, which `python -m selaras worker` serves."""
+        define = partial(Task, self, **options)
+        return define if function is None else define(function)
+
     def pool(self, *, concurrency: int) -> Pool:
         """Returns a pool, whose workers together run at most `concurrency` handlers at once."""
         return Pool(self._receiver, self._start_worker, concurrency, is_shared=True)
@@ -248,6 +268,8 @@ class Selaras:
 
     def _start_worker(self, slots: Slots, work: Work) -> Worker:
         consumer = Consumer(self._transport, work.queue, process_name(self._name), work.lease, work.selector)
+        if work.size is None:  # the messages of a batch have different contexts
+            work = replace(work, interceptors=work.interceptors + self._sender.interceptors)
         worker = Worker(consumer, work, slots)
         self._workers -= {old for old in list(self._workers) if not old.running and not old.failure}
         self._workers.add(worker)

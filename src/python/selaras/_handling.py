@@ -11,6 +11,7 @@ from queue import Empty, SimpleQueue
 from typing import Any, Protocol
 
 from ._failures import log_failure, nack_of, overdue, stack_trace_of
+from ._interceptors import Interceptor, around
 from ._messages import Message
 from ._results import keep_result, keep_results
 from ._threads import Flag, now, spawn
@@ -26,6 +27,14 @@ _IDLE_SECONDS = 10
 Handler = Callable[[list[Message]], object]
 
 current_run: contextvars.ContextVar[Run | None] = contextvars.ContextVar("current_run", default=None)
+
+
+def current_message() -> Message:
+    """Returns the message of the running task or handler, for its progress, checkpoints and cancellation."""
+    run = current_run.get()
+    if run is None or run._takes_list or not (messages := run.messages):
+        raise LookupError("current_message() needs a running task, or the handler of a single message")
+    return messages[0]
 
 
 class Run:
@@ -51,6 +60,7 @@ class Run:
         self._stuck_at = math.inf
         self._overdue: str | None = None
         self.messages: list[Message] = []
+        self.interceptors: tuple[Interceptor, ...] = ()
         self.is_of_backlog = False
         """Whether more messages were ready than its poll could take."""
         self.received = now()
@@ -72,6 +82,11 @@ class Run:
         if len(self.messages) == 1:
             continue_trace(self.messages[0].traceparent, self.messages[0].tracestate)
         return True
+
+    def call(self) -> None:
+        with around(self.interceptors, self.messages[0]):
+            result = self.handler(batch := list(self.messages))
+        self.returned(result, batch)
 
     def returned(self, result: object, batch: list[Message]) -> None:
         """A handler may have returned early because of a loss, so that message has failed.
@@ -99,6 +114,13 @@ class Run:
                 nack["stack_trace"] = stack_trace_of(failure)
             for message in failed:
                 message._nack = nack
+
+    def adopt(self, nack: dict[str, Any] | None, result: bytes | None) -> None:
+        """Takes over the outcome of a handler that has run in another process."""
+        message = self.messages[0]
+        message._result = result
+        if nack and message._nack is None:
+            message._nack = self._nack(nack)
 
     def _nack(self, members: dict[str, Any]) -> dict[str, Any]:
         return overdue(members, self._overdue) if self._overdue else members
@@ -161,7 +183,8 @@ class Handlers(Protocol):
 class HandlerThreads:
     """Starts threads as they are needed, and ends idle ones. Each run has a new context, but thread locals stay."""
 
-    def __init__(self) -> None:
+    def __init__(self, keeps_idle: bool = False) -> None:
+        self._idle_seconds = None if keeps_idle else _IDLE_SECONDS
         self._runs: SimpleQueue[Run | None] = SimpleQueue()
         self._mutex = threading.Lock()
         self._threads = self._open_runs = 0
@@ -188,7 +211,7 @@ class HandlerThreads:
 
     def _take_next(self) -> bool:
         try:
-            run = self._runs.get(timeout=_IDLE_SECONDS)
+            run = self._runs.get(timeout=self._idle_seconds)
         except Empty:
             return False
         if run:
@@ -204,7 +227,7 @@ class HandlerThreads:
     def _handle(self, run: Run) -> None:
         try:
             if run.begin():
-                run.returned(run.handler(batch := list(run.messages)), batch)
+                run.call()
         except BaseException as failure:
             run.fail(failure, run.messages)
         finally:

@@ -69,7 +69,7 @@ class NamedJob:
 
     @property
     def duplicate(self) -> bool:
-        """Whether the id was already taken, so that nothing was stored. For a part, this waits for its batch."""
+        """Whether the id or unique name was taken, so that nothing was stored. For a part, this waits for its batch."""
         if self._duplicate is None:
             self._await_storing()
         return bool(self._duplicate)
@@ -196,13 +196,14 @@ class Jobs:
     def __init__(self, transport: Transport, sender: Sender) -> None:
         self._sender = sender
         self.transport = transport
+        self.interceptors = sender.interceptors
         self.open_joins = Pending("joins")
         self.waits_begun = 0
         self.waits: dict[Flag, int] = {}
         """What ends each wait, and its process."""
 
     def send_of(self, queue: str, message: Outgoing, fence: Fence | None) -> Send:
-        return Send(self._sender.path_of("queue", queue), _with_id(message), fence, is_job=True)
+        return self._sender.prepare(self._sender.path_of("queue", queue), _with_id(message), fence, is_job=True)
 
     def submit(self, queue: str, message: Outgoing, fence: Fence | None) -> Job:
         send = self.send_of(queue, message, fence)

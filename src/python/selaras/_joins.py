@@ -10,8 +10,9 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 
 from ._errors import JobFailedError, SelarasError
+from ._interceptors import with_context
 from ._jobs import Job, Jobs, JobState, NamedJob, path_of, placed
-from ._messages import JobOptions, Message, Outgoing, TermOptions
+from ._messages import JobOptions, Message, Outgoing, TermOptions, encode_properties
 from ._parts import NewParts, PartIds
 from ._sender import entry_of
 from ._threads import log
@@ -92,9 +93,13 @@ class Join(Job):
 
     def _new_part(self, queue: str, message: Outgoing) -> tuple[Job, dict[str, Any]]:
         segment(queue)
+        if message.unique_until is not None:
+            raise TypeError("unique_until is not for a new part; submit the job, and add() its handle to the join")
         part = {"queue": queue, **entry_of(message, is_job=True)}
         if message.job_id is None:
             part["job_id"] = placed(message, self._ids.next_for(part))
+        # The context comes after the id, since it may differ when the block is retried.
+        part |= given(properties=encode_properties(with_context(self._jobs.interceptors, queue, message).properties))
         # A random id is a duplicate only of a retried request.
         duplicate = False if message.job_id is None and self._ids.are_random else None
         return Job(self._jobs, queue, part["job_id"], duplicate, self._parts.flush), part
@@ -144,7 +149,8 @@ def create(
     body = given(deadline_ms=millis("deadline", deadline), fail_fast=fail_fast, only_on_success=only_on_success)
     if then is not None:
         has_place = name.id.startswith("{") and name.id.rfind("}") > 1
-        body |= entry_of(last) | {"job_id": f"{name.id}:then" if has_place else f"{{{name.id}}}then"}
+        body |= entry_of(with_context(jobs.interceptors, then, last))
+        body["job_id"] = f"{name.id}:then" if has_place else f"{{{name.id}}}then"
     answer = jobs.transport.send(Call("PUT", path, body, needs_id=False))
     name._duplicate = join_id is not None and answer.get("duplicate", False)  # else it is of a repeated attempt
     if join_id is None:

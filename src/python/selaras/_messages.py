@@ -20,6 +20,7 @@ from ._values import Duration, to_json
 
 Fail = Callable[[BaseException, list["Message"]], None]
 Save = Callable[["Message", bytes], None]
+UniqueUntil = Literal["finished", "started"]
 
 _PROGRESS_MAX_BYTES = 1024
 
@@ -41,6 +42,7 @@ class MessageOptions(TermOptions, total=False):
 
 class JobOptions(TermOptions, total=False):
     job_id: str | None
+    unique_until: UniqueUntil | None
 
 
 @dataclass(frozen=True)
@@ -60,6 +62,8 @@ class Outgoing:
     tracestate: str | None = None
     job_id: str | None = None
     """Only for submit_all."""
+    unique_until: UniqueUntil | None = None
+    """Only for submit_all. Until then, a job with the same `name` is returned instead of a new one."""
 
 
 @dataclass(frozen=True)
@@ -83,6 +87,7 @@ class Message(Leased):
         self, lease: Lease, queue: str, delivery: dict[str, Any], fail: Fail, save: Save = lambda message, text: None
     ) -> None:
         super().__init__(lease)
+        self._delivery = delivery
         self._receipt: str = delivery["receipt"]
         self._fail = fail
         self._nack: dict[str, Any] | None = None
@@ -177,6 +182,11 @@ class Message(Leased):
 
     def __repr__(self) -> str:
         return f"<Message {self.id} of {self.queue!r}, delivery {self.deliveries}>"
+
+
+def check_unique_until(until: object) -> None:
+    if until not in (None, "finished", "started"):
+        raise ValueError(f"unique_until must be 'finished' or 'started', not {until!r}")
 
 
 def _small_json(kind: str, value: Any) -> bytes:

@@ -75,8 +75,11 @@ class Pool:
         self, queue: str, handler: Handler, handlers: Handlers | None, size: int | None, options: WorkerOptions
     ) -> Worker:
         """`size` is None unless the handler takes lists."""
-        members = self._members()
-        work = Work.of(queue, handler, handlers or members.threads, size, self.concurrency, **options)
+        handlers = handlers or self._members().threads
+        return self._add_work(Work.of(queue, handler, handlers, size, self.concurrency, **options))
+
+    def _add_work(self, work: Work) -> Worker:
+        members, queue = self._members(), work.queue
         with members.mutex:
             if members.is_closed:
                 raise ValueError("the pool is closed")

@@ -13,14 +13,16 @@ from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
 from typing import Any, Literal, TypeVar
+from urllib.parse import unquote
 
 from ._errors import PartlySentError, ProblemError, SelarasError, UnavailableError, error_of
-from ._messages import Message, Outgoing, encode_properties
+from ._interceptors import Interceptor, with_context
+from ._messages import Message, Outgoing, check_unique_until, encode_properties
 from ._shared import SHARED_MAX_BYTES, Outcome, SharedCalls, send_together
 from ._threads import Flag, backoff, log, now, task_cancel
 from ._traces import given_or_current
 from ._transport import Call, Transport
-from ._values import Fence, fence_member, given, millis, segment, to_json
+from ._values import Fence, batches, fence_member, given, millis, segment, to_json
 
 T = TypeVar("T")
 
@@ -63,8 +65,9 @@ class Share:
 
 
 class Sender:
-    def __init__(self, transport: Transport) -> None:
+    def __init__(self, transport: Transport, interceptors: tuple[Interceptor, ...]) -> None:
         self._transport = transport
+        self.interceptors = interceptors
         self._shared: dict[tuple[int, str, str | None], SharedCalls[Share]] = {}
         self._has_warned = False
 
@@ -78,6 +81,12 @@ class Sender:
                 self._has_warned = True
                 log.warning("%r is taken as the whole name of a %s; answer a request with reply()", name, kind)
         return path
+
+    def prepare(self, path: str, message: Outgoing, fence: Fence | None, is_job: bool = False) -> Send:
+        return Send(path, self._with_context(path, message), fence, is_job)
+
+    def _with_context(self, path: str, message: Outgoing) -> Outgoing:
+        return with_context(self.interceptors, unquote(path.rpartition("/")[2]), message)
 
     def send_one(self, send: Send) -> str:
         return str(self.store(send)["message_id"])
@@ -141,7 +150,8 @@ class Sender:
 
         results: list[dict[str, Any] | SelarasError] = []
         with self._transport.pending.track():
-            for batch in list(_batches([entry_of(message, are_jobs) for message in messages])):
+            entries = [entry_of(self._with_context(path, it), are_jobs) for it in messages]
+            for batch in list(batches(entries, _BATCH_MAX, BATCH_MAX_BYTES)):
                 results += send_batch(self._transport, batch, call_of, task_cancel.get() or Flag())
                 if errors := [result for result in results[-len(batch) :] if isinstance(result, SelarasError)]:
                     ids = [it if isinstance(it, SelarasError) else it.get("job_id", it["message_id"]) for it in results]
@@ -198,7 +208,8 @@ def outgoing(messages: Iterable[Any]) -> list[Outgoing]:
     return [each if isinstance(each, Outgoing) else Outgoing(each) for each in messages]
 
 
-def reply_to(request: Message, reply: Outgoing, fence: Fence | None) -> Send:
+def reply_to(request: Message, reply: Outgoing) -> tuple[str, Outgoing]:
+    """Returns the path and the message of a reply."""
     its = request.properties
     to = its.get("JMSReplyTo") or its.get("replyTo")
     if not isinstance(to, str) or not to:
@@ -208,7 +219,7 @@ def reply_to(request: Message, reply: Outgoing, fence: Fence | None) -> Send:
     ids = given(
         correlationId=its.get("correlationId"), JMSCorrelationID=its.get("JMSCorrelationID", its.get("JMSMessageID"))
     )
-    return Send(_path(kind, name), replace(reply, properties={**ids, **(reply.properties or {})}), fence)
+    return _path(kind, name), replace(reply, properties={**ids, **(reply.properties or {})})
 
 
 @contextmanager
@@ -229,7 +240,7 @@ def entry_of(message: Outgoing, is_job: bool = False) -> dict[str, Any]:
         raise TypeError("job_id needs submit or submit_all")
     return {"message": message.body} | given(
         key=message.key,
-        name=message.name,
+        name=_name_of(message, is_job),
         delay_ms=millis("delay", message.delay),
         ttl_ms=millis("ttl", message.ttl),
         priority=message.priority,
@@ -240,18 +251,17 @@ def entry_of(message: Outgoing, is_job: bool = False) -> dict[str, Any]:
     )
 
 
-def _batches(entries: list[dict[str, Any]]) -> Iterator[list[dict[str, Any]]]:
-    batch: list[dict[str, Any]] = []
-    total = 0
-    for entry in entries:
-        size = len(to_json(entry))
-        if batch and (len(batch) == _BATCH_MAX or total + size > BATCH_MAX_BYTES):
-            yield batch
-            batch, total = [], 0
-        batch.append(entry)
-        total += size
-    if batch:
-        yield batch
+def _name_of(message: Outgoing, is_job: bool) -> str | dict[str, str] | None:
+    if not isinstance(message.name, str | None):
+        raise TypeError(f"name must be a string, not {message.name!r}")
+    if message.unique_until is None:
+        return message.name
+    check_unique_until(message.unique_until)
+    if not is_job:
+        raise TypeError("unique_until needs submit or submit_all")
+    if not message.name:
+        raise TypeError("unique_until needs a name")
+    return {"unique": message.name, "until": message.unique_until}
 
 
 def send_batch(

@@ -30,6 +30,8 @@ class Slots:
         self.is_shared = is_shared
         """False for the pool of a plain worker."""
         self.has_been_served = False
+        self.unready: Callable[[], int] = lambda: 0
+        """Counts the slots that cannot take a message yet, since their processes are starting."""
         self.workers: tuple[Worker, ...] = ()
         self._lingering: list[Worker] = []
         """Ended workers whose abandoned handlers still take slots."""
@@ -98,6 +100,7 @@ class Slots:
 
     def _next_grant(self, carrier: Carrier) -> Grant | None:
         free = self.concurrency - sum(it._busy() for it in (*self.workers, *self._lingering))
+        free -= self.unready()  # read last, since a slot becomes unready before its run ends
         if free <= 0 or self._is_paused:
             return None
         # Only a pool of one queue can have a handler of lists.

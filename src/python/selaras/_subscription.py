@@ -12,7 +12,7 @@ from ._link import DECLINED, Link
 from ._responses import NoResponse, Reply, Request
 from ._threads import now
 from ._transport import Way
-from ._values import to_json
+from ._values import batches, to_json
 
 _WAIT_SECONDS = 30
 _TICK_SECONDS = 1
@@ -21,6 +21,8 @@ _SILENT_TICKS = 5
 _ENDING_SECONDS = 2
 _ACCEPTED_SECONDS = 5
 _GRANTS_PER_NOTE = 100
+_NOTE_BYTES = 128 << 10
+"""Only a single grant can make a note longer than this."""
 
 
 class Subscription(Carrier):
@@ -88,11 +90,9 @@ class Subscription(Carrier):
 
     def _flush(self) -> None:
         grants, self._unsent = [it for it in self._unsent if self._grants.get(it.pool) is it], []
-        for first in range(0, len(grants), _GRANTS_PER_NOTE):
-            credit = []
-            for grant in grants[first : first + _GRANTS_PER_NOTE]:
-                credit.append(grant.to_json(_WAIT_SECONDS, with_queues=not self.can_carry(grant)))
-                self._known[grant.pool] = grant.queues
+        entries = [grant.to_json(_WAIT_SECONDS, with_queues=not self.can_carry(grant)) for grant in grants]
+        self._known.update((grant.pool, grant.queues) for grant in grants)
+        for credit in batches(entries, _GRANTS_PER_NOTE, _NOTE_BYTES):
             if self._call_id is None:
                 self._open(credit)
             else:

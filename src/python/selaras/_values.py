@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import math
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any, TypeAlias
@@ -68,3 +69,17 @@ _ENCODER = json.JSONEncoder(allow_nan=False, ensure_ascii=False, separators=(","
 
 def to_json(value: Any) -> bytes:
     return _ENCODER.encode(value).encode()
+
+
+def batches(entries: list[dict[str, Any]], count_max: int, bytes_max: int) -> Iterator[list[dict[str, Any]]]:
+    batch: list[dict[str, Any]] = []
+    total = 0
+    for entry in entries:
+        size = len(to_json(entry))
+        if batch and (len(batch) == count_max or total + size > bytes_max):
+            yield batch
+            batch, total = [], 0
+        batch.append(entry)
+        total += size
+    if batch:
+        yield batch

@@ -17,6 +17,7 @@ from ._extensions import Extensions
 from ._grants import Grant, Result
 from ._handling import Handler, Handlers, Run, current_run
 from ._intake import Intake
+from ._interceptors import Interceptor
 from ._lease import LEASE_MIN_SECONDS
 from ._messages import Message
 from ._shared import SHARED_MAX_BYTES, SharedCalls
@@ -52,6 +53,9 @@ class Work:
     time_limit: float
     priority: int
     weight: int
+    interceptors: tuple[Interceptor, ...] = ()
+    survives_exit: bool = False
+    """Whether sys.exit() in a handler only fails its attempt."""
 
     @staticmethod
     def of(
@@ -207,6 +211,7 @@ class Worker:
     def _run_of(self, deliveries: list[dict[str, Any]], sent: float, queue_limit: float) -> Run:
         work, limit = self._work, min(self._work.time_limit, queue_limit)
         run = Run(work.handler, work.size is not None, limit, self._stopping, self._aborting, self._settle)
+        run.interceptors = work.interceptors
         if queue_limit < math.inf:
             run.server_clock_start = run.received
         run.messages = [self._consumer.message_of(delivery, sent, run.fail) for delivery in deliveries]
@@ -299,7 +304,7 @@ class Worker:
 
     def _settle(self, run: Run) -> None:
         """Does not block, since an event loop may call it."""
-        if run.exit:
+        if run.exit and not self._work.survives_exit:
             self.failure = run.exit
             self._begin_stop()
         messages = run.claim()

@@ -5,7 +5,7 @@ import itertools
 import json
 import threading
 import time
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from functools import partial
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -13,6 +13,7 @@ from urllib.parse import parse_qs
 
 import pytest
 from clock import Clock
+from command import Command
 from stand_in_link import DECLINE, HANG_UP, Link, receive_over_http
 
 from selaras import AsyncSelaras, Selaras
@@ -143,7 +144,7 @@ class Handler(BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(text)
 
-    do_GET = do_POST = do_PUT = do_DELETE = answer
+    do_GET = do_POST = do_PUT = do_PATCH = do_DELETE = answer
 
     def log_message(self, *ignored):
         pass
@@ -246,6 +247,12 @@ def real_clock(monkeypatch):
 @pytest.fixture
 def client(node):
     with Selaras(node.address, timeout=20) as made:
+        yield made
+
+
+@pytest.fixture
+def command(node, tmp_path):
+    with closing(Command(node, tmp_path)) as made:
         yield made
 
 

@@ -157,3 +157,18 @@ def test_forked_child_fills_its_own_pool(node, client):
     assert os.waitpid(child, 0)[1] == 0
     node.answers["/queue/consume/a"][0].add(1)
     eventually(lambda: len(node.bodies("/queue/ack/a")) == 2)
+
+
+def test_notes_are_split_by_size(node, client):
+    node.holds_grants = True
+    all_added = threading.Event()
+    client._receiver().loop.post(all_added.wait)
+    for number in range(4):
+        client.worker(f"q{number}", id, selector=f"a = '{'x' * 50_000}'")
+    all_added.set()
+
+    def grants_per_note():
+        return [len(note.get("credit", ())) for it in node.subscriptions for note in it.notes]
+
+    eventually(lambda: sum(grants_per_note()) >= 4)
+    assert max(grants_per_note()) == 2

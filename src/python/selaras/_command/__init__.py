@@ -1,0 +1,1 @@
+"""The worker command, which serves tasks with threads, asyncio or child processes."""

@@ -1,0 +1,107 @@
+"""The program of a child process. Jobs run on its main thread, while another one listens to the worker."""
+
+from __future__ import annotations
+
+import asyncio
+import fcntl
+import os
+import resource
+import signal
+import socket
+import sys
+from contextvars import Context
+from pathlib import Path
+from queue import SimpleQueue
+
+from .._aio_handling import call_async
+from .._client import stop_signals
+from .._kinds import Kind
+from .._messages import Message
+from .._threads import spawn
+from .application import Application, Loader
+from .channel import Channel
+from .relayed import RelayedJob
+
+
+def main() -> None:
+    connection, lifeline = map(int, sys.argv[1:3])
+    for descriptor in (connection, lifeline):
+        os.set_inheritable(descriptor, False)
+    _die_with_worker(lifeline)
+    channel = Channel(socket.socket(fileno=connection), None)
+    with stop_signals():  # systemd signals all processes of a service, but the worker decides when this one stops
+        sys.argv[:], loader, memory_max_mib = channel.receive()
+        application = Loader(*loader).load()
+        with application.client:
+            _Child(channel, application, memory_max_mib).serve()
+
+
+def _die_with_worker(lifeline: int) -> None:
+    """Has Linux kill this process group when the worker's end of the pipe closes, even if a job holds the GIL."""
+    if sys.platform == "linux":
+        fcntl.fcntl(lifeline, fcntl.F_SETOWN, -os.getpid())
+        fcntl.fcntl(lifeline, fcntl.F_SETSIG, signal.SIGKILL)
+        fcntl.fcntl(lifeline, fcntl.F_SETFL, os.O_ASYNC)
+
+
+class _Child:
+    def __init__(self, channel: Channel, application: Application, memory_max_mib: int | None) -> None:
+        self._channel = channel
+        self._kinds = {kind.queue: kind for kind in application.kinds.values()}
+        self._interceptors = application.interceptors + application.client._sender.interceptors
+        self._memory_max_mib = memory_max_mib
+        self._jobs: SimpleQueue[RelayedJob | None] = SimpleQueue()
+        self._loop = asyncio.new_event_loop()
+        self._pid = os.getpid()
+
+    def serve(self) -> None:
+        spawn("channel", self._listen)
+        self._channel.send("ready")
+        while job := self._jobs.get():
+            Context().run(self._handle, job)
+            if os.getpid() != self._pid:  # the job has forked, and its copy must not answer too
+                os._exit(_exit_status(job))
+            is_too_large = self._memory_max_mib is not None and _resident_bytes() > self._memory_max_mib << 20
+            self._channel.send("done", *job.end(), is_too_large)
+
+    def _handle(self, job: RelayedJob) -> None:
+        run = job.run
+        try:
+            if not run.begin():
+                return
+            if job.kind.is_async:
+                self._loop.run_until_complete(call_async(run))
+            else:
+                run.call()
+        except BaseException as failure:
+            run.fail(failure, run.messages)
+
+    def _listen(self) -> None:
+        try:
+            while True:
+                match self._channel.receive():
+                    case "job", queue, *terms:
+                        kind = self._kinds.get(queue) or Kind(queue, _missing, {})
+                        self._jobs.put(job := RelayedJob(self._channel, kind, self._interceptors, *terms))
+                    case ("exit",):
+                        self._jobs.put(None)
+                    case frame:
+                        job.hear(frame)
+        finally:  # the worker has gone
+            os.killpg(self._pid, signal.SIGKILL)
+
+
+def _missing(message: Message) -> None:
+    raise LookupError(f"the task of {message.queue!r} has been removed since the worker started")
+
+
+def _exit_status(job: RelayedJob) -> int:
+    status = job.run.exit.code or 0 if job.run.exit else job.run.messages[0]._nack is not None
+    return status if isinstance(status, int) else 1
+
+
+def _resident_bytes() -> int:
+    if sys.platform == "linux":
+        return int(Path("/proc/self/statm").read_text().split()[1]) * resource.getpagesize()
+    else:  # other systems report only the peak
+        return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * (1 if sys.platform == "darwin" else 1024)

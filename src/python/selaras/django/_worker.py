@@ -1,0 +1,139 @@
+"""Runs a Django project's tasks in the worker command."""
+
+from __future__ import annotations
+
+import inspect
+import logging
+import traceback
+from collections.abc import Awaitable, Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from functools import partial
+
+import django
+from asgiref.sync import async_to_sync
+from django.apps import apps
+from django.core.cache import close_caches
+from django.db import close_old_connections, connections, reset_queries
+from django.tasks import DEFAULT_TASK_QUEUE_NAME, TaskContext, TaskResult, TaskResultStatus, task_backends
+from django.tasks.base import TaskError
+from django.tasks.signals import task_finished, task_started
+from django.utils import timezone
+from django.utils.json import normalize_json
+
+from .._aio_handling import CancelOnLoss
+from .._command.application import LOG_FORMAT, Application, UsageError
+from .._failures import Reject
+from .._interceptors import Interceptor
+from .._kinds import Kind
+from .._lock import process_name
+from .._messages import Message
+from .._tasks import registered
+from .._threads import log
+from . import _registry
+from ._backend import SelarasBackend
+from ._results import Call, result_of, update
+
+
+def load_project(alias: str) -> Application:
+    if not apps.ready:  # in a child process
+        django.setup()
+    if alias not in task_backends or not isinstance(backend := task_backends[alias], SelarasBackend):
+        raise UsageError(f"TASKS[{alias!r}] must have the BACKEND selaras.django.SelarasBackend")
+    _log_to_stderr_by_default()
+    _registry.discover(backend.options.get("modules", ()))
+    connections.close_all()  # those that imports or system checks have opened
+    return Application(backend.client, _kinds_of(backend), (_Tidying(),))
+
+
+def _kinds_of(backend: SelarasBackend) -> dict[str, Kind]:
+    options, worker = backend.options.get("queues", {}), process_name(backend.options.get("name"))
+    names = backend.queues or {DEFAULT_TASK_QUEUE_NAME, *options, *_registry.queue_names(backend.alias)}
+    kinds = {it: Kind(backend.prefix + it, partial(_handle, backend, it, worker), options.get(it, {})) for it in names}
+    for (client, queue), task in registered.items():
+        if client is not backend.client:
+            log.warning("%r is not served, since it was not defined with this backend's client", task)
+        elif queue in kinds:
+            raise UsageError(f"the queue of {task!r} has the name of one of Django's QUEUES")
+        elif task._kind.is_async:
+            kinds[queue] = replace(task._kind, handler=partial(_await, task._kind.handler), is_async=False)
+        else:
+            kinds[queue] = task._kind
+    return kinds
+
+
+class _Tidying(Interceptor):
+    """Does around a job what Django does around a request."""
+
+    @contextmanager
+    def around(self, message: Message) -> Iterator[None]:
+        reset_queries()
+        close_old_connections()
+        try:
+            yield
+        finally:
+            try:
+                close_old_connections()
+                close_caches()
+            except Exception:  # the job's work is done, and must not be repeated for this
+                log.exception("cannot close the connections after a job")
+
+
+def _handle(backend: SelarasBackend, queue_name: str, worker: str, message: Message) -> object:
+    if not (call := Call.parse(message.body)):
+        raise Reject("the message is not a Django task")
+    if not (task := _registry.find(call.task)):  # which is retried, since a newer worker may have it
+        raise LookupError(f"the worker has no task {call.task!r}; is its module missing from the option 'modules'?")
+    record = {"job_id": message.job_id, "state": "running", "deliveries": message.deliveries, "worker": worker}
+    result = result_of(call.applied_to(task, backend.alias, queue_name), call, record)
+    update(result, started_at=(now := timezone.now()), last_attempted_at=now)
+    with _signals(type(backend), result):
+        context = [TaskContext(task_result=result)] if task.takes_context else []
+        function = partial(task.func, *context, *result.args, **result.kwargs)
+        value = _await(lambda _: function(), message) if inspect.iscoroutinefunction(task.func) else function()
+        update(result, _return_value=_storable(value))
+    return call.outcome(result.return_value, worker)
+
+
+def _storable(value: object) -> object:
+    try:
+        return normalize_json(value)
+    except (TypeError, ValueError) as failure:
+        raise failure from Reject("the result is not JSON, so the task is not retried")
+
+
+@contextmanager
+def _signals(sender: type, result: TaskResult) -> Iterator[None]:
+    """Django logs a receiver that fails, which does not change the outcome of the job."""
+
+    def finish(status: TaskResultStatus) -> None:
+        update(result, status=status, finished_at=timezone.now())
+        task_finished.send_robust(sender, task_result=result)
+
+    task_started.send_robust(sender, task_result=result)
+    try:
+        yield
+    except BaseException as failure:
+        path = f"{type(failure).__module__}.{type(failure).__qualname__}"
+        result.errors.append(TaskError(exception_class_path=path, traceback=traceback.format_exc()))
+        finish(TaskResultStatus.FAILED)  # here, since receivers read sys.exc_info()
+        raise
+    finish(TaskResultStatus.SUCCESSFUL)
+
+
+def _await(handler: Callable[[Message], Awaitable[object]], message: Message) -> object:
+    """Runs a coroutine like an async view under WSGI, so that its queries use this thread's connections."""
+
+    async def run() -> object:
+        with CancelOnLoss([message], [message]):
+            return await handler(message)
+
+    return async_to_sync(run)()
+
+
+def _log_to_stderr_by_default() -> None:
+    if not log.hasHandlers():
+        handler = logging.StreamHandler()
+        handler.setFormatter(logging.Formatter(LOG_FORMAT))
+        log.addHandler(handler)
+        log.setLevel(log.level or logging.INFO)

@@ -1,0 +1,6 @@
+from django.apps import AppConfig
+
+
+class SelarasConfig(AppConfig):
+    name = "selaras.django"
+    label = "selaras"

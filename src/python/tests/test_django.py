@@ -1,0 +1,104 @@
+"""Django 6 needs Python 3.12, so .ci/clients runs these tests with its newest Python."""
+
+import asyncio
+import importlib
+import json
+from datetime import datetime, timedelta, timezone
+
+import pytest
+from conftest import problem
+
+pytest.importorskip("django.tasks")
+
+import django
+from django.tasks import default_task_backend
+from django.tasks.exceptions import InvalidTaskBackend, TaskResultDoesNotExist, TaskResultMismatch
+from django.test import override_settings
+
+from selaras import JobFailedError
+from selaras.django import SelarasBackend
+
+
+@pytest.fixture
+def tasks(node, monkeypatch):
+    monkeypatch.setenv("DJANGO_SETTINGS_MODULE", "depot.settings")
+    monkeypatch.setattr("django.conf.global_settings.TIME_ZONE", None)  # or else it changes for all later tests
+    django.setup()
+    for queue in ("default", "mail"):
+        node.on(f"/queue/produce/django.{queue}", lambda body: {"job_id": body["job_id"]})
+    backend = django.conf.settings.TASKS["default"] | {"OPTIONS": {"nodes": node.address, "timeout": 20}}
+    with override_settings(TASKS={"default": backend}), default_task_backend.client:
+        yield importlib.import_module("depot.tasks")
+
+
+def sent(node, result):
+    return node.bodies(f"/queue/produce/django.{result.task.queue_name}")[-1]
+
+
+def record(node, result_id, **fields):
+    queue, job_id = result_id.split(":")
+    node.on(f"/job/django.{queue}/{job_id}/details", {"job_id": job_id, "deliveries": 1, "created_at": 1000, **fields})
+
+
+def test_enqueue_passes_on_the_delay_and_priority(node, tasks, capsys):
+    task = tasks.parse.using(run_after=datetime.now(timezone.utc) + timedelta(hours=1), priority=7)
+    result = asyncio.run(task.aenqueue(text=("1",)))
+    assert f"signal {result.id} READY" in capsys.readouterr().err
+    assert 3_000_000 < sent(node, result)["delay_ms"] < 3_600_002
+    record(node, result.id, state="waiting", deliveries=0, input=sent(node, result))
+    assert task.get_result(result.id) == result
+    levels = (-100, -10, -2, -1, 0, 1, 2, 10, 50, 100)
+    assert [sent(node, task.using(priority=it).enqueue())["priority"] for it in levels] == list(range(10))
+
+
+def test_results_of_cancelled_rerun_and_unknown_jobs(node, tasks):
+    result = tasks.parse.enqueue("1")
+    record(node, result.id, state="cancelled", reason="requested", deliveries=0)
+    result.refresh()
+    assert (result.status, result.attempts, result.errors[0].exception_class) == ("FAILED", 0, JobFailedError)
+    with pytest.raises(TaskResultMismatch):
+        tasks.wait.get_result(result.id)
+    record(node, result.id, state="failed", latest_run="again")
+    record(node, "default:again", state="running")
+    assert tasks.parse.get_result(result.id).status == "RUNNING"
+    record(node, "default:old", **problem(404, "not found"))
+    for unknown in (123, "", "default:", "other:1", "default:old"):
+        with pytest.raises(TaskResultDoesNotExist):
+            default_task_backend.get_result(unknown)
+
+
+@pytest.mark.parametrize("options", [{"typo": 1}, {"queues": {"typo": {}}}])
+def test_unknown_option_is_refused(options):
+    with pytest.raises(InvalidTaskBackend, match="typo"):
+        SelarasBackend("default", {"OPTIONS": options})
+
+
+@pytest.mark.parametrize("mode", [[], ["--processes"]], ids=["threads", "processes"])
+def test_management_command(node, tasks, command, mode):
+    def run(result, **fields):
+        entry, queue = sent(node, result), f"django.{result.task.queue_name}"
+        outcome = command.outcome(command.deliver(queue, entry["message"], job_id=entry["job_id"], **fields))
+        if "error" in outcome:
+            record(node, result.id, state="failed", input=entry, attempts=[{"attempt": 1, **outcome}])
+        else:
+            record(node, result.id, state="succeeded", result=outcome["result"])
+        return result.task.get_result(result.id)
+
+    command.start("django", "selaras_worker", "--concurrency=1", *mode)
+    good, bad = run(tasks.parse.enqueue("[1]")), run(tasks.parse.enqueue("["))
+    assert (good.return_value, good.args, good.attempts) == ([1], ["[1]"], 1)
+    assert bad.errors[0].exception_class is json.JSONDecodeError
+    signals = [line.split()[2] for line in command.log().splitlines() if line.startswith("signal")]
+    assert signals == ["RUNNING", "SUCCESSFUL", "RUNNING", "FAILED"]
+    assert node.bodies("/queue/django.mail")[0]["max_deliveries"] == 2
+
+    result = run(tasks.introduce.enqueue(), deliveries=2, properties={"tenant": "a"})
+    assert result.return_value == [result.id, 2, "a"]
+    for _ in range(2):
+        assert run(tasks.break_connection.enqueue()).errors == []
+        assert run(tasks.break_connection_async.enqueue()).errors == []
+        assert "error" not in command.outcome(command.deliver("native", {}))
+    assert "has no task" in command.outcome(command.deliver("django.default", {"task": "os.getpid"}))["error"]
+    assert command.outcome(command.deliver("django.default", {"task": 7}))["dead"]
+    node.on("/queue/extend/django.default", {"cancel_requested": True})
+    assert "CancelRequestedError" in run(tasks.wait.enqueue()).errors[0].traceback
