@@ -85,17 +85,6 @@ purge() { # URL QUEUE
   curl -sf -m 60 -o /dev/null -H 'Content-Type: application/json' -d '{}' "$1/queue/purge/$2" || true
 }
 
-# Adds a second application to each node, at /empty. Its calls do nothing, so no call can be faster.
-with_empty_calls() {
-  local dir=$HOME_DIR/empty payara=$HERE/../target/run/payara-micro.jar api=MICRO-INF/runtime/jakarta.ws.rs-api.jar
-  [ -e "$payara" ] || fail 'build first: mvn -DskipTests package'
-  mkdir -p "$dir/war/WEB-INF/classes"
-  (cd "$dir" && "$JAVA_HOME/bin/jar" xf "$(realpath "$payara")" $api)
-  "$JAVA_HOME/bin/javac" -d "$dir/war/WEB-INF/classes" -cp "$dir/$api" "$HERE/queues/EmptyCall.java"
-  "$JAVA_HOME/bin/jar" cf "$HOME_DIR/empty.war" -C "$dir/war" .
-  export ALSO_WAR=$HOME_DIR/empty.war
-}
-
 leader() { # SYSTEM: its node that leads
   local n tries=100
   while ((tries-- > 0)); do

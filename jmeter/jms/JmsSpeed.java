@@ -11,8 +11,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Runs {@link MessageLoads} on a provider of Jakarta Messaging. The arguments are the class of its
- * connection factory and the address that its constructor takes. Several messages at a time are a
+ * Runs {@link MessageLoads} on a provider of Jakarta Messaging. Several messages at a time are a
  * transaction, and replies come on a temporary queue.
  */
 final class JmsSpeed implements MessageLoads.Broker {
@@ -21,13 +20,6 @@ final class JmsSpeed implements MessageLoads.Broker {
 
   private JmsSpeed(ConnectionFactory factory) {
     this.factory = factory;
-  }
-
-  public static void main(String[] arguments) throws Exception {
-    var factory =
-        (ConnectionFactory)
-            Class.forName(arguments[0]).getConstructor(String.class).newInstance(arguments[1]);
-    serve(factory, Map.of());
   }
 
   static void serve(ConnectionFactory factory, Map<String, CallLoads.Call> calls) throws Exception {

@@ -61,7 +61,7 @@ final class ManualBrowserIT {
     browser.await(".contents a", "Benchmarks").click();
 
     browser.await("article h1", "Benchmarks");
-    browser.await(".contents [aria-current] + ul", "Locks over HTTP compared with etcd");
+    browser.await(".contents [aria-current] + ul", "Failover times");
     assertThat(browser.value("document.querySelector('article img').decode()")).isNull();
     assertThat(browser.value(BROKEN_ANCHORS)).hasToString("[]");
     browser.picture("manual");

@@ -9,6 +9,6 @@
  * names, addresses and closing {@link selaras.client.http.wire} describes. Speed is the lesser
  * reason not to use it. With messages of 1 KB on two cores, it makes 8% fewer calls from one
  * thread, and as many from 16. With a direct executor, a call takes 122 and 61 µs of the client's
- * processor time, against 99 and 55 here ({@code jmeter/link/LinkSockets.java}).
+ * processor time, against 99 and 55 here ({@code LinkSockets} in the sources of release 0.9).
  */
 package selaras.client.http.link;
