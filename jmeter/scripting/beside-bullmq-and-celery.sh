@@ -3,7 +3,8 @@
 # peers have another with the same settings, so both sides sync each write. The same loads (loads.mjs, loads.py) run in
 # short turns that alternate, with messages of 1 KB and handlers that do nothing. The part `jobs` measures
 # jobs and joins from Node.js, whose handlers return a small result. The part `everyday` measures the time from submit
-# to result at 100 jobs a second (../common/everyday.sh). The tables are on stdout.
+# to result at 100 jobs a second (../common/everyday.sh). The part `processes` measures Python's worker command
+# beside Celery's prefork pool (processes.py). The tables are on stdout.
 #
 # shellcheck source-path=SCRIPTDIR source-path=SCRIPTDIR/..
 set -euo pipefail
@@ -13,7 +14,7 @@ usage() {
 usage: jmeter/scripting/beside-bullmq-and-celery.sh >table.md
 needs wrk, curl, redis-server, Node.js with npm, a Python with celery and redis, and what payara/cluster.sh needs
 environment (default)
-  PARTS (node python)  also jobs and everyday
+  PARTS (node python)  also jobs, everyday and processes
   PYTHON (python3)
   SECONDS_EACH (1)  about how long each load lasts
   WARM_UP (8)       how many turns of Selaras come before, since the code of its nodes has to be compiled
@@ -35,7 +36,7 @@ declare -A TITLES=(['send 1']='send, 1 caller' ['send 50']='send, 50 callers' ['
 
 install_packages() { # CHECKOUT DIRECTORY
   mkdir -p "$2"
-  cp "$HERE"/scripting/{package.json,*.mjs,loads.py} "$2"
+  cp "$HERE"/scripting/{package.json,*.mjs,*.py} "$2"
   "$1/payara/release/clients.sh" "$2" >&2
   (cd "$2" && npm install --no-save --no-audit --no-fund --no-update-notifier --loglevel=error ./selaras-*.tgz >&2)
 }
@@ -145,13 +146,28 @@ part_python() {
   done
 }
 
+drain() { ask "$2" 240 "4 $1"; } # JOBS PROGRAM
+
+part_processes() {
+  local turn
+  export PYTHONPATH=$HERE/../src/python C_FORCE_ROOT=yes
+  start_program tasks env SYSTEM=selaras ADDRESS="$(selaras_urls)" "$PYTHON" "$PLACE/processes.py"
+  start_program prefork env SYSTEM=celery ADDRESS=$PEER_PORT "$PYTHON" "$PLACE/processes.py"
+  for ((turn = 0; turn < warm_up; turn++)); do drain 10000 tasks >/dev/null; done
+  in_turns "${TURNS:-5}" processes 'tasks prefork' drain 3000
+  printf '\n| %s, jobs a second | Selaras | Celery | Selaras / Celery |\n|---|---|---|---|\n' "$("$PYTHON" --version)"
+  echo "| 4 processes, results kept | $(figure processes-tasks) | $(figure processes-prefork)" \
+    "| $(ratio processes-tasks processes-prefork) |"
+}
+
 case ${1:-} in '') ;; -h | --help | help) usage; exit ;; *) usage >&2; exit 2 ;; esac
 for part in $PARTS; do declare -F "part_$part" >/dev/null || fail "unknown part: $part"; done
 if [[ $PARTS == *everyday* ]]; then check_everyday; else RELEASE=''; fi
 [ -z "${RELEASE:-}" ] || PARTS="everyday ${PARTS/everyday/}" # first, so that both clusters have had the same load
 need redis-server redis-server
 need npm npm
-[[ $PARTS != *python* ]] || "$PYTHON" -c 'import celery, redis' || fail 'Debian: apt install python3-celery python3-redis'
+[[ $PARTS != *python* && $PARTS != *processes* ]] ||
+  "$PYTHON" -c 'import celery, redis' || fail 'Debian: apt install python3-celery python3-redis'
 prepare beside-bullmq-and-celery programs peer selaras release
 install_packages "$HERE/.." "$PLACE"
 peer_up
