@@ -74,15 +74,13 @@ class Kind:
         return self.handler(messages[0])
 
     def _settings(self) -> dict[str, Any]:
-        counts, durations = (
-            self._given("max_deliveries", "retry_factor", "rate"),
-            self._given("retry_delay", "rate_window"),
-        )
-        return {
-            **self.options.get("settings", {}),
-            **{name: whole_number(name, value, 1) for name, value in counts.items()},
-            **{f"{name}_ms": millis(name, value) for name, value in durations.items()},
-        }
+        counts = self._given("max_deliveries", "retry_factor", "rate")
+        settings: dict[str, Any] = {name: whole_number(name, value, 1) for name, value in counts.items()}
+        settings |= given(rate_window_ms=millis("rate_window", self.options.get("rate_window")))
+        if (delay := millis("retry_delay", self.options.get("retry_delay"))) is not None:
+            # An existing queue would otherwise keep its immediate retry, and refuse a delay above its maximum.
+            settings |= {"retry_delay_ms": delay, "retry_immediate": 0, "retry_delay_max_ms": None}
+        return {**settings, **self.options.get("settings", {})}
 
     def _given(self, *names: str) -> dict[str, Any]:
         return given(**{name: self.options.get(name) for name in names})

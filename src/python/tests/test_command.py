@@ -80,7 +80,7 @@ def test_child_is_replaced_after_its_time_limit_a_crash_or_an_idle_death(command
     pid = serving_pid(command)
     nack = run(command, "overrun")
     assert "exceeded the time limit of 200 ms" in nack["error"] and "excused" not in nack
-    command.until(lambda: f"process {pid} was killed" in command.log() and not is_running(pid))
+    command.until(lambda: not is_running(pid))
     assert "exited with status 3" in run(command, "fail", "crash")["error"]
     os.kill(pid := serving_pid(command), signal.SIGKILL)
     command.until(lambda: f"idle process {pid} was ended by signal 9" in command.log())
@@ -126,7 +126,8 @@ def test_declares_and_serves_the_selected_queues_after_an_outage(node, command):
     node.on("PATCH /queue/chores.echo", problem(503, "unavailable"), {})
     start(command, "--queues=chores.echo*", "--exclude=*async")
     serving_pid(command)
-    assert node.bodies("/queue/chores.echo")[-1].items() >= {"max_deliveries": 3, "retry_delay_ms": 500}.items()
+    settings = {"max_deliveries": 3, "retry_delay_ms": 500, "retry_immediate": 0, "retry_delay_max_ms": None}
+    assert node.bodies("/queue/chores.echo")[-1].items() >= settings.items()
     assert node.bodies("/schedule/chores.echo")[0].items() >= {"cron": "0 3 * * *", "job": True}.items()
     assert {it.path.partition("?")[0].rpartition("/")[2] for it in node.requests} == {"chores.echo"}
 

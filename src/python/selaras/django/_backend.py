@@ -72,8 +72,10 @@ class SelarasBackend(BaseTaskBackend):
 
     def get_result(self, result_id: str) -> TaskResult:
         """Follows a job that an operator has rerun to its latest run."""
-        queue_name, _, job_id = str(result_id).rpartition(":")
-        is_possible = queue_name and job_id and (not self.queues or queue_name in self.queues)
+        queue_name, _, job_id = (result_id := str(result_id)).rpartition(":")
+        is_possible = (
+            queue_name and job_id and result_id.isprintable() and (not self.queues or queue_name in self.queues)
+        )
         if not (record := self._details(queue_name, job_id) if is_possible else None):
             raise TaskResultDoesNotExist(result_id)
         if "latest_run" in record:

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import selaras.ManualPage;
@@ -45,6 +46,20 @@ final class ClientPagesIT {
   void programWithJobs_printsItsResultAndEnds(
       String page, String command, String file, String result) throws Exception {
     assertThat(output("exec $0 $1", page, command, file)).isEqualTo(result + "\n");
+  }
+
+  @Test
+  void task_runsInAChildOfTheWorkerCommand() throws Exception {
+    String script =
+        """
+        $0 -m selaras worker billing --processes --concurrency 1 2>billing.log &
+        $0 $1 || cat billing.log
+        kill -TERM $!
+        wait $!
+        echo "status $?"
+        """;
+    assertThat(output(script, "docs/programming/python-tasks.md", "python3", "billing.py"))
+        .isEqualTo("7\nstatus 0\n");
   }
 
   private static String output(String script, String page, String command, String file)
