@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # Measures how the cost of a call and the memory of an item grow with the number of locks, waiters and queues:
 # three nodes with few of them and with ten times as many, in turns that alternate. The table is on stdout.
-# million.sh does the same for the messages of one queue.
 #
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
