@@ -8,12 +8,15 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -271,19 +274,30 @@ final class HttpTransportTest {
 
   @Test
   void cacheReadsWaitBehindOthersThatSucceed_theirTimeoutDoesNotCountThat() throws IOException {
-    List<CountDownLatch> waves = Stream.generate(() -> new CountDownLatch(1)).limit(10).toList();
+    int waves = 10;
+    Semaphore responses = new Semaphore(1, true);
+    Map<String, CompletableFuture<Void>> turns = new ConcurrentHashMap<>(); // shared by retries
     start(
         call -> {
-          waves.get(Integer.parseInt(call.path().substring("/cache/".length())) / SLOTS).await();
+          turns
+              .computeIfAbsent(
+                  call.path(),
+                  any ->
+                      CompletableFuture.runAsync(
+                          responses::acquireUninterruptibly, Thread::startVirtualThread))
+              .join();
           call.answer(200, SUCCESS);
         });
-    List<CompletableFuture<Answer>> reads = readCache(waves.size() * SLOTS);
-    for (int wave = 0; wave < waves.size(); wave++) {
+    readCache(1).getFirst().join(); // finds out that there is no link
+    List<CompletableFuture<Answer>> reads = readCache(waves * SLOTS);
+    Semaphore ended = new Semaphore(0);
+    reads.forEach(read -> read.whenComplete((answer, failure) -> ended.release()));
+    for (int wave = 0; wave < waves; wave++) {
       clock.addAndGet(Duration.ofMillis(400).toNanos());
-      waves.get(wave).countDown();
-      assertThat(reads.subList(wave * SLOTS, (wave + 1) * SLOTS))
-          .allMatch(read -> read.join().isSuccess());
+      responses.release(SLOTS);
+      ended.acquireUninterruptibly(SLOTS);
     }
+    assertThat(reads).allMatch(read -> read.join().isSuccess());
   }
 
   @Test
