@@ -175,6 +175,16 @@ public final class HttpTransport implements Transport {
     return wire.isDown(node.address);
   }
 
+  /** Returns how much longer a late connection deserves because its handshake is advancing. */
+  Optional<Duration> graceToConnect(ServiceNode node, Duration patience) {
+    long left = patience.toNanos() - wire.dialSilenceNanos(node.address);
+    return left > 0 ? Optional.of(Duration.ofNanos(left)) : Optional.empty();
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
   void ended(RetriedCall sending) {
     open.remove(sending);
   }

@@ -22,6 +22,7 @@ final class LinkDialogue implements Dialogue {
   private final Exchange exchange;
   private final CompletableFuture<Answer> end = new CompletableFuture<>();
   private final long sent;
+  private volatile Future<?> bound;
 
   LinkDialogue(HttpTransport transport, ApiCall call, Listener listener) {
     this.transport = transport;
@@ -38,7 +39,7 @@ final class LinkDialogue implements Dialogue {
             });
     exchange.response().whenComplete(this::ended);
     Duration patience = transport.nodes.all().size() == 1 ? PATIENCE_AT_ONLY_NODE : PATIENCE;
-    Future<?> bound = transport.delayedTasks.after(patience, this::failIfUnsent);
+    bound = transport.delayedTasks.after(patience, this::failIfUnsent);
     end.whenComplete(
         (answer, failure) -> {
           bound.cancel(false);
@@ -47,8 +48,16 @@ final class LinkDialogue implements Dialogue {
   }
 
   private void failIfUnsent() {
-    if (!end.isDone() && exchange.withdraw()) {
-      fail("no link in time", false);
+    if (end.isDone() || exchange.isSent()) {
+      return;
+    }
+    long now = transport.nanos.getAsLong();
+    Optional<Duration> grace = transport.graceToConnect(node, PATIENCE);
+    if (grace.isPresent() && now - sent < PATIENCE_AT_ONLY_NODE.toNanos()) {
+      bound = transport.delayedTasks.after(grace.get(), this::failIfUnsent);
+    } else if (exchange.withdraw()) {
+      node.slowToConnect(now);
+      endUnanswered("no link in time", false);
     }
   }
 
@@ -86,7 +95,13 @@ final class LinkDialogue implements Dialogue {
   }
 
   private void fail(String why, boolean mayHaveBeenApplied) {
-    nodeFailed(why);
+    if (!transport.isClosed()) {
+      nodeFailed(why);
+    }
+    endUnanswered(why, mayHaveBeenApplied);
+  }
+
+  private void endUnanswered(String why, boolean mayHaveBeenApplied) {
     end.completeExceptionally(
         new NoAnswerException(call + ": " + node + ": " + why, mayHaveBeenApplied));
   }

@@ -167,7 +167,9 @@ final class RetriedCall {
                 transport.budget.level(),
                 now - firstSent,
                 turn.left(now)));
-    if (step.blames()) {
+    if (step.blames() && event == Event.UNSENT) {
+      subject.node.slowToConnect(now);
+    } else if (step.blames()) {
       subject.node.failed(now, why);
     }
     if (step.spends()) {
@@ -253,7 +255,10 @@ final class RetriedCall {
     } else if (attempts.isArriving(now)) {
       awaitResponse(latest.patience); // a second response would only share the slow line
     } else if (!latest.exchange.isSent()) {
-      proceed(Event.UNSENT, latest, "no connection in time");
+      transport
+          .graceToConnect(latest.node, shorter(latest.patience, LONGEST_UNSENT))
+          .filter(grace -> turn.left(now) > now - firstSent) // other nodes get the second half
+          .ifPresentOrElse(this::checkAfter, () -> proceed(Event.UNSENT, latest, failure));
     } else if (latest.exchange.age() < latest.patience.toNanos()) {
       awaitResponse(latest.patience.minusNanos(latest.exchange.age()));
     } else {

@@ -45,11 +45,23 @@ final class ServiceNode {
   }
 
   void failed(long now, String why) {
-    double random = ThreadLocalRandom.current().nextDouble();
-    if (!health.getAndUpdate(it -> it.failed(now, random)).isFailing()) {
+    if (beginsFailing(now) || level == Level.DEBUG) {
       level = logLimit.allows(now) ? Level.INFO : Level.DEBUG;
       LOG.log(level, "{0} failed and is tried last for a while: {1}", uri, why);
     }
+  }
+
+  /** This is normal when many clients start together. The dial continues, and logs its failure. */
+  void slowToConnect(long now) {
+    if (beginsFailing(now)) {
+      level = Level.DEBUG;
+      LOG.log(level, "{0} is slow to connect, and is tried last for a while", uri);
+    }
+  }
+
+  private boolean beginsFailing(long now) {
+    double random = ThreadLocalRandom.current().nextDouble();
+    return !health.getAndUpdate(it -> it.failed(now, random)).isFailing();
   }
 
   void limited(long now) {

@@ -58,6 +58,11 @@ public final class WireClient implements AutoCloseable {
     return pools.get(node).isDown();
   }
 
+  /** See {@link Dialer#silenceNanos}. */
+  long dialSilenceNanos(Address node) {
+    return pools.get(node).dialSilenceNanos();
+  }
+
   /** Sends an exchange as soon as there is a connection for it, and returns it. */
   public Exchange send(Address node, Exchange exchange) {
     pools.get(node).send(exchange);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -87,6 +88,11 @@ public final class LinkPool implements AutoCloseable {
     return current.isSilent();
   }
 
+  /** See {@link selaras.client.http.socket.Dialer#silenceNanos}. */
+  public long dialSilenceNanos() {
+    return peer.dialer().silenceNanos();
+  }
+
   public void send(Exchange exchange) {
     if (!exchange.request().fitsLink() && exchange.notes() == null) {
       http.send(exchange);
@@ -162,7 +168,10 @@ public final class LinkPool implements AutoCloseable {
     try {
       adopt(opener.open(credentials, link != null)).run();
     } catch (NoLinkException | ConnectException e) {
-      LOG.log(Level.DEBUG, "{0} has no link: {1}", peer.address().origin(), e);
+      // the calls that would report a silent node have long moved to another one
+      boolean isNews = failure == null && e.getCause() instanceof SocketTimeoutException;
+      Level level = isNews ? Level.INFO : Level.DEBUG;
+      LOG.log(level, "{0} has no link: {1}", peer.address().origin(), e.getMessage());
       failed(e).forEach(exchange -> divert(exchange, e));
     }
     sendWaiting();

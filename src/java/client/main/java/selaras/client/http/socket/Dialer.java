@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * Opens connections to one node: directly or through the HTTP proxies of the JVM, and with TLS if
@@ -34,6 +35,8 @@ public final class Dialer {
   /** The number of failed addresses that are remembered. */
   private static final int MAX_AVOIDED = 64;
 
+  private static final LongSupplier UNKNOWN_SILENCE = () -> Long.MAX_VALUE;
+
   private final Address node;
   private final Network network;
 
@@ -42,6 +45,9 @@ public final class Dialer {
 
   private final AtomicLong failures = new AtomicLong();
   private final AtomicBoolean hasWarnedOfSocks = new AtomicBoolean();
+
+  /** Measures how long the node has kept the latest TLS handshake, or what follows it, waiting. */
+  private volatile LongSupplier silence = UNKNOWN_SILENCE;
 
   /**
    * An open connection.
@@ -146,7 +152,24 @@ public final class Dialer {
       tunnel(new PlainConduit(channel));
     }
     wait.limit("TLS handshake", Handshake.MAX_TIME);
-    return TlsConduit.open(channel, node, network.tls(), wait);
+    silence = wait::waitedNanos;
+    try {
+      Conduit conduit = TlsConduit.open(channel, node, network.tls(), wait);
+      long secured = System.nanoTime();
+      silence = () -> System.nanoTime() - secured;
+      return conduit;
+    } catch (IOException | RuntimeException | Error e) {
+      silence = UNKNOWN_SILENCE;
+      throw e;
+    }
+  }
+
+  /**
+   * Returns the most that the node can be blamed for if a connection is slow to open. A JVM's first
+   * TLS handshake can take seconds of its own time, and trying another node would only add to that.
+   */
+  public long silenceNanos() {
+    return silence.getAsLong();
   }
 
   private void tunnel(Conduit proxy) throws IOException {

@@ -17,6 +17,9 @@ final class SocketWait implements AutoCloseable {
   private Duration limit = Duration.ZERO;
   private long begun;
 
+  /** When the present wait began, or null while the thread works. */
+  private volatile Long waitingSince;
+
   SocketWait() throws IOException {}
 
   /**
@@ -38,9 +41,17 @@ final class SocketWait implements AutoCloseable {
   /** Blocks until the only socket is ready for an operation. */
   void until(SocketChannel channel, int operation) throws IOException {
     add(channel, operation);
+    waitingSince = System.nanoTime();
     while (select(limit).isEmpty()) {
       // the next select fails at the deadline
     }
+    waitingSince = null;
+  }
+
+  /** Returns how long {@link #until} has been blocked, or zero. Any thread may call this. */
+  long waitedNanos() {
+    Long since = waitingSince;
+    return since == null ? 0 : System.nanoTime() - since;
   }
 
   /** Blocks until sockets are ready or the time is over, and returns their keys. */
