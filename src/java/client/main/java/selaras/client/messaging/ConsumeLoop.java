@@ -255,6 +255,9 @@ public final class ConsumeLoop {
         return standBy(isUnconfirmed(answer));
       }
       standby = Duration.ZERO;
+      if (!hasCheckedQueue && answer.body().has("defined")) {
+        logIfUnknown(!answer.body().get("defined").getAsBoolean());
+      }
       hasCheckedQueue |= answer.body().has("defined") || !messages.isEmpty();
       return answer.isSuccess()
           ? start(messages)
@@ -347,14 +350,13 @@ public final class ConsumeLoop {
   private void checkQueue() {
     if (!hasCheckedQueue) {
       hasCheckedQueue = true;
-      source
-          .isUnknown()
-          .thenAccept(
-              isUnknown -> {
-                if (isUnknown) {
-                  log(Level.INFO, "the queue does not exist yet; waiting for its first message");
-                }
-              });
+      source.isUnknown().thenAccept(this::logIfUnknown);
+    }
+  }
+
+  private void logIfUnknown(boolean isUnknown) {
+    if (isUnknown) {
+      log(Level.INFO, "the queue does not exist yet; waiting for its first message");
     }
   }
 

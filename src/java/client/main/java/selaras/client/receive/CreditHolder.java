@@ -36,4 +36,9 @@ public abstract sealed class CreditHolder permits SoleCredit, SharedCredit {
   public Optional<CreditRide> ride() {
     return subscription.hasLink() ? Optional.of(new CreditRide(this)) : Optional.empty();
   }
+
+  /** Returns whether a server error calls for a withdrawal, which would add to an overload. */
+  static boolean mayHaveLeased(Answer error) {
+    return !error.string("may_have_been_applied").equals("false");
+  }
 }

@@ -25,6 +25,7 @@ final class OutgoingGrant {
   final JsonArray queues;
   final JsonObject limits = new JsonObject();
   private final int max;
+  private final Duration wholeWait;
   private long deadline;
 
   /** Whether its result is wanted now, and whether nobody wants it at all. */
@@ -46,13 +47,17 @@ final class OutgoingGrant {
     this.pollId = pollId;
     this.max = max;
     this.queues = queues;
+    this.wholeWait = wait;
     this.deadline = System.nanoTime() + wait.toNanos();
   }
 
-  /** A wait that has run out while the grant was held would make the node look at its queue. */
+  /**
+   * Restarts the wait of a worker's grant that is sent late or again. With little of it left, the
+   * node would ask Redis about each queue, and for all instances at once.
+   */
   void renewWaitIfPatient() {
-    if (patient != null && !isEnded) {
-      deadline = System.nanoTime() + patient.waitAtNode().toNanos();
+    if ((patient != null || holder instanceof SharedCredit) && !isEnded) {
+      deadline = System.nanoTime() + wholeWait.toNanos();
     }
   }
 

@@ -263,9 +263,8 @@ public final class SharedCredit extends CreditHolder {
           }
           if (response.status() >= Response.SERVER_ERROR) {
             subscription.nodeFailed(response.description());
-            demand
-                .answer()
-                .completeExceptionally(new NoAnswerException(response.description(), true));
+            var none = new NoAnswerException(response.description(), mayHaveLeased(response));
+            demand.answer().completeExceptionally(none);
           } else {
             await(demand.deliver(response), () -> {});
             await(demand.whenTaken(), () -> {});

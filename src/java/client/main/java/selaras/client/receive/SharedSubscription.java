@@ -154,6 +154,7 @@ public final class SharedSubscription {
 
   void linkEnded(Ending ending, List<OutgoingGrant> unanswered) {
     link = null;
+    unanswered.forEach(OutgoingGrant::renewWaitIfPatient);
     ended(ending, unanswered);
     submitHeld();
   }

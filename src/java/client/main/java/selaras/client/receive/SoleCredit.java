@@ -15,7 +15,7 @@ final class SoleCredit extends CreditHolder implements Seat {
   /** A longer selector or list of held messages would delay the grants of other consumers. */
   private static final int MAX_TERMS_CHARS = 16 << 10;
 
-  private static final int QUIET_RETRIES = 2;
+  private static final int FAILURES_BEFORE_PROBE = 2;
   private static final long MIN_PAUSE_MILLIS = 300;
 
   /** The demand of the open grant, and one that waits for that grant's late result. */
@@ -115,8 +115,8 @@ final class SoleCredit extends CreditHolder implements Seat {
    * Another grant after a pause adds less load than a withdrawal and a call to every node.
    */
   private void failed(Answer response) {
-    boolean hasLeasedNothing = response.string("may_have_been_applied").equals("false");
-    if (hasLeasedNothing && ++failures <= QUIET_RETRIES && !open.isEnded && next == null) {
+    if (!mayHaveLeased(response) && !open.isEnded && next == null) {
+      isRecovering = ++failures >= FAILURES_BEFORE_PROBE;
       open = null;
       next = current;
       isPausing = true;

@@ -19,6 +19,7 @@ import selaras.queue.consumer.LongPolls;
 import selaras.queue.subscription.GrantResult.Consumed;
 import selaras.queue.subscription.GrantResult.OfQueue;
 import selaras.queue.subscription.GrantResult.Refused;
+import selaras.store.StoreUnavailableException;
 
 /**
  * The queues that share one credit. Each queue is either <i>watched</i>, which means that the pool
@@ -333,8 +334,7 @@ final class CreditPool {
         .handle(
             (found, failure) ->
                 () -> {
-                  // a refused consumer has to keep asking, and an ack releases the next of its key
-                  member.mustLook = failure != null || found.stream().anyMatch(CreditPool::hasKey);
+                  member.mustLook = mustLookAgain(member, found, failure);
                   if (failure != null) {
                     its.responses.add(new Refused(queue, command, Futures.causeOf(failure)));
                   } else if (!found.isEmpty()) {
@@ -346,8 +346,15 @@ final class CreditPool {
                 });
   }
 
-  private static boolean hasKey(Delivery delivery) {
-    return delivery.message().key().isPresent();
+  /**
+   * A refused consumer has to keep asking, and an ack releases the next message of its key. An
+   * overloaded Redis fails all consumers, who must not all bypass the line when they return.
+   */
+  private static boolean mustLookAgain(Member member, List<Delivery> found, Throwable failure) {
+    if (failure == null) {
+      return found.stream().anyMatch(it -> it.message().key().isPresent());
+    }
+    return member.mustLook || !(Futures.causeOf(failure) instanceof StoreUnavailableException);
   }
 
   private void report(Open ended) {

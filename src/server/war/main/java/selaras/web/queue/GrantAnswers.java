@@ -54,7 +54,7 @@ record GrantAnswers(QueueCatalog catalog, ConsumerHeartbeats heartbeats, boolean
           yield ok(
               answer,
               QueueAnswers.delivered(queue, it.command(), all, arePushed, heartbeats)
-                  .withFlag("defined", all.isEmpty() && catalog.lastKnown(queue).isPresent()));
+                  .with("defined", all.isEmpty() ? catalog.lastKnown(queue).isPresent() : null));
         }
         case Refused it ->
             it.why() instanceof StandbyException standby
