@@ -43,6 +43,40 @@ final class CreditSharesTest {
   }
 
   @Test
+  void backlogs_getWholeGrants_andStillShareByWeight() {
+    Queue heavy = new Queue(0, 3);
+    Queue light = new Queue(0, 1);
+    List<Queue> both = List.of(heavy, light);
+    Map<Queue, Integer> all = new HashMap<>();
+    for (int grant = 0; grant < 100; grant++) {
+      shares
+          .divide(8, both, any -> 8)
+          .forEach(
+              (queue, credit) -> {
+                queue.used(credit, credit, true);
+                all.merge(queue, credit, Integer::sum);
+              });
+    }
+
+    assertThat(all.get(light)).isBetween(200 - 8, 200 + 8);
+    assertThat(shares.divide(8, both, any -> 8)).hasSize(1);
+    assertThat(shares.divide(8, both, any -> 5).values()).containsExactly(5, 3);
+  }
+
+  @Test
+  void queueThatRunsEmpty_paysOnlyForWhatItUsed_andTakesSingleTurnsAgain() {
+    Queue drained = new Queue(0, 1);
+    Queue other = new Queue(0, 1);
+    List<Queue> both = List.of(drained, other);
+    drained.used(1, 1, true);
+    assertThat(shares.divide(5, both, any -> 5)).isEqualTo(Map.of(drained, 4, other, 1));
+
+    drained.used(1, 4, false);
+
+    assertThat(shares.divide(2, both, any -> 2)).isEqualTo(Map.of(drained, 1, other, 1));
+  }
+
+  @Test
   void queueThatWasIdle_hasSavedUpNothing() {
     Queue busy = new Queue(0, 1);
     Queue returning = new Queue(0, 1);

@@ -335,6 +335,8 @@ final class CreditPool {
             (found, failure) ->
                 () -> {
                   member.mustLook = mustLookAgain(member, found, failure);
+                  int leased = failure == null ? found.size() : 0;
+                  member.used(leased, max, leased > 0 && !found.getLast().isLast());
                   if (failure != null) {
                     its.responses.add(new Refused(queue, command, Futures.causeOf(failure)));
                   } else if (!found.isEmpty()) {
