@@ -28,7 +28,10 @@ class Booking {
     this.transaction = transaction;
   }
 
-  @QueueWorker(queue = "boot-orders", threads = 4)
+  /**
+   * Customers are waiting, so orders come first. They leave half of the pool to the back office.
+   */
+  @QueueWorker(queue = "boot-orders", priority = 1, threads = 4)
   void receive(Order order) {
     try (HeldLock lock = selaras.lock("boot-stock:" + order.item(), Duration.ofMinutes(1))) {
       if (stateOf(order).isEmpty()) {
