@@ -34,7 +34,7 @@ async function doWork(work, signal, facts) {
   if (work.reject) throw new Reject(work.reject);
 }
 
-function worker({ queue, forwardTo, reply, ...options }, owner = client) {
+function worker({ queue, forwardTo, reply, ...options }) {
   const handle = async (message) => {
     const { body, properties, deliveries, key, priority, signal, join } = message;
     const work = body?.work ?? {};
@@ -48,12 +48,7 @@ function worker({ queue, forwardTo, reply, ...options }, owner = client) {
     if (work.results) return listOf(client.results(message));
     return work.no_json ? new Set() : work.length ? "x".repeat(work.length) : work.result;
   };
-  owner.worker(queue, handle, options);
-}
-
-function pool({ concurrency, workers }) {
-  const made = client.pool({ concurrency });
-  for (const it of workers) worker(camel(it), made);
+  client.worker(queue, handle, options);
 }
 
 function batchWorker({ queue, ...options }) {
@@ -130,7 +125,6 @@ const commands = {
   declare_schedule: ({ name, definition }) => client.declareSchedule(name, camel(definition)),
   subscribe: ({ topic, queue }) => client.subscribe(topic, queue),
   worker,
-  pool,
   batch_worker: batchWorker,
   run: async (options) => {
     const run = client.run(options);

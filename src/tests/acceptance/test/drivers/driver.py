@@ -84,7 +84,7 @@ def work_of(message):
     return message.body.get("work", {}) if isinstance(message.body, dict) else {}
 
 
-def worker(queue, forward_to=None, reply=None, owner=None, **options):
+def worker(queue, forward_to=None, reply=None, **options):
     async def handle(message):
         if forward_to:
             await result_of(client.send(forward_to, message.body, properties=message.properties))
@@ -106,13 +106,7 @@ def worker(queue, forward_to=None, reply=None, owner=None, **options):
             return await list_of(client.results(message))
         return {"no JSON"} if "no_json" in work else "x" * work["length"] if "length" in work else work.get("result")
 
-    (owner or client).worker(queue, handle if WITH_TASKS else lambda message: complete(handle(message)), **options)
-
-
-def pool(concurrency, workers):
-    made = client.pool(concurrency=concurrency)
-    for each in workers:
-        worker(owner=made, **options_of(each))
+    client.worker(queue, handle if WITH_TASKS else lambda message: complete(handle(message)), **options)
 
 
 def batch_worker(queue, **options):
@@ -253,7 +247,6 @@ COMMANDS = {
     "declare_schedule": lambda name, definition: client.declare_schedule(name, **definition),
     "subscribe": client.subscribe,
     "worker": worker,
-    "pool": pool,
     "batch_worker": batch_worker,
     "run": run,
     "finish": finished.set,

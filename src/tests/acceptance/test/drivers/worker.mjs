@@ -2,7 +2,7 @@
 import { connect } from "node:net";
 import { Selaras } from "selaras";
 
-const { QUEUE, HANDLERS, LEASE_MS, GRACE_MS } = process.env;
+const { QUEUE, HANDLERS, LEASE_MS, GRACE_MS, POOL } = process.env;
 const selaras = new Selaras();
 
 async function handle(message) {
@@ -19,7 +19,10 @@ async function handle(message) {
   if (verb === "send") await selaras.send(words[0], 1);
 }
 
-const worker = selaras.worker(QUEUE, handle, { concurrency: Number(HANDLERS), leaseMs: Number(LEASE_MS) });
+const [concurrency, leaseMs] = [Number(HANDLERS), Number(LEASE_MS)];
+const owner = process.argv.includes("pool") ? selaras.pool({ concurrency }) : selaras;
+const worker = owner.worker(QUEUE, handle, { concurrency, leaseMs });
+for (const [queue, share] of Object.entries(JSON.parse(POOL))) owner.worker(queue, handle, { ...share, leaseMs });
 
 let printed;
 setInterval(() => {

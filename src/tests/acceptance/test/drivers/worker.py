@@ -1,13 +1,16 @@
 """The Python workers of WorkerContractIT. RemoteHandlers describes what their handlers do."""
 
 import asyncio
+import json
 import os
 import select
 import socket
 import sys
 import threading
 import time
+from collections.abc import Callable
 from contextlib import closing
+from typing import Any
 
 from selaras import AsyncSelaras, AsyncWorker, Message, Selaras, Worker
 
@@ -37,6 +40,13 @@ def print_health(worker: Worker | AsyncWorker) -> None:
     threading.Thread(target=watch, daemon=True).start()
 
 
+def start(selaras: Selaras | AsyncSelaras, handle: Callable[[Message], Any]) -> None:
+    owner = selaras.pool(concurrency=HANDLERS) if "pool" in sys.argv else selaras
+    print_health(owner.worker(QUEUE, handle, concurrency=HANDLERS, lease=LEASE))
+    for queue, share in json.loads(os.environ["POOL"]).items():
+        owner.worker(queue, handle, lease=LEASE, **share)
+
+
 def with_threads() -> None:
     def handle(message: Message) -> None:
         port, label = message.body.split()
@@ -50,7 +60,7 @@ def with_threads() -> None:
             selaras.send(queue, 1)
 
     selaras = Selaras()
-    print_health(selaras.worker(QUEUE, handle, concurrency=HANDLERS, lease=LEASE))
+    start(selaras, handle)
     selaras.run(GRACE)
 
 
@@ -74,7 +84,7 @@ async def with_asyncio() -> None:
             await selaras.send(queue, 1)
 
     selaras = AsyncSelaras()
-    print_health(selaras.worker(QUEUE, handle, concurrency=HANDLERS, lease=LEASE))
+    start(selaras, handle)
     await selaras.run(GRACE)
 
 

@@ -2,10 +2,6 @@ package selaras.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,7 +32,6 @@ import selaras.testing.Eventually;
 import selaras.testing.Pause;
 import selaras.testing.Ports;
 import selaras.testing.cluster.TestCluster;
-import selaras.testing.http.Api;
 
 /**
  * Tests message-driven beans on a separate Payara Micro that consume queues of a cluster: no
@@ -56,9 +51,9 @@ class MessageDrivenBeanIT {
   private static int survivor = 3;
 
   @BeforeAll
-  static void start() throws IOException {
+  static void start() throws Exception {
     cluster = TestCluster.shared();
-    admitGuest();
+    cluster.admit("guest", "client"); // the desk logs in with this password
     overseer = new Overseer();
     server =
         new BeanServer(
@@ -92,24 +87,6 @@ class MessageDrivenBeanIT {
         "all that was produced is done",
         BOUND,
         () -> overseer.committed().collect(Collectors.toSet()).containsAll(PRODUCED));
-  }
-
-  /** Makes the password with which the desk logs in a token. */
-  private static void admitGuest() throws IOException {
-    String sha256 = "84983c60f7daadc1cb8698621f802c0d9f9a3c3c295c810748fb048115c186ec";
-    for (int node : TestCluster.NODES) {
-      Path tokens = cluster.folder(node).resolve("tokens");
-      if (!Files.readString(tokens).contains(sha256)) {
-        Files.writeString(tokens, "guest client " + sha256 + "\n", StandardOpenOption.APPEND);
-      }
-    }
-    Api guest = cluster.api().as("guest");
-    Eventually.holds(
-        "all nodes know the guest",
-        Duration.ofMinutes(1),
-        () ->
-            TestCluster.NODES.stream()
-                .allMatch(node -> guest.get(node, "/status").status() == 200));
   }
 
   @AfterAll

@@ -613,51 +613,6 @@ final class ClientCasesIT extends ClientCases {
         });
   }
 
-  @Test
-  void pool_withBacklogs_takesOnlyWhatItsLimitsAllow() throws Exception {
-    each(
-        driver -> {
-          String backlog = "messages:" + messages(5, "{" + WAITS + "}");
-          driver.run("send_all", "to:'$-limited'," + backlog);
-          driver.run("send_all", "to:'$'," + backlog);
-
-          driver.run(
-              "pool",
-              "concurrency:3,workers:[{queue:'$-limited',concurrency:1,priority:1},{queue:'$'}]");
-
-          driver.event("began", 3);
-          Thread.sleep(Duration.ofSeconds(2));
-          assertThat(queuesBegun(driver))
-              .containsExactlyInAnyOrder(driver.name + "-limited", driver.name, driver.name);
-          assertThat(statistic(driver, "in_flight")).isEqualTo(2);
-          driver.run("finish", "");
-          driver.event("began", 10);
-        });
-  }
-
-  @Test
-  void pool_urgentMessages_getTheNextFreeSlots() throws Exception {
-    each(
-        driver -> {
-          String urgent = driver.name + "-urgent";
-          driver.run("send_all", "to:'$',messages:" + messages(3, "{" + WAITS + "}"));
-          driver.run("pool", "concurrency:1,workers:[{queue:'$'},{queue:'$-urgent',priority:1}]");
-          driver.event("began", 1);
-
-          driver.run("send_all", "to:'$-urgent',messages:" + messages(2, "%d"));
-          Thread.sleep(Duration.ofSeconds(1)); // the node may learn of them from another one
-          driver.run("finish", "");
-
-          driver.event("began", 5);
-          assertThat(queuesBegun(driver))
-              .containsExactly(driver.name, urgent, urgent, driver.name, driver.name);
-        });
-  }
-
-  private static List<String> queuesBegun(Driver driver) {
-    return driver.events("began").stream().map(it -> it.get("queue").getAsString()).toList();
-  }
-
   private static int startRun(Driver driver, int graceMillis) {
     int run = driver.start("run", "grace_ms:" + graceMillis);
     driver.event("running", 1);

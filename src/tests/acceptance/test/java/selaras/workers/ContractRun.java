@@ -11,6 +11,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import selaras.languages.FaultyNetwork;
+import selaras.testing.Credentials;
 import selaras.testing.cluster.TestCluster;
 
 /** Takes one worker through all scenarios, and keeps the outcome of each for the test report. */
@@ -40,11 +41,21 @@ final class ContractRun {
     try (var network = new FaultyNetwork(cluster, ServerSocketFactory.getDefault());
         worker) {
       queue.define(Map.of());
-      worker.start(network.addresses("http"), cluster.applicationCredentials(), queue.name());
-      for (var scenario : WorkerContract.scenarios()) {
+      worker.start(network.addresses("http"), credentials(), queue.name());
+      var scenarios = new ArrayList<>(WorkerContract.scenarios());
+      if (worker.isPool()) {
+        scenarios.addAll(0, PoolContract.scenarios());
+      }
+      for (var scenario : scenarios) {
         record(scenario.getName(), () -> runScenario(scenario.getPayload(), network));
       }
     }
+  }
+
+  private Credentials credentials() throws Exception {
+    return worker.isPool()
+        ? cluster.admit("pool", "limited", PoolQueue.PERMISSION)
+        : cluster.applicationCredentials();
   }
 
   private void runScenario(ThrowingConsumer<WorkerContract> scenario, FaultyNetwork network)

@@ -51,6 +51,10 @@ record JobQueue(Api api, String name) {
     api.post(1, "/job/" + name + "/" + id + "/cancel", "{}").ok();
   }
 
+  void post(String verb, String body) {
+    api.post(1, "/queue/" + verb + "/" + name, body).ok();
+  }
+
   long statistic(String field) {
     return api.get(1, "/queue/stats/" + name).number(field);
   }

@@ -14,7 +14,14 @@ final class ScriptWorker extends WorkerProgram {
 
   @Override
   ProcessBuilder program(String queue) {
-    return new ProcessBuilder(command).directory(Packages.place().toFile());
+    var program = new ProcessBuilder(command).directory(Packages.place().toFile());
+    program.environment().put("POOL", isPool() ? PoolQueue.jsonBeside(queue) : "{}");
+    return program;
+  }
+
+  @Override
+  public boolean isPool() {
+    return command.contains("pool");
   }
 
   @Override

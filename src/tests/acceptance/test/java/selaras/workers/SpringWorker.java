@@ -41,6 +41,33 @@ final class SpringWorker extends EmbeddedWorker {
     }
   }
 
+  static class Pooled extends Blocking {
+    @QueueWorker(queue = "${contract.urgent}")
+    void urgent(String body) {
+      handle(body);
+    }
+
+    @QueueWorker(queue = "${contract.heavy}")
+    void heavy(String body) {
+      handle(body);
+    }
+
+    @QueueWorker(queue = "${contract.limited}")
+    void limited(String body) {
+      handle(body);
+    }
+
+    @QueueWorker(queue = "${contract.missing}")
+    void missing(String body) {
+      handle(body);
+    }
+
+    @QueueWorker(queue = "${contract.forbidden}")
+    void forbidden(String body) {
+      handle(body);
+    }
+  }
+
   static class Asynchronous {
     @Autowired Selaras selaras;
 
@@ -69,9 +96,30 @@ final class SpringWorker extends EmbeddedWorker {
   void consume(String queue) {
     TestPropertyValues.of("contract.queue=" + queue, "selaras.workers.stop-timeout=" + GRACE)
         .applyTo(context);
+    if (isPool()) {
+      configurePool(queue);
+    }
     context.registerBean(Selaras.class, () -> client);
     context.register(Application.class, bean);
     context.refresh();
+  }
+
+  private void configurePool(String main) {
+    TestPropertyValues.of("selaras.workers.max-concurrency=" + HANDLERS).applyTo(context);
+    for (PoolQueue queue : PoolQueue.values()) {
+      String prefix = "selaras.workers.queues." + queue.nameBeside(main);
+      TestPropertyValues.of(
+              "contract." + queue.kind() + "=" + queue.nameBeside(main),
+              prefix + ".concurrency=" + queue.share.concurrency(),
+              prefix + ".priority=" + queue.share.priority(),
+              prefix + ".weight=" + queue.share.weight())
+          .applyTo(context);
+    }
+  }
+
+  @Override
+  public boolean isPool() {
+    return bean == Pooled.class;
   }
 
   @Override

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import selaras.languages.FaultyNetwork;
@@ -25,7 +27,7 @@ record WorkerContract(
   static final Duration BOUND = Duration.ofSeconds(30);
 
   /** How long to watch for something that must not happen. */
-  private static final Duration WATCH = Duration.ofSeconds(1);
+  static final Duration WATCH = Duration.ofSeconds(1);
 
   private static final Map<String, Long> TIME_LIMIT = Map.of("time_limit_ms", 4_000L);
 
@@ -116,13 +118,13 @@ record WorkerContract(
   }
 
   private void outage() {
-    long before = linesAboutQueue();
+    Map<String, Long> before = linesByQueue();
     network.refuse(TestCluster.NODES);
     network.disconnect();
     try {
-      Eventually.holds("the outage is logged", BOUND, () -> linesAboutQueue() > before);
+      Eventually.holds("the outage is logged", BOUND, () -> !linesByQueue().equals(before));
       Pause.of(WATCH.multipliedBy(3));
-      assertThat(linesAboutQueue() - before).isLessThanOrEqualTo(10);
+      before.forEach((name, lines) -> assertThat(linesAbout(name) - lines).isLessThanOrEqualTo(10));
     } finally {
       network.refuse(List.of());
     }
@@ -212,11 +214,21 @@ record WorkerContract(
         "healthy is " + expected, BOUND, () -> worker.isHealthy().orElse(expected) == expected);
   }
 
-  private long linesAboutQueue() {
-    return worker.log().lines().filter(line -> line.contains(queue.name())).count();
+  /** A pool may report an outage for any of its queues. The forbidden one is logged anyway. */
+  private Map<String, Long> linesByQueue() {
+    return Stream.concat(
+            Stream.of(queue.name()),
+            Stream.of(PoolQueue.values())
+                .filter(it -> it != PoolQueue.FORBIDDEN)
+                .map(it -> it.nameBeside(queue.name())))
+        .collect(Collectors.toMap(name -> name, this::linesAbout));
   }
 
-  private static List<String> labels(String prefix, int count) {
+  private long linesAbout(String name) {
+    return worker.log().lines().filter(line -> line.contains(name)).count();
+  }
+
+  static List<String> labels(String prefix, int count) {
     return IntStream.range(0, count).mapToObj(number -> prefix + "-" + number).toList();
   }
 }

@@ -25,12 +25,17 @@ final class WorkerContractIT {
     all.put("asyncio", () -> new ScriptWorker("python3", "worker.py", "asyncio"));
     all.put("node", () -> new ScriptWorker("node", "worker.mjs"));
     all.put("cli", CommandLineWorker::new);
-    all.put("java", JavaWorker::new);
+    all.put("java", () -> new JavaWorker(false));
     all.put("jms", JmsWorker::new);
     all.put("spring", () -> new SpringWorker(SpringWorker.Blocking.class));
     all.put("spring-async", () -> new SpringWorker(SpringWorker.Asynchronous.class));
     all.put("spring-jms", () -> new SpringWorker(SpringWorker.Jms.class));
     all.put("bean", BeanWorker::new);
+    all.put("python-pool", () -> new ScriptWorker("python3", "worker.py", "threads", "pool"));
+    all.put("asyncio-pool", () -> new ScriptWorker("python3", "worker.py", "asyncio", "pool"));
+    all.put("node-pool", () -> new ScriptWorker("node", "worker.mjs", "pool"));
+    all.put("java-pool", () -> new JavaWorker(true));
+    all.put("spring-pool", () -> new SpringWorker(SpringWorker.Pooled.class));
     return all;
   }
 

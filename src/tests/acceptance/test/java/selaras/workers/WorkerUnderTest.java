@@ -26,6 +26,11 @@ interface WorkerUnderTest extends AutoCloseable {
     return true;
   }
 
+  /** Returns whether its handlers are a pool, which also serves each {@link PoolQueue}. */
+  default boolean isPool() {
+    return false;
+  }
+
   /** Returns an empty value if the worker has no health indicator. */
   default Optional<Boolean> isHealthy() {
     return Optional.empty();

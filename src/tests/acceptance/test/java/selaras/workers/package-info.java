@@ -11,7 +11,15 @@
  *       bounded rate.
  * </ol>
  *
- * <p>{@code WorkerContract} has the scenarios. To test another worker, implement {@code
- * WorkerUnderTest} and add it to {@code WorkerContractIT}.
+ * <p>A pool keeps these rules for all of its queues together, and three more:
+ *
+ * <ol>
+ *   <li>It takes a message only when a slot is free, and the queue is below its own limit.
+ *   <li>A free slot goes to the highest priority that has a message, and by weight among equals.
+ *   <li>A paused, rate-limited, forbidden or missing queue holds up no other.
+ * </ol>
+ *
+ * <p>{@code WorkerContract} and {@code PoolContract} have the scenarios. To test another worker,
+ * implement {@code WorkerUnderTest} and add it to {@code WorkerContractIT}.
  */
 package selaras.workers;

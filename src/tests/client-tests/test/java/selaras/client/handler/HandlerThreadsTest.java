@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -82,6 +86,23 @@ final class HandlerThreadsTest {
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
+  }
+
+  @Test
+  void run_onASharedExecutor_letsOtherQueuesGoBetweenItsMessages() {
+    Queue<Runnable> tasks = new ArrayDeque<>();
+    List<String> handled = new ArrayList<>();
+    for (String queue : List.of("busy", "other")) {
+      var threads = new HandlerThreads(1, tasks::add, HandlerThreadsTest::nothing);
+      threads.run(() -> handled.add(queue));
+      threads.run(() -> handled.add(queue));
+    }
+
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
+    }
+
+    assertThat(handled).containsExactly("busy", "other", "busy", "other");
   }
 
   @Test

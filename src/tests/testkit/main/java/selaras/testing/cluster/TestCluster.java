@@ -1,8 +1,16 @@
 package selaras.testing.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -118,6 +126,24 @@ public final class TestCluster extends ThreeNodes {
   /** Returns those with the role {@code client}. */
   public Credentials applicationCredentials() {
     return installation.application();
+  }
+
+  /** Adds a principal whose token is its name, once, and waits until all nodes know it. */
+  public synchronized Credentials admit(String name, String role, String... permissions)
+      throws IOException, NoSuchAlgorithmException {
+    byte[] hash = MessageDigest.getInstance("SHA-256").digest(name.getBytes(UTF_8));
+    var lines = new StringBuilder(name + " " + role + " " + HexFormat.of().formatHex(hash) + "\n");
+    List.of(permissions).forEach(it -> lines.append(name + " may " + it + "\n"));
+    for (int node : NODES) {
+      Path tokens = folder(node).resolve("tokens");
+      if (!Files.readString(tokens).contains(lines)) {
+        Files.writeString(tokens, lines, StandardOpenOption.APPEND);
+      }
+    }
+    Api its = api.as(name);
+    NODES.forEach(
+        node -> await("the token of " + name, () -> its.get(node, "/access").status() == 200));
+    return new Credentials(name, credentials().authority());
   }
 
   /** Returns the variables with which a program reaches the nodes. */
