@@ -29,6 +29,8 @@ export interface Member {
 /** Turns the free slots of one pool into credit, and hands the messages to its workers. A plain worker has its own. */
 export class Dispatcher {
   readonly acks = new UnwrittenAcks();
+  /** False for the pool of a plain worker. */
+  isShared = false;
   private readonly members = new Map<Source, Member>();
   private consumers: readonly Source[] = [];
   private busySlots = 0;
@@ -115,7 +117,9 @@ export class Dispatcher {
       wanted += limit;
     }
     const { pool, closing } = this.receiver!;
-    if (wanted) return new Grant(pool, ++this.grants, Math.min(free, wanted), this.consumers, limits, closing.signal);
+    if (!wanted) return undefined;
+    const concurrency = this.isShared ? this.slots : undefined;
+    return new Grant(pool, ++this.grants, Math.min(free, wanted), this.consumers, limits, closing.signal, concurrency);
   }
 
   private async spend(grant: Grant): Promise<void> {

@@ -115,6 +115,7 @@ export class Grant {
    * @param consumers all of the pool. It is the same array for as long as they do not change
    * @param limits the most messages for each of them that takes part
    * @param closing aborts when the pool has no workers left
+   * @param concurrency the size of a worker pool, which the console shows
    */
   constructor(
     readonly pool: number,
@@ -123,6 +124,7 @@ export class Grant {
     readonly consumers: readonly Source[],
     readonly limits: ReadonlyMap<Source, number>,
     readonly closing: AbortSignal,
+    private readonly concurrency?: number,
   ) {}
 
   end(): void {
@@ -144,6 +146,7 @@ export class Grant {
       max,
       wait_ms: this.isEnding ? 0 : Math.ceil(waitMs),
       limits: lower.length ? Object.fromEntries(lower) : undefined,
+      concurrency: withQueues ? this.concurrency : undefined,
       queues: withQueues ? consumers.map((it) => it.entry) : undefined,
     };
   }

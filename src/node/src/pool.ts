@@ -44,6 +44,7 @@ export class Pool {
 
   /** @internal */
   constructor(dispatcher: Dispatcher, start: WorkerStarter) {
+    dispatcher.isShared = true;
     this.#dispatcher = dispatcher;
     this.#start = start;
   }

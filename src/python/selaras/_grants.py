@@ -55,6 +55,8 @@ class Grant:
     """The most messages of each queue that is not skipped."""
     on_result: Callable[[Grant, Result], None]
     may_wait: bool = True
+    concurrency: int | None = None
+    """The size of a worker pool, which the console shows."""
     poll_id: str = field(default_factory=lambda: uuid.uuid4().hex)
     sent: float = field(default_factory=now)
     is_ending: bool = False
@@ -64,6 +66,8 @@ class Grant:
     def to_json(self, wait: float, with_queues: bool) -> dict[str, Any]:
         members: dict[str, Any] = {"pool": self.pool, "number": self.number, "poll_id": self.poll_id, "max": self.most}
         members["wait_ms"] = max(0, round(1000 * wait))
+        if with_queues and self.concurrency:
+            members["concurrency"] = self.concurrency
         limits = {it["queue"]: limit for it in self.queues if (limit := self.limits.get(it["queue"], 0)) < self.most}
         return members | ({"limits": limits} if limits else {}) | ({"queues": self.queues} if with_queues else {})
 

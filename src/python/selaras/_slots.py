@@ -117,7 +117,10 @@ class Slots:
         self._granted = list(rooms)
         most = min(sum(rooms.values()), max(free, *rooms.values()), POLL_MAX)
         limits = {worker.queue: room for worker, room in rooms.items()}
-        return Grant(self.id, self._number, most, self._queues, limits, self._take, may_wait=not takes_turns)
+        size = self.concurrency if self.is_shared else None
+        return Grant(
+            self.id, self._number, most, self._queues, limits, self._take, may_wait=not takes_turns, concurrency=size
+        )
 
     def _take(self, grant: Grant, result: Result) -> None:
         self._open, granted, self._granted = None, self._granted, []

@@ -1,6 +1,6 @@
 /**
  * Finds what needs an operator's attention. Uses neither the page nor a clock. A finding has a text, and the page, the
- * queue or the join that tells more. One that stops calls also has a headline.
+ * queue or the join that tells more. One that stops calls also has a headline, and one that stands for several has their amount.
  */
 
 import { ofDamage } from './damage.js';
@@ -13,7 +13,7 @@ const HEADLINES = new Map([['data-loss', 'Redis has lost data'], ['unreadable-pa
 /**
  * Returns the findings, those that stop calls first.
  *
- * @param limits the answer to /queues/limits, or null if the node gave none
+ * @param limits the findings about limits, as in /queues/limits
  * @param joins the open joins that have not changed for longest, or null if the node did not tell them
  */
 export function findings(snapshot, limits, joins = []) {
@@ -30,7 +30,7 @@ export function findings(snapshot, limits, joins = []) {
     ...ofOtherNodes(snapshot),
     ...ofPages(snapshot.status),
     ...ofTokens(snapshot.status),
-    ...(snapshot.queues?.troubled ?? []).flatMap(ofQueue),
+    ...ofSurvey(snapshot.queues ?? {}),
   ];
   return [...all.filter((it) => it.headline), ...all.filter((it) => !it.headline)];
 }
@@ -44,9 +44,10 @@ export function verdict(all, queues) {
   if (all.length === 0 && queues?.all === false) {
     return { state: 'waiting', text: 'No problem found, but not all queues were checked' };
   }
+  const things = all.reduce((sum, it) => sum + (it.amount ?? 1), 0);
   return all.length === 0
     ? { state: 'ready', text: 'All is well' }
-    : { state: 'not_ready', text: `${count(all.length, 'thing needs', 'things need')} attention` };
+    : { state: 'not_ready', text: `${count(things, 'thing needs', 'things need')} attention` };
 }
 
 /** The leader, unless it is silent: then the others are about to elect another one. */
@@ -73,17 +74,18 @@ function ofRedisOutage({ failover, reachable }) {
 }
 
 function ofLimits(limits) {
-  if (!limits) {
-    return [{ text: 'This node has not reported whether queues are full.' }];
-  }
   const full = limits.findings.filter(({ state }) => state === 'full');
   const headline = refusing(full, limits.omitted > 0 && full.length === limits.findings.length);
   const named = limits.findings.map(({ state, detail, queue }) => ({ headline: state === 'full' && headline, text: detail, queue }));
-  return limits.omitted > 0 ? [...named, { text: `${count(limits.omitted, 'more limit needs', 'more limits need')} attention.` }] : named;
+  return [...named, ...ofOmitted(limits.omitted, 'limit')];
+}
+
+function ofOmitted(amount, what) {
+  return amount > 0 ? [{ amount, text: `${count(amount, `more ${what} needs`, `more ${what}s need`)} attention.` }] : [];
 }
 
 function ofGaps(limits) {
-  const gaps = limits?.unavailable ?? [];
+  const gaps = limits.unavailable ?? [];
   return gaps.slice(0, 1).map(({ queue, topic, detail }) => ({
     headline: `${count(gaps.length, 'queue or topic is', 'queues or topics are')} unavailable`,
     text: `Cannot read ${queue ?? topic}: ${detail}.`,
@@ -103,7 +105,7 @@ function refusing(full, mayBeMore) {
 }
 
 function ofUnreadQueues({ queues }) {
-  return queues ? [] : [{ text: 'This node could not read the queues, so dead letters and stuck messages may go unnoticed.' }];
+  return queues ? [] : [{ text: 'This node could not read the queues, so full queues, dead letters and stuck messages may go unnoticed.' }];
 }
 
 /** Some warnings are about one machine, such as its disk, so this node does not have them itself. */
@@ -164,10 +166,24 @@ export function stateOfServer({ role, vote }) {
   return vote && (role === 'master' || role === 'replica') ? 'ready' : 'not_ready';
 }
 
-function ofQueue({ queue, dead, waited_ms: age, paused, running_ms: running, ignored_cancellations: ignored }) {
+function ofSurvey({ troubled = [], blocked_topics: topics = [], late_schedules: schedules = [], schedules_unavailable: unread, omitted = {} }) {
   return [
+    ...topics.map(({ topic, queue, backlog }) =>
+      ({ text: `The topic ${topic} cannot deliver ${count(backlog, 'message', 'messages')} to the queue ${queue}.`, queue })),
+    ...ofOmitted(omitted.blocked_topics, 'topic'),
+    ...(unread ? [{ text: 'This node could not read the schedules.', page: 'cluster' }] : []),
+    ...schedules.map(({ schedule, late_ms: late }) => ({ text: `The schedule ${schedule} is late by ${duration(late)}.` })),
+    ...ofOmitted(omitted.late_schedules, 'schedule'),
+    ...troubled.flatMap(ofQueue),
+    ...ofOmitted(omitted.troubled, 'queue'),
+  ];
+}
+
+function ofQueue({ queue, depth, dead, no_consumer: unattended, waited_ms: age, paused, running_ms: running, ignored_cancellations: ignored }) {
+  return [
+    unattended && { text: `The queue ${queue} has ${count(depth, 'waiting message', 'waiting messages')} and no consumer.`, queue, state: 'ready' },
     dead > 0 && { text: `The queue ${queue} has ${count(dead, 'dead letter', 'dead letters')}.`, queue, state: 'dead' },
-    age > 0 && { text: `A message of the ${paused ? 'paused ' : ''}queue ${queue} has waited for ${duration(age)}.`, queue, state: 'ready' },
+    age > 0 && !unattended && { text: `A message of the ${paused ? 'paused ' : ''}queue ${queue} has waited for ${duration(age)}.`, queue, state: 'ready' },
     running > 0 && { text: `A message in the queue ${queue} has been running for ${duration(running)}.`, queue, state: 'in_flight' },
     ignored > 0 && { text: `The queue ${queue} has ${count(ignored, 'cancelled job', 'cancelled jobs')} still running.`, queue, state: 'in_flight' },
   ].filter(Boolean);

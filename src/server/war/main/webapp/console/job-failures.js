@@ -5,7 +5,7 @@ import { action, cell, fewAtFirst, row, rowHead, updateChildren } from './rows.j
 import { addressWithFilter, currentFilter } from './job-filter.js';
 import { count, date, el, firstLine, number, shortened, write } from './text.js';
 import { linkToQueue } from './job-elements.js';
-import { poll } from './polling.js';
+import { acrossQueues, poll } from './polling.js';
 import { rerunMatches } from './job-reruns.js';
 import { queuesAllowing } from './rights.js';
 
@@ -24,7 +24,7 @@ let shown = {};
 let latestLoad = 0;
 
 export function showFailures() {
-  poll(INTERVAL_MILLIS, load, section.querySelector('.trouble'));
+  poll(acrossQueues(INTERVAL_MILLIS), load, section.querySelector('.trouble'));
   all.addEventListener('click', rerunAll);
 }
 

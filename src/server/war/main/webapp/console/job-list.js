@@ -8,7 +8,7 @@ import { hasEnded, reasonOf } from './job-words.js';
 import { linkToJob, linkToQueue, writeState } from './job-elements.js';
 import { addressOfJob } from './view.js';
 import { Pager } from './pager.js';
-import { poll } from './polling.js';
+import { acrossQueues, poll } from './polling.js';
 import { queuesAllowing } from './rights.js';
 
 const INTERVAL_MILLIS = 5_000;
@@ -20,7 +20,7 @@ export function showJobList(section, pageSize, filter) {
   section.append(document.getElementById('job-table').content.cloneNode(true));
   const [body, empty] = ['tbody', '.empty'].map((it) => section.querySelector(it));
   const pager = new Pager(section.querySelector('.pager'), () => refresh());
-  const refresh = poll(INTERVAL_MILLIS, async () => {
+  const refresh = poll(acrossQueues(INTERVAL_MILLIS), async () => {
     const [address, after] = [location.search, pager.after];
     const { jobs, next, unavailable } = await readPage(filter(), after, pageSize);
     const allowed = await queuesAllowing(jobs.filter(canRerun), 'send', 'manage');

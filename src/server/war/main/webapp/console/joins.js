@@ -6,7 +6,7 @@ import { cell, fewAtFirst, figureLink, row, rowHead, updateChildren, writeFigure
 import { countUnsuccessful, obstacleOf } from './job-words.js';
 import { date, duration, el, number, write } from './text.js';
 import { linkToJob, linkToQueue, progressOf } from './job-elements.js';
-import { poll } from './polling.js';
+import { acrossQueues, poll } from './polling.js';
 
 const INTERVAL_MILLIS = 5_000;
 const MAX_JOINS = 100;
@@ -14,7 +14,7 @@ const FEW_OF_ALL = 20;
 
 export function showAllJoins(section) {
   const show = listIn(section, FEW_OF_ALL);
-  poll(INTERVAL_MILLIS, async () => {
+  poll(acrossQueues(INTERVAL_MILLIS), async () => {
     const answer = await call('GET', `/joins?max=${MAX_JOINS}&partial=true`);
     show(answer);
     section.querySelector('.empty').hidden = answer.open > 0 || Boolean(answer.unavailable);

@@ -13,9 +13,10 @@ import { addressOf, showNodes } from './nodes.js';
 import { clock, el, write } from './text.js';
 import { drawCharts, drawGap } from './charts.js';
 import { follow } from './feed.js';
-import { isPaused, setPaused } from './polling.js';
+import { isPaused, setPaused, setQueueCount } from './polling.js';
 import { showCache } from './cache.js';
 import { showLockSums } from './locks.js';
+import { showPools } from './pools.js';
 import { showQueueSums } from './queues.js';
 import { showNodeInTitle, shownQueue } from './view.js';
 import { showOverview, showUnknown } from './overview.js';
@@ -56,6 +57,7 @@ function show(snapshot) {
   drawCharts(snapshot);
   showLockSums(snapshot.locks);
   showQueueSums(snapshot.queues);
+  setQueueCount(snapshot.queues?.queues ?? 0);
   showCache(snapshot.status.cache);
 }
 
@@ -91,6 +93,7 @@ pause.addEventListener('click', () => {
   showConnection(lost.hidden ? 'live' : 'silent', lost.hidden ? 'live' : 'not connected');
 });
 
+showPools(document.getElementById('pools'));
 follow('/status/events', SILENCE_MILLIS, (snapshot) => onSnapshot({ ...snapshot, nodes: withPatience(snapshot.nodes) }), onLost);
 if (!shownQueue) {
   announceRevocations();

@@ -3,14 +3,14 @@
 import { call } from './api.js';
 import { findings, verdict } from './attention.js';
 import { addressOfJob, addressOfQueue } from './view.js';
-import { count, el, number, size, write } from './text.js';
-import { poll } from './polling.js';
+import { count, duration, el, size, write } from './text.js';
+import { acrossQueues, poll } from './polling.js';
 import { fewAtFirst, updateChildren } from './rows.js';
 
-const INTERVAL_MILLIS = 2_000;
 /** A node looks for joins in every queue. */
 const JOINS_INTERVAL_MILLIS = 15_000;
-const JOINS_CHECKED = 20;
+const JOINS_CHECKED = 100;
+const NOTABLE_AGE_MILLIS = 2_000;
 
 const section = document.getElementById('health');
 const showFindings = fewAtFirst(document.getElementById('attention-more'), (shown) =>
@@ -18,19 +18,13 @@ const showFindings = fewAtFirst(document.getElementById('attention-more'), (show
 const verdicts = [document.getElementById('verdict'), document.getElementById('verdict-short')];
 
 let snapshot = null;
-/** These two are undefined until the node was asked, and null while it gives no answer. */
-let limits;
+/** Undefined until the node was asked, and null while it gives no answer. */
 let joins;
 
-poll(INTERVAL_MILLIS, async () => {
-  limits = await call('GET', '/queues/limits?partial=true').catch(() => null);
-  show();
-}, document.getElementById('limits-trouble'));
-
-poll(JOINS_INTERVAL_MILLIS, async () => {
+poll(acrossQueues(JOINS_INTERVAL_MILLIS), async () => {
   joins = await call('GET', `/joins?max=${JOINS_CHECKED}&partial=true`).then((answer) => answer.joins, () => null);
   show();
-}, document.getElementById('limits-trouble'));
+}, document.getElementById('health-trouble'));
 
 export function showOverview(latest) {
   snapshot = latest;
@@ -47,8 +41,9 @@ function show() {
   if (!snapshot) {
     return;
   }
-  const all = findings(snapshot, limits === undefined ? { findings: [] } : limits, joins);
-  showVerdict([limits, joins].includes(undefined) && all.length === 0 ? { state: 'waiting', text: 'Checking…' } : verdict(all, snapshot.queues));
+  const all = findings(snapshot, snapshot.queues?.limits ?? { findings: [] }, joins);
+  const isChecking = joins === undefined || snapshot.queues?.pending;
+  showVerdict(isChecking && all.length === 0 ? { state: 'waiting', text: 'Checking…' } : verdict(all, snapshot.queues));
   write(document.getElementById('facts'), facts(snapshot));
   showFindings(all.map((it, i) => ({ ...it, key: JSON.stringify([i, it.page, it.queue, it.state, it.join]) })));
 }
@@ -69,7 +64,7 @@ function facts({ nodes, status, locks, queues }) {
     `${nodes.filter(({ state }) => state === 'ready').length} of ${count(nodes.length, 'node', 'nodes')} ready`,
     sum('used_bytes') > 0 && `Redis uses ${size(sum('used_bytes'))}${limit}`,
     `${count(locks.held, 'lock', 'locks')} held`,
-    queues && !queues.all && `dead letters and ages are checked in the first ${number(queues.queues)} queues`,
+    queues?.age_ms > NOTABLE_AGE_MILLIS && `queues checked ${duration(queues.age_ms)} ago`,
   ].filter(Boolean).join(' · ');
 }
 

@@ -1,4 +1,4 @@
-/** Pages through a list of which the API gives only what comes after a name. */
+/** Pages through a list of which the API gives only what comes after a name or a position. */
 
 import { el } from './text.js';
 
@@ -26,7 +26,7 @@ export class Pager {
     this.#after = '';
   }
 
-  /** @param next the name that the next page comes after, or null if there is none */
+  /** @param next the name or position that the next page comes after, or null if there is none */
   show(next) {
     this.#next = next ?? null;
     this.previous.disabled = this.#before.length === 0;

@@ -4,9 +4,20 @@ import { isAllowed } from './rights.js';
 
 /** A costly request must not keep the cluster busy, so its pause is at least so many times as long as it took. */
 const REST = 4;
+const MILLIS_PER_QUEUE = 30;
 
 const jobs = new Set();
 let paused = false;
+let queueCount = 0;
+
+export function setQueueCount(value) {
+  queueCount = value;
+}
+
+/** The interval of a request for which the node looks into every queue. It grows with their number. */
+export function acrossQueues(millis) {
+  return () => Math.max(millis, MILLIS_PER_QUEUE * queueCount);
+}
 
 export function isPaused() {
   return paused;
@@ -24,17 +35,18 @@ export function refreshAll() {
 }
 
 /**
- * @param millis between an answer and the next request
+ * @param interval the milliseconds between an answer and the next request, or a function that returns them
  * @param load an async function that sends the request and shows the answer; it may return {unavailable}, what a list lacks
  * @param trouble the element that shows why there is no answer
  * @return a function that sends the request at once
  */
-export function poll(millis, load, trouble) {
+export function poll(interval, load, trouble) {
   let timer;
   let latest = 0;
   async function refresh() {
     clearTimeout(timer);
     const mine = ++latest;
+    const millis = typeof interval === 'function' ? interval() : interval;
     let pause = millis;
     if (!paused && !document.hidden && isWanted(trouble)) {
       const began = performance.now();

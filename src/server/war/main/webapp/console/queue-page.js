@@ -12,6 +12,7 @@ import { poll, refreshAll } from './polling.js';
 import { showHistory } from './queue-history.js';
 import { showJobStats } from './job-stats.js';
 import { showJoinsOf } from './joins.js';
+import { showPools } from './pools.js';
 import { showRunningJobs } from './queue-jobs.js';
 import { shownJob, shownQueue } from './view.js';
 
@@ -25,6 +26,7 @@ if (shownQueue && !shownJob) {
   showJoinsOf(shownQueue, document.getElementById('queue-joins'));
   showRunningJobs(shownQueue, document.getElementById('queue-jobs'));
   showHistory(shownQueue, document.getElementById('queue-history'));
+  showPools(document.getElementById('queue-pools'), shownQueue);
   showConsumers(shownQueue, document.getElementById('queue-consumers'));
 }
 

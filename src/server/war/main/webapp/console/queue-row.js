@@ -17,6 +17,9 @@ function trouble(queue) {
   if (queue.paused || queue.held_ms > 0) {
     return queue.paused ? 'paused' : `held for ${duration(queue.held_ms)}`;
   }
+  if (queue.no_consumer && queue.depth > 0 && queue.in_flight === 0) {
+    return 'no active consumers';
+  }
   if (queue.dead > 0 && queue.delivered_per_second > 0 && queue.acknowledged_per_second === 0) {
     return 'consumers are failing: check the dead letters';
   }
@@ -24,7 +27,7 @@ function trouble(queue) {
     return `${count(queue.throttled_keys, 'key waits', 'keys wait')} for a rate or a hold`;
   }
   if (queue.depth > 0 && queue.oldest_age_ms > LONG_MILLIS && queue.delivered_per_second === 0) {
-    return queue.in_flight > 0 ? 'consumers are busy or stuck' : 'no active consumers';
+    return queue.in_flight > 0 ? 'consumers are busy or stuck' : 'no recent deliveries';
   }
   if (queue.waiting > queue.depth && queue.waiting > MANY) {
     return 'most messages are waiting for an earlier one with the same key';

@@ -1,7 +1,7 @@
-/** The queues, page by page, with a search. */
+/** The queues, page by page, with a search. Those that need attention come first. */
 
-import { call } from './api.js';
-import { count, number, write } from './text.js';
+import { call, queryOf } from './api.js';
+import { count, write } from './text.js';
 import { createRow, updateRow } from './queue-row.js';
 import { updateChildren } from './rows.js';
 import { Pager } from './pager.js';
@@ -24,8 +24,8 @@ search.addEventListener('input', () => {
 search.form.addEventListener('submit', (event) => event.preventDefault());
 
 export function showQueueSums(queues) {
-  const text = !queues ? '' : [
-    queues.all ? count(queues.queues, 'queue', 'queues') : `the first ${number(queues.queues)} queues`,
+  const text = !queues || queues.pending ? '' : [
+    queues.all ? count(queues.queues, 'queue', 'queues') : count(queues.queues, 'available queue', 'available queues'),
     count(queues.depth, 'message', 'messages'),
     count(queues.dead, 'dead letter', 'dead letters'),
   ].join(' · ');
@@ -35,15 +35,14 @@ export function showQueueSums(queues) {
 async function load() {
   const after = pager.after;
   const contains = search.value;
-  const query = new URLSearchParams({ max: PAGE_SIZE });
-  Object.entries({ after, contains }).filter(([, value]) => value !== '').forEach(([name, value]) => query.set(name, value));
+  const query = queryOf({ order: 'attention', max: PAGE_SIZE, skip: after, contains });
   const { queues, unavailable } = await call('GET', `/queues?${query}`);
   if (queues.length === 0 && after !== '') {
     pager.reset();
     refresh();
   } else if (after === pager.after && contains === search.value) {
     updateChildren(body, queues, (queue) => queue.queue, ({ queue }) => createRow(queue, refresh), updateRow);
-    pager.show(queues.length < PAGE_SIZE ? null : queues.at(-1).queue);
+    pager.show(queues.length < PAGE_SIZE ? null : Number(after) + PAGE_SIZE);
     empty.hidden = queues.length > 0;
     write(empty, contains === '' ? 'No queues yet.' : 'No queue has this text in its name.');
   }

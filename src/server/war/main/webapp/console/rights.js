@@ -6,20 +6,23 @@
 import { call } from './api.js';
 
 const CACHE_MILLIS = 60_000;
+/** The key of a role's rights, which hold for all queues. */
+const ANY_QUEUE = '';
 const byQueue = new Map();
 setInterval(() => byQueue.clear(), CACHE_MILLIS);
 
 async function readRights(queue) {
-  const { rights } = await call('GET', `/access?${new URLSearchParams({ kind: 'queue', name: queue })}`);
-  return rights.filter((it) => it.allowed).map((it) => it.right);
+  const { role, rights } = await call('GET', `/access?${new URLSearchParams({ kind: 'queue', name: queue })}`);
+  const allowed = rights.filter((it) => it.allowed).map((it) => it.right);
+  byQueue.set(role === 'limited' ? queue : ANY_QUEUE, allowed);
+  return allowed;
 }
 
 /** For lists that span queues: returns the set of the items' queues for which the caller has any of these rights. */
 export async function queuesAllowing(items, ...wanted) {
   const allowed = new Set();
   for (const { queue } of items) {
-    const rights = byQueue.get(queue) ?? await readRights(queue);
-    byQueue.set(queue, rights);
+    const rights = byQueue.get(queue) ?? byQueue.get(ANY_QUEUE) ?? await readRights(queue);
     if (wanted.some((right) => rights.includes(right))) {
       allowed.add(queue);
     }

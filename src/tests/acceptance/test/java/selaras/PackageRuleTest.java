@@ -53,6 +53,7 @@ final class PackageRuleTest {
     "selaras.queue.inspection",
     "selaras.queue.limit",
     "selaras.queue.policy",
+    "selaras.queue.pool",
     "selaras.queue.property",
     "selaras.queue.subscription",
     "selaras.queue.transaction",
@@ -61,6 +62,7 @@ final class PackageRuleTest {
     "selaras.store",
     "selaras.store.outage",
     "selaras.store.retry",
+    "selaras.survey",
     "selaras.temporary",
     "selaras.topic",
     "selaras.webhook"
@@ -105,6 +107,7 @@ final class PackageRuleTest {
           "schedule",
           "webhook",
           "history",
+          "survey",
           "backup");
 
   private static final JavaClasses CLASSES =

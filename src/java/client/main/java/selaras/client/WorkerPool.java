@@ -47,7 +47,7 @@ public final class WorkerPool implements Subscription {
     this.workers = workers;
     this.messaging = messaging;
     this.concurrency = concurrency;
-    this.credit = messaging.subscription().newSharedCredit(this::capacity);
+    this.credit = messaging.subscription().newSharedCredit(concurrency, this::capacity);
     this.handlers = new HandlerPool(concurrency, parts.workers(), credit::wake);
   }
 

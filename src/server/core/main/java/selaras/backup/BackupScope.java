@@ -30,6 +30,7 @@ public final class BackupScope {
               "position(:marker)?", // the epoch and the counter of these servers
               "\\{[^}]*}:trips|losses", // what these servers have acknowledged
               "q:members|q:upgraded:.*|libraries", // the heartbeats and releases of these nodes
+              "q:\\{pools}:.*", // the workers of this cluster
               "locks", // the mirror, which the leader writes again
               "\\{c(\\d+|ache)}.*", // cached values, which would be old but pass for fresh
               "q:\\{catalog}:page-id", // two catalogs with one id would delete each other's pages

@@ -88,6 +88,8 @@ import selaras.queue.pace.QueueControls;
 import selaras.queue.pace.redis.RedisQueueControls;
 import selaras.queue.paging.LostPages;
 import selaras.queue.paging.PagingHealth;
+import selaras.queue.pool.PoolDirectory;
+import selaras.queue.pool.redis.RedisPoolDirectory;
 import selaras.queue.redis.MessageCounter;
 import selaras.queue.redis.PartitionCalls;
 import selaras.queue.redis.PartitionScripts;
@@ -116,6 +118,9 @@ import selaras.store.redis.Fences;
 import selaras.store.redis.RedisMode;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.disk.OwnDiskWatch;
+import selaras.survey.ClusterSurvey;
+import selaras.survey.QueueSurveyor;
+import selaras.survey.SharedSurveys;
 import selaras.topic.Forwarders;
 import selaras.topic.UnportableMessages;
 import selaras.topic.redis.RedisTopicLog;
@@ -458,6 +463,19 @@ final class Parts {
   @Produces @Singleton
   final RedisWebhooks webhooks =
       new RedisWebhooks(store, webhookLimits.webhooksMax(), share, queueLimits.rememberFor());
+
+  @Produces @Singleton
+  final PoolDirectory pools = new RedisPoolDirectory(store.scripts(), System::nanoTime);
+
+  private final QueueSurveyor queueSurveyor =
+      new QueueSurveyor(queueCatalog, queueAdmin, backlogs, pools, recentConsumers, webhooks);
+
+  @Produces @Singleton
+  final SharedSurveys surveys =
+      new SharedSurveys(
+          () -> ClusterSurvey.read(queueSurveyor, topics, topics.names(), schedules),
+          callbacks,
+          System::nanoTime);
 
   final HttpWebhookClient webhookClient = new HttpWebhookClient();
 

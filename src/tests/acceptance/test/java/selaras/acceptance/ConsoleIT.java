@@ -111,8 +111,11 @@ final class ConsoleIT extends OnConsole<ScriptedCluster> {
         """;
     String none = "{findings: []}";
     assertThat(browser.value(verdict.formatted("", true, none))).isEqualTo("All is well");
-    assertThat(browser.value(verdict.formatted("", true, "null")))
-        .isEqualTo("1 thing needs attention");
+    String others =
+        verdict.replace(
+            "troubled:", "omitted: {troubled: 7}, late_schedules: [{late_ms: 1}], troubled:");
+    assertThat(browser.value(others.formatted("", true, none)))
+        .isEqualTo("8 things need attention");
     assertThat(browser.value(verdict.formatted("{queue: 'q', dead: 1, waited_ms: 9}", true, none)))
         .isEqualTo("2 things need attention");
     String unread = verdict.replace("queues:", "unread:");
@@ -304,6 +307,7 @@ final class ConsoleIT extends OnConsole<ScriptedCluster> {
         .ok();
 
     browser.await("#topics .why", queue + " is full");
+    browser.await("#attention li", topic + " cannot deliver 1 message to the queue " + queue);
     browser.await("#topics .subscriptions", "a IS NULL · 1 message");
     browserLoggedNoErrors();
     api.send("DELETE", here, "/topic/" + topic, "application/json", "").ok();

@@ -91,6 +91,9 @@ final class OutgoingGrant {
     }
     if (withQueues) {
       json.add("queues", queues);
+      if (holder instanceof SharedCredit pool) {
+        json.addProperty("concurrency", pool.concurrency);
+      }
     }
     return json;
   }

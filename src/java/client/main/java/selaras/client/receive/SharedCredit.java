@@ -36,6 +36,7 @@ public final class SharedCredit extends CreditHolder {
 
   private static final Duration REST_PER_QUEUE = Duration.ofMillis(10);
 
+  final int concurrency;
   private final IntSupplier capacity;
   private final CreditShares shares = new CreditShares();
   private final List<Member> members = new ArrayList<>();
@@ -54,8 +55,9 @@ public final class SharedCredit extends CreditHolder {
   /**
    * @param capacity how many more messages the consumers can take together; must not block
    */
-  SharedCredit(SharedSubscription subscription, IntSupplier capacity) {
+  SharedCredit(SharedSubscription subscription, int concurrency, IntSupplier capacity) {
     super(subscription);
+    this.concurrency = concurrency;
     this.capacity = capacity;
   }
 

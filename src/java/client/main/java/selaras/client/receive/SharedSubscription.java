@@ -63,10 +63,11 @@ public final class SharedSubscription {
   /**
    * Returns credit for several queues.
    *
+   * @param concurrency the size of their pool, which the console shows
    * @param capacity how many more messages their consumers can take together; must not block
    */
-  public SharedCredit newSharedCredit(IntSupplier capacity) {
-    return new SharedCredit(this, capacity);
+  public SharedCredit newSharedCredit(int concurrency, IntSupplier capacity) {
+    return new SharedCredit(this, concurrency, capacity);
   }
 
   boolean isOffered() {

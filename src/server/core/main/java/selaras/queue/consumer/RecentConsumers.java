@@ -70,6 +70,9 @@ public interface RecentConsumers {
    */
   List<Sighting> of(String queue, Set<String> holders);
 
+  /** Returns the queues for which any consumer was noted within this time. */
+  Set<String> queuesAskedWithin(Duration time);
+
   /** Returns the labels of consumers by their marks, including these marks if they are known. */
   default Map<String, String> labels(String queue, Set<String> marks) {
     Map<String, String> labels = new HashMap<>(Map.of(Identity.WEBHOOK_MARK, "the webhook"));

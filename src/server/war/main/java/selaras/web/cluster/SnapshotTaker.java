@@ -4,10 +4,13 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import selaras.access.Caller;
+import selaras.async.Futures;
 import selaras.consensus.Consensus;
 import selaras.consensus.ConsensusMetrics;
 import selaras.lock.LockCounters;
@@ -15,6 +18,8 @@ import selaras.lock.LockCounters.Count;
 import selaras.lock.ReplicatedLocks;
 import selaras.lock.table.LockSizes;
 import selaras.lock.table.LockViews;
+import selaras.store.StoreUnavailableException;
+import selaras.survey.SharedSurveys;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Meters;
 import selaras.web.http.NameChecks;
@@ -28,7 +33,8 @@ import selaras.web.http.NameChecks;
 class SnapshotTaker {
   @Inject private StatusResource own;
   @Inject private HealthProbe probe;
-  @Inject private QueueTotalsReader reader;
+  @Inject private SharedSurveys surveys;
+  @Inject private StatusFeedLimits limits;
   @Inject private Meters requests;
   @Inject private Consensus consensus;
   @Inject private ReplicatedLocks locks;
@@ -36,11 +42,11 @@ class SnapshotTaker {
 
   /**
    * Returns the state of this node, and of the cluster as this node sees it. Totals count from the
-   * start of the node. If Redis does not answer in time, the queues are missing.
+   * start of the node. If Redis has failed, the queues are missing.
    */
   JsonAnswer take() {
     List<CompletableFuture<JsonAnswer>> asked = probe.ask();
-    CompletableFuture<JsonAnswer> summing = reader.ask();
+    var survey = surveys.latest(limits.patience());
     JsonAnswer status = own.describe(new NameChecks(Caller.ANYBODY));
     List<JsonAnswer> nodes = asked.stream().map(CompletableFuture::join).toList();
     NodeHealth.addLag(nodes);
@@ -52,21 +58,36 @@ class SnapshotTaker {
         .with("requests", requests.totals())
         .with("log", log())
         .with("locks", locks())
-        .with("queues", summing.join());
+        .with("queues", queues(survey, new NameChecks(Caller.ANYBODY)));
   }
 
-  /** Returns the text of a snapshot with only the queues that a limited caller sees. Blocks. */
+  /** Returns the text of a snapshot with only the queues that a limited caller sees. */
   String restrict(String text, NameChecks rights) {
     JsonObject snapshot = JsonParser.parseString(text).getAsJsonObject();
     snapshot
         .getAsJsonObject("status")
         .add("queue", JsonParser.parseString(own.queue(rights).text()));
-    // without them Redis has not answered in time, and a second reading would wait for it again
-    JsonAnswer totals = snapshot.remove("queues") == null ? null : reader.read(rights);
+    snapshot.remove("queues");
+    JsonAnswer totals = queues(surveys.latest(Duration.ZERO), rights);
     if (totals != null) {
       snapshot.add("queues", JsonParser.parseString(totals.text()));
     }
     return snapshot.toString();
+  }
+
+  private JsonAnswer queues(
+      CompletableFuture<Optional<SharedSurveys.Aged>> survey, NameChecks rights) {
+    try {
+      return Futures.await(survey)
+          .map(
+              it ->
+                  new SurveyAnswers(it.survey(), rights, limits.queues())
+                      .summary()
+                      .with("age_ms", it.age().toMillis()))
+          .orElseGet(() -> new JsonAnswer().with("pending", true));
+    } catch (StoreUnavailableException e) {
+      return null;
+    }
   }
 
   private JsonAnswer log() {

@@ -11,7 +11,7 @@ import selaras.input.Bound;
  * @param watchers the maximum number of clients that follow the status of one node at once
  * @param interval the time between two snapshots, which all clients share
  * @param patience how long a snapshot waits for other nodes and for Redis
- * @param queues the maximum number of queues in the sums; these are the first queues by name
+ * @param queues the maximum number of queues, topics and schedules that warnings name, each
  * @param addresses the URLs of nodes for browsers, by node name; only for nodes that browsers reach
  *     at another address than the other nodes do
  */

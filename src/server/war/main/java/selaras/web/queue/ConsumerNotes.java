@@ -2,16 +2,26 @@ package selaras.web.queue;
 
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import selaras.access.rules.NameKind;
+import selaras.access.rules.Right;
 import selaras.queue.Consume;
 import selaras.queue.consumer.RecentConsumers;
 import selaras.queue.consumer.RecentConsumers.Identity;
 import selaras.queue.policy.ConsumerName;
+import selaras.queue.pool.PoolDescription;
+import selaras.queue.pool.PoolDescription.Member;
+import selaras.queue.pool.PoolDirectory;
+import selaras.queue.subscription.PooledQueue;
+import selaras.temporary.TemporaryName;
 import selaras.web.http.Call;
 
 /** Notes who consumes, so that operators see who holds a message. Thread-safe. */
 @Singleton
 public class ConsumerNotes {
   @Inject private RecentConsumers consumers;
+  @Inject private PoolDirectory pools;
 
   /**
    * Returns the caller of a request for messages.
@@ -38,6 +48,22 @@ public class ConsumerNotes {
   void note(String queue, Identity caller, Consume command) {
     consumers.note(
         queue, command.caller().consumer().map(it -> caller.named(it.name())).orElse(caller));
+  }
+
+  /** Notes a worker pool, without temporary queues and those that it may not consume. */
+  void notePool(Call call, int number, long concurrency, Map<PooledQueue, ConsumerName> queues) {
+    List<Member> members =
+        queues.keySet().stream()
+            .filter(it -> !TemporaryName.QUEUE.matches(it.name()))
+            .filter(it -> call.rights().may(Right.CONSUME, NameKind.QUEUE, it.name()))
+            .map(it -> new Member(it.name(), queues.get(it).mark(), it.priority(), it.weight()))
+            .toList();
+    if (!members.isEmpty()) {
+      String name = queues.values().iterator().next().label();
+      String address = call.request().getRemoteAddr();
+      pools.note(
+          new PoolDescription(number, name, call.principal(), address, concurrency, members));
+    }
   }
 
   void noteHeartbeat(Call call, ConsumerName consumer) {

@@ -3,7 +3,9 @@ package selaras.web.queue;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import selaras.access.rules.NameKind;
@@ -13,6 +15,7 @@ import selaras.queue.Consume;
 import selaras.queue.QueueLimits;
 import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.consumer.RecentConsumers.Identity;
+import selaras.queue.policy.ConsumerName;
 import selaras.queue.subscription.CreditGrant;
 import selaras.queue.subscription.CreditSubscription;
 import selaras.queue.subscription.OpenSubscriptions;
@@ -25,8 +28,8 @@ import selaras.web.http.Problem;
 @Singleton
 class GrantRequests {
   static final String GRANTS =
-      "credit(pool number poll_id max wait_ms limits queues(queue priority weight visibility_ms"
-          + " selector consumer takeover follow_groups behind))";
+      "credit(pool number poll_id max wait_ms limits concurrency queues(queue priority weight"
+          + " visibility_ms selector consumer takeover follow_groups behind))";
 
   private static final int MAX_ENTRIES = CreditSubscription.MAX_QUEUES;
 
@@ -86,26 +89,41 @@ class GrantRequests {
         Math.min(grant.count("max", 1, Integer.MAX_VALUE), Math.max(most, limits.batchMax())),
         Duration.ofMillis(Math.min(wait, consumerLimits.waitMax().toMillis())),
         grant.counts("limits", MAX_ENTRIES),
-        grant.has("queues")
-            ? Optional.of(grant.objects("queues", MAX_ENTRIES).stream().map(this::queue).toList())
-            : Optional.empty());
+        grant.has("queues") ? Optional.of(queues(grant)) : Optional.empty());
   }
 
-  /** A queue with invalid terms is refused by itself, since the others belong to other workers. */
-  private PooledQueue queue(Body entry) {
+  private List<PooledQueue> queues(Body grant) {
+    Map<PooledQueue, ConsumerName> named = new LinkedHashMap<>();
+    List<PooledQueue> queues =
+        grant.objects("queues", MAX_ENTRIES).stream().map(it -> queue(it, named)).toList();
+    grant
+        .optionalNumber("concurrency", 1, Long.MAX_VALUE)
+        .ifPresent(it -> consumers.notePool(grant.call(), pool(grant), it, named));
+    return queues;
+  }
+
+  /**
+   * A queue with invalid terms is refused by itself, since the others belong to other workers.
+   *
+   * @param named receives the queue if it is valid and names its consumer
+   */
+  private PooledQueue queue(Body entry, Map<PooledQueue, ConsumerName> named) {
     String name = entry.optionalText("queue", any -> true).orElse("");
     int priority = (int) entry.optionalNumber("priority", 0, CreditShares.MAX_PRIORITY).orElse(0);
     int weight = entry.count("weight", 1, CreditShares.MAX_WEIGHT);
-    Supplier<Consume> terms;
     try {
-      terms = checked(entry.call(), entry.name("queue"), requests.subscribed(entry));
+      String valid = entry.name("queue");
+      Consume terms = requests.subscribed(entry);
+      var queue = new PooledQueue(name, priority, weight, checked(entry.call(), valid, terms));
+      terms.caller().consumer().ifPresent(it -> named.put(queue, it.name()));
+      return queue;
     } catch (Problem invalid) {
-      terms =
+      Supplier<Consume> refusal =
           () -> {
             throw invalid;
           };
+      return new PooledQueue(name, priority, weight, refusal);
     }
-    return new PooledQueue(name, priority, weight, terms);
   }
 
   private Supplier<Consume> checked(Call call, String queue, Consume terms) {

@@ -37,7 +37,7 @@ public final class LimitAnswers {
         .with("full_in_ms", fullness.fullIn().map(Duration::toMillis).orElse(null));
   }
 
-  static JsonAnswer survey(Backlogs.Survey survey) {
+  public static JsonAnswer survey(Backlogs.Survey survey) {
     List<LimitFinding> findings = LimitFinding.in(survey);
     return JsonAnswer.success()
         .with("queues", survey.backlogs().size())

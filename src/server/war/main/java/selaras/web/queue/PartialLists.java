@@ -8,6 +8,7 @@ import selaras.store.StoreUnavailableException;
 import selaras.store.outage.Gaps;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
+import selaras.web.http.NameChecks;
 
 /**
  * Says what a list lacks while a part of a Redis Cluster is unavailable. A client that knows
@@ -22,7 +23,7 @@ public final class PartialLists {
     boolean isAccepted = call.query().choice("partial", "false", "true").equals("true");
     Gaps gaps = Gaps.allowed();
     JsonAnswer answer = list.apply(gaps);
-    List<Map.Entry<String, String>> missing = visible(call, gaps);
+    List<Map.Entry<String, String>> missing = visible(call.rights(), gaps);
     if (!isAccepted && !missing.isEmpty()) {
       String queue = missing.getFirst().getKey();
       String detail =
@@ -30,12 +31,12 @@ public final class PartialLists {
               .formatted(kindOf(queue), nameOf(queue), missing.getFirst().getValue());
       throw new StoreUnavailableException(detail, false, null);
     }
-    return withGaps(answer, call, gaps);
+    return withGaps(answer, call.rights(), gaps);
   }
 
-  public static JsonAnswer withGaps(JsonAnswer answer, Call call, Gaps gaps) {
+  public static JsonAnswer withGaps(JsonAnswer answer, NameChecks rights, Gaps gaps) {
     List<JsonAnswer> entries =
-        visible(call, gaps).stream()
+        visible(rights, gaps).stream()
             .map(
                 it ->
                     new JsonAnswer()
@@ -45,10 +46,8 @@ public final class PartialLists {
     return answer.with("unavailable", entries.isEmpty() ? null : entries);
   }
 
-  private static List<Map.Entry<String, String>> visible(Call call, Gaps gaps) {
-    return gaps.reasons().entrySet().stream()
-        .filter(it -> call.rights().seesQueue(it.getKey()))
-        .toList();
+  private static List<Map.Entry<String, String>> visible(NameChecks rights, Gaps gaps) {
+    return gaps.reasons().entrySet().stream().filter(it -> rights.seesQueue(it.getKey())).toList();
   }
 
   private static String kindOf(String queue) {

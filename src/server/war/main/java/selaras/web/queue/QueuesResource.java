@@ -7,6 +7,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import selaras.access.Role;
+import selaras.access.rules.NameKind;
+import selaras.access.rules.Right;
+import selaras.async.Futures;
 import selaras.content.QueueOption;
 import selaras.queue.BlockingCallLimit;
 import selaras.queue.Partition;
@@ -25,11 +29,15 @@ import selaras.queue.QueueLimits;
 import selaras.queue.QueueStats;
 import selaras.queue.limit.Backlog;
 import selaras.queue.limit.Backlogs;
+import selaras.store.StoreUnavailableException;
 import selaras.store.outage.Gaps;
+import selaras.survey.QueueSurvey;
+import selaras.survey.SharedSurveys;
 import selaras.web.http.Call;
 import selaras.web.http.ChecksRights;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.NameChecks;
+import selaras.web.http.Problem;
 import selaras.web.http.Query;
 import selaras.web.http.Reads;
 import selaras.web.http.RequiresRole;
@@ -48,30 +56,55 @@ public class QueuesResource {
    */
   private static final int MAX_AT_ONCE = 8;
 
+  /** How long a list waits for its order, and how long the pools wait for the first survey. */
+  private static final Duration ORDER_PATIENCE = Duration.ofSeconds(1);
+
+  private static final Duration POOLS_PATIENCE = Duration.ofSeconds(5);
+
   private final BlockingCallLimit lists = new BlockingCallLimit(MAX_AT_ONCE, "listing queues");
   @Inject private QueueCatalog catalog;
   @Inject private QueueAdmin admin;
   @Inject private Backlogs backlogs;
   @Inject private QueueLimits limits;
   @Inject private QueueRequests requests;
+  @Inject private SharedSurveys surveys;
 
   @GET
   @RequiresRole(Role.READER)
   @ChecksRights
-  @Reads(query = "max after contains")
+  @Reads(query = "max after contains order skip")
   public JsonAnswer list(@Context Call call) {
     Query query = call.query();
     int max = requests.entries(query);
     String after = query.optionalName("after").orElse("");
     Optional<String> part = query.optionalName("contains");
-    Gaps gaps = Gaps.allowed();
-    List<JsonAnswer> page =
-        lists.run(() -> entries(names(call.rights(), part, after, max).toList(), gaps));
-    return PartialLists.withGaps(JsonAnswer.success().with("queues", page), call, gaps);
+    boolean isByName = query.choice("order", "name", "attention").equals("name");
+    int skip = (int) query.optionalNumber("skip", 0, Integer.MAX_VALUE - (long) max).orElse(0);
+    if (!isByName && !after.isEmpty()) {
+      throw Problem.badMember("after", "needs the order by name; use skip instead");
+    }
+    Optional<QueueSurvey> survey = isByName ? Optional.empty() : surveyIfAvailable();
+    return lists.run(
+        () -> {
+          List<String> names =
+              names(call.rights(), part, after, isByName ? skip + max : Integer.MAX_VALUE).toList();
+          List<String> ordered = survey.map(it -> it.byAttention(names)).orElse(names);
+          Set<String> unattended = survey.map(QueueSurvey::unattended).orElse(Set.of());
+          Gaps gaps = Gaps.allowed();
+          var page = entries(ordered.stream().skip(skip).limit(max).toList(), unattended, gaps);
+          return PartialLists.withGaps(
+              JsonAnswer.success().with("queues", page), call.rights(), gaps);
+        });
+  }
+
+  /** Without a survey, a list is still useful in the order of its names. */
+  private Optional<QueueSurvey> surveyIfAvailable() {
+    var latest = surveys.latest(ORDER_PATIENCE).exceptionally(failure -> Optional.empty());
+    return lists.run(latest::join).map(it -> it.survey().queues());
   }
 
   /** An unavailable queue is listed without figures, so no name is ever missing. */
-  private List<JsonAnswer> entries(List<String> queues, Gaps gaps) {
+  private List<JsonAnswer> entries(List<String> queues, Set<String> unattended, Gaps gaps) {
     List<Partition> partitions = catalog.partitionsOfAll(queues);
     Map<String, QueueStats> stats = admin.stats(partitions, gaps);
     Map<String, Backlog> fullness = new HashMap<>();
@@ -81,7 +114,8 @@ public class QueuesResource {
     Set<String> unavailable = gaps.reasons().keySet();
     List<JsonAnswer> entries = new ArrayList<>();
     for (String queue : queues) {
-      JsonAnswer entry = new JsonAnswer().with("queue", queue);
+      JsonAnswer entry =
+          new JsonAnswer().with("queue", queue).withFlag("no_consumer", unattended.contains(queue));
       if (!unavailable.contains(queue)) { // a queue that is being deleted has not been read
         gaps.read(queue, () -> fullness.computeIfAbsent(queue, backlogs::ofQueue))
             .ifPresent(
@@ -107,6 +141,26 @@ public class QueuesResource {
             PartialLists.ifAccepted(
                 call,
                 gaps -> LimitAnswers.survey(backlogs.survey(gaps).of(call.rights()::seesQueue))));
+  }
+
+  /** Lists the worker pools, as of the latest survey. */
+  @GET
+  @Path("pools")
+  @RequiresRole(Role.READER)
+  @ChecksRights
+  @Reads(query = "queue")
+  public JsonAnswer pools(@Context Call call) {
+    Optional<String> queue = call.query().optionalName("queue");
+    queue.ifPresent(it -> call.require(Right.LOOK, NameKind.QUEUE, it));
+    SharedSurveys.Aged latest =
+        lists
+            .run(() -> Futures.await(surveys.latest(POOLS_PATIENCE)))
+            .orElseThrow(
+                () ->
+                    new StoreUnavailableException("the queues are still being read", false, null));
+    return JsonAnswer.success()
+        .with("age_ms", latest.age().toMillis())
+        .with("pools", new PoolAnswers(call.rights(), queue).of(latest.survey().queues().pools()));
   }
 
   /** Describes the options of a queue definition, so that a user interface can display them. */

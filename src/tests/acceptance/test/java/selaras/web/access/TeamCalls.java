@@ -15,18 +15,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import selaras.client.Options;
 import selaras.client.Selaras;
+import selaras.client.WorkerPool;
 import selaras.jms.SelarasConnectionFactory;
 import selaras.temporary.TemporaryName;
 import selaras.testing.Eventually;
 import selaras.testing.http.Answer;
 import selaras.testing.http.Api;
 import selaras.testing.http.Browser;
+import selaras.testing.http.Following;
 import selaras.testing.neighbour.Issuer;
 
 /** What limited principals do in several steps, or with names that a call does not mention. */
@@ -302,6 +305,43 @@ abstract class TeamCalls {
   private JMSContext jms(String principal) {
     return new SelarasConnectionFactory(node.address())
         .createContext(principal, SharedNode.secret(principal));
+  }
+
+  @Test
+  void poolsAndTotals_coverOnlyThePermittedQueues() {
+    Api viewer = node.limit("vera", "look at queues pooled-seen");
+    List<String> queues = List.of("pooled-seen", "pooled-secret");
+    CountDownLatch end = new CountDownLatch(1);
+    node.limit("polly", "consume queues pooled-*");
+    try (Selaras client =
+            Selaras.connect(
+                node.address(), Options.defaults().withToken(SharedNode.secret("polly")));
+        WorkerPool pool = client.pool(3);
+        Following status = viewer.follow(1, "/status/events", "")) {
+      for (String queue : queues) {
+        operator.post(1, "/queue/produce/" + queue, MESSAGE).ok();
+        pool.listen(queue, Integer.class, message -> end.await());
+      }
+      String busy = "\"concurrency\":3,\"in_flight\":";
+      Eventually.holds(
+          "both run",
+          Duration.ofSeconds(30),
+          () -> operator.get(1, "/queues/pools").text().contains(busy + 2));
+      Eventually.holds(
+          "one is counted",
+          Duration.ofSeconds(30),
+          () ->
+              status
+                  .heard()
+                  .toString()
+                  .contains("\"queues\":1,\"all\":true,\"depth\":0,\"in_flight\":1"));
+
+      assertThat(viewer.get(1, "/queues/pools").text())
+          .contains(busy + 1, "pooled-seen", "\"queue_count\":1")
+          .doesNotContain("secret");
+      assertThat(status.heard().toString()).doesNotContain("pooled-secret");
+      end.countDown();
+    }
   }
 
   @Test

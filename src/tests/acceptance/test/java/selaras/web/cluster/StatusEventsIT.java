@@ -45,7 +45,9 @@ final class StatusEventsIT {
       assertThat(node.getInt("lag")).isNotNegative();
       assertThat(after.getJsonObject("status")).isNotEmpty();
       assertThat(after.getJsonObject("locks").getInt("held")).isPositive();
-      assertThat(after.getJsonObject("queues").getInt("depth")).isPositive();
+      Eventually.holds(
+          "the queues are counted",
+          () -> watcher.heard().getLast().json().getJsonObject("queues").getInt("depth", 0) > 0);
       assertThat(after.getJsonObject("log").getInt("batches")).isPositive();
       assertThat(after.getJsonNumber("at_ms").longValue())
           .isGreaterThan(before.getJsonNumber("at_ms").longValue());

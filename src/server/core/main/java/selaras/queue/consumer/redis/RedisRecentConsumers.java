@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import selaras.queue.consumer.RecentConsumers;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
@@ -74,6 +75,12 @@ public final class RedisRecentConsumers implements RecentConsumers {
             .toList();
   }
 
+  @Override
+  public Set<String> queuesAskedWithin(Duration time) {
+    List<?> queues = (List<?>) store.scripts().runAndWait(call(time));
+    return queues.stream().map(String.class::cast).collect(Collectors.toSet());
+  }
+
   private List<Sighting> seenWithin(String queue, Duration time) {
     List<?> fields = (List<?>) store.scripts().runAndWait(call(queue, time));
     List<Sighting> all = new ArrayList<>();
@@ -85,11 +92,11 @@ public final class RedisRecentConsumers implements RecentConsumers {
   }
 
   private static ScriptCall call(String queue, Duration memory) {
-    return SCRIPT
-        .call()
-        .key("CONSUMERS", "selaras:q:consumers")
-        .data("queue", queue)
-        .with("remember_ms", memory);
+    return call(memory).data("queue", queue);
+  }
+
+  private static ScriptCall call(Duration memory) {
+    return SCRIPT.call().key("CONSUMERS", "selaras:q:consumers").with("remember_ms", memory);
   }
 
   /** Only a consumer with a name has commas in its first word, and only after an upgrade. */

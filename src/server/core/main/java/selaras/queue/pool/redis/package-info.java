@@ -1,0 +1,2 @@
+/** The descriptions of worker pools in Redis. */
+package selaras.queue.pool.redis;

@@ -1,0 +1,57 @@
+package selaras.survey;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import selaras.queue.Partition;
+import selaras.queue.QueueAdmin;
+import selaras.queue.QueueCatalog;
+import selaras.queue.QueueStats;
+import selaras.queue.consumer.RecentConsumers;
+import selaras.queue.limit.Backlogs;
+import selaras.queue.pool.LivePool;
+import selaras.queue.pool.PoolDirectory;
+import selaras.store.outage.Gaps;
+import selaras.webhook.Webhooks;
+
+/** Reads all queues, in two round trips per hundred partitions and a few more. Thread-safe. */
+public record QueueSurveyor(
+    QueueCatalog catalog,
+    QueueAdmin admin,
+    Backlogs backlogs,
+    PoolDirectory pools,
+    RecentConsumers consumers,
+    Webhooks webhooks) {
+  /** While a part of Redis is unavailable, a consumer may be hidden, so no queue is unattended. */
+  public QueueSurvey read(Gaps gaps) {
+    List<Partition> all =
+        catalog.latestOfAll().entrySet().stream()
+            .flatMap(it -> it.getValue().partitionsOf(it.getKey()).stream())
+            .toList();
+    Map<String, QueueStats> stats = admin.stats(all, gaps);
+    List<Partition> busy =
+        all.stream()
+            .filter(it -> stats.getOrDefault(it.queue(), QueueStats.NONE).inFlight() > 0)
+            .toList();
+    Optional<List<LivePool>> live = Gaps.allowed().read("pools", () -> pools.live(busy, gaps));
+    Set<String> unattended =
+        live.filter(any -> gaps.reasons().isEmpty())
+            .flatMap(it -> Gaps.allowed().read("consumers", () -> unattended(stats, it)))
+            .orElse(Set.of());
+    return new QueueSurvey(
+        all.size(), stats, backlogs.survey(gaps), live.orElse(List.of()), unattended);
+  }
+
+  private Set<String> unattended(Map<String, QueueStats> stats, List<LivePool> live) {
+    Set<String> queues = new HashSet<>(stats.keySet());
+    queues.removeIf(it -> !QueueTrouble.looksUnattended(stats.get(it)));
+    live.forEach(pool -> pool.description().queues().forEach(it -> queues.remove(it.queue())));
+    if (!queues.isEmpty()) {
+      queues.removeAll(consumers.queuesAskedWithin(PoolDirectory.MAX_SILENCE));
+      webhooks.all().forEach(it -> queues.remove(it.queue()));
+    }
+    return queues;
+  }
+}
