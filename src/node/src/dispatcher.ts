@@ -36,6 +36,7 @@ export class Dispatcher {
   private busySlots = 0;
   private grants = 0;
   private hasBacklog = false;
+  private hasGrown = false;
   private receiver?: Receiver;
   private open?: { readonly grant: Grant; readonly handedOut: Promise<unknown> };
   private wake = () => {};
@@ -53,6 +54,7 @@ export class Dispatcher {
 
   add(member: Member): void {
     this.members.set(member.consumer, member);
+    this.hasGrown = true;
     this.consumers = [...this.members.keys()];
     if (this.receiver) return this.changed(member);
     this.receiver = new Receiver(this.channels);
@@ -83,7 +85,7 @@ export class Dispatcher {
   /** Notes that the member may have room again. An open grant that skips it is replaced. */
   changed(member: Member): void {
     const grant = this.open?.grant;
-    if (grant && !grant.limits.has(member.consumer) && member.room()) grant.end();
+    if (grant?.limits.size && !grant.limits.has(member.consumer) && member.room()) grant.end();
     this.wake();
   }
 
@@ -117,9 +119,12 @@ export class Dispatcher {
       wanted += limit;
     }
     const { pool, closing } = this.receiver!;
-    if (!wanted) return undefined;
+    // A full pool names its new queues in a grant that skips them all, so that the console knows their consumer.
+    if (!wanted && !(this.isShared && this.hasGrown && this.members.size)) return undefined;
+    this.hasGrown = false;
+    const max = wanted ? Math.min(free, wanted) : 1;
     const concurrency = this.isShared ? this.slots : undefined;
-    return new Grant(pool, ++this.grants, Math.min(free, wanted), this.consumers, limits, closing.signal, concurrency);
+    return new Grant(pool, ++this.grants, max, this.consumers, limits, closing.signal, concurrency);
   }
 
   private async spend(grant: Grant): Promise<void> {
@@ -143,6 +148,6 @@ export class Dispatcher {
       if (isLost) answer.consumer.noteLost(grant.id);
       members.get(answer.consumer)!.take(answer, count === grant.max && count > 1);
     }
-    return !count && answers.every((it) => "polled" in it && !it.polled.standby);
+    return members.size > 0 && !count && answers.every((it) => "polled" in it && !it.polled.standby);
   }
 }

@@ -144,7 +144,7 @@ export class Grant {
       number,
       poll_id: this.id,
       max,
-      wait_ms: this.isEnding ? 0 : Math.ceil(waitMs),
+      wait_ms: this.isEnding || !this.limits.size ? 0 : Math.ceil(waitMs),
       limits: lower.length ? Object.fromEntries(lower) : undefined,
       concurrency: withQueues ? this.concurrency : undefined,
       queues: withQueues ? consumers.map((it) => it.entry) : undefined,

@@ -87,7 +87,7 @@ export class Receiver {
         const channel = await this.channels.best(grant.closing);
         if (grant.isEnding) break;
         if (channel !== this.channel) this.leave();
-        if (!channel) return await this.polls.spend(grant);
+        if (!channel) return grant.limits.size ? await this.polls.spend(grant) : [];
         if (channel.isClosed) continue;
         this.channel = channel;
         const result = await channel

@@ -26,7 +26,7 @@ async function start(t, mode, concurrency) {
     node.queues.add(queue, ...new Array(messages).fill(queue));
     return pool.worker(queue, handle, options);
   };
-  return { client, queues: node.queues, pool, began, add, settled, finishOne: () => running.shift()() };
+  return { client, node, queues: node.queues, pool, began, add, settled, finishOne: () => running.shift()() };
 }
 
 for (const mode of MODES) {
@@ -112,4 +112,16 @@ test("a mistake in a pool is refused at once", async (t) => {
   ]) {
     assert.throws(mistake, /TypeError|RangeError/, String(mistake));
   }
+});
+
+test("a full pool tells the node its size and a new queue, and takes nothing from that queue", async (t) => {
+  const { node, add, settled, finishOne } = await start(t, "link", 1);
+  add("first", 1);
+  await settled(1);
+  add("late", 1);
+  const grants = () => [...node.subscriptions.values()].flatMap((it) => [...it.pools.values()]);
+  await eventually(() => grants().some((it) => it.concurrency === 1 && it.queues.length === 2));
+  await settled(1);
+  finishOne();
+  await settled(2);
 });

@@ -65,7 +65,7 @@ class Grant:
 
     def to_json(self, wait: float, with_queues: bool) -> dict[str, Any]:
         members: dict[str, Any] = {"pool": self.pool, "number": self.number, "poll_id": self.poll_id, "max": self.most}
-        members["wait_ms"] = max(0, round(1000 * wait))
+        members["wait_ms"] = max(0, round(1000 * wait)) if self.limits else 0
         if with_queues and self.concurrency:
             members["concurrency"] = self.concurrency
         limits = {it["queue"]: limit for it in self.queues if (limit := self.limits.get(it["queue"], 0)) < self.most}

@@ -21,7 +21,7 @@ _REST_SECONDS_PER_QUEUE = 0.005
 
 
 class Slots:
-    """Has at most one open grant, and none without a free slot. Only the receiver's loop changes it."""
+    """Has at most one open grant, and no credit without a free slot. Only the receiver's loop changes it."""
 
     def __init__(self, receiver: Receiver, concurrency: int, is_shared: bool) -> None:
         self.receiver = receiver
@@ -42,9 +42,12 @@ class Slots:
         self._granted: list[Worker] = []
         self._turns = _Turns()
         self._is_due = self._is_paused = False
+        self._has_grown = False
+        """Whether a worker has joined since the latest grant."""
 
     def add(self, worker: Worker) -> None:
         self.workers += (worker,)
+        self._has_grown = True
         self.receiver.add(self)
         self.refresh_soon()
 
@@ -85,9 +88,23 @@ class Slots:
             self._hurry_if_outdated(*self._open)
         elif not self.workers:
             self.receiver.remove(self)
-        elif (carrier := self.receiver.carrier) and (grant := self._next_grant(carrier)):
+        elif (carrier := self.receiver.carrier) and (grant := self._next_grant(carrier) or self._description(carrier)):
+            self._has_grown = False
             self._open = grant, carrier
             carrier.give(grant)
+
+    def _description(self, carrier: Carrier) -> Grant | None:
+        """A full pool names its new queues in a grant that skips them all, so that the console knows their consumer."""
+        if not (self._has_grown and self.is_shared) or carrier.is_per_queue:
+            return None
+        self._number += 1
+        self._granted = []
+        queues = [it._entry for it in self.workers]
+        return Grant(self.id, self._number, 1, queues, {}, self._resume, concurrency=self.concurrency, is_ending=True)
+
+    def _resume(self, _grant: Grant, _result: Result) -> None:
+        self._open = None
+        self.refresh_soon()
 
     def _hurry_if_outdated(self, grant: Grant, carrier: Carrier) -> None:
         stops = [it._stopping.is_set() for it in self._granted]

@@ -166,3 +166,18 @@ def test_grant_names_the_terms_of_each_queue(node, client):
 def test_mistake_is_refused_at_once(client, mistake):
     with pytest.raises((TypeError, ValueError)):
         mistake(client)
+
+
+def test_full_pool_tells_the_node_its_size_and_a_new_queue(node, client):
+    def descriptions():
+        grants = [grant for it in node.subscriptions for note in list(it.notes) for grant in note.get("credit", ())]
+        return [(it["concurrency"], it.get("limits"), it["wait_ms"]) for it in grants if "queues" in it]
+
+    gate, pool = Gate(), client.pool(concurrency=1)
+    backlogs(node, first=1, late=1)
+    pool.worker("first", gate)
+    eventually(lambda: gate.began == ["first"])
+    pool.worker("late", gate)
+    eventually(lambda: (1, {"first": 0, "late": 0}, 0) in descriptions())
+    gate.passes.release(2)
+    eventually(lambda: gate.began == ["first", "late"])

@@ -605,6 +605,7 @@ paths:
                       max: {type: integer, minimum: 1, default: 1, description: the most messages from all queues together}
                       wait_ms: {type: integer, format: int64, minimum: 0, default: 0, description: how long the grant waits for a message}
                       limits: {type: object, additionalProperties: {type: integer, minimum: 0}, description: a lower max for some queues}
+                      concurrency: {type: integer, format: int64, minimum: 1, description: "the slots of a worker pool, for the console; read only with queues"}
                       queues:
                         type: array
                         minItems: 1
@@ -1087,6 +1088,49 @@ paths:
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
+  /queues/pools:
+    get:
+      tags: [queue]
+      operationId: listPools
+      summary: List the worker pools that hold messages or have subscribed in the last 90 seconds
+      description: For the role reader. Names and counts cover only the queues that the caller may look at.
+      parameters:
+        - {name: queue, in: query, description: lists only the pools that serve this queue, schema: {type: string}}
+      responses:
+        "200":
+          description: The pools, by name
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, age_ms, pools]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  age_ms: {type: integer, format: int64, description: the age of these figures}
+                  pools:
+                    type: array
+                    items:
+                      type: object
+                      required: [name, address, concurrency, in_flight, subscribed_ago_ms, queue_count, queues]
+                      properties:
+                        name: {type: string, description: "the client's name"}
+                        principal: {type: string}
+                        address: {type: string}
+                        concurrency: {type: integer, format: int64}
+                        in_flight: {type: integer, description: "the messages that it holds, among at most 5,000 per partition"}
+                        subscribed_ago_ms: {type: integer, format: int64}
+                        queue_count: {type: integer}
+                        queues:
+                          type: array
+                          description: "up to five: the requested one, and then the busiest"
+                          items:
+                            type: object
+                            properties: {queue: {type: string}, priority: {type: integer}, weight: {type: integer}, in_flight: {type: integer}}
+              example: {success: true, age_ms: 300, pools: [{name: "shop@web-1:42", address: 10.0.0.21, concurrency: 8, in_flight: 3,
+                subscribed_ago_ms: 2100, queue_count: 1, queues: [{queue: orders, priority: 0, weight: 1, in_flight: 3}]}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
   /queues/{queue}/history:
     parameters: [{$ref: "#/components/parameters/queue"}]
     get:
@@ -1548,12 +1592,14 @@ paths:
     get:
       tags: [queue]
       operationId: listQueues
-      summary: List the queues with their statistics, by name
+      summary: List the queues with their statistics
       description: For the role reader.
       parameters:
         - {name: max, in: query, description: queues per page, schema: {type: integer, minimum: 1, maximum: 100, default: 100}, example: 10}
         - {name: after, in: query, description: the last name of the previous page, schema: {type: string}}
         - {name: contains, in: query, description: "lists only queues with this text in their name, ignoring case", schema: {type: string}}
+        - {name: order, in: query, description: "attention: queues that need attention come first, and pages need skip instead of after", schema: {type: string, enum: [name, attention], default: name}}
+        - {name: skip, in: query, description: the number of queues to leave out at the start, schema: {type: integer, minimum: 0, default: 0}}
       responses:
         "200":
           description: A page of queues
@@ -4877,7 +4923,11 @@ components:
           items:
             anyOf:
               - {$ref: "#/components/schemas/QueueStats"}
-              - {type: object, required: [queue], properties: {queue: {type: string}}}
+              - type: object
+                required: [queue]
+                properties:
+                  queue: {type: string}
+                  no_consumer: {type: boolean, description: "only with order=attention: work is waiting, and nobody consumes it"}
     CacheConsistency: {type: string, enum: [default, strict], default: default, description: "strict: linearizable; a write returns when every other copy is gone"}
     Entries:
       type: object

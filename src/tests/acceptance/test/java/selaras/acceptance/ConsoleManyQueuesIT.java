@@ -27,10 +27,10 @@ final class ConsoleManyQueuesIT {
         Browser browser = new Browser()) {
       Api api = node.api();
       CountDownLatch end = new CountDownLatch(1);
-      pool.listen("z-starved", Integer.class, message -> end.await());
       pool.listen("z-slow", Integer.class, message -> end.await());
       send(api, "z-slow");
       Eventually.holds("the pool is full", Duration.ofMinutes(1), () -> pool.running() == 1);
+      pool.listen("z-starved", Integer.class, message -> end.await());
       send(api, "z-starved");
       send(api, "z-forgotten");
       IntStream.range(0, 937)

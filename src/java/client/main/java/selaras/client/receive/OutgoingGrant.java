@@ -35,6 +35,9 @@ final class OutgoingGrant {
 
   boolean wasRefused;
 
+  /** Whether it skips all queues, and only describes its pool. */
+  boolean isDescription;
+
   /** The demand of a consumer that need not learn of a failure soon, or null. */
   Demand patient;
 

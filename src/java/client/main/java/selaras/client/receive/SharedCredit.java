@@ -52,6 +52,9 @@ public final class SharedCredit extends CreditHolder {
 
   private boolean isRetryScheduled;
 
+  /** Whether a queue has joined since the latest grant. */
+  private boolean hasGrown;
+
   /**
    * @param capacity how many more messages the consumers can take together; must not block
    */
@@ -104,10 +107,11 @@ public final class SharedCredit extends CreditHolder {
         terms.addProperty("weight", weight);
         turn = new Turn(shares, this);
         members.add(this);
+        hasGrown = true;
         queues = null;
       }
       demand = asked;
-      if (open != null && !covered.containsKey(queue)) {
+      if (open != null && !covered.containsKey(queue) && !open.isDescription) {
         subscription.end(open);
       }
       advance();
@@ -167,6 +171,9 @@ public final class SharedCredit extends CreditHolder {
     }
     int credit = capacity.getAsInt();
     if (credit <= 0 || members.stream().noneMatch(Member::hasDemand)) {
+      if (hasGrown && subscription.isOffered()) {
+        grant(0);
+      }
       return;
     }
     if (subscription.isOffered()) {
@@ -176,15 +183,20 @@ public final class SharedCredit extends CreditHolder {
     }
   }
 
+  /** Without credit, it only names the queues, so that the console knows their consumer. */
   private void grant(int credit) {
+    hasGrown = false;
     if (queues == null) {
       queues = new JsonArray();
       members.forEach(member -> queues.add(member.terms));
     }
-    open = new OutgoingGrant(this, PollIds.next(), credit, WAIT, queues);
+    open =
+        new OutgoingGrant(
+            this, PollIds.next(), Math.max(1, credit), credit > 0 ? WAIT : Duration.ZERO, queues);
+    open.isDescription = credit == 0;
     for (Member member : members) {
-      int limit = member.hasDemand() ? member.demand.max : 0;
-      if (limit < credit) {
+      int limit = credit > 0 && member.hasDemand() ? member.demand.max : 0;
+      if (limit == 0 || limit < credit) {
         open.limits.addProperty(member.queue, limit);
       }
       if (limit > 0) {
