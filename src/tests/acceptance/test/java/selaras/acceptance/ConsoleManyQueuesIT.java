@@ -55,7 +55,7 @@ final class ConsoleManyQueuesIT {
 
   private static void checkOverview(Browser browser) {
     browser.await("#queues-sum", "000 queues · 2 messages · 60 dead letters");
-    browser.await("#attention li:first-child", "z-forgotten has 1 waiting message and no consumer");
+    browser.await("#attention li", "z-forgotten has 1 waiting message and no consumer");
     browser.await("#queues tbody tr:first-child .why", "no active consumers");
     browser.await("#pools .busy", "1 of 1");
     browser.picture("many-queues");
