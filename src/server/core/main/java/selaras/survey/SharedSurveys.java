@@ -25,20 +25,20 @@ public final class SharedSurveys {
   /** How long a survey that is due still stands in for the next one. */
   private static final long GRACE_NANOS = Duration.ofSeconds(30).toNanos();
 
-  private final Supplier<ClusterSurvey> source;
+  private final Supplier<WorkSurvey> source;
   private final Executor threads;
   private final LongSupplier nanos;
 
   private CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
   private CompletableFuture<Optional<Aged>> failed;
-  private ClusterSurvey latest;
+  private WorkSurvey latest;
   private long endedAt;
   private long pause;
 
   /** A survey, and the time since it ended. */
-  public record Aged(ClusterSurvey survey, Duration age) {}
+  public record Aged(WorkSurvey survey, Duration age) {}
 
-  public SharedSurveys(Supplier<ClusterSurvey> source, Executor threads, LongSupplier nanos) {
+  public SharedSurveys(Supplier<WorkSurvey> source, Executor threads, LongSupplier nanos) {
     this.source = source;
     this.threads = threads;
     this.nanos = nanos;
@@ -66,7 +66,7 @@ public final class SharedSurveys {
   }
 
   /** A failure keeps the pause, since Redis may be overloaded. */
-  private synchronized Void ended(ClusterSurvey survey, Throwable failure) {
+  private synchronized Void ended(WorkSurvey survey, Throwable failure) {
     latest = survey;
     failed =
         failure == null

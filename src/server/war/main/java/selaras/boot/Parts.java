@@ -118,9 +118,9 @@ import selaras.store.redis.Fences;
 import selaras.store.redis.RedisMode;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.disk.OwnDiskWatch;
-import selaras.survey.ClusterSurvey;
 import selaras.survey.QueueSurveyor;
 import selaras.survey.SharedSurveys;
+import selaras.survey.WorkSurvey;
 import selaras.topic.Forwarders;
 import selaras.topic.UnportableMessages;
 import selaras.topic.redis.RedisTopicLog;
@@ -473,7 +473,7 @@ final class Parts {
   @Produces @Singleton
   final SharedSurveys surveys =
       new SharedSurveys(
-          () -> ClusterSurvey.read(queueSurveyor, topics, topics.names(), schedules),
+          () -> WorkSurvey.read(queueSurveyor, topics, topics.names(), schedules),
           callbacks,
           System::nanoTime);
 

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import selaras.access.rules.NameKind;
 import selaras.queue.QueueStats;
-import selaras.survey.ClusterSurvey;
 import selaras.survey.QueueTrouble;
+import selaras.survey.WorkSurvey;
 import selaras.topic.SubscriptionState;
 import selaras.topic.TopicStats;
 import selaras.web.http.JsonAnswer;
@@ -21,7 +21,7 @@ import selaras.web.queue.PartialLists;
  *
  * @param maxNamed how many queues, topics and schedules are named, each; the rest are counted
  */
-record SurveyAnswers(ClusterSurvey survey, NameChecks rights, int maxNamed) {
+record SurveyAnswers(WorkSurvey survey, NameChecks rights, int maxNamed) {
   private static final Duration LATE = Duration.ofSeconds(30);
 
   JsonAnswer summary() {

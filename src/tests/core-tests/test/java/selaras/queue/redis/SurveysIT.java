@@ -35,10 +35,10 @@ import selaras.store.StoreUnavailableException;
 import selaras.store.outage.Gaps;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.SteadyMaster;
-import selaras.survey.ClusterSurvey;
 import selaras.survey.QueueSurvey;
 import selaras.survey.QueueSurveyor;
 import selaras.survey.SharedSurveys;
+import selaras.survey.WorkSurvey;
 import selaras.testing.Eventually;
 import selaras.testing.neighbour.RealRedis;
 import selaras.webhook.redis.RedisWebhooks;
@@ -194,7 +194,7 @@ class SurveysIT {
 
   private SharedSurveys shared(Executor threads) {
     return new SharedSurveys(
-        () -> new ClusterSurvey(survey(), List.of(), Optional.empty(), Gaps.REFUSED),
+        () -> new WorkSurvey(survey(), List.of(), Optional.empty(), Gaps.REFUSED),
         threads,
         nanos::get);
   }

@@ -15,7 +15,7 @@ import selaras.topic.Topics;
  * @param lateness by how much each schedule is late; empty if their part of Redis is unavailable
  * @param gaps the queues and topics that could not be read
  */
-public record ClusterSurvey(
+public record WorkSurvey(
     QueueSurvey queues,
     List<TopicStats> topics,
     Optional<Map<String, Duration>> lateness,
@@ -23,10 +23,10 @@ public record ClusterSurvey(
   /** So many schedules cost about as much to read as one partition. */
   private static final int SCHEDULES_PER_PARTITION = 10;
 
-  public static ClusterSurvey read(
+  public static WorkSurvey read(
       QueueSurveyor queues, Topics topics, List<String> topicNames, Schedules schedules) {
     Gaps gaps = Gaps.allowed();
-    return new ClusterSurvey(
+    return new WorkSurvey(
         queues.read(gaps),
         topics.stats(topicNames.stream().sorted().toList(), gaps),
         Gaps.allowed().read("schedules", schedules::lateness),
