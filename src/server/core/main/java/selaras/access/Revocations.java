@@ -99,7 +99,8 @@ public final class Revocations {
       Matcher fields = LINE.matcher(line);
       long expiry = fields.matches() ? Long.parseUnsignedLong(fields.group(2)) : -1;
       if (expiry < 0) {
-        throw new IOException("entry " + (found.size() + 1) + " is malformed");
+        throw new CheckedFile.MalformedLineException(
+            "entry " + (found.size() + 1) + " is malformed");
       }
       found.put(fields.group(1), expiry);
     }

@@ -1,5 +1,7 @@
 package selaras.aof;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,6 +36,16 @@ record AofFile(Path path, FileChannel channel) implements Closeable {
     ByteBuffer buffer = ByteBuffer.allocate(Math.toIntExact(to - from));
     fill(buffer, from);
     return buffer.array();
+  }
+
+  /** Returns the first few bytes, which tell the format. */
+  String magic() throws IOException {
+    return new String(bytes(0, Math.min(size(), Long.BYTES)), ISO_8859_1);
+  }
+
+  /** Returns whether Valkey has compressed the whole file, as with {@code rdbcompression lz4}. */
+  boolean isCompressed() throws IOException {
+    return magic().startsWith("VCS");
   }
 
   /** Passes a range on in blocks, which share one buffer. */

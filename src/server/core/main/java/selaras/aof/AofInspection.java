@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
+import selaras.damage.UnknownFormatException;
 
 /** Compares the files of a stopped Redis with their checksums, and changes nothing. */
 final class AofInspection {
@@ -84,16 +85,26 @@ final class AofInspection {
   private long endOfBase(AofManifest.Part base, AofFile file, CheckedPrefix prefix)
       throws IOException {
     long size = file.size();
-    if (base.isSnapshot()) {
+    if (base.isSnapshot() && RdbChecksum.appliesTo(file)) {
       RdbChecksum.verify(file);
     } else if (size > prefix.length() || base.number() != recorded.baseNumber()) {
       verdict = AofVerdict.UNCERTAIN;
-      if (file.path().toString().endsWith(".base.aof")
-          && CommandScan.of(file, 0, size).end() < size) {
-        throw new DamagedAofException(file.path(), "is malformed");
+      if (!file.isCompressed()) {
+        requireWellFormed(base, file);
       }
     }
     return size;
+  }
+
+  /** For a base that no checksum vouches for. */
+  private static void requireWellFormed(AofManifest.Part base, AofFile file) throws IOException {
+    if (base.isSnapshot()) {
+      throw new UnknownFormatException(file.path());
+    }
+    if (file.path().toString().endsWith(".base.aof")
+        && CommandScan.of(file, 0, file.size()).end() < file.size()) {
+      throw new DamagedAofException(file.path(), "is malformed");
+    }
   }
 
   private long endOfCommands(AofFile file, CheckedPrefix prefix) throws IOException {

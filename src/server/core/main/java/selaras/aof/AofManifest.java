@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import selaras.damage.UnknownFormatException;
 
 /**
  * The files that Redis would load, in order: one base, then the incremental files.
@@ -71,11 +72,24 @@ record AofManifest(String text, List<Part> parts) {
     }
   }
 
+  /** Damage cannot make a line name an existing file of a new kind. */
+  private static IOException rejection(AofDirectory directory, String line, String problem)
+      throws IOException {
+    for (Path file : directory.files()) {
+      String name = file.getFileName().toString();
+      boolean isKnown = name.equals(directory.prefix()) || SUFFIX.matcher(name).find();
+      if (!isKnown && line.contains("file " + name + " ")) {
+        return new UnknownFormatException(file);
+      }
+    }
+    return new DamagedAofException(directory.manifest(), problem);
+  }
+
   /** Returns nothing for a history entry, which Redis only deletes. */
   private static Optional<Part> parse(AofDirectory directory, String line) throws IOException {
     Matcher fields = LINE.matcher(line);
     if (!fields.matches()) {
-      throw new DamagedAofException(directory.manifest(), "has a malformed line");
+      throw rejection(directory, line, "has a malformed line");
     }
     String name = fields.group(1);
     boolean isBase = fields.group(3).equals("b");
@@ -87,7 +101,7 @@ record AofManifest(String text, List<Part> parts) {
     if (!(isQuoted || name.equals(expected))
         || !fields.group(2).equals(isNumbered ? suffix.group(1) : "1")
         || (!isHistory && isBase == expected.endsWith(".incr.aof"))) {
-      throw new DamagedAofException(directory.manifest(), "has a contradictory line");
+      throw rejection(directory, line, "has a contradictory line");
     }
     Path file = directory.folder().resolve(expected);
     return isHistory

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import selaras.damage.DurableFiles;
+import selaras.damage.UnknownFormatException;
 
 /**
  * Stores the checksums in two preallocated slots, which are overwritten in turn. A torn write thus
@@ -101,21 +102,27 @@ final class ChecksumFile {
 
   private Optional<Slot> slotAt(long start) throws IOException {
     try (var file = AofFile.open(path)) {
+      UnknownFormatException.rejectLaterVersion(path, file.magic(), "SAC");
       return decode(ByteBuffer.wrap(file.bytes(start, start + SLOT_BYTES)));
     } catch (DamagedAofException e) {
       return Optional.empty();
     }
   }
 
-  private static Optional<Slot> decode(ByteBuffer in) {
+  private Optional<Slot> decode(ByteBuffer in) throws UnknownFormatException {
     int format = in.getInt();
     long generation = in.getLong();
-    int phase = in.get();
-    int trust = in.get();
+    int phase = Byte.toUnsignedInt(in.get());
+    int trust = Byte.toUnsignedInt(in.get());
     int count = in.getInt();
     int end = HEADER_BYTES + count * PREFIX_BYTES;
-    if (format != FORMAT || count < 0 || count > MAX_PREFIXES || in.getInt(end) != crc(in, end)) {
+    if (count < 0 || count > MAX_PREFIXES || in.getInt(end) != crc(in, end)) {
       return Optional.empty();
+    }
+    if (format != FORMAT
+        || phase >= AofChecksums.Phase.values().length
+        || trust >= AofVerdict.values().length) {
+      throw new UnknownFormatException(path);
     }
     List<CheckedPrefix> prefixes = new ArrayList<>();
     while (in.position() < end) {

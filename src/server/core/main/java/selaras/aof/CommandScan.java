@@ -2,6 +2,7 @@ package selaras.aof;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import selaras.damage.UnknownFormatException;
 
 /** Finds the end of the last complete command or transaction in a part of an incremental file. */
 final class CommandScan {
@@ -33,6 +34,9 @@ final class CommandScan {
   }
 
   static Result of(AofFile file, long from, long to) throws IOException {
+    if (from == 0 && file.isCompressed()) {
+      throw new UnknownFormatException(file.path());
+    }
     var scan = new CommandScan(file, from, to);
     long end = from;
     while (scan.entry()) {

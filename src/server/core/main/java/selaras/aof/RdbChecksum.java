@@ -20,6 +20,11 @@ final class RdbChecksum {
 
   private RdbChecksum() {}
 
+  /** Returns whether a file is plain RDB, or too short or too blank to be anything else. */
+  static boolean appliesTo(AofFile file) throws IOException {
+    return file.size() < HEADER_BYTES || file.magic().matches("(?s)(REDIS|VALKEY).*|\0+");
+  }
+
   static void verify(AofFile file) throws IOException {
     file.requireSize(HEADER_BYTES + TRAILER_BYTES);
     long size = file.size();

@@ -5,6 +5,7 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -30,6 +31,15 @@ public final class CheckedFile {
     T parse(List<String> lines) throws IOException;
   }
 
+  /** Under a correct checksum, such a line comes from a later release. */
+  public static final class MalformedLineException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    public MalformedLineException(String message) {
+      super(message);
+    }
+  }
+
   private final Path file;
   private final Path marker;
   private final DamageRecorder recorder;
@@ -47,16 +57,31 @@ public final class CheckedFile {
    * Parses the file, which has no lines if it was never written.
    *
    * @throws IOException if it is damaged; it stays in place, so a restart finds the damage again
+   * @throws UncheckedIOException if it is intact, but has an unknown format
    */
   public <T> T read(Parser<T> parser) throws IOException {
     try {
       String text = text();
-      T content = parser.parse(verified(text));
+      T content = parse(text, parser);
       expected = text;
       return content;
     } catch (IOException e) {
       report(e.getMessage());
       throw e;
+    }
+  }
+
+  private <T> T parse(String text, Parser<T> parser) throws IOException {
+    List<String> lines = verified(text);
+    try {
+      return parser.parse(lines);
+    } catch (MalformedLineException e) {
+      if (!HEADER.matcher(text).lookingAt()) {
+        throw e;
+      }
+      var unknown = new UnknownFormatException(file);
+      unknown.addSuppressed(e);
+      throw new UncheckedIOException(unknown.getMessage(), unknown);
     }
   }
 

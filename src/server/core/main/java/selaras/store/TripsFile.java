@@ -15,7 +15,7 @@ import selaras.store.AcknowledgedTrips.Count;
 
 /**
  * Keeps the counts of {@link AcknowledgedTrips} across a restart of the node, one on each line. An
- * old or missing file can hide a loss but cannot feign one, so no failure here stops the node. A
+ * old or missing file can hide a loss but cannot feign one, so no damage here stops the node. A
  * changed digit could, so the file has a checksum.
  *
  * <p>Thread-safe.
@@ -63,7 +63,7 @@ public final class TripsFile {
     for (String line : lines.stream().skip(1).toList()) {
       Matcher fields = LINE.matcher(line);
       if (!fields.matches() || Integer.parseInt(fields.group(1)) >= SHARDS_MAX) {
-        throw new IOException("a line is malformed");
+        throw new CheckedFile.MalformedLineException("a line is malformed");
       }
       counts.add(
           new Count(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -12,6 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.zip.CRC32C;
+import org.apache.ratis.util.MD5FileUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import selaras.consensus.DiskRecord;
@@ -27,6 +31,7 @@ import selaras.consensus.ratis.storage.MarkFile;
 import selaras.consensus.ratis.storage.RaftDirectory;
 import selaras.damage.Damage;
 import selaras.damage.Damage.Kind;
+import selaras.damage.UnknownFormatException;
 
 /** The files of a real node with a purged log, of which each test damages copies. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -121,6 +126,40 @@ final class DamagedFilesIT {
     boolean leavesASlot = harm == Harm.FLIPPED_BIT || harm == Harm.ZEROED_SECTOR;
     assertThat(opensUncertain()).isEqualTo(!leavesASlot);
     assertThat(opensUncertain()).as("after another restart").isEqualTo(!leavesASlot);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"disk, 13", "log_inprogress_.*, 7", "synced, 0"})
+  void fileOfALaterVersion_stopsTheStart_andStays(String name, int versionAt) throws IOException {
+    Path file = node.files(1, name).getLast();
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[versionAt]++;
+    if (file.equals(mark())) {
+      int checkedBytes = 508;
+      var checksum = new CRC32C();
+      checksum.update(bytes, 0, checkedBytes);
+      ByteBuffer.wrap(bytes).putInt(checkedBytes, (int) checksum.getValue());
+    }
+    Files.write(file, bytes);
+
+    assertThatThrownBy(() -> open(directory())).isInstanceOf(UnknownFormatException.class);
+    assertThatThrownBy(() -> node.start(1)).hasMessageContaining("newer release");
+    assertThat(file).hasBinaryContent(bytes);
+    assertThat(node.findings(1)).isEmpty();
+  }
+
+  @Test
+  void snapshotOfALaterVersion_stopsTheStart_andStays() throws IOException {
+    Path file = node.files(1, "snapshot.*\\d\\d").getLast();
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[0]++;
+    Files.write(file, bytes);
+    MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
+
+    assertThat(open(directory()).stage()).isEqualTo(Stage.FOUNDED);
+    assertThatThrownBy(() -> node.start(1)).hasStackTraceContaining("unknown format");
+    assertThat(file).hasBinaryContent(bytes);
+    assertThat(node.findings(1)).isEmpty();
   }
 
   @Test

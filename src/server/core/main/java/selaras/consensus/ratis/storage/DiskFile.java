@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import selaras.consensus.DiskRecord;
 import selaras.damage.DurableFiles;
+import selaras.damage.UnknownFormatException;
 
 /**
  * The file with the record of this node's disk. It is in the same directory as the Raft state, so
@@ -45,7 +46,9 @@ public final class DiskFile {
   static Optional<DiskRecord> read(Path dir) throws IOException {
     Path file = dir.resolve(NAME);
     try {
-      return Optional.of(DiskRecord.parse(new String(Files.readAllBytes(file), UTF_8)));
+      String text = new String(Files.readAllBytes(file), UTF_8);
+      UnknownFormatException.rejectLaterVersion(file, text, "selaras-disk ");
+      return Optional.of(DiskRecord.parse(text));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IllegalArgumentException e) {

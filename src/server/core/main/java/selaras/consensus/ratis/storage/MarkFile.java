@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import selaras.damage.DurableFiles;
+import selaras.damage.UnknownFormatException;
 
 /**
  * The file that holds the {@link SyncMark}. It has two slots in separate blocks, each with a
@@ -53,7 +54,11 @@ public final class MarkFile implements AutoCloseable {
 
   /** Returns the newest intact mark. */
   static Optional<SyncMark> read(Layout layout) throws IOException {
-    return intactSlots(layout).stream()
+    List<ByteBuffer> slots = intactSlots(layout);
+    if (slots.stream().anyMatch(bytes -> bytes.get(0) != FORMAT)) {
+      throw new UnknownFormatException(layout.mark());
+    }
+    return slots.stream()
         .max(Comparator.comparingLong(bytes -> bytes.getLong(1)))
         .map(bytes -> SyncMark.readFrom(bytes.position(1 + Long.BYTES)));
   }
@@ -63,7 +68,7 @@ public final class MarkFile implements AutoCloseable {
     try (InputStream in = Files.newInputStream(layout.mark())) {
       return IntStream.range(0, in.readNBytes(file, 0, file.length) / BLOCK)
           .mapToObj(i -> ByteBuffer.wrap(file).slice(i * BLOCK, SLOT_BYTES))
-          .filter(bytes -> bytes.get(0) == FORMAT && bytes.getInt(CHECKED_BYTES) == checksum(bytes))
+          .filter(bytes -> bytes.getInt(CHECKED_BYTES) == checksum(bytes))
           .toList();
     } catch (NoSuchFileException e) {
       return List.of();

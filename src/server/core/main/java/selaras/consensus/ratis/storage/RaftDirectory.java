@@ -22,6 +22,7 @@ import selaras.damage.Damage.Kind;
 import selaras.damage.DurableFiles;
 import selaras.damage.Evidence;
 import selaras.damage.Incident;
+import selaras.damage.UnknownFormatException;
 
 /** The Raft state in {@code raft.dir}: verifies it, and sets it aside if it is damaged. */
 public final class RaftDirectory {
@@ -83,6 +84,8 @@ public final class RaftDirectory {
     Recovery recovery;
     try {
       recovery = Rereading.of(() -> new Recovery(layout, evidence, hasPeers));
+    } catch (UnknownFormatException e) {
+      throw e;
     } catch (IOException e) {
       return Optional.of(Damage.of(Kind.RAFT_LOG, DamagedException.findingOf(e)));
     }

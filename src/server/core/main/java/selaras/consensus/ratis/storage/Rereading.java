@@ -3,6 +3,7 @@ package selaras.consensus.ratis.storage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import selaras.damage.UnknownFormatException;
 
 /** Repeats a read that fails, so that a transient error does not condemn healthy files. */
 final class Rereading {
@@ -21,7 +22,9 @@ final class Rereading {
       try {
         return read.run();
       } catch (IOException e) {
-        if (e instanceof DamagedException || attempt == ATTEMPTS) {
+        if (e instanceof DamagedException
+            || e instanceof UnknownFormatException
+            || attempt == ATTEMPTS) {
           throw e;
         }
         LockSupport.parkNanos(PAUSE.toNanos());

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import selaras.damage.DurableFiles;
+import selaras.damage.UnknownFormatException;
 
 /**
  * One file of the log, as far as it is intact. It has a header, entries, and zeros that Ratis has
@@ -75,6 +76,7 @@ record Segment(Path file, long next, long intactBytes, Rest rest) {
       long next = firstIndex(file);
       byte[] header = in.readNBytes(HEADER.length);
       if (!Arrays.equals(header, HEADER)) {
+        UnknownFormatException.rejectLaterVersion(file, new String(header, UTF_8), "RaftLog");
         return new Segment(file, next, 0, rest(header, 0, in));
       }
       for (long offset = HEADER.length; ; next++) {
