@@ -16,7 +16,7 @@ final class HeldCallsTest {
     assertThat(ResourceMethods.all().stream().flatMap(method -> Operation.of(method).stream()))
         .filteredOn(operation -> FinishingCalls.contain(operation.method(), operation.path()))
         .extracting(Operation::name)
-        .isSubsetOf(
+        .containsOnly(
             "POST /lock/renew",
             "POST /locks/renew",
             "POST /unlock",
@@ -29,8 +29,7 @@ final class HeldCallsTest {
             "POST /queue/extend/{queue}",
             "POST /queue/heartbeat/{queue}",
             "POST /transactions/{transaction_id}/commit",
-            "DELETE /transactions/{transaction_id}")
-        .hasSizeGreaterThan(8);
+            "DELETE /transactions/{transaction_id}");
   }
 
   @ParameterizedTest

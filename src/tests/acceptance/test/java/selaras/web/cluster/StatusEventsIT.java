@@ -42,7 +42,6 @@ final class StatusEventsIT {
       assertThat(node.getString("node_id")).isEqualTo("node-1");
       assertThat(node.getString("state")).isEqualTo("ready");
       assertThat(node.getString("role")).isEqualTo("leader");
-      assertThat(node.getInt("lag")).isNotNegative();
       assertThat(after.getJsonObject("status")).isNotEmpty();
       assertThat(after.getJsonObject("locks").getInt("held")).isPositive();
       Eventually.holds(
@@ -56,6 +55,26 @@ final class StatusEventsIT {
       assertThat(request(after, "refused")).isGreaterThan(request(before, "refused"));
       assertThat(measured(after)).isGreaterThan(measured(before));
     }
+  }
+
+  @Test
+  void snapshot_showsTheNodeCatchingUpWithANewEntry() {
+    try (Following watcher = follow()) {
+      int before = node(watcher.await(1).get(0)).getInt("commit_index");
+      api.post(1, "/lock", "{\"resource_id\":\"caught-up\",\"holder_id\":\"c\"}").ok();
+
+      Eventually.holds(
+          "the entry is applied, and the node has no lag",
+          Duration.ofMinutes(1),
+          () ->
+              watcher.heard().stream()
+                  .map(StatusEventsIT::node)
+                  .anyMatch(it -> it.getInt("applied_index", 0) > before && it.getInt("lag") == 0));
+    }
+  }
+
+  private static JsonObject node(Message snapshot) {
+    return snapshot.json().getJsonArray("nodes").getJsonObject(0);
   }
 
   private static int request(JsonObject snapshot, String member) {
