@@ -69,7 +69,7 @@ public final class Declarations {
         return true;
       }
     }
-    return false;
+    return isTopic && ExpectedSubscription.existsFor(name);
   }
 
   /** Adds a listener, which must not block, for the end of any pending declarations. */

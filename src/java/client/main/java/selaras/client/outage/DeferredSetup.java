@@ -21,7 +21,7 @@ final class DeferredSetup {
    * How long messages still wait for a setup that hangs, has failed or was cancelled. A shutdown
    * often follows, and must leave them to the next start.
    */
-  private static final Duration GRACE = Duration.ofMinutes(1);
+  static final Duration GRACE = Duration.ofMinutes(1);
 
   private static final Duration LONGEST_CALL = Duration.ofDays(1);
 

@@ -8,6 +8,7 @@ import jakarta.resource.spi.RetryableUnavailableException;
 import java.util.function.Supplier;
 import selaras.client.Selaras;
 import selaras.client.exceptions.UnavailableException;
+import selaras.client.outage.ExpectedSubscription;
 import selaras.connector.BeanMethod;
 import selaras.connector.Feed;
 import selaras.jms.destination.ConsumedQueue;
@@ -56,7 +57,24 @@ record JmsFeed(
     }
     String name = settings.subscription() == null ? bean : settings.subscription();
     return settings.isDurable()
-        ? subscriptions.openSharedDurable(topic, name, settings.selector())
+        ? openDurable(subscriptions, topic, name)
         : subscriptions.openShared(topic, name, settings.selector());
+  }
+
+  /** The bean keeps trying during an outage, and each attempt holds back the outboxes a while. */
+  private ConsumedQueue openDurable(Subscriptions subscriptions, Topic topic, String name)
+      throws JMSException {
+    var expected = new ExpectedSubscription(Destinations.toNative(topic).name(), name);
+    expected.announce();
+    try {
+      return subscriptions.openSharedDurable(topic, name, settings.selector());
+    } catch (JMSException e) {
+      if (!isOutage(e.getCause())) {
+        expected.end();
+      }
+      throw e;
+    } finally {
+      expected.expireSoon();
+    }
   }
 }

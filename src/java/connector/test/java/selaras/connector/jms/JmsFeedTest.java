@@ -6,10 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Topic;
 import jakarta.resource.ResourceException;
+import jakarta.resource.spi.RetryableUnavailableException;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import selaras.client.InMemoryCluster;
+import selaras.client.InterceptedTransport;
+import selaras.client.Options;
 import selaras.client.Selaras;
+import selaras.client.http.NoAnswerException;
 import selaras.connector.Feed;
 import selaras.jms.SelarasConnectionFactory;
 import selaras.jms.destination.SelarasTopic;
@@ -27,12 +32,34 @@ class JmsFeedTest {
   }
 
   private Feed.Open deploy(String bean, String selector) throws ResourceException {
+    return feed(TOPIC, bean, selector).open(() -> client, () -> {});
+  }
+
+  private static Feed feed(Topic topic, String bean, String selector) throws ResourceException {
     JmsActivationSpec spec = new JmsActivationSpec();
     spec.setDestination("news");
     spec.setSubscriptionDurability("Durable");
     spec.setMessageSelector(selector);
-    return new JmsFeed(JmsSettings.of(spec), TOPIC, null, bean, MessageCodec.DEFAULT)
-        .open(() -> client, () -> {});
+    return new JmsFeed(JmsSettings.of(spec), topic, null, bean, MessageCodec.DEFAULT);
+  }
+
+  @Test
+  void deploymentDuringAnOutage_holdsBackTheOutboxesOfOtherClients() throws ResourceException {
+    Feed feed = feed(new SelarasTopic("minutes"), "shop/Archive", null);
+    try (Selaras cutOff =
+        InterceptedTransport.connect(
+            new InMemoryCluster(),
+            Options.defaults(),
+            (call, passOn) ->
+                CompletableFuture.failedFuture(new NoAnswerException("meant to fail", false)))) {
+      assertThatThrownBy(() -> feed.open(() -> cutOff, () -> {}))
+          .isInstanceOf(RetryableUnavailableException.class);
+    }
+    assertThat(client.declarations().arePendingFor(true, "minutes")).isTrue();
+    assertThat(client.declarations().arePendingFor(true, "other")).isFalse();
+
+    feed.open(() -> client, () -> {});
+    assertThat(client.declarations().arePendingFor(true, "minutes")).isFalse();
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import selaras.client.Selaras;
 import selaras.client.http.Names;
 import selaras.client.messaging.SelectorSyntax;
+import selaras.client.outage.ExpectedSubscription;
 import selaras.client.temporary.SubscriptionConsumer;
 import selaras.client.temporary.SubscriptionTerms;
 import selaras.client.temporary.Temporary;
@@ -220,7 +221,11 @@ public final class Subscriptions implements AutoCloseable {
     if (terms.durable() && TemporaryDestinations.isTemporary(from)) {
       throw new InvalidDestinationException("a temporary topic has no durable subscriptions");
     }
-    return subscribe(from, true, () -> client.subscription(nativeName).join(terms));
+    ConsumedQueue queue = subscribe(from, true, () -> client.subscription(nativeName).join(terms));
+    if (terms.durable()) {
+      new ExpectedSubscription(terms.topic(), name).end();
+    }
+    return queue;
   }
 
   /**

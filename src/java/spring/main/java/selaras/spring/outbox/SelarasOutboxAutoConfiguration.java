@@ -50,6 +50,22 @@ public class SelarasOutboxAutoConfiguration {
     return new EndedTransactions();
   }
 
+  /** For applications with JMS listeners. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(
+      name = {
+        "org.springframework.jms.core.JmsTemplate",
+        "jakarta.jms.Topic",
+        "selaras.jms.SelarasConnectionFactory"
+      })
+  @ConditionalOnBean(DataSource.class)
+  static class Jms {
+    @Bean
+    DurableListenerHold selarasOutboxDurableListenerHold(ApplicationContext context) {
+      return new DurableListenerHold(context);
+    }
+  }
+
   /** For applications with Micrometer. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(MeterBinder.class)

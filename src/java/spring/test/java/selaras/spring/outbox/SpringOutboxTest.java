@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jms.autoconfigure.JmsAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -33,6 +34,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jms.annotation.JmsListener;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
@@ -52,6 +54,7 @@ import selaras.client.outbox.Outbox;
 import selaras.client.queue.ReceivedMessage;
 import selaras.spring.QueueWorker;
 import selaras.spring.SelarasAutoConfiguration;
+import selaras.spring.SelarasJmsAutoConfiguration;
 import selaras.testing.Eventually;
 import selaras.testing.Listening;
 
@@ -299,6 +302,50 @@ final class SpringOutboxTest {
 
               List<String> received = context.getBean(News.class).received;
               Eventually.holds("both have arrived", BOUND, () -> received.size() == 2);
+              assertThat(outbox.unrouted()).isOne();
+            });
+  }
+
+  static class Archive {
+    final CompletableFuture<String> received = new CompletableFuture<>();
+
+    @JmsListener(destination = "minutes", subscription = "archive")
+    void receive(String text) {
+      received.complete(text);
+    }
+  }
+
+  @Test
+  void event_waitsForADurableJmsListener() {
+    CompletableFuture<Void> maySubscribe = new CompletableFuture<>();
+    Selaras client =
+        InterceptedTransport.connect(
+            new InMemoryCluster(),
+            Options.defaults(),
+            (call, passOn) ->
+                call.target().names().contains("shop:archive")
+                    ? maySubscribe.thenCompose(any -> passOn.get())
+                    : passOn.get());
+    applicationWith(client)
+        .withConfiguration(
+            AutoConfigurations.of(SelarasJmsAutoConfiguration.class, JmsAutoConfiguration.class))
+        .withPropertyValues(
+            "spring.jms.pub-sub-domain=true",
+            "spring.jms.subscription-durable=true",
+            "spring.jms.client-id=shop")
+        .withUserConfiguration(Archive.class)
+        .run(
+            context -> {
+              Outbox outbox = context.getBean(Outbox.class);
+              required.executeWithoutResult(
+                  any ->
+                      List.of("minutes", "other").forEach(topic -> outbox.publish(topic, "early")));
+              Eventually.holds("the other topic is served", BOUND, () -> outbox.unrouted() > 0);
+              maySubscribe.complete(null);
+
+              assertThat(context.getBean(Archive.class).received)
+                  .succeedsWithin(BOUND)
+                  .isEqualTo("early");
               assertThat(outbox.unrouted()).isOne();
             });
   }
