@@ -19,8 +19,8 @@ public final class JtaOutbox {
   }
 
   /**
-   * Starts an outbox whose relay has a separate pool for the same database. Use this if callers
-   * hold a connection while they wait for a job.
+   * Starts an outbox whose relay has a separate pool for the same database. Use this if the
+   * application's pool cannot spare a connection.
    */
   public static Outbox start(
       Selaras selaras,

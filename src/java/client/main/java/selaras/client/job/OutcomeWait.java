@@ -47,6 +47,7 @@ final class OutcomeWait {
    */
   CompletableFuture<Answer> begin() {
     result.whenComplete((answer, failure) -> inFlight.cancel(true));
+    calls.unsent().noteWait(result);
     ask(true);
     return result;
   }

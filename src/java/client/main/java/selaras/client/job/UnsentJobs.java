@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
@@ -22,9 +23,12 @@ import selaras.client.messaging.Messaging;
 public final class UnsentJobs {
   private static final String MARK = "in_outbox";
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration POLL_GAP = Duration.ofSeconds(1);
 
   private final List<Source> sources = new CopyOnWriteArrayList<>();
+  private final AtomicInteger waits = new AtomicInteger();
   private final Messaging messaging;
+  private volatile long polledUntil = System.nanoTime();
 
   /** A job in an outbox, with the reason if the cluster has refused it. */
   public record Unsent(long ageMillis, Optional<String> error) {}
@@ -46,6 +50,16 @@ public final class UnsentJobs {
 
   public void remove(Source source) {
     sources.remove(source);
+  }
+
+  void noteWait(CompletableFuture<?> wait) {
+    waits.incrementAndGet();
+    wait.whenComplete((any, failure) -> waits.decrementAndGet());
+  }
+
+  /** Returns whether a caller awaits or polls any job, and so may be holding a connection. */
+  public boolean hasWaiters() {
+    return waits.get() > 0 || System.nanoTime() - polledUntil < 0;
   }
 
   boolean isPossible() {
@@ -72,6 +86,7 @@ public final class UnsentJobs {
    * just have been relayed, so the cluster is asked once more.
    */
   CompletableFuture<Answer> resolve(Target job, Answer answer) {
+    polledUntil = System.nanoTime() + POLL_GAP.toNanos();
     if (!answer.isNotFound() || !isPossible()) {
       return CompletableFuture.completedFuture(answer);
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import selaras.client.Selaras;
 import selaras.client.SendOptions;
@@ -32,11 +33,17 @@ public final class Outbox implements AutoCloseable {
   private final OutboxRelay relay;
   private final OutboxQueries queries;
   private final OutboxJobs jobs;
+  private final StrayRows strays;
   private final Runnable closeWithClient = this::close;
   private final Runnable afterDeclarations = this::releaseHeldRows;
 
   private Outbox(Selaras selaras, DataSource database, OutboxTransactions transactions) {
-    this.sql = new SqlStatements(Objects.requireNonNull(database, "database"));
+    this.sql =
+        new SqlStatements(
+            new RelayConnections(
+                Objects.requireNonNull(database, "database"),
+                selaras.messaging().delayedTasks().threads().handlers(),
+                selaras.jobClient().unsent()::hasWaiters));
     this.selaras = selaras;
     this.transactions = Objects.requireNonNull(transactions, "transactions");
     this.table = new OutboxTable(sql);
@@ -44,13 +51,15 @@ public final class Outbox implements AutoCloseable {
     this.relay = new OutboxRelay(selaras, table, new RelayLease(sql, new SleepAwareClock()), held);
     this.queries = new OutboxQueries(selaras.messaging().delayedTasks().threads());
     this.jobs = new OutboxJobs(table, queries);
+    this.strays = new StrayRows(sql, queries);
   }
 
   /**
    * Creates an outbox and starts its relay. Neither the database nor the cluster has to be up.
    *
    * @param database the relay's pool, for the database in which the transactions run. If it is a
-   *     HikariCP pool, the relay uses a copy with up to two connections
+   *     HikariCP pool, the relay uses a copy with up to two connections. Of any other pool with
+   *     several connections, it reserves one
    */
   public static Outbox start(
       Selaras selaras, DataSource database, OutboxTransactions transactions) {
@@ -61,7 +70,17 @@ public final class Outbox implements AutoCloseable {
     selaras.jobClient().unsent().add(outbox.jobs);
     selaras.declarations().addListener(outbox.afterDeclarations);
     outbox.relay.start();
+    outbox.connect();
     return outbox;
+  }
+
+  /** Gets the relay a connection before callers can take them all. The relay reports failures. */
+  private void connect() {
+    queries
+        .begin(sql::dialect)
+        .exceptionally(any -> null)
+        .completeOnTimeout(null, 1, TimeUnit.SECONDS)
+        .join();
   }
 
   private void releaseHeldRows() {
@@ -129,7 +148,11 @@ public final class Outbox implements AutoCloseable {
     boolean isInserted = false;
     try {
       transactions.join(
-          connection -> OutboxTable.insert(connection, entry, mark),
+          connection -> {
+            OutboxTable.insert(connection, entry, mark);
+            strays.sample(connection);
+            return null;
+          },
           () -> {
             cleanup.run();
             if (mark != null) {

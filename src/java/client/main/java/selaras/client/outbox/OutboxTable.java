@@ -67,7 +67,7 @@ final class OutboxTable {
   /**
    * @param mark null, or the error with which the row is {@linkplain HeldRows held}
    */
-  static int insert(Connection connection, OutboxEntry entry, String mark) throws SQLException {
+  static void insert(Connection connection, OutboxEntry entry, String mark) throws SQLException {
     SqlDialect dialect = SqlDialect.of(connection);
     try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
       // not earlier, since some pools enlist a connection when it prepares a statement
@@ -80,7 +80,7 @@ final class OutboxTable {
       insert.setString(4, entry.json());
       insert.setBoolean(5, mark != null);
       insert.setString(6, mark);
-      return insert.executeUpdate();
+      insert.executeUpdate();
     } catch (SQLException e) {
       if (SqlDialect.isMissingTable(e)) {
         throw new OutboxException(

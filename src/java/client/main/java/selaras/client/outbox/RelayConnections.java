@@ -6,13 +6,15 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 
 /**
  * The connections for the outbox's own statements. Callers that wait for a job may hold every
  * connection of the application's pool, so these come from a copy of that pool where one can be
- * made. Thread-safe.
+ * made. Otherwise, one of its connections is reserved. Thread-safe.
  */
 final class RelayConnections {
   private static final System.Logger LOG = System.getLogger("selaras.client");
@@ -23,6 +25,7 @@ final class RelayConnections {
   private static final long FALLBACK_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private final DataSource database;
+  private final ReservedConnection reserved;
   private volatile DataSource chosen;
   private volatile long chosenAt;
   private volatile boolean hasLostOwnPool;
@@ -42,26 +45,44 @@ final class RelayConnections {
     void close();
   }
 
-  RelayConnections(DataSource database) {
+  RelayConnections(DataSource database, Executor background, BooleanSupplier hasWaiters) {
     this.database = database;
+    this.reserved = new ReservedConnection(database, background, hasWaiters);
   }
 
-  Connection borrow() throws SQLException {
+  <T> T use(OutboxTransactions.Work<T> work) throws SQLException {
+    try (Connection own = borrowOwn()) {
+      if (own == null) {
+        return reserved.use(work);
+      }
+      reserved.release(); // it may have stood in for the copy
+      return work.run(own);
+    } catch (SQLException e) {
+      noteFailure(e);
+      throw e;
+    }
+  }
+
+  /** Returns null if there is no usable copy. */
+  private Connection borrowOwn() throws SQLException {
     DataSource known = chosen;
     DataSource source = known == null || isOutdated(known) ? choose() : known;
+    if (!(source instanceof OwnPool own)) {
+      return null;
+    }
     try {
-      return source.getConnection();
+      return own.getConnection();
     } catch (SQLException e) {
-      if (isClosed || !(source instanceof OwnPool own)) {
+      if (isClosed) {
         throw e;
       }
       discard(own); // the application's pool may have all the connections that the database allows
-      return choose().getConnection();
+      return choose() instanceof OwnPool another ? another.getConnection() : null;
     }
   }
 
   /** Leaves a server that a failover has made read-only. Nobody else resets the outbox's pool. */
-  void noteFailure(SQLException failure) {
+  private void noteFailure(SQLException failure) {
     boolean isReadOnly =
         READ_ONLY_TRANSACTION.equals(failure.getSQLState())
             || failure.getErrorCode() == MYSQL_READ_ONLY;
@@ -105,7 +126,9 @@ final class RelayConnections {
     }
     boolean isUsable = false;
     try {
-      isUsable = (own.isExactCopy() && connects(own)) || reaches(own, locate(database));
+      isUsable =
+          (own.isExactCopy() && connects(own))
+              || reaches(own, reserved.use(RelayConnections::locate));
       return isUsable ? own : database;
     } finally {
       if (!isUsable) {
@@ -133,8 +156,8 @@ final class RelayConnections {
 
   private static boolean reaches(OwnPool own, List<String> expected) {
     String problem;
-    try {
-      List<String> found = locate(own);
+    try (Connection connection = own.getConnection()) {
+      List<String> found = locate(connection);
       if (found.equals(expected)) {
         return true;
       }
@@ -144,19 +167,21 @@ final class RelayConnections {
     }
     LOG.log(
         Level.WARNING,
-        "The outbox cannot use connections of its own, so do not hold a connection while you wait"
-            + " for one of its jobs: "
+        "The outbox cannot open connections of its own, and uses one of the application's: "
             + problem);
     return false;
   }
 
-  /** Returns the catalog and the schema in which a pool finds the tables. */
-  private static List<String> locate(DataSource pool) throws SQLException {
-    try (Connection connection = pool.getConnection();
-        Statement statement = connection.createStatement()) {
+  /** Returns the catalog and the schema in which a connection finds the tables. */
+  private static List<String> locate(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
       SqlDialect.of(connection); // an unsupported database is the more useful error
       statement.execute("select id from selaras_outbox_relay");
       return Arrays.asList(connection.getCatalog(), connection.getSchema());
+    } finally {
+      if (!connection.isClosed() && !connection.getAutoCommit()) {
+        connection.rollback();
+      }
     }
   }
 
@@ -168,6 +193,7 @@ final class RelayConnections {
 
   void close() {
     isClosed = true;
+    reserved.close();
     closeOwnPool();
   }
 }

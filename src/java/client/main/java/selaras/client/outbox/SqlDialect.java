@@ -44,6 +44,17 @@ enum SqlDialect {
         && NO_SUCH_TABLE.contains(String.valueOf(e.getSQLState()));
   }
 
+  /** Returns a query for the database and schema in which a connection finds the table. */
+  String tableLocation() {
+    return switch (this) {
+      case POSTGRESQL ->
+          "select current_database() || '.' || relnamespace::regnamespace from pg_class"
+              + " where oid = to_regclass('selaras_outbox')";
+      case MARIADB, MYSQL -> "select database()";
+      case H2 -> "select database() || '.' || current_schema";
+    };
+  }
+
   boolean usesInnoDb() {
     return this == MARIADB || this == MYSQL;
   }

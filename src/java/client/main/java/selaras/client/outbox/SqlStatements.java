@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayList;
 import java.util.List;
-import javax.sql.DataSource;
 
 /**
  * Runs statements that each borrow a connection and commit by themselves. A query runs as an
@@ -27,24 +26,26 @@ final class SqlStatements {
     T read(ResultSet row) throws SQLException;
   }
 
-  SqlStatements(DataSource database) {
-    this.connections = new RelayConnections(database);
+  SqlStatements(RelayConnections connections) {
+    this.connections = connections;
   }
 
   SqlDialect dialect() throws SQLException {
     if (dialect == null) {
-      try (Connection connection = connections.borrow()) {
-        int isolation = connection.getTransactionIsolation();
-        if (isolation == Connection.TRANSACTION_READ_UNCOMMITTED) {
-          throw new SQLFeatureNotSupportedException(
-              "the outbox cannot use a pool whose default isolation is READ UNCOMMITTED");
-        }
-        SqlDialect found = SqlDialect.of(connection);
-        locksReads = found.usesInnoDb() && isolation == Connection.TRANSACTION_SERIALIZABLE;
-        dialect = found;
-      }
+      dialect = connections.use(this::examine);
     }
     return dialect;
+  }
+
+  private SqlDialect examine(Connection connection) throws SQLException {
+    int isolation = connection.getTransactionIsolation();
+    if (isolation == Connection.TRANSACTION_READ_UNCOMMITTED) {
+      throw new SQLFeatureNotSupportedException(
+          "the outbox cannot use a pool whose default isolation is READ UNCOMMITTED");
+    }
+    SqlDialect found = SqlDialect.of(connection);
+    locksReads = found.usesInnoDb() && isolation == Connection.TRANSACTION_SERIALIZABLE;
+    return found;
   }
 
   int update(String sql, Object... parameters) throws SQLException {
@@ -107,27 +108,25 @@ final class SqlStatements {
 
   private <T> T run(Runnable onConnected, boolean autoCommit, OutboxTransactions.Work<T> work)
       throws SQLException {
-    try (Connection connection = connections.borrow()) {
-      onConnected.run();
-      boolean wasAutoCommit = connection.getAutoCommit();
-      int timeout = connection.getNetworkTimeout();
-      connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
-      connection.setAutoCommit(autoCommit);
-      try {
-        return work.run(connection);
-      } finally {
-        if (!connection.isClosed()) {
-          if (!autoCommit) {
-            connection.rollback(); // ends the query's transaction, even if it has failed
+    return connections.use(
+        connection -> {
+          onConnected.run();
+          boolean wasAutoCommit = connection.getAutoCommit();
+          int timeout = connection.getNetworkTimeout();
+          connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
+          connection.setAutoCommit(autoCommit);
+          try {
+            return work.run(connection);
+          } finally {
+            if (!connection.isClosed()) {
+              if (!autoCommit) {
+                connection.rollback(); // ends the query's transaction, even if it has failed
+              }
+              connection.setAutoCommit(wasAutoCommit);
+              connection.setNetworkTimeout(Runnable::run, timeout);
+            }
           }
-          connection.setAutoCommit(wasAutoCommit);
-          connection.setNetworkTimeout(Runnable::run, timeout);
-        }
-      }
-    } catch (SQLException e) {
-      connections.noteFailure(e);
-      throw e;
-    }
+        });
   }
 
   void close() {

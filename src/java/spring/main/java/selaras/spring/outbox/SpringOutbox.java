@@ -30,8 +30,8 @@ public final class SpringOutbox {
   }
 
   /**
-   * Starts an outbox whose relay has a separate pool for the same database. Use this if callers
-   * hold a connection while they wait for a job, and the application's pool is not HikariCP.
+   * Starts an outbox whose relay has a separate pool for the same database. Use this with a routing
+   * data source, or if the application's pool cannot spare a connection.
    */
   public static Outbox start(Selaras selaras, DataSource database, DataSource relayPool) {
     if (isRouting(relayPool)) {

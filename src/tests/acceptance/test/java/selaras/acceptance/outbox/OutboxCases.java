@@ -2,10 +2,12 @@ package selaras.acceptance.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.metrics.micrometer.MicrometerMetricsTrackerFactory;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -24,9 +26,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import selaras.client.InMemoryCluster;
 import selaras.client.SendOptions;
 import selaras.client.exceptions.JobTimeoutException;
@@ -39,9 +43,11 @@ import selaras.client.job.JobInfo;
 import selaras.client.job.JobOptions;
 import selaras.client.outbox.JdbcTransactions;
 import selaras.client.outbox.Outbox;
+import selaras.client.outbox.OutboxTransactions;
 import selaras.client.outbox.RefusedMessage;
 import selaras.client.queue.ReceivedMessage;
 import selaras.testing.Eventually;
+import selaras.testing.Listening;
 
 /** What the outbox must do on every database. */
 abstract class OutboxCases {
@@ -264,30 +270,60 @@ abstract class OutboxCases {
 
   /** That is what requests do with Spring Boot's open-in-view. */
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void waitersThatHoldEveryConnection_getTheirResults(boolean isWrapped) throws Exception {
+  @CsvSource({"true, false", "true, true", "false, false", "false, true"})
+  void waitersThatHoldEveryConnection_getTheirResults(boolean canBeCopied, boolean isWrapped)
+      throws Exception {
     one.outbox.close();
     one.selaras.work("q", 4, Integer.class, (number, job) -> number * 2);
-    try (var pool = new HikariDataSource();
+    try (var pool = canBeCopied ? new HikariDataSource() : new OutboxDatabase(url(), 2);
         var callers = Executors.newFixedThreadPool(20)) {
       pool.setJdbcUrl(url());
       pool.setMaximumPoolSize(2);
       pool.setMetricsTrackerFactory(new MicrometerMetricsTrackerFactory(new SimpleMeterRegistry()));
       DataSource database = isWrapped ? new LazyConnectionDataSourceProxy(pool) : pool;
-      var transactions = new JdbcTransactions(database);
+      @SuppressWarnings("ThreadLocalUsage") // the threads end with the test
+      ThreadLocal<JdbcTransactions> session = new ThreadLocal<>();
+      OutboxTransactions transactions = (insert, afterEnd) -> session.get().join(insert, afterEnd);
       try (Outbox outbox = Outbox.start(one.selaras, database, transactions)) {
         assertThat(outbox.status().waiting()).isZero();
+        if (pool instanceof OutboxDatabase shared) {
+          await(() -> shared.overlaps.get() > 1); // the relay has reserved one, and exchanged it
+        }
         Callable<Integer> request =
-            () ->
-                transactions.call(
-                    connection -> {
-                      JobHandle job = outbox.submit("q", 21);
-                      connection.commit();
-                      return job.resultAsync(Integer.class, BOUND).join();
-                    });
+            () -> {
+              try (Connection connection = database.getConnection()) {
+                session.set(new JdbcTransactions(new SingleConnectionDataSource(connection, true)));
+                return session
+                    .get()
+                    .call(any -> outbox.submit("q", 21))
+                    .result(Integer.class, BOUND);
+              }
+            };
         assertThat(callers.invokeAll(Collections.nCopies(20, request)))
             .allSatisfy(it -> assertThat(it.get()).isEqualTo(42));
       }
+    }
+  }
+
+  @Test
+  void rowInTheSchemaOfATenant_isWarnedOf() {
+    sql.execute("create schema tenant");
+    List<String> warnings = new CopyOnWriteArrayList<>();
+    Listening log = new Listening("selaras.client", warnings::add);
+    try (var tenant = new OutboxDatabase(url(), 1)) {
+      tenant.setSchema(url().contains(":h2:") ? "TENANT" : "tenant");
+      tenant.setCatalog("tenant");
+      tenant.createTables();
+      var transactions = new JdbcTransactions(tenant);
+      try (Outbox outbox = Outbox.start(one.selaras, admin, transactions)) {
+        await(
+            () -> {
+              assertDoesNotThrow(() -> transactions.call(any -> outbox.submit("q", "")));
+              return warnings.stream().anyMatch(it -> it.contains("its relay does not read"));
+            });
+      }
+    } finally {
+      log.close();
     }
   }
 

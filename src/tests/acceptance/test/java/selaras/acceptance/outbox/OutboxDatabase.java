@@ -5,6 +5,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
@@ -15,6 +16,9 @@ final class OutboxDatabase extends HikariDataSource {
 
   /** Whether queries outside a transaction go to a replica that has none of the rows yet. */
   volatile boolean splitsReads;
+
+  /** How often a connection was lent while another was in use. */
+  final AtomicInteger overlaps = new AtomicInteger();
 
   OutboxDatabase(String url, int connections) {
     setJdbcUrl(url);
@@ -44,6 +48,9 @@ final class OutboxDatabase extends HikariDataSource {
   @Override
   public Connection getConnection() throws SQLException {
     Connection real = super.getConnection();
+    if (getHikariPoolMXBean().getActiveConnections() > 1) {
+      overlaps.incrementAndGet();
+    }
     return (Connection)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),

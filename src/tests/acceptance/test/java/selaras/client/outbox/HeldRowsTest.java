@@ -47,7 +47,7 @@ final class HeldRowsTest {
   }
 
   private HeldRows instance(Declarations declarations) {
-    return new HeldRows(new SqlStatements(pool), declarations, clock::get);
+    return new HeldRows(OutboxPoolTest.statementsOn(pool), declarations, clock::get);
   }
 
   /** Lets the instances run for a minute. */
@@ -70,7 +70,7 @@ final class HeldRowsTest {
 
   @Test
   void rowsOfADeadWriter_countAsRefused_andCanBeRetried() throws SQLException {
-    OutboxTable table = new OutboxTable(new SqlStatements(pool));
+    OutboxTable table = new OutboxTable(OutboxPoolTest.statementsOn(pool));
     assertThat(isHeldAfterRunning(writer, older)).isTrue();
     assertThat(table.refused(older.orphans())).isEmpty();
     assertThat(table.status(older.orphans()).waiting()).isEqualTo(1);

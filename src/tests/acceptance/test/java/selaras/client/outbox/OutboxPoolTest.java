@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
@@ -32,10 +33,15 @@ final class OutboxPoolTest {
         }
       };
 
+  /** Without a background thread, no connection is reserved. */
+  static SqlStatements statementsOn(DataSource database) {
+    return new SqlStatements(new RelayConnections(database, task -> {}, () -> false));
+  }
+
   @Test
   void waitForAConnection_doesNotUseUpTheLease() throws SQLException {
     new ResourceDatabasePopulator(new ClassPathResource("h2.sql", Outbox.class)).execute(pool);
-    RelayLease lease = new RelayLease(new SqlStatements(pool), clock::get);
+    RelayLease lease = new RelayLease(statementsOn(pool), clock::get);
 
     assertThat(lease.acquire()).isTrue();
     assertThat(lease.isValid()).isTrue();
@@ -63,7 +69,7 @@ final class OutboxPoolTest {
           });
       new ResourceDatabasePopulator(new ClassPathResource("h2.sql", Outbox.class))
           .execute(application);
-      SqlStatements sql = new SqlStatements(application);
+      SqlStatements sql = statementsOn(application);
       try {
         int first = session(sql);
         failAsReadOnly(sql);

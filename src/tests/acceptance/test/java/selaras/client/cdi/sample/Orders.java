@@ -14,6 +14,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Application;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.Map;
 import javax.sql.DataSource;
@@ -87,6 +88,10 @@ public class Orders {
       return "undone";
     }
     transaction.commit();
-    return job.result(String.class, Duration.ofMinutes(2));
+    // like a request with an open session, this holds a connection while it waits
+    try (Connection held = (databases.equals("mariadb") ? mariadb : postgresql).getConnection()) {
+      held.getMetaData();
+      return job.result(String.class, Duration.ofMinutes(2));
+    }
   }
 }
