@@ -30,6 +30,9 @@ final class Receiver implements Recipient {
   /** How long a container may refuse the first endpoint before that is logged as a failure. */
   private static final Duration DEPLOYMENT_GRACE = Duration.ofMinutes(2);
 
+  /** A bean with a shorter wait wants its queue checked that often. */
+  private static final Duration MIN_PATIENT_WAIT = Duration.ofSeconds(2);
+
   private static final System.Logger LOG = System.getLogger(Receiver.class.getName());
 
   private final MessageSource source;
@@ -141,6 +144,11 @@ final class Receiver implements Recipient {
     /** Does nothing: the adapter is stopped as well, and that ends the creation. */
     @Override
     public void release() {}
+  }
+
+  @Override
+  public Duration grantWait(Duration pollWait) {
+    return pollWait.compareTo(MIN_PATIENT_WAIT) < 0 ? pollWait : pollWait.plus(GRANT_MARGIN);
   }
 
   @Override

@@ -352,6 +352,13 @@ final class Inbox implements Recipient {
   }
 
   @Override
+  public Duration grantWait(Duration pollWait) {
+    boolean isListening =
+        pollWait.equals(MAX_POLL_WAIT) && lock.get(() -> thrown == Thrown.NOTHING);
+    return isListening ? pollWait.plus(GRANT_MARGIN) : pollWait;
+  }
+
+  @Override
   public boolean isSerial() {
     return true;
   }
