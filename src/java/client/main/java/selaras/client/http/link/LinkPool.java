@@ -137,7 +137,8 @@ public final class LinkPool implements AutoCloseable {
       return () -> send(exchange);
     }
     IOException recent = failure;
-    if (recent != null && now - pausedUntil < 0) {
+    if (recent != null && (usesHttp || now - pausedUntil < 0)) {
+      openIfDue(now); // nobody waits for it, since a gateway may take seconds to refuse again
       return () -> exchange.response().completeExceptionally(recent);
     }
     line.add(exchange);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -94,8 +95,9 @@ final class CallsOverLinksTest {
 
   /** A second address keeps handshakes from overlapping, however slow the machine is. */
   @Test
-  void firstCalls_waitForOneLink_andLargeOnesShareASecondConnection() {
+  void firstCalls_waitForOneLink_andLargeOnesShareASecondConnection() throws IOException {
     connect(node, other);
+    other.close(); // or calls that have waited for a second would move there
 
     assertThat(sendMany(300, 1, PATIENT)).allMatch(CallsOverLinksTest::cameOverALink);
     assertThat(node.connections).hasSize(1);
@@ -181,6 +183,26 @@ final class CallsOverLinksTest {
     connect(node);
 
     assertThat(cameOverALink(send(1, USUAL).join())).isFalse();
+  }
+
+  @Test
+  void linkWasRefused_dialogueDoesNotWaitForTheNextAttempt() {
+    node.upgrades = number -> Upgrade.REFUSE;
+    connect(node);
+    Supplier<CompletableFuture<Answer>> dialogue =
+        () -> transport.open(RECEIVE, (json, pushed) -> {}).end();
+    assertThat(failureOf(dialogue.get())).isInstanceOf(Unsupported.class);
+    node.upgrades = number -> consent.join();
+
+    Eventually.holds(
+        "an upgrade hangs",
+        () -> {
+          assertThat(dialogue.get()).isCompletedExceptionally();
+          return consent.getNumberOfDependents() > 0;
+        });
+
+    consent.complete(Upgrade.ACCEPT);
+    Eventually.holds("the link is used", () -> dialogue.get().join().isSuccess());
   }
 
   @Test

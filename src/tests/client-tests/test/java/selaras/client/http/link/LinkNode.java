@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -42,10 +43,11 @@ final class LinkNode implements AutoCloseable {
 
   volatile BiConsumer<Connection, Frame> script = Connection::succeed;
   private final ServerSocket server;
+  private final CompletableFuture<Void> accepting;
 
   LinkNode() throws IOException {
     server = new ServerSocket(0, 200, InetAddress.getByName("127.0.0.1"));
-    Thread.ofVirtual().start(this::accept);
+    accepting = CompletableFuture.runAsync(this::accept, Thread::startVirtualThread);
   }
 
   URI uri() {
@@ -166,6 +168,7 @@ final class LinkNode implements AutoCloseable {
   @Override
   public void close() throws IOException {
     server.close();
+    accepting.join(); // the port stays open while a thread is still in accept()
     for (Connection connection : connections) {
       connection.socket.close();
     }
