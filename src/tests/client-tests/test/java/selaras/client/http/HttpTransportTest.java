@@ -51,6 +51,10 @@ final class HttpTransportTest {
   /** Tasks of the client wait here while {@link #holdsTasks} is set. */
   private final BlockingQueue<Runnable> heldTasks = new LinkedBlockingQueue<>();
 
+  /** The latest of them, by the thread that submitted it. */
+  private final Map<Thread, Runnable> lastHeld = new ConcurrentHashMap<>();
+
+  private final List<Call> ignored = new CopyOnWriteArrayList<>();
   private volatile boolean holdsTasks;
   private volatile boolean isSilent = true;
   private final DelayedTasks delayedTasks = new DelayedTasks(Optional.of(this::execute));
@@ -74,6 +78,7 @@ final class HttpTransportTest {
 
   private void execute(Runnable task) {
     if (holdsTasks) {
+      lastHeld.put(Thread.currentThread(), task);
       heldTasks.add(task);
     } else {
       Thread.ofVirtual().start(task);
@@ -181,6 +186,8 @@ final class HttpTransportTest {
           call.body();
           if (!isSilent || !call.path().endsWith("/silent")) {
             call.respond(200, SUCCESS);
+          } else {
+            ignored.add(call);
           }
         });
   }
@@ -188,7 +195,7 @@ final class HttpTransportTest {
   private void startWithAllSlotsTaken() throws IOException {
     startIgnoringSilentPaths();
     IntStream.range(0, SLOTS).forEach(slot -> post("/queue/produce/silent", PATIENT));
-    Eventually.holds("sent", WAIT, () -> server.calls().size() == CONNECTIONS);
+    Eventually.holds("sent", WAIT, () -> ignored.size() == CONNECTIONS);
   }
 
   @Test
@@ -214,11 +221,13 @@ final class HttpTransportTest {
     CompletableFuture<Answer> late =
         post("/queue/produce/late", CallTimeouts.of(Duration.ofMillis(1)));
     clock.addAndGet(Duration.ofSeconds(1).toNanos());
-    heldTasks.take().run(); // the timeout
-    Runnable report = heldTasks.take();
+    while (!lastHeld.containsKey(Thread.currentThread())) {
+      heldTasks.take().run(); // the calls that wait for a connection have timers too
+    }
+    Runnable report = lastHeld.get(Thread.currentThread());
     holdsTasks = false;
     isSilent = false;
-    for (Call call : List.copyOf(server.calls())) {
+    for (Call call : ignored) {
       call.respond(200, SUCCESS); // frees a slot and a connection
     }
     assertThat(post("/queue/produce/next", PATIENT)).succeedsWithin(WAIT);

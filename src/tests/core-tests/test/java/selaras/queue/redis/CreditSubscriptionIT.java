@@ -155,6 +155,8 @@ class CreditSubscriptionIT {
     Client behind = new Client(queue("urgent")).grant(1);
     send("urgent", 2, "2");
     assertThat(behind.bodies()).containsExactly("2");
+    Eventually.holds(
+        "the second is announced", () -> node.longPolls.hasNews(prefix + "urgent", TERMS));
 
     assertThat(client.grant(1).bodies()).containsExactly("2");
     assertThat(client.grant(1).bodies()).containsExactly("1");

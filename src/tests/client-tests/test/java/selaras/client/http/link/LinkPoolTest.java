@@ -71,8 +71,12 @@ final class LinkPoolTest {
     second.complete(Upgrade.ACCEPT);
 
     Eventually.holds("the successor is used", () -> callOverALink() == 2);
-    pool.sweep(System.nanoTime());
-    Eventually.holds("the old link is closed", node.connections.getFirst().socket::isClosed);
+    Eventually.holds(
+        "the old link is closed",
+        () -> {
+          pool.sweep(System.nanoTime());
+          return node.connections.getFirst().socket.isClosed();
+        });
   }
 
   @Test
