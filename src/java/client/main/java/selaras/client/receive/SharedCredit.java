@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import selaras.client.http.Answer;
 import selaras.client.http.NoAnswerException;
@@ -39,6 +40,7 @@ public final class SharedCredit extends CreditHolder {
   final int concurrency;
   private final IntSupplier capacity;
   private final CreditShares shares = new CreditShares();
+  private final AtomicLong joins = new AtomicLong();
   private final List<Member> members = new ArrayList<>();
 
   /** The queues as the node gets them, or null after a change. */
@@ -75,6 +77,7 @@ public final class SharedCredit extends CreditHolder {
   }
 
   private final class Member implements Seat {
+    private final long number = joins.incrementAndGet();
     private final String queue;
     private final int priority;
     private final int weight;
@@ -106,6 +109,8 @@ public final class SharedCredit extends CreditHolder {
         terms.addProperty("priority", priority);
         terms.addProperty("weight", weight);
         turn = new Turn(shares, this);
+        // an earlier consumer of the queue may still be leaving
+        members.removeIf(it -> it.queue.equals(queue) && it.number < number);
         members.add(this);
         hasGrown = true;
         queues = null;

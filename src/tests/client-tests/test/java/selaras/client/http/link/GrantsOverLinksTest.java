@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,11 +28,14 @@ final class GrantsOverLinksTest {
 
   private record Grant(Connection link, int call, JsonObject json) {
     void respond(int status, String body) {
+      respondWith("{\"queue\": \"a\", \"status\": %d, \"body\": %s}".formatted(status, body));
+    }
+
+    void respondWith(String responses) {
       String note =
           """
-          {"results": [{"pool": %s, "number": %s, "waited_ms": 0,
-            "responses": [{"queue": "a", "status": %d, "body": %s}]}]}"""
-              .formatted(json.get("pool"), json.get("number"), status, body);
+          {"results": [{"pool": %s, "number": %s, "waited_ms": 0, "responses": [%s]}]}"""
+              .formatted(json.get("pool"), json.get("number"), responses);
       link.send(new Frame.Note(call, note));
     }
   }
@@ -78,6 +82,19 @@ final class GrantsOverLinksTest {
     first.link.send(new Frame.Reply(first.call, 200, "", false, "{\"success\":true}"));
 
     assertThat(grants.take().json.get("wait_ms").getAsLong()).isPositive();
+  }
+
+  @Test
+  void queueThatRejoinsItsPoolAtOnce_isGrantedOnlyOnce() throws InterruptedException {
+    var pool = client.pool(2);
+    var leaving = pool.listen("a", String.class, any -> {});
+    Grant first = grants.take();
+    leaving.close(Duration.ZERO);
+    pool.listen("a", String.class, any -> {});
+
+    first.respondWith("");
+
+    assertThat(grants.take().json.getAsJsonArray("queues")).hasSize(1);
   }
 
   @ParameterizedTest
