@@ -178,6 +178,11 @@ public final class LongPolls implements AutoCloseable {
     return call.get();
   }
 
+  public int waitersOf(String name) {
+    SharedPolls known = awaited.get(name);
+    return known == null ? 0 : known.waiters();
+  }
+
   /** Returns whether a call has left the queue empty, and nothing has been announced since. */
   public boolean isKnownEmpty(String name, Consume terms) {
     SharedPolls known = awaited.get(name);

@@ -32,6 +32,7 @@ import selaras.store.StoreUnavailableException;
 final class CreditPool {
   private static final Duration BACKED_UP_PAUSE = Duration.ofMillis(20);
 
+  private static final Duration MIN_WAIT_IN_LINE = Duration.ofMillis(750);
   private static final ConsumeOutcome NOTHING = new ConsumeOutcome.Delivered(List.of());
 
   private final LongPolls lines;
@@ -204,8 +205,18 @@ final class CreditPool {
     next = null;
     open.grant.queues().ifPresent(this::replaceQueues);
     if (open.grant.waitAtMost().compareTo(results.minTrustingWait()) < 0) {
-      members.forEach(member -> member.mustLook = true);
+      members.forEach(member -> member.mustLook |= !staysInLine(member));
     }
+  }
+
+  /**
+   * Spring's JMS containers ask again every second. Like long polls, they wait behind the others
+   * then, or an idle fleet would call Redis once a second for each instance and queue.
+   */
+  private boolean staysInLine(Member member) {
+    return member.watch != null
+        && open.grant.waitAtMost().compareTo(MIN_WAIT_IN_LINE) >= 0
+        && lines.waitersOf(member.queue.name()) > 1;
   }
 
   private void replaceQueues(List<PooledQueue> queues) {

@@ -297,6 +297,21 @@ class CreditSubscriptionIT {
   }
 
   @Test
+  void shortGrant_thatIsRepeatedBesideOthers_doesNotCallRedis() throws Exception {
+    new Client(queue("a")).grant(1);
+    Client client = new Client(queue("a"));
+
+    // Only a call to Redis sets this time. The first grants make one, until the node listens.
+    List<Duration> waited = new ArrayList<>();
+    while (waited.size() < 10 && !waited.contains(Duration.ZERO)) {
+      waited.add(client.grant(1, Duration.ofSeconds(1), Map.of()).result().waited());
+    }
+
+    assertThat(waited).endsWith(Duration.ZERO);
+    assertThat(client.grant(1, Duration.ZERO, Map.of()).result().waited()).isPositive();
+  }
+
+  @Test
   void silentClient_isEnded_andGetsNoMoreMessages() throws Exception {
     Client client = new Client(queue("a")).grant(1);
     client.subscription.expectHeartbeats();
