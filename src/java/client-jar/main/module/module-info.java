@@ -18,6 +18,7 @@ open module selaras.client {
   exports selaras.client.cache to
       selaras.spring.boot.starter;
   exports selaras.client.outage to
+      selaras.jms,
       selaras.spring.boot.starter;
   exports selaras.client.reentrant to
       selaras.spring.boot.starter;
