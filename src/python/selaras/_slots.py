@@ -97,9 +97,10 @@ class Slots:
         """A full pool names its new queues in a grant that skips them all, so that the console knows their consumer."""
         if not (self._has_grown and self.is_shared) or carrier.is_per_queue:
             return None
+        if not (queues := [it._entry for it in self.workers if not it._stopping.is_set()]):
+            return None
         self._number += 1
         self._granted = []
-        queues = [it._entry for it in self.workers]
         return Grant(self.id, self._number, 1, queues, {}, self._resume, concurrency=self.concurrency, is_ending=True)
 
     def _resume(self, _grant: Grant, _result: Result) -> None:

@@ -4,7 +4,7 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from conftest import GRANT, HANG_UP, SEND, eventually, late, running_node, stored
+from conftest import ACK, CONSUME, GRANT, HANG_UP, SEND, Backlog, eventually, late, running_node, stored
 from stand_in_link import DECLINE
 
 from selaras import Selaras, UnavailableError
@@ -65,6 +65,20 @@ def test_gateway_that_swallows_the_upgrade_fails_no_call(node, monkeypatch):
     node.on_upgrade = lambda: end.wait(60) and HANG_UP
     with Selaras([node.address] * 2, timeout=20) as client:
         assert client.call("POST", "/cache")
+    end.set()
+
+
+def test_workers_do_not_wait_while_a_refused_link_is_tried_again(node, client, monkeypatch):
+    monkeypatch.setattr("selaras._link_opener._WAIT_SECONDS", 60)
+    monkeypatch.setattr("selaras._transport._ATTEMPT_SECONDS", 60)
+    monkeypatch.setattr("selaras._link_opener._OPENING_SECONDS_BEHIND_BALANCER", (60,))
+    end, backlog = threading.Event(), Backlog("q")
+    node.on_upgrade = lambda: (node.upgrades == 1 or end.wait(60)) and HANG_UP
+    node.on(CONSUME, backlog)
+    client.worker("q", id)
+    eventually(lambda: node.upgrades > 1)
+    backlog.add(2)
+    eventually(lambda: len(node.bodies(ACK)) >= 2)
     end.set()
 
 

@@ -181,3 +181,22 @@ def test_full_pool_tells_the_node_its_size_and_a_new_queue(node, client):
     eventually(lambda: (1, {"first": 0, "late": 0}, 0) in descriptions())
     gate.passes.release(2)
     eventually(lambda: gate.began == ["first", "late"])
+
+
+def test_queue_that_rejoins_a_full_pool_is_named_once(node, client):
+    def weights():
+        grants = [grant for it in node.subscriptions for note in list(it.notes) for grant in note.get("credit", ())]
+        return [[entry.get("weight") for entry in it["queues"]] for it in grants if "queues" in it][-1]
+
+    def rejoin(message):
+        first.stop(grace=60)
+        pool.worker("q", id, weight=2)
+        gate(message)
+
+    gate, pool, backlog = Gate(), client.pool(concurrency=1), backlogs(node, q=0)["q"]
+    first = pool.worker("q", rejoin)
+    backlog.add(1)
+    eventually(lambda: gate.began and 2 in weights())
+    named = weights()
+    gate.passes.release()
+    assert named == [2]
