@@ -58,9 +58,18 @@ class BaseTask(Generic[P, R]):
         self.queue = options.pop("queue", self._path)
         schedule = self._schedule(options.pop("cron", None), options.pop("zone", None), options.pop("every", None))
         self._kind = Kind(self.queue, self._handle, options, inspect.iscoroutinefunction(function), schedule)
-        if (other := registered.get((client, self.queue), self))._path != self._path:
+        self._register()
+
+    def _register(self) -> None:
+        """A reloaded module may replace its tasks. Closures, lambdas and methods can differ despite equal names."""
+        if (other := registered.get((self._client, self.queue), self))._path != self._path:
             raise ValueError(f"the queue {self.queue!r} already belongs to the task {other._path}")
-        registered[client, self.queue] = self
+        is_ambiguous = "<" in self._path or inspect.ismethod(self._function)
+        if is_ambiguous and self.queue == self._path and other._function != self._function:
+            raise ValueError(
+                f"two tasks are named {self._path}; give each its own `queue`, or use functools.wraps in your decorator"
+            )
+        registered[self._client, self.queue] = self
 
     def __call__(self, /, *args: P.args, **kwargs: P.kwargs) -> R:
         """Calls the function directly, without a job."""

@@ -57,6 +57,26 @@ def test_bad_definition_is_refused(options, text):
         fake.task(**options)(pair)
 
 
+def logged(function):
+    def wrapper(*args):
+        return function(*args)
+
+    return wrapper
+
+
+@pytest.mark.parametrize(
+    "functions",
+    [(logged(pair), logged(describe)), (lambda: 1, lambda: 2), (Tenants().around, Tenants().around)],
+    ids=["decorated", "lambdas", "methods"],
+)
+def test_task_does_not_replace_another_function_of_the_same_name(functions):
+    fake = FakeSelaras()
+    fake.task(functions[0])
+    with pytest.raises(ValueError, match="its own `queue`"):
+        fake.task(functions[1])
+    assert fake.task(queue="other")(functions[1]).queue == "other"
+
+
 @pytest.mark.parametrize("function", [describe, describe_async])
 def test_inline_task_runs_as_in_a_worker(function):
     async def check():
