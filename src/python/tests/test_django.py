@@ -67,8 +67,19 @@ def test_results_of_cancelled_rerun_and_unknown_jobs(node, tasks):
             default_task_backend.get_result(unknown)
 
 
-@pytest.mark.parametrize("options", [{"typo": 1}, {"queues": {"typo": {}}}])
-def test_unknown_option_is_refused(options):
+@pytest.mark.parametrize(
+    "options",
+    [
+        {"typo": 1},
+        {"queues": {"typo": {}}},
+        {"queues": {"default": {"typo": 1}}},
+        {"queues": {"default": "typo"}},
+        {"modules": "typo"},
+        {"interceptors": "typo"},
+        {"prefix": ["typo"]},
+    ],
+)
+def test_bad_option_is_refused(options):
     with pytest.raises(InvalidTaskBackend, match="typo"):
         SelarasBackend("default", {"OPTIONS": options})
 
@@ -88,8 +99,9 @@ def test_management_command(node, tasks, command, mode):
     good, bad = run(tasks.parse.enqueue("[1]")), run(tasks.parse.enqueue("["))
     assert (good.return_value, good.args, good.attempts) == ([1], ["[1]"], 1)
     assert bad.errors[0].exception_class is json.JSONDecodeError
+    assert "not JSON" in run(tasks.parse.enqueue("NaN")).errors[0].traceback
     signals = [line.split()[2] for line in command.log().splitlines() if line.startswith("signal")]
-    assert signals == ["RUNNING", "SUCCESSFUL", "RUNNING", "FAILED"]
+    assert signals == ["RUNNING", "SUCCESSFUL", "RUNNING", "FAILED", "RUNNING", "FAILED"]
     assert node.bodies("/queue/django.mail")[0]["max_deliveries"] == 2
 
     result = run(tasks.introduce.enqueue(), deliveries=2, properties={"tenant": "a"})
@@ -102,3 +114,11 @@ def test_management_command(node, tasks, command, mode):
     assert command.outcome(command.deliver("django.default", {"task": 7}))["dead"]
     node.on("/queue/extend/django.default", {"cancel_requested": True})
     assert "CancelRequestedError" in run(tasks.wait.enqueue()).errors[0].traceback
+
+
+def test_error_has_its_own_class_and_not_that_of_a_cause_with_the_same_name(node, tasks):
+    result = tasks.parse.enqueue("1")
+    trace = "redis.exceptions.TimeoutError: slow\n\nTraceback (most recent call last):\nTimeoutError: late"
+    record(node, result.id, state="failed", error="TimeoutError: late", stack_trace=trace)
+    result.refresh()
+    assert result.errors[0].exception_class is TimeoutError

@@ -18,6 +18,7 @@ from django.utils.module_loading import import_string
 from .._client import ClientOptions, Selaras
 from .._errors import ProblemError
 from .._jobs import path_of
+from .._kinds import Kind
 from . import _registry
 from ._results import Call, call_in, result_of
 
@@ -33,11 +34,28 @@ class SelarasBackend(BaseTaskBackend):
 
     def __init__(self, alias: str, params: dict[str, Any]) -> None:
         super().__init__(alias, params)
-        if unknown := self.options.keys() - ClientOptions.__optional_keys__ - {"nodes", "prefix", "queues", "modules"}:
-            raise InvalidTaskBackend(f"Unknown OPTIONS in TASKS[{alias!r}]: {', '.join(sorted(unknown))}")
-        if self.queues and (unknown := set(self.options.get("queues", ())) - self.queues):
-            raise InvalidTaskBackend(f"Missing from QUEUES in TASKS[{alias!r}]: {', '.join(sorted(unknown))}")
         self.prefix: str = self.options.get("prefix", "django.")
+        try:
+            self._check_options()
+        except (TypeError, ValueError) as mistake:
+            raise InvalidTaskBackend(f"Invalid OPTIONS in TASKS[{alias!r}]: {mistake}") from None
+
+    def _check_options(self) -> None:
+        if unknown := self.options.keys() - ClientOptions.__optional_keys__ - {"nodes", "prefix", "queues", "modules"}:
+            raise TypeError(f"unknown options: {', '.join(sorted(unknown))}")
+        if not isinstance(self.prefix, str):
+            raise TypeError(f"prefix must be a string, not {self.prefix!r}")
+        for name in ("modules", "interceptors"):
+            paths = self.options.get(name, ())
+            if not isinstance(paths, list | tuple) or not all(isinstance(it, str) for it in paths):
+                raise TypeError(f"{name} must be a list of dotted paths, not {paths!r}")
+        queues = self.options.get("queues", {})
+        if not isinstance(queues, Mapping) or not all(isinstance(it, Mapping) for it in queues.values()):
+            raise TypeError(f"queues must map each name to a dictionary of options, not {queues!r}")
+        for name, options in queues.items():
+            if self.queues and name not in self.queues:
+                raise ValueError(f"{name!r} is missing from QUEUES")
+            Kind(name, id, options)  # which checks them
 
     @property
     def client(self) -> Selaras:

@@ -119,7 +119,8 @@ def _errors(record: dict[str, Any], attempts: list[dict[str, Any]]) -> list[Task
 def _error_of(error: str, trace: str) -> TaskError:
     """The error begins with the name of the exception's class, and the traceback has its module."""
     name = re.split("[:;]", error)[0]
-    if paths := re.findall(rf"^[ |]*((?:[\w<>]+\.)+{re.escape(name)})(?::|$)", trace, re.MULTILINE):
+    paths = re.findall(rf"^[ |]*((?:[\w<>]+\.)*{re.escape(name)})(?::|$)", trace, re.MULTILINE)
+    if paths and paths[-1] != name:
         path = paths[-1]
     else:
         path = f"builtins.{name}" if hasattr(builtins, name) else "selaras.JobFailedError"

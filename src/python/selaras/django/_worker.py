@@ -30,6 +30,7 @@ from .._lock import process_name
 from .._messages import Message
 from .._tasks import registered
 from .._threads import log
+from .._values import to_json
 from . import _registry
 from ._backend import SelarasBackend
 from ._results import Call, result_of, update
@@ -97,7 +98,8 @@ def _handle(backend: SelarasBackend, queue_name: str, worker: str, message: Mess
 
 def _storable(value: object) -> object:
     try:
-        return normalize_json(value)
+        to_json(value := normalize_json(value))  # Django lets NaN and lone surrogates pass
+        return value
     except (TypeError, ValueError) as failure:
         raise failure from Reject("the result is not JSON, so the task is not retried")
 
