@@ -24,11 +24,11 @@ class Command:
         self.directory = directory
         self.process = None
 
-    def start(self, *arguments):
+    def start(self, *arguments, flags=()):
         path = os.pathsep.join(map(str, (_TESTS.parent, _TESTS / "applications")))
         environment = os.environ | {"SELARAS_NODES": self._node.address, "PYTHONPATH": path}
         with open(self.directory / "log", "w") as log:
-            command = [sys.executable, "-m", *arguments]
+            command = [sys.executable, *flags, "-m", *arguments]
             self.process = subprocess.Popen(command, cwd=self.directory, env=environment, stderr=log)
 
     def deliver(self, queue, body, **fields):

@@ -75,6 +75,11 @@ def test_sigterm_to_every_process_lets_the_job_finish(node, command, mode):
     assert not is_running(pid)
 
 
+def test_child_has_the_interpreter_flags_and_serves_a_queue_named_by_an_enum(command):
+    command.start("selaras", "worker", "chores", "--concurrency=1", "--processes", flags=["-O", "-Xutf8"])
+    assert run(command, "flags")["result"] == [1, 1]
+
+
 def test_child_is_replaced_after_its_time_limit_a_crash_or_an_idle_death(command):
     start(command, "--processes")
     pid = serving_pid(command)

@@ -31,7 +31,8 @@ class Process:
             theirs.callback(os.close, lifeline)
             ours.callback(os.close, held_end)
             passed = (other_end.fileno(), lifeline)
-            command = [sys.executable, "-u", "-c", _MAIN, *map(str, (*passed, *sys.path))]
+            flags = subprocess._args_from_interpreter_flags()  # type: ignore[attr-defined]  # as multiprocessing does
+            command = [sys.executable, *flags, "-u", "-c", _MAIN, *map(str, (*passed, *sys.path))]
             self._process = subprocess.Popen(command, stdin=subprocess.DEVNULL, pass_fds=passed, start_new_session=True)
             self._descriptors = ours.pop_all()
         self._has_ended = False

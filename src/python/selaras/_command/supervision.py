@@ -39,7 +39,8 @@ class Supervision:
 
     def _relay(self) -> bool:
         message = self._message
-        self._tell("job", message.queue, message._delivery, self._lease.length, self._lease.sent)
+        queue = str.__str__(message.queue)  # a frame cannot hold the member of an enum
+        self._tell("job", queue, message._delivery, float(self._lease.length), self._lease.sent)
         while True:
             match self._process.channel.receive(self._watch):
                 case "done", nack, result, progress, is_too_large:

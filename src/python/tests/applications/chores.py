@@ -1,6 +1,7 @@
 """The tasks of test_command.py."""
 
 import asyncio
+import enum
 import multiprocessing
 import os
 import re
@@ -89,3 +90,12 @@ def grow(mib):
 def fan_out():
     with multiprocessing.Pool(1) as pool:
         return pool.map(abs, [-1, -2])
+
+
+class Queues(str, enum.Enum):
+    FLAGS = "chores.flags"
+
+
+@selaras.task(queue=Queues.FLAGS)
+def flags():
+    return [sys.flags.optimize, sys.flags.utf8_mode]
