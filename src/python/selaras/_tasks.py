@@ -16,9 +16,10 @@ from ._aio_calls import Calls
 from ._aio_jobs import AsyncJob
 from ._definitions import ScheduleDefinition
 from ._failures import Reject
+from ._interceptors import with_context
 from ._jobs import Job
 from ._kinds import Kind, KindOptions
-from ._messages import JobOptions, Message, UniqueUntil, check_unique_until
+from ._messages import JobOptions, Message, Outgoing, UniqueUntil, check_unique_until, encode_properties
 from ._values import Duration, given, millis, to_json
 
 if TYPE_CHECKING:
@@ -100,7 +101,13 @@ class BaseTask(Generic[P, R]):
         """Is the same whether an argument is passed by position, by name, or left at its default."""
         passed = self._signature.bind(*body["args"], **body["kwargs"]).arguments
         values = {name: it for name, it in passed.items() if it != self._signature.parameters[name].default}
-        return hashlib.sha256(json.dumps(json.loads(to_json(values)), sort_keys=True).encode()).hexdigest()[:32]
+        identity = json.loads(to_json([values, self._properties()]))
+        return hashlib.sha256(json.dumps(identity, sort_keys=True).encode()).hexdigest()[:32]
+
+    def _properties(self) -> dict[str, Any]:
+        """Includes the caller's context, because the same arguments mean different work for another tenant."""
+        message = Outgoing(None, properties=self._options.get("properties"))
+        return encode_properties(with_context(self._client._sender.interceptors, self.queue, message).properties) or {}
 
     def _schedule(self, cron: str | None, zone: str | None, every: Duration | None) -> ScheduleDefinition | None:
         timing = given(cron=cron, zone=zone, every_ms=millis("every", every))

@@ -1,4 +1,5 @@
 import asyncio
+from contextvars import Context
 
 import pytest
 from conftest import SEND, problem
@@ -112,6 +113,17 @@ def test_unique_task_is_named_after_its_arguments():
     assert (again.id, again.duplicate) == (first.id, True)
     assert not task.submit({"a": 1, "b": 2}, 3).duplicate
     assert [task.using(name="all").submit(it).duplicate for it in (1, 2)] == [False, True]
+
+
+def test_unique_task_does_not_join_the_job_of_another_tenant():
+    task = FakeSelaras(interceptors=[Tenants()]).task(unique_until="finished")(pair)
+
+    def is_duplicate(name):
+        tenant.set(name)
+        return task.submit(7).duplicate
+
+    assert [Context().run(is_duplicate, it) for it in ("acme", "zeta", None, "acme")] == [False, False, False, True]
+    assert [task.using(properties={"tenant": it}).submit(7).duplicate for it in ("zeta", b"new")] == [True, False]
 
 
 def test_unique_submit_returns_the_job_that_it_has_joined(node, client):
