@@ -32,6 +32,8 @@ def test_results_failures_and_context(command, mode):
     assert run(command, "fail", "reject")["dead"]
     assert run(command, "fail", "result")["dead"]
     assert run(command, "fail", "exit")["error"] == "SystemExit: 1"
+    assert run(command, "exit_async", True)["error"] == "SystemExit: 5"
+    assert run(command, "exit_async", False)["result"] == "finished"
     assert "chores.py" in run(command, "fail", "raise")["stack_trace"]
     assert command.outcome(command.deliver("chores.echo", {"task": "os.getpid"}))["dead"]
     for task in ("echo", "echo_async"):

@@ -9,6 +9,7 @@ import resource
 import signal
 import socket
 import sys
+from contextlib import suppress
 from contextvars import Context
 from pathlib import Path
 from queue import SimpleQueue
@@ -70,11 +71,19 @@ class _Child:
             if not run.begin():
                 return
             if job.kind.is_async:
-                self._loop.run_until_complete(call_async(run))
+                self._complete(self._loop.create_task(call_async(run)))
             else:
                 run.call()
         except BaseException as failure:
             run.fail(failure, run.messages)
+
+    def _complete(self, task: asyncio.Task[None]) -> None:
+        """An exit in another task interrupts the loop. This one must not be left to resume during the next job."""
+        task.add_done_callback(lambda _: self._loop.stop())
+        while not task.done():
+            with suppress(SystemExit, KeyboardInterrupt):
+                self._loop.run_forever()
+        task.result()
 
     def _listen(self) -> None:
         try:

@@ -32,6 +32,13 @@ async def echo_async(value=None):
 
 
 @selaras.task
+async def exit_async(is_own):
+    asyncio.get_running_loop().call_soon(sys.exit, 4)  # as a leftover of an earlier job might
+    await asyncio.sleep(0)
+    return sys.exit(5) if is_own else "finished"
+
+
+@selaras.task
 def fail(how):
     if how == "crash":
         if os.fork() == 0:  # which keeps the channel open
