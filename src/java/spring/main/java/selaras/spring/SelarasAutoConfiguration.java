@@ -25,6 +25,8 @@ import selaras.client.Options;
 import selaras.client.Selaras;
 import selaras.client.micrometer.LocalCacheMetrics;
 import selaras.client.shedlock.SelarasLockProvider;
+import selaras.spring.context.InterceptorBeans;
+import selaras.spring.context.SelarasContextProperties;
 import selaras.spring.outbox.PlainSendWarning;
 import tools.jackson.databind.json.JsonMapper;
 

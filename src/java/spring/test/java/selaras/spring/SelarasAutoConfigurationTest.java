@@ -23,6 +23,7 @@ import selaras.client.JsonFormat;
 import selaras.client.Options;
 import selaras.client.Selaras;
 import selaras.client.shedlock.SelarasLockProvider;
+import selaras.spring.context.SelarasContextProperties;
 import selaras.spring.outbox.SelarasOutboxAutoConfiguration;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

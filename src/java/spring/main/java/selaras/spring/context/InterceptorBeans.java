@@ -1,4 +1,4 @@
-package selaras.spring;
+package selaras.spring.context;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,12 +13,13 @@ import selaras.client.queue.MessageInterceptor;
  * Gives the application's interceptors to every client that is a bean. They are looked up at the
  * first use or at the end of the start, so an interceptor can depend on a client.
  */
-final class InterceptorBeans
+public final class InterceptorBeans
     implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
   private final BeanFactory beans;
   private volatile List<MessageInterceptor> found;
 
-  InterceptorBeans(BeanFactory beans) {
+  /** Creates the post-processor, which the auto-configuration does for an application. */
+  public InterceptorBeans(BeanFactory beans) {
     this.beans = beans;
   }
 

@@ -1,4 +1,4 @@
-package selaras.spring;
+package selaras.spring.context;
 
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;

@@ -1,4 +1,4 @@
-package selaras.spring;
+package selaras.spring.context;
 
 import java.util.HashMap;
 import java.util.List;
