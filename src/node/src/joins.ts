@@ -11,7 +11,7 @@ import { checkOptions, optionalMillis, query, segment } from "./values";
 const PAGE_MAX = 1000;
 
 /** The options of a message are those of the last step. */
-export interface JoinOptions extends Omit<JobOptions, "jobId"> {
+export interface JoinOptions extends Omit<JobOptions, "jobId" | "uniqueUntil"> {
   /** The queue of the last step, in which the join is too. */
   then?: string;
   message?: unknown;
@@ -70,6 +70,7 @@ export class Join extends Job<void> {
   /** Adds a new job, which is stored by the end of the function. Await it, so that parts cannot pile up in memory. */
   submit<R = unknown>(queue: string, body: unknown, options: JobOptions = {}): Promise<Job<R>> {
     checkOptions(options, ...JOB_OPTIONS);
+    if (options.uniqueUntil) throw new TypeError("uniqueUntil: submit the job first, and add it to the join");
     segment(queue);
     const terms = { ...options, jobId: undefined };
     const withContext = this.#jobs.withContext(queue, terms);

@@ -30,6 +30,8 @@ export interface Outgoing<T = unknown> extends MessageOptions {
 export interface JobOptions extends Omit<MessageOptions, "dedupId"> {
   /** A second job with this id is not stored, for as long as the record of the first one lives. */
   jobId?: string;
+  /** Joins the job with the same `name` instead of replacing it, until that job has started or finished. */
+  uniqueUntil?: "started" | "finished";
 }
 
 /** A job of a batch. */

@@ -25,7 +25,7 @@ export const TERMS = [
   "tracestate",
 ] as const;
 const OPTIONS = [...TERMS, "dedupId"] as const;
-export const JOB_OPTIONS = [...TERMS, "jobId"] as const;
+export const JOB_OPTIONS = [...TERMS, "jobId", "uniqueUntil"] as const;
 
 /** How JMS writes a destination into JMSReplyTo. */
 const ADDRESS = /^(queue|topic):\/\/(.+)/s;
@@ -188,7 +188,7 @@ export function entryOf(body: unknown, options: MessageOptions & JobOptions, fen
   return stringify({
     message: payload(body),
     key: options.key,
-    name: options.name,
+    name: nameField(options),
     priority: options.priority,
     traceparent,
     tracestate,
@@ -199,6 +199,14 @@ export function entryOf(body: unknown, options: MessageOptions & JobOptions, fen
     properties: encodeProperties(options.properties),
     fence,
   });
+}
+
+function nameField({ name, uniqueUntil: until }: JobOptions): string | object | undefined {
+  if (name != null && typeof name !== "string") throw new TypeError("name must be a string");
+  if (until === undefined) return name;
+  if (until !== "started" && until !== "finished") throw new TypeError('uniqueUntil must be "started" or "finished"');
+  if (!name) throw new TypeError("uniqueUntil needs a name");
+  return { unique: name, until };
 }
 
 function batches(entries: string[]): string[][] {

@@ -172,9 +172,11 @@ class RecordingNode implements Endpoint {
     if (body.messages) return { results: (body.messages as Members[]).map((it) => this.store(to, it)) };
     const { key, name, priority, traceparent, tracestate, delay_ms: delayMs, ttl_ms: ttlMs, dedup_id: dedupId } = body;
     const properties = body.properties && decodeProperties(body.properties as Delivery["properties"]);
+    const { unique, until: uniqueUntil } = (name ?? {}) as Members;
     const options = {
       key,
-      name,
+      name: unique ?? name,
+      uniqueUntil,
       priority,
       traceparent,
       tracestate,

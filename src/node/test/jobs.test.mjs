@@ -40,6 +40,24 @@ test("submits share a call, and take no plain message for a job", async (t) => {
   assert.equal(bodies(SEND).length, 2);
 });
 
+test("a unique job has the handle of the job that it joins, and is never sent as a plain name", async (t) => {
+  const joined = { success: true, message_id: "m", job_id: "earlier", duplicate: true };
+  const ofOldNode = problem(400, "bad request", { detail: "name: must be a string" });
+  const { client, bodies } = await standIn(t, { [SEND]: [joined, ofOldNode] });
+  const options = { name: "n", uniqueUntil: "started" };
+
+  const { id, duplicate } = await client.submit("q", 1, options);
+  assert.deepEqual([id, duplicate, bodies(SEND)[0].name], ["earlier", true, { unique: "n", until: "started" }]);
+  await assert.rejects(client.submit("q", 1, options), /unique jobs require Selaras 0.10/);
+  await assert.rejects(client.submit("q", 1, { uniqueUntil: "started" }), /needs a name/);
+  await assert.rejects(client.submit("q", 1, { name: "n", uniqueUntil: true }), /"started" or "finished"/);
+  await assert.rejects(client.send("q", 1, options), /uniqueUntil/);
+
+  const fake = new FakeSelaras();
+  await fake.submit("q", 1, { ...options, jobId: "j" });
+  assert.deepEqual(fake.sent, [{ queue: "q", body: 1, jobId: "j", ...options }]);
+});
+
 test("a wait outlasts failures and gives the error", async (t) => {
   const failed = record("failed", { reason: "rejected", error: "no paper" });
   const answers = [HANG_UP, problem(503, "stops"), problem(429, "too many"), record("running"), failed];

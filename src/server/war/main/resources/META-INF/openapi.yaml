@@ -4153,7 +4153,10 @@ components:
       properties:
         message: {$ref: "#/components/schemas/Payload"}
         key: {type: string, maxLength: 256, description: in a queue ordered by key, messages of one key are delivered in order}
-        name: {type: string, maxLength: 256, description: "it replaces the message with this name unless that is leased, and can be cancelled by it; not with dedup_id"}
+        name:
+          oneOf:
+            - {type: string, maxLength: 256, description: "it replaces the message with this name unless that is leased, and can be cancelled by it; not with dedup_id"}
+            - {$ref: "#/components/schemas/UniqueName"}
         delay_ms: {type: integer, format: int64, minimum: 0, maximum: 31622400000, default: 0, description: milliseconds until it can be delivered}
         priority: {type: integer, minimum: 0, maximum: 9, default: 4, description: it is delivered before all ready messages of its partition with a lower priority}
         ttl_ms: {type: integer, format: int64, minimum: 0, maximum: 3153600000000, default: 0, description: "milliseconds after which it is no longer delivered, and is removed; 0 for never"}
@@ -4170,6 +4173,18 @@ components:
       allOf:
         - {$ref: "#/components/schemas/Message"}
         - {type: object, properties: {job_id: {$ref: "#/components/schemas/JobId"}}}
+    UniqueName:
+      type: object
+      description: >-
+        Makes a job unique. If an open job has this name, nothing is queued, and the response has duplicate and that
+        job's IDs. Requires job_id and 0.10 nodes. Not for the parts or the message of a join.
+      required: [unique]
+      additionalProperties: false
+      properties:
+        unique: {type: string, minLength: 1, maxLength: 256, description: the name}
+        until: {type: string, enum: [finished, started], default: finished, description: "with started, it only joins a job that has not been delivered"}
+        record: {type: boolean, default: false, description: "if it joins a job, its own job_id gets a cancelled record with duplicate_of"}
+    DuplicateOf: {type: string, description: "with the reason duplicate: the ID of the job that this unique one has joined"}
     JobId:
       type: string
       minLength: 1
@@ -4190,6 +4205,7 @@ components:
         job_id: {type: string}
         state: {$ref: "#/components/schemas/JobState"}
         reason: {$ref: "#/components/schemas/JobReason"}
+        duplicate_of: {$ref: "#/components/schemas/DuplicateOf"}
         cancel_requested: {type: boolean, description: "it was cancelled while running, or is a cancelled join whose message waits for space"}
         result: {$ref: "#/components/schemas/Payload"}
         error: {type: string, description: "the cause of the latest failed attempt, or why a join has failed"}
@@ -4265,6 +4281,7 @@ components:
         job_id: {type: string}
         state: {$ref: "#/components/schemas/JobState"}
         reason: {$ref: "#/components/schemas/JobReason"}
+        duplicate_of: {$ref: "#/components/schemas/DuplicateOf"}
         cancel_requested: {type: boolean}
     Properties:
       type: object
@@ -4289,7 +4306,7 @@ components:
         queue: {type: string}
         message: {$ref: "#/components/schemas/Payload"}
         message_id: {type: string}
-        job_id: {type: string, description: "repeats that of the request; a 0.6 node leaves it out"}
+        job_id: {type: string, description: "repeats that of the request, or names the job that a unique one has joined; a 0.6 node leaves it out"}
         duplicate: {type: boolean}
         results: {$ref: "#/components/schemas/Results"}
     Published:

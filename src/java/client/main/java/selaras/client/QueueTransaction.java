@@ -97,9 +97,9 @@ public final class QueueTransaction {
     if (options.fence().isPresent()) {
       throw new IllegalArgumentException("fence: a job in a transaction has none");
     }
-    MessageOptions all = options.toMessageOptions();
+    MessageOptions all = options.toMessageOptions().deferred();
     int place = add(queue, false, message, all);
-    return jobs.job(queue, all.jobId().orElseThrow(), () -> isDuplicate(place));
+    return jobs.inTransaction(queue, all, () -> isDuplicate(place));
   }
 
   private boolean isDuplicate(int place) {

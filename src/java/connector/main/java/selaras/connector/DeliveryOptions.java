@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import selaras.client.job.JobOptions;
 import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.TypedProperties;
+import selaras.client.messaging.Uniqueness;
 
 /**
  * The options for sending a message. Immutable: each {@code with} method returns a changed copy.
@@ -24,6 +25,7 @@ import selaras.client.messaging.TypedProperties;
  * @param timeToLive the time after which the message is no longer delivered; zero for no limit
  * @param name a later message with this name replaces this one while it waits
  * @param jobId makes the message a job with this ID
+ * @param uniqueUntil makes a job join the one with its name, instead of replacing it
  */
 public record DeliveryOptions(
     Optional<String> key,
@@ -34,21 +36,55 @@ public record DeliveryOptions(
     int priority,
     Duration timeToLive,
     Optional<String> name,
-    Optional<String> jobId) {
+    Optional<String> jobId,
+    Optional<UniqueUntil> uniqueUntil) {
   private static final DeliveryOptions DEFAULTS =
       new DeliveryOptions(Optional.empty(), Duration.ZERO, Optional.empty());
+
+  /** How long a unique job keeps out others with its name. */
+  public enum UniqueUntil {
+    STARTED,
+    FINISHED
+  }
 
   /** Checks the options. */
   public DeliveryOptions {
     Objects.requireNonNull(key, "key");
     Objects.requireNonNull(dedupId, "dedupId");
     Objects.requireNonNull(jobId, "jobId");
+    if (uniqueUntil.isPresent() && name.isEmpty()) {
+      throw new IllegalArgumentException("uniqueUntil: needs a name");
+    }
     trace = Map.copyOf(trace);
     properties = TypedProperties.copyOf(properties);
     MessageOptions.check(priority, timeToLive);
     if (delay.isNegative()) {
       throw new IllegalArgumentException("delay: " + delay + "; must not be negative");
     }
+  }
+
+  /** Creates options for a message that is not unique. */
+  public DeliveryOptions(
+      Optional<String> key,
+      Duration delay,
+      Optional<String> dedupId,
+      Map<String, String> trace,
+      Map<String, Object> properties,
+      int priority,
+      Duration timeToLive,
+      Optional<String> name,
+      Optional<String> jobId) {
+    this(
+        key,
+        delay,
+        dedupId,
+        trace,
+        properties,
+        priority,
+        timeToLive,
+        name,
+        jobId,
+        Optional.empty());
   }
 
   /** Creates options without a job ID. */
@@ -95,19 +131,37 @@ public record DeliveryOptions(
   /** Returns a copy with a key. */
   public DeliveryOptions withKey(String key) {
     return new DeliveryOptions(
-        Optional.of(key), delay, dedupId, trace, properties, priority, timeToLive, name, jobId);
+        Optional.of(key),
+        delay,
+        dedupId,
+        trace,
+        properties,
+        priority,
+        timeToLive,
+        name,
+        jobId,
+        uniqueUntil);
   }
 
   /** Returns a copy with a delay. */
   public DeliveryOptions withDelay(Duration delay) {
     return new DeliveryOptions(
-        key, delay, dedupId, trace, properties, priority, timeToLive, name, jobId);
+        key, delay, dedupId, trace, properties, priority, timeToLive, name, jobId, uniqueUntil);
   }
 
   /** Returns a copy with a deduplication id. */
   public DeliveryOptions withDedupId(String dedupId) {
     return new DeliveryOptions(
-        key, delay, Optional.of(dedupId), trace, properties, priority, timeToLive, name, jobId);
+        key,
+        delay,
+        Optional.of(dedupId),
+        trace,
+        properties,
+        priority,
+        timeToLive,
+        name,
+        jobId,
+        uniqueUntil);
   }
 
   /**
@@ -116,7 +170,7 @@ public record DeliveryOptions(
    */
   public DeliveryOptions withTrace(Map<String, String> trace) {
     return new DeliveryOptions(
-        key, delay, dedupId, trace, properties, priority, timeToLive, name, jobId);
+        key, delay, dedupId, trace, properties, priority, timeToLive, name, jobId, uniqueUntil);
   }
 
   /**
@@ -140,7 +194,8 @@ public record DeliveryOptions(
         priority,
         timeToLive,
         name,
-        jobId);
+        jobId,
+        uniqueUntil);
   }
 
   /**
@@ -150,7 +205,7 @@ public record DeliveryOptions(
    */
   public DeliveryOptions withPriority(int priority) {
     return new DeliveryOptions(
-        key, delay, dedupId, trace, properties, priority, timeToLive, name, jobId);
+        key, delay, dedupId, trace, properties, priority, timeToLive, name, jobId, uniqueUntil);
   }
 
   /**
@@ -161,7 +216,7 @@ public record DeliveryOptions(
    */
   public DeliveryOptions withTimeToLive(Duration timeToLive) {
     return new DeliveryOptions(
-        key, delay, dedupId, trace, properties, priority, timeToLive, name, jobId);
+        key, delay, dedupId, trace, properties, priority, timeToLive, name, jobId, uniqueUntil);
   }
 
   /**
@@ -170,7 +225,16 @@ public record DeliveryOptions(
    */
   public DeliveryOptions withName(String name) {
     return new DeliveryOptions(
-        key, delay, dedupId, trace, properties, priority, timeToLive, Optional.of(name), jobId);
+        key,
+        delay,
+        dedupId,
+        trace,
+        properties,
+        priority,
+        timeToLive,
+        Optional.of(name),
+        jobId,
+        uniqueUntil);
   }
 
   /**
@@ -179,7 +243,46 @@ public record DeliveryOptions(
    */
   public DeliveryOptions withJobId(String id) {
     return new DeliveryOptions(
-        key, delay, dedupId, trace, properties, priority, timeToLive, name, Optional.of(id));
+        key,
+        delay,
+        dedupId,
+        trace,
+        properties,
+        priority,
+        timeToLive,
+        name,
+        Optional.of(id),
+        uniqueUntil);
+  }
+
+  /**
+   * Returns a copy for a job that is {@linkplain JobOptions#uniqueUntilFinished unique until
+   * finished}.
+   */
+  public DeliveryOptions withUniqueUntilFinished(String name) {
+    return withName(name).unique(UniqueUntil.FINISHED);
+  }
+
+  /**
+   * Returns a copy for a job that is {@linkplain JobOptions#uniqueUntilStarted unique until
+   * started}.
+   */
+  public DeliveryOptions withUniqueUntilStarted(String name) {
+    return withName(name).unique(UniqueUntil.STARTED);
+  }
+
+  private DeliveryOptions unique(UniqueUntil until) {
+    return new DeliveryOptions(
+        key,
+        delay,
+        dedupId,
+        trace,
+        properties,
+        priority,
+        timeToLive,
+        name,
+        jobId,
+        Optional.of(until));
   }
 
   /** Returns the job ID, or a new one that suits the key and the name. */
@@ -201,6 +304,7 @@ public record DeliveryOptions(
         timeToLive,
         OptionalLong.empty(),
         name,
-        jobId);
+        jobId,
+        uniqueUntil.map(it -> new Uniqueness(it == UniqueUntil.STARTED, true)));
   }
 }

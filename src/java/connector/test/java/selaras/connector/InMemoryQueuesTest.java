@@ -92,6 +92,25 @@ final class InMemoryQueuesTest {
   }
 
   @Test
+  void submit_uniqueJob_isDiscardedUntilTheFirstHasStarted() {
+    var unique = DeliveryOptions.defaults().withUniqueUntilStarted("n").withPriority(9);
+    queues.submit("orders", "1", unique);
+    queues.submit("orders", "2", unique);
+    List<String> handled = new ArrayList<>();
+
+    queues.deliver(
+        "orders",
+        message -> {
+          handled.add(message.json());
+          if (handled.size() == 1) {
+            queues.submit("orders", "3", unique);
+          }
+        });
+
+    assertThat(handled).containsExactly("1", "3");
+  }
+
+  @Test
   void rejectedMessage_leavesTheQueue() {
     InMemoryQueues own = new InMemoryQueues();
     own.send("cards", "1");

@@ -71,7 +71,8 @@ public record Job(
   }
 
   public Job withoutResult() {
-    var brief = new JobStatus(state(), status.reason(), status.error());
+    var brief =
+        new JobStatus(state(), status.reason(), status.result().isEmpty() ? status.value() : "");
     return new Job(name, brief, run, times, sender, partOf, join, links);
   }
 

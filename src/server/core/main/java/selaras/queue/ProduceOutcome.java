@@ -1,5 +1,6 @@
 package selaras.queue;
 
+import java.util.Optional;
 import selaras.access.LimitReached;
 import selaras.queue.policy.Limit;
 import selaras.store.Fence;
@@ -14,8 +15,17 @@ public sealed interface ProduceOutcome {
   /** Stored, as durably as Redis is configured to be. */
   record Produced(String messageId) implements ProduceOutcome {}
 
-  /** Not stored again: the message with this id had the same deduplication id or job id. */
-  record Duplicate(String messageId) implements ProduceOutcome {}
+  /**
+   * Not stored again: the message with this id had the same deduplication id, job id or unique
+   * name.
+   *
+   * @param joinedJobId the job that a {@linkplain MessageTerms.Uniqueness unique} one has joined
+   */
+  record Duplicate(String messageId, Optional<String> joinedJobId) implements ProduceOutcome {
+    public Duplicate(String messageId) {
+      this(messageId, Optional.empty());
+    }
+  }
 
   /**
    * Refused: the partition holds the maximum number of messages or bytes, including dead letters.

@@ -14,9 +14,13 @@ local function size_of(p, seq)
   return length > 0 and OVERHEAD + length or 0
 end
 
+function checkpoints.exists(p, seq)
+  return size_of(p, seq) > 0
+end
+
 -- Returns whether a job may save a checkpoint if only max_jobs may have one. It can always replace its own.
 function checkpoints.has_space(p, seq, max_jobs)
-  return redis.call('HLEN', key(p)) < max_jobs or size_of(p, seq) > 0
+  return redis.call('HLEN', key(p)) < max_jobs or checkpoints.exists(p, seq)
 end
 
 -- Stores a checkpoint, and returns by how many bytes the partition has grown.

@@ -10,13 +10,13 @@
 --
 -- A job is a table with its id, and these fields of its record:
 --   state       'open', or its outcome. An ended record never changes
---   message     the id of its message; 'join'; or 'held:<id>' while that join has not sent its message
+--   message     the id of its message; 'join'; 'held:<id>' while that join has not sent its message; or 'none'
 --   owner       the fingerprint of its sender
 --   links       those of the joins of which an open job is a part (job/join-links), or nil
 --   adopted_by  the link of the join that has submitted an open job again. No other join cancels it
 --   is_awaited  who is notified when it ends: true for all nodes, or the name of one
 --   created, started, ended, deliveries, reason, progress
---   value       its result if it has succeeded, and else its latest error
+--   value       its result if it has succeeded, the id of the job that a duplicate has joined, or its latest error
 --   more        nil, or a table of the strings that few jobs have: attempts (job/attempts); last_started, the ms of the
 --               last of several deliveries; and joins, the links of a finished part that did not succeed at once
 local call_with_all = require 'store/call-with-all'
@@ -180,7 +180,7 @@ local function note_trouble(p, job)
     job.more = job.more or {}
     job.more.joins, job.more.last_started = job.links, last_started
   end
-  if job.state ~= 'succeeded' and job.reason ~= 'queue_deleted' then
+  if job.state ~= 'succeeded' and job.reason ~= 'queue_deleted' and job.reason ~= 'duplicate' then
     counts.add(p, 'jobs_' .. job.state, 1)
   end
 end

@@ -10,11 +10,12 @@ local message = require 'queue/message'
 local records = require 'job/records'
 local reuse = require 'job/reuse'
 
--- Returns three functions. The first takes the place of a message, and returns its result for queue/produce if it must
+-- Returns four functions. The first takes the place of a message, and returns its result for queue/produce if it must
 -- not be stored, and whether that is lasting. The second takes the place and the id of a message that was appended. The
 -- third stores the records, and has to be called before the messages are stored, since one may replace another.
+-- The fourth takes the place of a unique job and the id of the job that it has joined, and makes its ended record.
 return function(p, args)
-  local ids, by_id, new, reruns = {}, {}, {}, {}
+  local ids, by_id, new, reruns, duplicates = {}, {}, {}, {}, {}
   for i, extras in ipairs(args.extras) do
     ids[i] = message.job_id(extras) or ''
   end
@@ -61,7 +62,15 @@ return function(p, args)
     if new[1] and records.save(p, new) then
       require('job/counts').start_index(p)
     end
+    records.close(p, duplicates)
   end
 
-  return refusal, add, save
+  local function record_duplicate(i, joined_id)
+    reuse.free_id(p, ids[i], by_id[ids[i]])
+    local job = records.new(p, ids[i], 'none', args.owner)
+    job.state, job.reason, job.value = 'cancelled', 'duplicate', joined_id
+    by_id[job.id], duplicates[#duplicates + 1] = job, job
+  end
+
+  return refusal, add, save, record_duplicate
 end

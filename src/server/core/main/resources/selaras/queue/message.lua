@@ -93,7 +93,7 @@ function message.options(extras)
 end
 
 function message.name(extras)
-  return string.match(extras, '^!%d,%d*!=([^;]+);')
+  return string.match(extras, '^!%d,[+%d]*!=([^;]+);')
 end
 
 -- Returns the id of the job that a message is, or nil; and where that part of the extras begins and ends.

@@ -1,4 +1,4 @@
--- The names of messages, by which a later message replaces an earlier one, and a caller cancels it.
+-- The names of messages, by which a later message replaces or joins an earlier one, and a caller cancels it.
 --   NAMED  hash: =<name> -> the sequence of the latest message with this name, and that sequence -> =<name>
 local names = {}
 

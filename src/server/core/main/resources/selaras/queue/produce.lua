@@ -4,7 +4,7 @@
 --   randoms, extras, contents  of each message: the random part of its id, and its texts (queue/message)
 --   delays    of each message, in ms; missing if none has one
 --   DEDUPS    of each message: the key that keeps its deduplication id for dedup_ms, or NONE; missing if none has one
---   has_jobs  whether one of the messages is a job; job/submit has further arguments and results
+--   has_jobs  whether one of the messages is a job; job/submit and job/unique have further arguments and results
 --   is_redrive  whether the messages return from a dead-letter queue
 --   each      the number of messages of a call
 --   span      the number of messages for each of the ANSWERS: those of the call, or 1
@@ -15,11 +15,14 @@
 local lifetimes = require 'store/lifetimes'
 
 local p, known, keep_answer = require('queue/partition').open_with_answers(args)
-local append, finish = (args.is_topic and require 'topic/append' or require 'queue/append')(p, args)
+local append, finish, room = (args.is_topic and require 'topic/append' or require 'queue/append')(p, args)
 local newer -- the newest token if it is newer than that of the calls, else false; nil before the check
-local refusal_of_job, add_job, save_jobs
+local refusal_of_job, add_job, save_jobs, record_duplicate, join_namesake, note_name
 if args.has_jobs then
-  refusal_of_job, add_job, save_jobs = require('job/submit')(p, args)
+  refusal_of_job, add_job, save_jobs, record_duplicate = require('job/submit')(p, args)
+end
+if args.unique_until then
+  join_namesake, note_name = require('job/unique')(p, args, room, record_duplicate)
 end
 
 -- Returns the id of the message that was stored under this deduplication id, or nil if there is none. An id from
@@ -51,7 +54,15 @@ local function store(i)
   if newer then
     return 'stale ' .. newer, false
   end
-  local id = append(args.randoms[i], args.extras[i], args.contents[i], args.delays and p.now + args.delays[i] or p.now)
+  local joined = join_namesake and join_namesake(i)
+  if joined then
+    return joined, joined ~= 'full'
+  end
+  local id = append(args.randoms[i], args.extras[i], args.contents[i], args.delays and p.now + args.delays[i] or p.now,
+    args.unique_until and args.unique_until[i] ~= '')
+  if id and note_name then
+    note_name(i, id)
+  end
   if id and dedup then
     lifetimes.set(dedup, id, args.dedup_ms)
     require('store/answers').count(args, dedup, id, args.dedup_ms)

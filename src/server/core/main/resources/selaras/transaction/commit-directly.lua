@@ -32,7 +32,8 @@ for step, name in ipairs(args.steps) do
   local next_result = args.job_places[step] ~= '' and string.gmatch(result[1], '[^,]+')
   for place in string.gmatch(args.job_places[step], '%S+') do
     local word = string.match(next_result(), '^%l*')
-    outcome = (word == 'duplicate' or word == 'archived') and place ~= '-' and outcome .. ' ' .. place or outcome
+    local is_duplicate = word == 'duplicate' or word == 'archived' or word == 'joined'
+    outcome = is_duplicate and place ~= '-' and outcome .. ' ' .. place or outcome
   end
   keys, values = keys + #its_keys, values + #its_values
 end

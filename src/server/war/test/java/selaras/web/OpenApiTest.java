@@ -93,6 +93,9 @@ final class OpenApiTest {
 
   /** Returns the members of a schema. Nested ones are named like {@code fence.resource_id}. */
   private Stream<String> members(Map<String, Object> schema) {
+    if (schema.get("additionalProperties") instanceof Boolean isOpen && !isOpen) {
+      return Stream.empty(); // its reader rejects unknown fields itself
+    }
     Stream<String> ofParts =
         Stream.of("allOf", "oneOf", "anyOf", "items")
             .flatMap(kind -> list(schema, kind))

@@ -80,6 +80,15 @@ final class JobCommandsIT {
     run("job submit $ 4 --at-most 1s").failure(2);
   }
 
+  @Test
+  void submit_uniqueJob_printsTheIdOfTheJobThatItJoins() {
+    String first = output("job submit $ 1 --name n --unique-until finished");
+
+    assertThat(output("job submit $ 2 --name n --unique-until started")).isEqualTo(first);
+    assertThat(output("job submit $ 3 --name n")).isNotEqualTo(first);
+    assertThat(run("job submit $ 4 --unique-until started").failure(2)).contains("needs --name");
+  }
+
   private void failJob(String id, String error) {
     output("job submit $ input-of-" + id + " --id " + id);
     work(

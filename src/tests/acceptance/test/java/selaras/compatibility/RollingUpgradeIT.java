@@ -1,6 +1,7 @@
 package selaras.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import redis.clients.jedis.Jedis;
 import selaras.cli.Cli;
 import selaras.client.Options;
 import selaras.client.Selaras;
+import selaras.client.job.JobOptions;
 import selaras.testing.Directories;
 import selaras.testing.Eventually;
 import selaras.testing.Ports;
@@ -47,6 +49,7 @@ class RollingUpgradeIT {
       "\"traceparent\":\"00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01\"";
 
   private static final String ONCE = ",\"dedup_id\":\"once\"";
+  private static final String UNIQUE = ",\"job_id\":\"%s\",\"name\":{\"unique\":\"n\"}";
   private static final String SERIES = "series~0123456789abcdef~";
 
   private static final Map<String, String> EAGER_PAGES =
@@ -96,6 +99,7 @@ class RollingUpgradeIT {
         new StoredWork(2, api(0), redis).isFinishedBy(api(1));
         changedDefinitionsApplyAtOnce();
         bothBuildsRecognizeADuplicate();
+        bothBuildsRefuseAUniqueJob();
         MessagesOfTwoBuilds.exchange(release, port, port + 2);
       }
     }
@@ -105,6 +109,8 @@ class RollingUpgradeIT {
         TIMEOUT,
         () -> api(0).get(1, "/cluster/members").ok().string("release").equals("0.10"));
     jobsAndJoinsWork("upgraded");
+    assertThat(send(0, "unique", UNIQUE.formatted("a")).ok().json()).doesNotContainKey("duplicate");
+    assertThat(send(1, "unique", UNIQUE.formatted("b")).ok().string("job_id")).isEqualTo("a");
     ofRelease.isFinishedBy(api(1));
     assertThat(send(1, "once", ONCE).json()).containsKey("duplicate");
     assertThat(api(0).get(1, "/job/mixed/early").ok().number("result")).isEqualTo(7);
@@ -173,6 +179,16 @@ class RollingUpgradeIT {
     put(0, "/queue/once", "{\"dedup_window_ms\":3600000}").ok();
     send(0, "once", ONCE).ok();
     assertThat(send(1, "once", ONCE).json()).containsKey("duplicate");
+  }
+
+  /** Only the first node is new. */
+  private void bothBuildsRefuseAUniqueJob() {
+    assertThat(send(0, "unique", UNIQUE.formatted("a")).string("title"))
+        .isEqualTo("upgrade pending");
+    try (Selaras client = Selaras.connect("http://127.0.0.1:" + (port + 2))) {
+      assertThatThrownBy(() -> client.submit("unique", 1, JobOptions.uniqueUntilFinished("n")))
+          .hasMessageContaining("unique jobs require Selaras 0.10");
+    }
   }
 
   private Answer send(int node, String queue, String members) {

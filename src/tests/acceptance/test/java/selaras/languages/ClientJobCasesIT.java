@@ -16,6 +16,20 @@ import selaras.testing.Eventually;
 @Tag("faults")
 final class ClientJobCasesIT extends ClientCases {
   @Test
+  void uniqueJob_joinsTheOpenJob_untilThatHasEnded() throws Exception {
+    each(
+        driver -> {
+          driver.run("declare_queue", "name:'$',definition:{partitions:4}");
+          String unique = "to:'$',message:1,options:{name:'n',unique_until:'finished'}";
+          JsonElement first = driver.run("submit", unique);
+
+          assertThat(job(driver.run("submit", unique))).isEqualTo(job(first));
+          driver.run("cancel", job(first));
+          assertThat(job(driver.run("submit", unique))).isNotEqualTo(job(first));
+        });
+  }
+
+  @Test
   void submit_withAWorker_givesWhatItsHandlerReturns() throws Exception {
     each(
         driver -> {

@@ -70,15 +70,43 @@ public final class JobCommands {
     @Option(names = "--delay", paramLabel = "TIME", description = "Delays the job by this long.")
     Duration delay;
 
-    /** Returns the job as the API takes it. An id has to choose the partition of the key. */
+    @Option(
+        names = "--name",
+        paramLabel = "NAME",
+        description = "Replaces the waiting job with this name, unless --unique-until is given.")
+    String name;
+
+    @Option(
+        names = "--unique-until",
+        paramLabel = "STAGE",
+        description = "Joins the job with this --name until it has started or finished.")
+    String uniqueUntil;
+
+    /** Returns the job as the API takes it. Its id must select the partition of the key or name. */
     JsonObject entry(String text) {
       JsonObject entry = content.entry(text, "the message");
       String random = UUID.randomUUID().toString();
-      String placed = "{" + JsonFields.text(entry, "key") + "}" + random;
-      boolean isPlaced = entry.has("key") && placed.length() <= Names.MAX_LENGTH;
+      String place = entry.has("key") ? JsonFields.text(entry, "key") : name;
+      String placed = "{" + place + "}" + random;
+      boolean isPlaced = place != null && placed.length() <= Names.MAX_LENGTH;
       String chosen = id != null ? id : isPlaced ? placed : random;
-      entry.asMap().putAll(JsonFields.of("job_id", chosen, "delay_ms", delay).asMap());
+      entry
+          .asMap()
+          .putAll(JsonFields.of("job_id", chosen, "delay_ms", delay, "name", name).asMap());
+      if (uniqueUntil != null) {
+        entry.add("name", JsonFields.of("unique", name, "until", uniqueUntil));
+      }
       return entry;
+    }
+
+    void check() {
+      if (patience.atMost != null && !waits) {
+        throw CommandFailure.usage("--at-most needs --wait");
+      } else if (uniqueUntil != null && name == null) {
+        throw CommandFailure.usage("--unique-until needs --name");
+      } else if (uniqueUntil != null && !uniqueUntil.matches("started|finished")) {
+        throw CommandFailure.usage("--unique-until must be started or finished");
+      }
     }
   }
 
@@ -95,13 +123,11 @@ public final class JobCommands {
               description = "By default the whole standard input.")
           String message,
       @Mixin Submission options) {
-    if (options.patience.atMost != null && !options.waits) {
-      throw CommandFailure.usage("--at-most needs --wait");
-    }
+    options.check();
     JsonObject entry = options.entry(message != null ? message : terminal.input().all());
     JsonObject sent = cluster.change("POST", QueueCommands.path("produce", queue), entry);
     sent.remove("message");
-    if (sent.has("duplicate") && options.id != null) {
+    if (sent.has("duplicate") && (options.id != null || options.uniqueUntil != null)) {
       terminal.note("the job " + JobText.name(sent) + " exists already, so nothing was stored");
     }
     if (options.waits) {

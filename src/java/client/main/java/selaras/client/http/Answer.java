@@ -45,12 +45,23 @@ public record Answer(
     try {
       JsonObject body = JsonParser.parseString(response.body()).getAsJsonObject();
       int status = response.status();
+      explainOldNode(status, body);
       return Optional.of(
               new Answer(
                   status, body, retryAfter(response), firstSent, sent, response.pushed(), false))
           .filter(any -> OwnResponses.includes(call, status, body));
     } catch (JsonParseException | IllegalStateException e) {
       return Optional.empty();
+    }
+  }
+
+  /** The name of a unique job is an object, which a 0.9 node takes for a mistake. */
+  private static void explainOldNode(int status, JsonObject problem) {
+    if (status == 400
+        && problem.get("detail") instanceof JsonPrimitive detail
+        && detail.getAsString().matches("(messages\\[\\d+]\\.)?name: must be a string")) {
+      problem.addProperty(
+          "detail", "name: unique jobs require Selaras 0.10 or later on every node");
     }
   }
 
@@ -119,6 +130,7 @@ public record Answer(
     }
     JsonObject result = body.getAsJsonArray("results").get(entry).getAsJsonObject();
     int its = result.get("success").getAsBoolean() ? status : result.get("status").getAsInt();
+    explainOldNode(its, result);
     return new Answer(its, result, retryAfter, firstSent, sent);
   }
 

@@ -21,6 +21,7 @@ import selaras.client.http.CallTimeouts;
 import selaras.client.http.Target;
 import selaras.client.json.PlainJson;
 import selaras.client.json.StrictJson;
+import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.Messaging;
 
 /**
@@ -93,11 +94,24 @@ public final class JobClient {
   /** Returns the handle of a job, given the successful response for its message. */
   public JobHandle stored(String queue, String id, Answer answer) {
     boolean isDuplicate = answer.body().has("duplicate");
-    return job(queue, id, () -> isDuplicate);
+    return job(queue, JobInfo.text(answer.body(), "job_id").orElse(id), () -> isDuplicate);
   }
 
   public JobHandle job(String queue, String id, BooleanSupplier isDuplicate) {
     return new JobHandle(this, queue, id, isDuplicate::getAsBoolean);
+  }
+
+  public JobHandle inTransaction(String queue, MessageOptions job, BooleanSupplier isDuplicate) {
+    var submission = new Transacted(isDuplicate, job.uniqueness().isPresent());
+    return new JobHandle(this, queue, job.jobId().orElseThrow(), submission);
+  }
+
+  private record Transacted(BooleanSupplier duplicate, boolean mayHaveJoined)
+      implements JobHandle.Submission {
+    @Override
+    public boolean isDuplicate() {
+      return duplicate.getAsBoolean();
+    }
   }
 
   public JobHandle inOutbox(String queue, String id) {

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -43,6 +44,11 @@ public sealed class JobHandle permits JoinHandle {
   interface Submission {
     boolean isDuplicate();
 
+    /** Returns whether the handle's ID may belong to a unique job that has joined another. */
+    default boolean mayHaveJoined() {
+      return this == BY_OUTBOX;
+    }
+
     /** Sends the job now if it still waits in this process. */
     default void finish() {}
   }
@@ -66,7 +72,7 @@ public sealed class JobHandle permits JoinHandle {
 
   /**
    * Returns whether the call that made this handle stored nothing, since the queue had a job with
-   * this id. The handle is then that of the earlier job.
+   * this id or unique name. The handle is then that of the earlier job.
    *
    * @throws IllegalStateException if the job is in a transaction that is not known to be committed,
    *     or was submitted through an outbox
@@ -74,6 +80,23 @@ public sealed class JobHandle permits JoinHandle {
   public boolean isDuplicate() {
     finishSubmission();
     return submission.isDuplicate();
+  }
+
+  /**
+   * Looks up the job that does this one's work. That is the job itself, unless it is unique, was
+   * submitted in a transaction or through an outbox, and has joined another. Such a handle keeps
+   * its own {@link #id}, but otherwise acts on the other job. Blocks while the job is in an outbox.
+   */
+  public JobHandle joined() {
+    return joinedHandle(callOnceStored(ApiCall.get(Route.JOB.of(queue, id)))).orElse(this);
+  }
+
+  static Optional<String> joinedIn(Answer answer) {
+    return JobInfo.text(answer.body(), "duplicate_of");
+  }
+
+  private Optional<JobHandle> joinedHandle(Answer answer) {
+    return joinedIn(answer).map(other -> calls.job(queue, other, () -> true));
   }
 
   /** Returns the present state of the job. */
@@ -148,7 +171,9 @@ public sealed class JobHandle permits JoinHandle {
    */
   public JobInfo.State cancel() {
     Answer answer = callOnceStored(ApiCall.post(Target.of("/job/{}/{}/cancel", queue, id)));
-    return JobInfo.State.of(answer.string("state"));
+    return joinedHandle(answer)
+        .map(JobHandle::cancel)
+        .orElseGet(() -> JobInfo.State.of(answer.string("state")));
   }
 
   /**
@@ -159,7 +184,7 @@ public sealed class JobHandle permits JoinHandle {
    * @throws RefusedException with status 409 if the job has not failed, or its input is gone
    */
   public JobHandle rerun() {
-    return otherRun(ApiCall.post(Target.of("/job/{}/{}/rerun", queue, id)));
+    return otherRun(ApiCall.post(Target.of("/job/{}/{}/rerun", queue, storedId())));
   }
 
   /**
@@ -171,7 +196,9 @@ public sealed class JobHandle permits JoinHandle {
 
   private JobHandle otherRun(ApiCall call) {
     Answer answer = callOnceStored(call);
-    return calls.stored(queue, answer.string("job_id"), answer);
+    return joinedHandle(answer)
+        .map(JobHandle::latest)
+        .orElseGet(() -> calls.stored(queue, answer.string("job_id"), answer));
   }
 
   /** Looks in the outboxes only if the cluster does not know the job. */
@@ -186,12 +213,13 @@ public sealed class JobHandle permits JoinHandle {
     return calls.successful(answer);
   }
 
-  /** Blocks until the cluster has the job that was submitted with this handle. */
-  void awaitStored() {
+  /**
+   * Blocks until the cluster has the job that was submitted with this handle, or has joined it to
+   * another, and returns the ID of the stored job.
+   */
+  String storedId() {
     finishSubmission();
-    if (submission == BY_OUTBOX) {
-      awaitRelay();
-    }
+    return submission.mayHaveJoined() ? joined().id : id;
   }
 
   void finishSubmission() {
@@ -201,7 +229,8 @@ public sealed class JobHandle permits JoinHandle {
 
   JsonObject read() {
     finishSubmission();
-    return calls.successful(lookUp()).body();
+    Answer answer = calls.successful(lookUp());
+    return joinedHandle(answer).map(JobHandle::read).orElse(answer.body());
   }
 
   private Answer lookUp() {

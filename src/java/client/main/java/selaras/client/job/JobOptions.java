@@ -1,11 +1,13 @@
 package selaras.client.job;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import selaras.client.http.Names;
 import selaras.client.lease.LockFence;
 import selaras.client.messaging.MessageOptions;
+import selaras.client.messaging.Uniqueness;
 
 /**
  * The options of a job: its id, and those of its message. {@link #id} makes them for a job that has
@@ -43,6 +45,37 @@ public final class JobOptions {
    */
   public static JobOptions id(String id) {
     return new JobOptions(Optional.of(id), DEFAULTS.ofMessage, Optional.empty());
+  }
+
+  /**
+   * Returns the options of a job that is discarded while another job with this name is waiting or
+   * running. The handle then refers to that job.
+   */
+  public static JobOptions uniqueUntilFinished(String name) {
+    return DEFAULTS.withUniqueUntilFinished(name);
+  }
+
+  /**
+   * Returns the options of a job that is discarded while another job with this name has yet to
+   * start. The handle then refers to that job. Use this if a change during a run needs another run.
+   */
+  public static JobOptions uniqueUntilStarted(String name) {
+    return DEFAULTS.withUniqueUntilStarted(name);
+  }
+
+  /** Returns a copy that is {@linkplain #uniqueUntilFinished unique until finished}. */
+  public JobOptions withUniqueUntilFinished(String name) {
+    return unique(name, new Uniqueness(false, false));
+  }
+
+  /** Returns a copy that is {@linkplain #uniqueUntilStarted unique until started}. */
+  public JobOptions withUniqueUntilStarted(String name) {
+    return unique(name, new Uniqueness(true, false));
+  }
+
+  private JobOptions unique(String name, Uniqueness rule) {
+    Objects.requireNonNull(name, "name");
+    return new JobOptions(id, () -> ofMessage.get().withUniqueName(name, rule), fence);
   }
 
   /** Returns the lock whose holder sends the job. */

@@ -72,10 +72,9 @@ public final class JoinParts {
 
   /** Adds an existing job or another join as a part. It counts even if it has ended already. */
   public void add(JobHandle job) {
-    job.awaitStored();
     JsonObject part = new JsonObject();
     part.addProperty("queue", job.queue());
-    part.addProperty("job_id", job.id());
+    part.addProperty("job_id", job.storedId());
     batches.add(part);
   }
 

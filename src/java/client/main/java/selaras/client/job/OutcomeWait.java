@@ -1,6 +1,7 @@
 package selaras.client.job;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import selaras.client.http.Answer;
@@ -9,6 +10,7 @@ import selaras.client.http.Backoff;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
 import selaras.client.http.NoAnswerException;
+import selaras.client.http.Route;
 import selaras.client.http.Target;
 
 /**
@@ -28,10 +30,10 @@ final class OutcomeWait {
   private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
 
   private final JobClient calls;
-  private final Target job;
   private final long end;
   private final CompletableFuture<Answer> result = new CompletableFuture<>();
   private final Backoff pauses = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1));
+  private Target job;
   private Duration nextWait = FIRST_WAIT;
   private volatile Future<?> inFlight = result;
 
@@ -132,7 +134,11 @@ final class OutcomeWait {
     boolean isWaitRefused =
         failure == null && hasWaited && (answer.status() == 429 || answer.status() == 400);
     boolean mayChange = isOpen || failure != null || answer.status() == 429;
-    if (isWaitRefused) {
+    Optional<String> joined = failure == null ? JobHandle.joinedIn(answer) : Optional.empty();
+    if (joined.isPresent()) {
+      job = Route.JOB.of(job.names().get(0), joined.get());
+      ask(true);
+    } else if (isWaitRefused) {
       tasks.afterOrAtClose(CallTimeouts.shorter(pauses.next(), left()), () -> ask(false));
     } else if (mayChange && !left().isZero() && !(failure != null && tasks.isClosed())) {
       nextWait = CallTimeouts.shorter(nextWait.multipliedBy(2), MAX_WAIT);

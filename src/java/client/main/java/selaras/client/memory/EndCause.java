@@ -18,6 +18,8 @@ enum EndCause {
   REQUESTED("cancelled"),
   DELETED("cancelled"),
   REPLACED("cancelled"),
+  /** It was unique, and has joined another job. */
+  DUPLICATE("cancelled"),
   DROPPED("cancelled"),
   MOVED("cancelled"),
   PURGED("cancelled"),

@@ -134,6 +134,10 @@ final class InMemoryQueue {
       answer.addProperty("duplicate", true);
       return answer;
     }
+    Optional<JobRecord> holder = content.uniqueName().flatMap(it -> it.holderIn(states, now));
+    if (holder.isPresent()) {
+      return join(holder.get(), content, admission, now);
+    }
     admission.run();
     String id = add(content, now).id;
     name.ifPresent(it -> twins.put(it, new Twin(id, now + terms.dedupMillis())));
@@ -141,14 +145,28 @@ final class InMemoryQueue {
     return answer;
   }
 
-  /** Stores a message whatever the limits. It replaces a waiting one with its name. */
+  private JsonObject join(JobRecord holder, MessageContent unique, Runnable admission, long now) {
+    if (unique.uniqueName().orElseThrow().keepsRecord()) {
+      admission.run();
+      jobs.open(unique.jobId().orElseThrow(), now)
+          .end(JobRecord.Status.undelivered(EndCause.DUPLICATE, holder.id), now);
+    }
+    JsonObject answer = new JsonObject();
+    answer.addProperty("success", true);
+    answer.addProperty("job_id", holder.id);
+    answer.addProperty("message_id", holder.messageId());
+    answer.addProperty("duplicate", true);
+    return answer;
+  }
+
+  /** Stores a message whatever the limits. It replaces a waiting namesake, unless it is unique. */
   StoredMessage add(MessageContent content, long now) {
     StoredMessage message = new StoredMessage(content, ++lastSequence, now);
     Optional<StoredMessage> replaced = content.name().flatMap(states::named);
     content.jobId().ifPresent(id -> jobs.open(id, now).attach(message));
     states.store(message, terms.byKey());
     replaced
-        .filter(it -> it.state != State.LEASED)
+        .filter(it -> it.state != State.LEASED && content.uniqueName().isEmpty())
         .ifPresent(it -> cancel(it, EndCause.REPLACED, now));
     hasExpiries |= message.expires < Long.MAX_VALUE;
     return message;

@@ -26,6 +26,11 @@ final class JobRecord {
       return new Status(cause.state(), cause.reason(), error, "", 0, 0);
     }
 
+    /** Returns whether the job has joined another one, whose ID is then its value. */
+    boolean isDuplicate() {
+      return reason.equals(EndCause.DUPLICATE.reason());
+    }
+
     boolean hasSucceeded() {
       return state.equals(EndCause.DONE.state());
     }

@@ -13,6 +13,7 @@ import selaras.client.memory.JobRecord.Status;
 record JobReplies(long epoch) {
   static JsonObject state(String queue, JobRecord job) {
     JsonObject json = withState(new JobKey(queue, job.id).json(), job.status());
+    addText(json, "duplicate_of", job.status().isDuplicate() ? job.status().value() : "");
     job.cancelMark().ifPresent(any -> json.addProperty("cancel_requested", true));
     return json;
   }
@@ -92,7 +93,7 @@ record JobReplies(long epoch) {
   private static JsonObject withValue(JsonObject json, Status status) {
     if (status.hasSucceeded() && !status.value().isEmpty()) {
       json.add("result", JsonParser.parseString(status.value()));
-    } else {
+    } else if (!status.isDuplicate()) {
       addText(json, "error", status.value());
     }
     return json;

@@ -134,6 +134,9 @@ final class JoinCalls {
   private static boolean hasMessage(CallArguments call) {
     if (call.members().has("dedup_id")) {
       throw Refusal.badMember("dedup_id", "is not read here; job_id keeps duplicates out");
+    } else if (UniqueName.of(call).isPresent()) {
+      throw Refusal.badMember(
+          "name", "a join cannot submit a unique job; submit it first, and add it as a part");
     }
     for (String member : List.of("key", "name", "delay_ms", "priority", "ttl_ms", "properties")) {
       if (call.members().has(member) && !call.members().has("message")) {

@@ -88,6 +88,9 @@ final class MessageContent {
       throw Refusal.badMember(
           "name", "cannot be combined with dedup_id, which keeps the earlier message");
     }
+    if (content.jobId().isEmpty() && content.uniqueName().isPresent()) {
+      throw Refusal.badMember("name", "only a job can be unique, so it needs a job_id");
+    }
     if (content.jobId().isPresent() && content.dedupId().isPresent()) {
       throw Refusal.badMember(
           "job_id", "cannot be combined with dedup_id, since it keeps duplicates out itself");
@@ -108,7 +111,11 @@ final class MessageContent {
   }
 
   Optional<String> name() {
-    return sent.optionalName("name");
+    return uniqueName().map(UniqueName::name).or(() -> sent.optionalName("name"));
+  }
+
+  Optional<UniqueName> uniqueName() {
+    return UniqueName.of(sent);
   }
 
   Optional<String> jobId() {

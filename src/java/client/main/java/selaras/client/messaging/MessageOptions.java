@@ -19,6 +19,7 @@ import selaras.client.http.CallTimeouts;
  *     if it is empty, they count from the arrival at a node
  * @param name a later message with this name replaces this one while it waits
  * @param jobId makes the message a job
+ * @param uniqueness of a job with a name
  */
 public record MessageOptions(
     Optional<String> key,
@@ -30,7 +31,8 @@ public record MessageOptions(
     Duration timeToLive,
     OptionalLong countedFrom,
     Optional<String> name,
-    Optional<String> jobId) {
+    Optional<String> jobId,
+    Optional<Uniqueness> uniqueness) {
   public static final int DEFAULT_PRIORITY = 4;
   public static final int MAX_PRIORITY = 9;
 
@@ -64,6 +66,7 @@ public record MessageOptions(
         timeToLive,
         countedFrom,
         name,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -93,12 +96,48 @@ public record MessageOptions(
         timeToLive,
         countedFrom,
         name,
-        Optional.of(id));
+        Optional.of(id),
+        uniqueness);
   }
 
   public MessageOptions withProperties(Map<String, Object> all) {
     return new MessageOptions(
-        key, delay, dedupId, trace, all, priority, timeToLive, countedFrom, name, jobId);
+        key,
+        delay,
+        dedupId,
+        trace,
+        all,
+        priority,
+        timeToLive,
+        countedFrom,
+        name,
+        jobId,
+        uniqueness);
+  }
+
+  public MessageOptions withUniqueName(String unique, Uniqueness rule) {
+    if (!name.orElse(unique).equals(unique)) {
+      throw new IllegalArgumentException("name: a unique job cannot have a second name");
+    }
+    return new MessageOptions(
+        key,
+        delay,
+        dedupId,
+        trace,
+        properties,
+        priority,
+        timeToLive,
+        countedFrom,
+        Optional.of(unique),
+        jobId,
+        Optional.of(rule));
+  }
+
+  /** Returns these options for a job whose ID the application gets before the job is sent. */
+  public MessageOptions deferred() {
+    return uniqueness
+        .map(it -> withUniqueName(name.orElseThrow(), new Uniqueness(it.endsAtStart(), true)))
+        .orElse(this);
   }
 
   /** Throws an {@link IllegalArgumentException} if a value is out of its range. */
@@ -119,6 +158,7 @@ public record MessageOptions(
     key.ifPresent(its -> message.addProperty("key", its));
     dedupId.ifPresent(its -> message.addProperty("dedup_id", its));
     name.ifPresent(its -> message.addProperty("name", its));
+    uniqueness.ifPresent(its -> message.add("name", its.json(name.orElseThrow())));
     jobId.ifPresent(its -> message.addProperty("job_id", its));
     if (priority != DEFAULT_PRIORITY) {
       message.addProperty("priority", priority);

@@ -123,7 +123,12 @@ public final class Outbox implements AutoCloseable {
   /** Submits a job with options, which cannot include a fence. */
   public JobHandle submit(String queue, Object message, JobOptions options) {
     OutboxEntry entry =
-        entry(OutboxEntry.QUEUE, queue, message, options.toMessageOptions(), options.fence());
+        entry(
+            OutboxEntry.QUEUE,
+            queue,
+            message,
+            options.toMessageOptions().deferred(),
+            options.fence());
     insert(entry, jobs.addUncommitted(queue, entry.messageId()));
     return selaras.jobClient().inOutbox(queue, entry.messageId());
   }

@@ -47,7 +47,7 @@ public final class StoredJobs {
     String value =
         join.filter(any -> text(it, 3).isEmpty())
             .map(its -> errorOf(its, reason, text(ofJoin, 9)))
-            .orElse(text(it, 3));
+            .orElse(reason.equals(JobStatus.DUPLICATE) ? nameOf(text(it, 3)) : text(it, 3));
     String message = join.isPresent() ? text(ofJoin, 11) : text(it, 5);
     boolean hasMessage = !message.isEmpty() && Character.isDigit(message.charAt(0));
     return new Job(

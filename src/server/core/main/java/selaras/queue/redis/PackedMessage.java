@@ -17,6 +17,7 @@ import selaras.queue.Message;
 import selaras.queue.MessageId;
 import selaras.queue.MessageOrigin;
 import selaras.queue.MessageTerms;
+import selaras.queue.MessageTerms.Uniqueness;
 import selaras.queue.NewMessage;
 import selaras.queue.Partition;
 import selaras.queue.Receipt;
@@ -158,7 +159,8 @@ final class PackedMessage {
       String key,
       long delayMs,
       String dedupId,
-      @SerializedName("trace") String extras) {
+      @SerializedName("trace") String extras,
+      Uniqueness unique) {
     static Prepared of(TransactedMessage it) {
       NewMessage message = it.message();
       String extras = Extras.of(message).text();
@@ -168,7 +170,8 @@ final class PackedMessage {
           message.key().orElse(null),
           message.delay().toMillis(),
           message.dedupId().orElse(null),
-          extras.isEmpty() ? null : extras);
+          extras.isEmpty() ? null : extras,
+          message.terms().uniqueness().orElse(null));
     }
 
     TransactedMessage message() {
@@ -184,7 +187,7 @@ final class PackedMessage {
               false,
               parsed.trace(),
               parsed.properties(),
-              parsed.terms()));
+              parsed.terms().unique(Optional.ofNullable(unique))));
     }
   }
 

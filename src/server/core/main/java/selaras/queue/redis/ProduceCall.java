@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import selaras.queue.JobIds;
+import selaras.queue.MessageTerms.Uniqueness;
 import selaras.queue.NewMessage;
 import selaras.queue.Partition;
 import selaras.queue.Produce;
@@ -320,7 +321,7 @@ final class ProduceCall {
       call = call.with("is_redrive", true);
     }
     if (anyHas(indexes, it -> it.terms().jobId().isPresent())) {
-      call = withJobs(call);
+      call = withUniqueness(withJobs(call), indexes);
       if (anyHas(indexes, NewMessage::isRerun)) {
         call = call.data("heads", indexes, i -> headOf(message(i)));
       }
@@ -343,6 +344,17 @@ final class ProduceCall {
             .with("owner", command.owner().fingerprint())
             .with("awaited_at", command.waitingNode());
     return command.join().map(link -> PartitionCalls.linked(jobs, link)).orElse(jobs);
+  }
+
+  /** Adds the arguments of {@code job/unique.lua}, if a message needs them. */
+  private ScriptCall withUniqueness(ScriptCall call, List<Integer> indexes) {
+    if (!anyHas(indexes, it -> it.terms().uniqueness().isPresent())) {
+      return call;
+    }
+    var rules = indexes.stream().map(i -> message(i).terms().uniqueness()).toList();
+    return call.data("unique_until", rules, it -> it.map(Uniqueness::until).orElse(""))
+        .data(
+            "keeps_records", rules, it -> it.filter(Uniqueness::keepsRecord).isEmpty() ? "" : "1");
   }
 
   private static String headOf(NewMessage message) {
@@ -394,6 +406,10 @@ final class ProduceCall {
     return switch (words[0]) {
       case "foreign", "overused", "late" -> PartitionCalls.refusalOfPart(words[0]);
       case "duplicate" -> new ProduceOutcome.Duplicate(partition.index() + "-" + words[1]);
+      case "joined" ->
+          new ProduceOutcome.Duplicate(
+              partition.index() + "-" + words[1],
+              Optional.of(PackedMessage.nameOf(words[2].replace("%2C", ",").replace("%20", " "))));
       case "full" -> new ProduceOutcome.QueueFull(definition.depthMax());
       case "stale" ->
           new ProduceOutcome.StaleFence(command.fence().orElseThrow(), Long.parseLong(words[1]));

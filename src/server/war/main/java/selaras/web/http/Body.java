@@ -255,6 +255,10 @@ public final class Body extends Members {
     return present(member).filter(it -> !it.equals(JsonValue.EMPTY_JSON_ARRAY)).isPresent();
   }
 
+  public boolean isObject(String member) {
+    return json.get(member) instanceof JsonObject;
+  }
+
   public Optional<Body> optionalObject(String member) {
     return present(member).map(value -> object(member, value));
   }

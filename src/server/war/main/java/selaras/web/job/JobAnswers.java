@@ -24,6 +24,7 @@ final class JobAnswers {
     return named(answer, job.name())
         .with("state", job.state().word())
         .with("reason", orNull(job.status().reason()))
+        .with("duplicate_of", orNull(job.status().duplicateOf()))
         .withFlag("cancel_requested", job.run().isCancelRequested());
   }
 

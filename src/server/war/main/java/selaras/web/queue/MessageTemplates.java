@@ -27,6 +27,10 @@ public class MessageTemplates {
     if (body.has("dedup_id")) {
       throw Problem.badMember(
           body.pathOf("dedup_id"), "is not read here; job_id keeps duplicates out");
+    } else if (body.isObject("name")) {
+      throw Problem.badMember(
+          body.pathOf("name"),
+          "a join cannot submit a unique job; submit it first, and add it as a part");
     } else if (body.hasAny("message")) {
       return Optional.of(requests.message(body, Optional.of(queue)));
     }

@@ -65,6 +65,7 @@ class QueueRequests {
   @Inject private RequestLimits api;
   @Inject private LargeMessages largeMessages;
   @Inject private JobMembers jobs;
+  @Inject private MessageNames names;
 
   static Produce produce(List<NewMessage> messages, Body body) {
     return new Produce(messages, body.requestId(), body.fence(), body.call().owner());
@@ -83,16 +84,7 @@ class QueueRequests {
         false,
         trace(body),
         PropertiesJson.read(body),
-        terms(body).named(name(body)).asJob(jobs.id(body, queue)));
-  }
-
-  private Optional<String> name(Body body) {
-    Optional<String> name = body.optionalName("name");
-    if (name.isPresent() && body.has("dedup_id")) {
-      throw Problem.badMember(
-          "name", "cannot be combined with dedup_id, which keeps the earlier message");
-    }
-    return name;
+        names.addTo(terms(body), body).asJob(jobs.id(body, queue)));
   }
 
   /** Throws the 413 itself if the queue has a higher limit than the API, so that it names that. */

@@ -141,7 +141,9 @@ public class Sending {
     if (isTopic && outcome instanceof ProduceOutcome.QueueFull full) {
       throw LimitAnswers.topicFull(full);
     }
+    Optional<String> joined =
+        outcome instanceof ProduceOutcome.Duplicate it ? it.joinedJobId() : Optional.empty();
     return QueueAnswers.stored(answer, outcome)
-        .with("job_id", message.terms().jobId().orElse(null));
+        .with("job_id", joined.or(message.terms()::jobId).orElse(null));
   }
 }

@@ -80,6 +80,24 @@ final class JobCallsIT {
   }
 
   @Test
+  void uniqueJob_namesTheJobThatItJoins_andRefusesMistakes() {
+    String job = "{'message':1,'job_id':'%s','name':{'unique':'n'%s}}";
+    post(PRODUCE, job.formatted("a", "")).ok();
+
+    assertThat(post(PRODUCE, job.formatted("b", "")).ok().string("job_id")).isEqualTo("a");
+    get(1, "/job/$/b").problem(404);
+    post(PRODUCE, job.formatted("c", ",'record':true")).ok();
+    assertThat(job("c").string("duplicate_of")).isEqualTo("a");
+    assertThat(get(1, "/job/$/c/details").ok().json()).doesNotContainKey("error");
+    post("/job/$/c/rerun", "{}").problem(409);
+
+    refused(post(PRODUCE, job.formatted("d", ",'until':'done'")), "name.until", "finished");
+    refused(post(PRODUCE, job.formatted("d", ",'untill':'started'")), "name", "only the fields");
+    refused(post(PRODUCE, "{'message':1,'name':{'unique':'n'}}"), "name", "needs a job_id");
+    refused(put("/join/$/all", job.formatted("d", "")), "name", "a join cannot");
+  }
+
+  @Test
   void job_showsEachState_andItsResultReachesAWaitAtAnotherNode() {
     get(1, "/jobs").ok();
     get(1, "/job/$/july?wait_ms=60000").problem(404);

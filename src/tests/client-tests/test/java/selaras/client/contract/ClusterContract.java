@@ -22,6 +22,7 @@ abstract class ClusterContract
         TransactionCases,
         JobCases,
         JobQueryCases,
+        UniqueJobCases,
         JoinCases,
         CacheCases,
         ValueCases,

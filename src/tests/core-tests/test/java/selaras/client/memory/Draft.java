@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import selaras.queue.Message;
 import selaras.queue.MessageTerms;
+import selaras.queue.MessageTerms.Uniqueness;
 import selaras.queue.NewMessage;
 import selaras.queue.property.MessageProperty;
 
@@ -28,7 +29,8 @@ record Draft(
     int life,
     String name,
     String dedupId,
-    String jobId) {
+    String jobId,
+    Optional<Uniqueness> uniqueness) {
   /**
    * Two large messages and any number of small ones are below the limit, and three are not. So it
    * does not matter what exactly a message counts.
@@ -60,6 +62,7 @@ record Draft(
         .withTerms(
             MessageTerms.of(priority, Duration.ofMillis(life * Trial.TICK))
                 .named(optional(name))
+                .unique(uniqueness)
                 .asJob(optional(jobId)));
   }
 
@@ -78,7 +81,10 @@ record Draft(
         "ttl_ms",
         life * Trial.TICK,
         "name",
-        name,
+        uniqueness
+            .<Object>map(
+                it -> Map.of("unique", name, "until", it.until(), "record", it.keepsRecord()))
+            .orElse(name),
         "dedup_id",
         dedupId,
         "job_id",
@@ -155,6 +161,7 @@ record Draft(
             delay == 0 ? "" : "delay=" + delay,
             life == 0 ? "" : "life=" + life,
             name.isEmpty() ? "" : "name=" + name,
+            uniqueness.map(Uniqueness::toString).orElse(""),
             dedupId.isEmpty() ? "" : "dedup=" + dedupId,
             jobId.isEmpty() ? "" : "job=" + jobId)
         .filter(it -> !it.isEmpty())

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
@@ -11,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import selaras.client.memory.ConsumerSteps.Settle;
 import selaras.client.memory.ConsumerSteps.Verb;
+import selaras.queue.MessageTerms.Uniqueness;
 import selaras.queue.Ordering;
 
 /** Draws the steps of a seed. The first ones define the queues. */
@@ -26,6 +28,12 @@ final class RandomSteps {
   private final SplittableRandom random;
   private final Set<Feature> features;
   private final List<String> keys;
+
+  /**
+   * Whether the seed has unique jobs. It is not drawn, so that the other seeds keep their steps.
+   */
+  private final boolean hasUniqueJobs;
+
   private final List<Ordering> orderings = new ArrayList<>();
   private final List<Step> steps = new ArrayList<>();
 
@@ -37,6 +45,7 @@ final class RandomSteps {
   private RandomSteps(long seed, boolean isForJobs) {
     random = new SplittableRandom(seed);
     features = Feature.draw(random, isForJobs);
+    hasUniqueJobs = has(Feature.JOBS) && seed % 7 >= 5;
     keys = KEYS.subList(0, 1 + random.nextInt(KEYS.size()));
     for (int queue = 0; queue < Trial.QUEUES; queue++) {
       orderings.add(
@@ -250,7 +259,10 @@ final class RandomSteps {
         name.isEmpty() && jobId.isEmpty() && uses(Feature.DEDUPLICATION, 3)
             ? "d" + random.nextInt(3)
             : "",
-        jobId);
+        jobId,
+        hasUniqueJobs && !name.isEmpty() && !jobId.isEmpty() && !oneIn(5)
+            ? Optional.of(new Uniqueness(oneIn(2), oneIn(3)))
+            : Optional.empty());
   }
 
   /** Some ids come again. All have the characters that separate the parts of stored texts. */
@@ -271,7 +283,8 @@ final class RandomSteps {
         0,
         "",
         "",
-        has(Feature.JOBS) ? "{" + messages + "}" : "");
+        has(Feature.JOBS) ? "{" + messages + "}" : "",
+        Optional.empty());
   }
 
   private List<Draft> unnamed(int min, int max, boolean mayBeLarge) {
@@ -304,7 +317,7 @@ final class RandomSteps {
   }
 
   private String name() {
-    return uses(Feature.NAMES, 3) ? "n" + random.nextInt(3) : "";
+    return uses(Feature.NAMES, 3) || (hasUniqueJobs && oneIn(2)) ? "n" + random.nextInt(3) : "";
   }
 
   private String selector() {

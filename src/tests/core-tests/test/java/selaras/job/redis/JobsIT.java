@@ -33,6 +33,7 @@ import selaras.queue.LeaseCommand;
 import selaras.queue.LeaseOutcome;
 import selaras.queue.MessageId;
 import selaras.queue.MessageTerms;
+import selaras.queue.MessageTerms.Uniqueness;
 import selaras.queue.NewMessage;
 import selaras.queue.Ordering;
 import selaras.queue.Partition;
@@ -137,7 +138,7 @@ class JobsIT extends JobFixture {
     "lose page, cancelled lost",
     "delete queue, cancelled queue_deleted"
   })
-  void eachWayToEnd_givesAnOutcome_andTellsTheJoin(String way, String outcome) {
+  void eachWayToEnd_givesAnOutcome_tellsTheJoin_andFreesTheName(String way, String outcome) {
     var terms =
         MessageTerms.of(4, way.equals("ttl") ? MOMENT : Duration.ZERO).named(Optional.of("n"));
     var join = new JobName(reports, "j");
@@ -146,12 +147,21 @@ class JobsIT extends JobFixture {
     node.joins.add(join, List.of(part), JoinCaller.ANYBODY);
     node.joins.seal(join);
 
+    var unique = with(terms.unique(Optional.of(new Uniqueness(false, false))), "c", NO_ID);
+    if (!way.equals("ttl")) {
+      assertThat(node.send(pages, unique)).extracting("joinedJobId").isEqualTo(Optional.of("a"));
+    }
+
     end(way, terms);
     tend();
 
     assertThat(stateOf(pages, "a")).isEqualTo(outcome);
     assertThat(stateOf(reports, "j"))
         .isEqualTo(way.equals("auto") ? "succeeded" : "failed part_failed");
+    if (way.equals("replace")) {
+      node.jobs.cancel(new JobName(pages, "b"));
+    }
+    assertThat(node.send(pages, unique)).isInstanceOf(ProduceOutcome.Produced.class);
   }
 
   private void end(String way, MessageTerms terms) {
