@@ -53,7 +53,9 @@ final class ExpressLanesTest {
     for (int i = 0; i < laterRows; i++) {
       insert("k", "later" + i, false);
     }
-    OutboxTable table = new OutboxTable(new SqlStatements(pool));
+    // without background tasks, no connection is reserved, so each query borrows one
+    var connections = new RelayConnections(pool, task -> {}, () -> false);
+    OutboxTable table = new OutboxTable(new SqlStatements(connections));
     ExpressLanes lanes = new ExpressLanes(table, "queue:q");
     lanes.survey(table.sendable("", true));
 

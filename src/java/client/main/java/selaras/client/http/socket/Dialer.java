@@ -35,8 +35,6 @@ public final class Dialer {
   /** The number of failed addresses that are remembered. */
   private static final int MAX_AVOIDED = 64;
 
-  private static final LongSupplier UNKNOWN_SILENCE = () -> Long.MAX_VALUE;
-
   private final Address node;
   private final Network network;
 
@@ -47,7 +45,7 @@ public final class Dialer {
   private final AtomicBoolean hasWarnedOfSocks = new AtomicBoolean();
 
   /** Measures how long the node has kept the latest TLS handshake, or what follows it, waiting. */
-  private volatile LongSupplier silence = UNKNOWN_SILENCE;
+  private volatile LongSupplier silence = () -> Long.MAX_VALUE;
 
   /**
    * An open connection.
@@ -159,7 +157,7 @@ public final class Dialer {
       silence = () -> System.nanoTime() - secured;
       return conduit;
     } catch (IOException | RuntimeException | Error e) {
-      silence = UNKNOWN_SILENCE;
+      silence = () -> Long.MAX_VALUE;
       throw e;
     }
   }
