@@ -13,6 +13,15 @@ import java.util.Locale;
  */
 public enum Task {
   // Raft and Redis failover
+  LEADER_WATCH(every(400), "watching the leader's heartbeats"),
+  LEADER_CHECK(wokenBy("silence or a write", 50), "deciding on elections and handovers"),
+  VOTE_CONNECTIONS(every(1000), "keeping connections open for votes"),
+  COMMAND_TIMEOUTS(wokenBy("a command", 50), "timing out Raft commands"),
+  SYNC_MARK(wokenBy("a log entry", 25), "writing the sync mark"),
+  LOG_WATCH(every(2000), "noticing a Raft log that stays behind"),
+  LOG_AUDIT(wokenBy("a doubt", 50), "comparing the Raft logs"),
+  SCRUB_SCHEDULE(every(30_000), "scheduling the check of the Raft files"),
+  RAFT_SCRUB(wokenBy("its schedule or a follower", 500), "checking the Raft files"),
 
   // locks
   LEASE_EXPIRY(wokenBy("a deadline", 25), "ending lock leases and waits"),

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import selaras.async.Background;
 import selaras.async.Futures;
-import selaras.async.StandbyTask;
+import selaras.async.Rounds;
+import selaras.async.Task;
 import selaras.consensus.CommandQueue.Flight;
 import selaras.consensus.CommandQueue.Waiting;
 import selaras.input.Bound;
@@ -38,8 +38,6 @@ public final class GroupCommit implements AutoCloseable {
   /** The maximum size of the commands in an entry, without their framing in the batch and log. */
   private static final int BATCH_BYTES = ENTRY_BYTES - (1 << 10);
 
-  private static final Duration SWEEP = Duration.ofMillis(50);
-
   /**
    * The number of retries with a short pause, which is enough for an election. Retries after that
    * have a longer pause, since the cluster probably has no majority.
@@ -54,9 +52,9 @@ public final class GroupCommit implements AutoCloseable {
 
   private final Function<byte[], CompletableFuture<ByteBuffer>> proposer;
   private final Limits limits;
-  private final ScheduledExecutorService timer;
+  private final Background timer;
   private final Executor callbacks;
-  private final StandbyTask sweeping;
+  private final Rounds sweeping;
   private final long origin;
 
   private final CommandQueue queue;
@@ -101,7 +99,7 @@ public final class GroupCommit implements AutoCloseable {
       Function<byte[], CompletableFuture<ByteBuffer>> proposer,
       Limits limits,
       long origin,
-      ScheduledExecutorService timer,
+      Background timer,
       Executor callbacks) {
     this.proposer = proposer;
     this.limits = limits;
@@ -109,8 +107,7 @@ public final class GroupCommit implements AutoCloseable {
     this.origin = origin;
     this.timer = timer;
     this.callbacks = callbacks;
-    this.sweeping =
-        new StandbyTask(SWEEP, "the check for commands that timed out", this::sweep, timer);
+    this.sweeping = timer.standby(Task.COMMAND_TIMEOUTS, this::sweep);
   }
 
   /**
@@ -229,7 +226,7 @@ public final class GroupCommit implements AutoCloseable {
       pause = ++current.retries > QUICK_ATTEMPTS ? PAUSE_MILLIS : QUICK_PAUSE_MILLIS;
     }
     long delay = pause / 2 + ThreadLocalRandom.current().nextLong(pause);
-    timer.schedule(() -> retry(current), delay, TimeUnit.MILLISECONDS);
+    timer.after(Duration.ofMillis(delay), () -> retry(current));
   }
 
   private void retry(Flight current) {
@@ -253,7 +250,7 @@ public final class GroupCommit implements AutoCloseable {
       long now = System.nanoTime();
       long pauseNanos = queue.pauseAfter(outcomes.size(), now - current.lastAttemptNanos, now);
       if (pauseNanos > 0 && !closed) {
-        timer.schedule(this::endPause, pauseNanos, TimeUnit.NANOSECONDS);
+        timer.after(Duration.ofNanos(pauseNanos), this::endPause);
       }
       next = nextFlight();
     }

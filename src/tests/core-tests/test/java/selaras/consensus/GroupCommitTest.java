@@ -9,26 +9,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import selaras.async.Background;
 import selaras.testing.Pause;
 
 final class GroupCommitTest {
   private static final Duration LONG = Duration.ofSeconds(20);
 
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final Background timer = Background.serial();
   private final BlockingQueue<Proposal> proposals = new LinkedBlockingQueue<>();
   private GroupCommit groupCommit = groupCommit(LONG, LONG, 100);
 
   @AfterEach
   void close() {
     groupCommit.close();
-    timer.shutdownNow();
+    timer.close();
   }
 
   @Test

@@ -6,8 +6,6 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.FollowerInfoProto;
@@ -16,8 +14,9 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import selaras.async.RepeatedTask;
-import selaras.async.StandbyTask;
+import selaras.async.Background;
+import selaras.async.Rounds;
+import selaras.async.Task;
 import selaras.cluster.NodeId;
 import selaras.consensus.CandidateOrder;
 import selaras.consensus.LeaderChanges;
@@ -40,9 +39,6 @@ import selaras.consensus.ratis.workaround.ElectionStarter;
  */
 final class LeaderWatch {
   private static final System.Logger LOG = System.getLogger(LeaderWatch.class.getName());
-
-  private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
-  private static final long MAX_CALM_MILLIS = 400;
 
   /**
    * The time that each candidate has to ask for its votes before the next one starts. A node that
@@ -74,7 +70,7 @@ final class LeaderWatch {
   private final long calmMillis;
 
   private final ExecutorService background;
-  private final ScheduledExecutorService timer;
+  private final Background timer;
   private final AtomicBoolean acting = new AtomicBoolean();
   private int checksWithoutLeader;
   private volatile Runnable wakeChecks = () -> {};
@@ -91,43 +87,43 @@ final class LeaderWatch {
       LeaderChanges changes,
       Duration silence,
       ExecutorService background,
-      ScheduledExecutorService timer) {
+      Background timer) {
     this.division = division;
     this.addresses = addresses;
     this.changes = changes;
     this.order = new CandidateOrder(new NodeId(division.getId().toString()));
     this.election = new ElectionStarter(division);
     this.silenceMillis = silence.toMillis();
-    this.calmMillis = Math.clamp(silenceMillis / 3, CHECK_INTERVAL.toMillis(), MAX_CALM_MILLIS);
+    this.calmMillis =
+        Math.clamp(
+            silenceMillis / 3,
+            Task.LEADER_CHECK.pause().toMillis(),
+            Task.LEADER_WATCH.pause().toMillis());
     this.background = background;
     this.timer = timer;
   }
 
   void start(OwnLeadership own) {
-    String what = "the check of the leader";
-    var checks =
-        new StandbyTask(
-            CHECK_INTERVAL,
-            what,
+    Rounds checks =
+        timer.standby(
+            Task.LEADER_CHECK,
             () -> {
               own.end().ifPresent(this::act);
               checkLeader();
               return !isCalm();
-            },
-            timer);
+            });
     wakeChecks = checks::wake;
-    RepeatedTask.every(
+    timer.repeat(
+        Task.LEADER_WATCH,
         Duration.ZERO,
         Duration.ofMillis(calmMillis),
-        what,
         () -> {
           if (isCalm()) {
             own.end().ifPresent(this::act); // keeps its view of the disk current
           } else {
             checks.wake();
           }
-        },
-        timer);
+        });
   }
 
   /** Returns whether this node has heard from its leader so recently that no election is near. */
@@ -242,8 +238,8 @@ final class LeaderWatch {
           goneTerm = term;
           changes.connectionLost(new NodeId(leader.toString()));
           replaceRefusedCandidate();
-          timer.schedule(
-              () -> startElection(term, true), TURN_MILLIS * turn(leader), TimeUnit.MILLISECONDS);
+          timer.after(
+              Duration.ofMillis(TURN_MILLIS * turn(leader)), () -> startElection(term, true));
           return;
         }
       }

@@ -16,7 +16,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,8 +31,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.util.ExitUtils;
 import selaras.async.Attempts;
+import selaras.async.Background;
 import selaras.async.ElasticExecutor;
-import selaras.async.RepeatedTask;
 import selaras.cluster.NodeId;
 import selaras.cluster.Peer;
 import selaras.cluster.Topology;
@@ -69,7 +68,7 @@ final class RaftNode implements AutoCloseable {
   private final Addresses addresses;
   private final RaftServer.Division division;
   private final LeaderCalls leader;
-  private final ScheduledExecutorService timer = RepeatedTask.timer("consensus-timer");
+  private final Background timer = Background.serial();
 
   /**
    * Runs background tasks that may block. {@link ElasticExecutor} explains why these are not
@@ -230,7 +229,7 @@ final class RaftNode implements AutoCloseable {
   public void close() {
     handOver();
     commands.close();
-    timer.shutdownNow();
+    timer.close();
     closeInTime(
         () -> {
           leader.close();

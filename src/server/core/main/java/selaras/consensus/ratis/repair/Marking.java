@@ -3,29 +3,28 @@ package selaras.consensus.ratis.repair;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import selaras.async.RepeatedTask;
-import selaras.async.StandbyTask;
+import selaras.async.Background;
+import selaras.async.Rounds;
+import selaras.async.Task;
 import selaras.consensus.ratis.storage.MarkFile;
 import selaras.consensus.ratis.storage.StoredMembers;
 import selaras.consensus.ratis.storage.SyncMark;
 import selaras.consensus.trust.Commits;
 
 /**
- * Keeps the sync mark close behind the log, on a thread of its own so that no commit waits for it.
- * An idle node writes nothing.
+ * Keeps the sync mark close behind the log, in the background so that no commit waits for it. An
+ * idle node writes nothing.
  */
 final class Marking implements AutoCloseable {
-  private static final Duration WRITE_INTERVAL = Duration.ofMillis(25);
+
   private static final Duration SYNC_INTERVAL = Duration.ofMillis(250);
   private static final Duration CLOSE_BOUND = Duration.ofSeconds(1);
 
-  private final ScheduledExecutorService timer = RepeatedTask.timer("raft-mark");
-  private final StandbyTask task =
-      new StandbyTask(WRITE_INTERVAL, "writing the sync mark", this::round, timer);
+  private final Background timer = Background.serial();
+  private final Rounds task = timer.standby(Task.SYNC_MARK, this::round);
   private final MarkFile file;
   private final LiveLog log;
   private final BooleanSupplier isUncertain;
@@ -103,12 +102,11 @@ final class Marking implements AutoCloseable {
   /** Writes the exact end of a stopped server's log, unless the disk hangs. */
   @Override
   public synchronized void close() {
-    if (!timer.isShutdown()) {
-      CompletableFuture.runAsync(this::finish, timer)
+    if (!timer.isClosed()) {
+      CompletableFuture.runAsync(this::finish, timer::closeWith)
           .completeOnTimeout(null, CLOSE_BOUND.toMillis(), TimeUnit.MILLISECONDS)
           .join();
       freeze();
-      timer.shutdown();
     }
   }
 

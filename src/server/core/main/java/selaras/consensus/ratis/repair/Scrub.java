@@ -3,20 +3,18 @@ package selaras.consensus.ratis.repair;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
-import selaras.async.RepeatedTask;
-import selaras.async.StandbyTask;
+import selaras.async.Background;
+import selaras.async.Rounds;
+import selaras.async.Task;
 
 /**
  * Rereads the files in the background, so that damage is repaired while the peers are there. It
  * takes at most half a percent of the time, unless a follower needs the files.
  */
 final class Scrub implements AutoCloseable {
-  private static final Duration SHORT_PAUSE = Duration.ofMillis(500);
-  private static final Duration LONG_PAUSE = Duration.ofSeconds(30);
+
   private static final int SHORT_PAUSE_FACTOR = 4;
   private static final int LONG_PAUSE_FACTOR = 200;
 
@@ -28,9 +26,8 @@ final class Scrub implements AutoCloseable {
     Optional<String> run() throws IOException;
   }
 
-  private final ScheduledExecutorService timer = RepeatedTask.timer("raft-scrub");
-  private final StandbyTask task =
-      new StandbyTask(SHORT_PAUSE, "checking the Raft files", this::round, timer);
+  private final Background timer = Background.serial();
+  private final Rounds task = timer.standby(Task.RAFT_SCRUB, this::round);
   private final Check check;
   private final Consumer<String> found;
 
@@ -49,15 +46,13 @@ final class Scrub implements AutoCloseable {
   }
 
   void start() {
-    RepeatedTask.every(
-        LONG_PAUSE,
-        "scheduling the check of the Raft files",
+    timer.repeat(
+        Task.SCRUB_SCHEDULE,
         () -> {
           if (hasRested(LONG_PAUSE_FACTOR)) {
             hurry();
           }
-        },
-        timer);
+        });
   }
 
   void hurry() {
@@ -73,7 +68,7 @@ final class Scrub implements AutoCloseable {
   }
 
   private boolean round() {
-    if (timer.isShutdown() || !hasRested(SHORT_PAUSE_FACTOR)) {
+    if (!hasRested(SHORT_PAUSE_FACTOR)) {
       return true;
     }
     long begun = System.nanoTime();
@@ -88,7 +83,7 @@ final class Scrub implements AutoCloseable {
     } finally {
       endedAt = System.nanoTime();
       // a pass during which the disk hung must not suspend the checks for days
-      tookNanos = Math.min(endedAt - begun, LONG_PAUSE.toNanos());
+      tookNanos = Math.min(endedAt - begun, Task.SCRUB_SCHEDULE.pause().toNanos());
     }
     isDamaged = finding.isPresent() && sightings == SIGHTINGS;
     if (isDamaged) {
@@ -99,6 +94,6 @@ final class Scrub implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdown();
+    timer.closeWith(() -> {}); // an interrupted read would look like damage
   }
 }

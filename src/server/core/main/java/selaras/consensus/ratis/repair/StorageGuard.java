@@ -3,13 +3,13 @@ package selaras.consensus.ratis.repair;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import selaras.async.RepeatedTask;
-import selaras.async.StandbyTask;
+import selaras.async.Background;
+import selaras.async.Rounds;
+import selaras.async.Task;
 import selaras.cluster.NodeId;
 import selaras.consensus.DiskRecord;
 import selaras.consensus.ratis.storage.MarkFile;
@@ -28,14 +28,12 @@ import selaras.damage.Damage.Kind;
  * and started and closed after the server.
  */
 public final class StorageGuard implements ServerObserver, AutoCloseable {
-  private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
-  private static final Duration REVIEW_INTERVAL = Duration.ofMillis(50);
+
   private static final Duration SURVEY_INTERVAL = Duration.ofMillis(500);
   private static final Duration HANDOVER_INTERVAL = Duration.ofSeconds(20);
 
-  private final ScheduledExecutorService timer = RepeatedTask.timer("raft-audit");
-  private final StandbyTask review =
-      new StandbyTask(REVIEW_INTERVAL, "comparing the Raft logs", this::review, timer);
+  private final Background timer = Background.serial();
+  private final Rounds review = timer.standby(Task.LOG_AUDIT, this::review);
   private final Scrub scrub = new Scrub(this::checkFiles, this::repair);
   private final RaftDirectory directory;
   private final MarkFile mark;
@@ -102,14 +100,12 @@ public final class StorageGuard implements ServerObserver, AutoCloseable {
     marking.start();
     scrub.start();
     review.wake();
-    RepeatedTask.every(
-        WATCH_INTERVAL,
-        "watching the Raft log",
+    timer.repeat(
+        Task.LOG_WATCH,
         () -> {
           watch();
           waiting.accept(waitsFor());
-        },
-        timer);
+        });
   }
 
   private boolean isRunning() {
@@ -237,7 +233,7 @@ public final class StorageGuard implements ServerObserver, AutoCloseable {
     isStarted = false;
     withdrawal.close();
     scrub.close();
-    timer.shutdown();
+    timer.closeWith(() -> {}); // an interrupt would close the file in use
   }
 
   @Override

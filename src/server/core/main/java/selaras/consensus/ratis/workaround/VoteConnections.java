@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -15,8 +14,9 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import selaras.async.RepeatedTask;
-import selaras.async.StandbyTask;
+import selaras.async.Background;
+import selaras.async.Rounds;
+import selaras.async.Task;
 import selaras.consensus.CandidateOrder;
 
 /**
@@ -33,7 +33,6 @@ import selaras.consensus.CandidateOrder;
  * <p>Thread-safe.
  */
 public final class VoteConnections {
-  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   /** A node that has much of its log still to apply reports its progress at this interval. */
   private static final Duration PAUSE_WHILE_LATE = Duration.ofMillis(200);
@@ -55,18 +54,15 @@ public final class VoteConnections {
     this.executor = executor;
   }
 
-  public void start(ScheduledExecutorService timer) {
-    String what = "the check of the connections for votes";
-    var whileLate = new StandbyTask(PAUSE_WHILE_LATE, what, this::askAll, timer);
-    RepeatedTask.every(
-        PAUSE,
-        what,
+  public void start(Background timer) {
+    Rounds whileLate = timer.standby(Task.VOTE_CONNECTIONS, PAUSE_WHILE_LATE, this::askAll);
+    timer.repeat(
+        Task.VOTE_CONNECTIONS,
         () -> {
           if (askAll()) {
             whileLate.wake();
           }
-        },
-        timer);
+        });
   }
 
   /** Returns whether a request for a vote only keeps the connection open. */
