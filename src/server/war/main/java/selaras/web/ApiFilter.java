@@ -72,6 +72,7 @@ public class ApiFilter implements ServletContextListener {
       throws IOException, ServletException {
     HttpServletRequest asked = (HttpServletRequest) request;
     Call call = new Call(asked, server.connectionOf(asked), bodies);
+    call.prioritize(fastPath.priorityOf(asked.getMethod(), call.path()));
     HttpServletResponse http = (HttpServletResponse) response;
     Runnable accessLine = log.accessLine(call, http::getStatus);
     boolean isCounted = false;

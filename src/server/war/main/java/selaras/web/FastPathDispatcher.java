@@ -34,10 +34,13 @@ import selaras.web.http.PercentEncoding;
 import selaras.web.http.Problem;
 import selaras.web.http.ProblemMapper;
 import selaras.web.http.RequestLog;
+import selaras.web.http.UnderOverload;
+import selaras.web.http.UnderOverload.Priority;
 import selaras.web.http.WholeResponse;
 import selaras.web.job.JobResource;
 import selaras.web.lock.LockViewsResource;
 import selaras.web.lock.LocksResource;
+import selaras.web.lock.SessionsResource;
 import selaras.web.queue.QueueResource;
 import selaras.web.queue.ReceiveResource;
 import selaras.web.queue.TransactionsResource;
@@ -66,6 +69,9 @@ public class FastPathDispatcher {
   /** The routes by method and path. An opening brace stands for each variable. */
   private final Map<String, Route> routes = new HashMap<>();
 
+  /** The declared priorities under the same keys, also of routes that only JAX-RS serves. */
+  private final Map<String, Priority> priorities = new HashMap<>();
+
   /**
    * The paths without a variable. They take precedence over paths with a variable, even if they
    * have no operation with the method of the request.
@@ -82,6 +88,7 @@ public class FastPathDispatcher {
       RequestLog log,
       LocksResource locks,
       LockViewsResource views,
+      SessionsResource sessions,
       StatusResource status,
       QueueResource queues,
       ReceiveResource receive,
@@ -96,6 +103,7 @@ public class FastPathDispatcher {
     this.log = log;
     add(LocksResource.class, locks);
     add(LockViewsResource.class, views);
+    add(SessionsResource.class, sessions);
     add(StatusResource.class, status);
     add(QueueResource.class, queues);
     add(ReceiveResource.class, receive);
@@ -116,12 +124,14 @@ public class FastPathDispatcher {
   }
 
   private void add(Operation operation, Method method, Object resource) {
-    String name = operation.name();
+    String name = operation.name().replaceAll("\\w+}", "");
+    Optional.ofNullable(method.getAnnotation(UnderOverload.class))
+        .ifPresent(it -> priorities.put(name, it.value()));
     if (name.indexOf('{') < 0) {
       literals.add(operation.path());
     }
     if (method.isAnnotationPresent(FastPath.class)) {
-      routes.put(name.replaceAll("\\w+}", ""), new Route(operation, resource, method));
+      routes.put(name, new Route(operation, resource, method));
     }
   }
 
@@ -151,19 +161,30 @@ public class FastPathDispatcher {
     return Optional.ofNullable(isPlain(call.request(), call.path()) ? find(call) : null);
   }
 
+  /** Returns what the route declares. The target may have a query. */
+  Priority priorityOf(String method, String target) {
+    int query = target.indexOf('?');
+    Priority declared = find(priorities, method, query < 0 ? target : target.substring(0, query));
+    return declared == null ? Priority.ORDINARY : declared;
+  }
+
   private Route find(Call call) {
-    String operation = call.request().getMethod() + " " + call.path();
-    if (literals.contains(call.path())) {
-      return routes.get(operation);
+    return find(routes, call.request().getMethod(), call.path());
+  }
+
+  private <T> T find(Map<String, T> table, String method, String path) {
+    String operation = method + " " + path;
+    if (literals.contains(path)) {
+      return table.get(operation);
     }
     int last = operation.lastIndexOf('/');
-    Route withOne = routes.get(operation.substring(0, last + 1) + '{');
+    T withOne = table.get(operation.substring(0, last + 1) + '{');
     int before = withOne == null ? operation.lastIndexOf('/', last - 2) : -1;
     if (before < 0) {
       return withOne;
     }
     String start = operation.substring(0, before + 1);
-    return routes.getOrDefault(start + '{' + operation.substring(last), routes.get(start + "{/{"));
+    return table.getOrDefault(start + '{' + operation.substring(last), table.get(start + "{/{"));
   }
 
   private static boolean isPlain(HttpServletRequest request, String path) {

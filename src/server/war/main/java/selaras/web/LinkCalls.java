@@ -9,11 +9,11 @@ import selaras.lifecycle.NodeState;
 import selaras.link.Frame;
 import selaras.web.access.AccessChecks;
 import selaras.web.http.Call;
-import selaras.web.http.FastPath;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
 import selaras.web.http.ProblemMapper;
 import selaras.web.http.RequestLog;
+import selaras.web.http.UnderOverload.Priority;
 import selaras.web.http.WholeResponse;
 import selaras.web.link.CallServer;
 
@@ -63,11 +63,8 @@ class LinkCalls implements CallServer {
   }
 
   @Override
-  public FastPath.Kind kindOf(Call call) {
-    return fastPath
-        .findOnLink(call)
-        .map(route -> route.method().getAnnotation(FastPath.class).value())
-        .orElse(FastPath.Kind.ORDINARY);
+  public Priority priorityOf(Frame.Ask ask) {
+    return fastPath.priorityOf(ask.method(), ask.target());
   }
 
   private Frame.Reply reply(int id, Problem problem) {

@@ -11,8 +11,8 @@ import java.util.List;
 import selaras.link.Frame;
 import selaras.link.WebSockets;
 import selaras.web.http.Call;
-import selaras.web.http.FastPath;
 import selaras.web.http.Problem;
+import selaras.web.http.UnderOverload.Priority;
 import selaras.web.link.CallServer;
 import selaras.web.link.OpenLinks;
 
@@ -72,8 +72,8 @@ class LinkEntrance {
     }
 
     @Override
-    public FastPath.Kind kindOf(Call call) {
-      return server.kindOf(call);
+    public Priority priorityOf(Frame.Ask ask) {
+      return server.priorityOf(ask);
     }
   }
 

@@ -7,9 +7,10 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
 import jakarta.enterprise.inject.spi.CDI;
 import java.util.Optional;
+import selaras.link.Frame;
 import selaras.web.http.Call;
-import selaras.web.http.FastPath;
 import selaras.web.http.Operation;
+import selaras.web.http.UnderOverload.Priority;
 import selaras.web.link.CallServer;
 
 /**
@@ -48,8 +49,8 @@ final class LinkSpans implements CallServer {
   }
 
   @Override
-  public FastPath.Kind kindOf(Call call) {
-    return server.kindOf(call);
+  public Priority priorityOf(Frame.Ask ask) {
+    return server.priorityOf(ask);
   }
 
   private Span start(Operation operation, Call call) {

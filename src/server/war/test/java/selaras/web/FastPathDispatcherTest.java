@@ -27,7 +27,7 @@ final class FastPathDispatcherTest {
   FastPathDispatcherTest() throws NoSuchMethodException {
     calls =
         new FastPathDispatcher(
-            null, null, null, null, null, null, null, null, null, null, null, null, null);
+            null, null, null, null, null, null, null, null, null, null, null, null, null, null);
   }
 
   @Test

@@ -41,7 +41,7 @@ final class LinkSpansTest {
   private void serve(String path) throws NoSuchMethodException {
     var routes =
         new FastPathDispatcher(
-            null, null, null, null, null, null, null, null, null, null, null, null, null);
+            null, null, null, null, null, null, null, null, null, null, null, null, null, null);
     new LinkSpans(recorder(Tracer.class), routes, new Waiting())
         .serve(1, new FakeRequest("GET", path).call(), (reply, atEnd) -> events.add("reply"));
   }

@@ -2,7 +2,6 @@ package selaras.web.access;
 
 import java.util.regex.Pattern;
 import selaras.web.http.Call;
-import selaras.web.http.FinishingCalls;
 
 /**
  * The calls by which callers keep or give back what they hold: locks, sessions, messages and
@@ -25,7 +24,7 @@ final class HeldCalls {
           && action.startsWith(SQS_TARGET)
           && containSqs(action.substring(SQS_TARGET.length()));
     }
-    return FinishingCalls.contain(call.request().getMethod(), call.path());
+    return call.priority().finishesWork();
   }
 
   static boolean containSqs(String action) {

@@ -41,6 +41,8 @@ import selaras.web.http.Query;
 import selaras.web.http.Reads;
 import selaras.web.http.RequiresRight;
 import selaras.web.http.RequiresRole;
+import selaras.web.http.UnderOverload;
+import selaras.web.http.UnderOverload.Priority;
 
 /**
  * The operations of the coherent cache. A key may contain slashes, encoded or not. {@code GET
@@ -92,7 +94,8 @@ public class CacheResource {
   @POST
   @Path("/get")
   @Consumes(MediaType.APPLICATION_JSON)
-  @FastPath(FastPath.Kind.READ_ONLY)
+  @FastPath
+  @UnderOverload(Priority.READ_ONLY)
   @RequiresRole(Role.READER)
   @ChecksRights
   @Reads(body = "keys consistency watch_id read_number released")
@@ -140,7 +143,8 @@ public class CacheResource {
 
   @GET
   @Path("/{key: .+}")
-  @FastPath(FastPath.Kind.READ_ONLY)
+  @FastPath
+  @UnderOverload(Priority.READ_ONLY)
   @RequiresRole(Role.READER)
   @RequiresRight(to = Right.LOOK, on = NameKind.CACHE_KEY)
   @Reads(query = "consistency" + Reads.FENCE_PARAMETERS)

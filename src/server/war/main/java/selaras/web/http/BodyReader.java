@@ -14,6 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import selaras.input.Utf8;
+import selaras.web.http.UnderOverload.Priority;
 
 /**
  * Reads the text of request bodies: it receives their bytes up to the limit, decompresses them and
@@ -22,7 +23,7 @@ import selaras.input.Utf8;
  * <p>A parsed body takes up to fifty times its length in memory, if each of its values is only one
  * byte long. Therefore all large bodies together may only take a limited part of the heap: one part
  * for the bodies that are arriving, and another for the bodies that are being parsed. Small bodies
- * are not counted, since each thread of the server has at most one. {@link FinishingCalls} have a
+ * are not counted, since each thread of the server has at most one. Calls that finish work have a
  * small reserve beside each part.
  *
  * <p>Thread-safe.
@@ -99,7 +100,7 @@ public class BodyReader {
     if (call.request().getContentType() == null) {
       throw new NotSupportedException();
     }
-    if (SendAdmission.isSend(call.path())) {
+    if (call.priority() == Priority.SEND) {
       // only after the body has arrived, since an earlier refusal would break the connection
       call.endSend = sends.admit(call.path(), sent.length);
     }
@@ -198,7 +199,7 @@ public class BodyReader {
       while (size == body.length && size < maxBytes) {
         int larger = Math.min(2 * size, maxBytes);
         if (!share.tryAcquire(larger - reserved)) {
-          if (!isFinishing(call) || !arrivingReserve.tryAcquire(larger)) {
+          if (!call.priority().finishesWork() || !arrivingReserve.tryAcquire(larger)) {
             throw tooMany();
           }
           share.release(reserved);
@@ -246,7 +247,8 @@ public class BodyReader {
     } else if (parsing.tryAcquire(bytes)) {
       call.releaseHeap = () -> parsing.release(bytes);
     } else {
-      awaitHeap(call, isFinishing(call) ? parsingReserve : parsing, bytes, MAX_WAITING);
+      awaitHeap(
+          call, call.priority().finishesWork() ? parsingReserve : parsing, bytes, MAX_WAITING);
     }
   }
 
@@ -262,13 +264,9 @@ public class BodyReader {
       throw Problem.clientGone();
     }
     call.releaseHeap = () -> share.release(permits);
-    if (SendAdmission.isSend(call.path()) && !call.connection().isConnected()) {
+    if (call.priority() == Priority.SEND && !call.connection().isConnected()) {
       throw Problem.clientGone();
     }
-  }
-
-  private static boolean isFinishing(Call call) {
-    return FinishingCalls.contain(call.request().getMethod(), call.path());
   }
 
   private static Problem tooMany() {

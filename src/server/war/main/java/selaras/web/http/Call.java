@@ -20,6 +20,7 @@ import selaras.access.rules.Right;
 import selaras.temporary.QueueFeed;
 import selaras.temporary.TemporaryName;
 import selaras.temporary.TemporaryRefusedException;
+import selaras.web.http.UnderOverload.Priority;
 
 /**
  * One request to the API, and what is known about it: its caller, once the access checks have
@@ -70,6 +71,7 @@ public final class Call {
   private String path;
   private String query;
   private Query parameters;
+  private Priority priority = Priority.ORDINARY;
   private volatile Caller caller;
   private Attachments attachments;
   private Function<String, QueueFeed> feeds = queue -> QueueFeed.NONE;
@@ -98,6 +100,15 @@ public final class Call {
   /** Returns the request of the server, which may serve another call after this one. */
   public HttpServletRequest request() {
     return request;
+  }
+
+  public Priority priority() {
+    return priority;
+  }
+
+  /** To be called before the access checks, which need it before the call is routed. */
+  public void prioritize(Priority ofRoute) {
+    priority = ofRoute;
   }
 
   /** Returns the path without the context path of the application. It is not decoded. */

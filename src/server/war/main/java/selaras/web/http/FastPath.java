@@ -13,18 +13,4 @@ import java.lang.annotation.Target;
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
-public @interface FastPath {
-  Kind value() default Kind.ORDINARY;
-
-  /** When a link that is broken or backed up may decline a call. */
-  enum Kind {
-    /** Only before it is executed. */
-    ORDINARY,
-
-    /** Also afterwards, instead of buffering a long reply. */
-    READ_ONLY,
-
-    /** Never. A worker moves on once it has written the call, and may not live to repeat it. */
-    ALWAYS_EXECUTE
-  }
-}
+public @interface FastPath {}

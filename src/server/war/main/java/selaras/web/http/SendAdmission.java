@@ -49,10 +49,6 @@ final class SendAdmission {
     this.nanos = nanos;
   }
 
-  static boolean isSend(String path) {
-    return path.startsWith("/queue/produce/") || path.startsWith("/topic/publish/");
-  }
-
   /**
    * Counts a send, or throws a 429 with a title that makes the clients of all releases wait and
    * retry.

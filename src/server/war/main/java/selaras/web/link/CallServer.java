@@ -2,7 +2,7 @@ package selaras.web.link;
 
 import selaras.link.Frame;
 import selaras.web.http.Call;
-import selaras.web.http.FastPath;
+import selaras.web.http.UnderOverload.Priority;
 
 /** Serves the calls of links. */
 public interface CallServer {
@@ -10,7 +10,7 @@ public interface CallServer {
   void serve(int id, Call call, Replies replies);
 
   /** Returns what the route of a call declares. */
-  FastPath.Kind kindOf(Call call);
+  Priority priorityOf(Frame.Ask ask);
 
   /** The way back to the client. */
   interface Replies {

@@ -24,8 +24,7 @@ import selaras.link.WebSocketReader;
 import selaras.link.WebSockets;
 import selaras.web.http.Attachments;
 import selaras.web.http.Call;
-import selaras.web.http.FastPath;
-import selaras.web.http.FinishingCalls;
+import selaras.web.http.UnderOverload.Priority;
 
 /** One link: reads its frames, and has its calls served. Thread-safe. */
 final class ServedLink {
@@ -203,9 +202,7 @@ final class ServedLink {
     if (isHungUp) {
       call.hangUp();
     }
-    arrived.add(
-        new Arrived(
-            () -> serve(ask, call), () -> FinishingCalls.contain(ask.method(), ask.target())));
+    arrived.add(new Arrived(() -> serve(ask, call), () -> server.priorityOf(ask).finishesWork()));
   }
 
   /** Returns false if this thread was blocked for so long that another one reads now. */
@@ -262,6 +259,7 @@ final class ServedLink {
     Attachments attachments = new Attachments(ask);
     Call call = new Call(new LinkRequest(handshake, ask), open, links.bodies);
     call.attach(attachments);
+    call.prioritize(server.priorityOf(ask));
     CallServer.Replies replies =
         (reply, atEnd) -> {
           calls.remove(reply.id());
@@ -269,7 +267,7 @@ final class ServedLink {
               attachments.pushed(),
               reply.json().length() > Frame.MAX_PART_BYTES
                       && outbox.isFull()
-                      && server.kindOf(call) == FastPath.Kind.READ_ONLY
+                      && call.priority() == Priority.READ_ONLY
                   ? Frame.Reply.declined(ask.id())
                   : reply,
               () -> {
@@ -278,7 +276,7 @@ final class ServedLink {
               });
         };
     if ((!open.isOpen() || outbox.isFull() || outbox.areAllFull())
-        && server.kindOf(call) != FastPath.Kind.ALWAYS_EXECUTE) {
+        && call.priority() != Priority.ALWAYS_EXECUTE) {
       replies.send(Frame.Reply.declined(ask.id()), () -> {});
       return;
     }

@@ -33,6 +33,8 @@ import selaras.web.http.Problem;
 import selaras.web.http.Reads;
 import selaras.web.http.RequiresRight;
 import selaras.web.http.RequiresRole;
+import selaras.web.http.UnderOverload;
+import selaras.web.http.UnderOverload.Priority;
 
 /**
  * The operations that acquire, renew and release locks. {@link LockViewsResource} returns their
@@ -91,6 +93,7 @@ public class LocksResource {
 
   @POST
   @Path("lock/renew")
+  @UnderOverload(Priority.FINISHING)
   @FastPath
   @RequiresRole(Role.CLIENT)
   @ChecksRights
@@ -107,6 +110,7 @@ public class LocksResource {
   /** Renews many locks, each with a result of its own. */
   @POST
   @Path("locks/renew")
+  @UnderOverload(Priority.FINISHING)
   @FastPath
   @RequiresRole(Role.CLIENT)
   @ChecksRights
@@ -132,6 +136,7 @@ public class LocksResource {
 
   @POST
   @Path("unlock")
+  @UnderOverload(Priority.FINISHING)
   @FastPath
   @RequiresRole(Role.CLIENT)
   @ChecksRights

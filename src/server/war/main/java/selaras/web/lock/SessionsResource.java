@@ -23,6 +23,8 @@ import selaras.web.http.JsonAnswer;
 import selaras.web.http.LargeResponses;
 import selaras.web.http.Reads;
 import selaras.web.http.RequiresRole;
+import selaras.web.http.UnderOverload;
+import selaras.web.http.UnderOverload.Priority;
 
 /**
  * The operations that open, read, renew and close sessions. One heartbeat of a session renews all
@@ -55,6 +57,7 @@ public class SessionsResource {
   /** Renews a session. The request needs no body. */
   @POST
   @Path("{session_id}/heartbeat")
+  @UnderOverload(Priority.FINISHING)
   @Consumes(MediaType.WILDCARD)
   @RequiresRole(Role.CLIENT)
   @ChecksRights
@@ -67,6 +70,7 @@ public class SessionsResource {
 
   @DELETE
   @Path("{session_id}")
+  @UnderOverload(Priority.FINISHING)
   @RequiresRole(Role.CLIENT)
   @ChecksRights
   @Reads(query = "request_id")

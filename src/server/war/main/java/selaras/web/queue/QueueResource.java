@@ -49,6 +49,8 @@ import selaras.web.http.Problem;
 import selaras.web.http.Reads;
 import selaras.web.http.RequiresRight;
 import selaras.web.http.RequiresRole;
+import selaras.web.http.UnderOverload;
+import selaras.web.http.UnderOverload.Priority;
 
 /** The operations that produce, consume and settle messages of one queue. */
 @Path("/queue")
@@ -75,6 +77,7 @@ public class QueueResource {
   /** Stores one {@code message}, or several {@code messages}. */
   @POST
   @Path("/produce/{queue}")
+  @UnderOverload(Priority.SEND)
   @FastPath
   @RequiresRole(Role.CLIENT)
   @RequiresRight(to = Right.SEND, on = NameKind.QUEUE)
@@ -156,6 +159,7 @@ public class QueueResource {
   /** Takes the heartbeat of a consumer with a name, or notes that it has closed. */
   @POST
   @Path("/heartbeat/{queue}")
+  @UnderOverload(Priority.FINISHING)
   @FastPath
   @RequiresRole(Role.CLIENT)
   @RequiresRight(to = Right.CONSUME, on = NameKind.QUEUE)
@@ -190,7 +194,8 @@ public class QueueResource {
    */
   @POST
   @Path("/ack/{queue}")
-  @FastPath(FastPath.Kind.ALWAYS_EXECUTE)
+  @FastPath
+  @UnderOverload(Priority.ALWAYS_EXECUTE)
   @RequiresRole(Role.CLIENT)
   @RequiresRight(to = Right.CONSUME, on = NameKind.QUEUE)
   @Reads(body = "receipt result receipts results moved brief background credit request_id")
@@ -313,6 +318,7 @@ public class QueueResource {
   /** Returns the messages of a {@code receipt}, of {@code receipts} or of a {@code poll_id}. */
   @POST
   @Path("/nack/{queue}")
+  @UnderOverload(Priority.FINISHING)
   @FastPath
   @RequiresRole(Role.CLIENT)
   @RequiresRight(to = Right.CONSUME, on = NameKind.QUEUE)
@@ -332,6 +338,7 @@ public class QueueResource {
 
   @POST
   @Path("/extend/{queue}")
+  @UnderOverload(Priority.FINISHING)
   @FastPath
   @RequiresRole(Role.CLIENT)
   @RequiresRight(to = Right.CONSUME, on = NameKind.QUEUE)

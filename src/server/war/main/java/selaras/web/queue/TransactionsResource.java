@@ -46,6 +46,8 @@ import selaras.web.http.LargeResponses;
 import selaras.web.http.Problem;
 import selaras.web.http.Reads;
 import selaras.web.http.RequiresRole;
+import selaras.web.http.UnderOverload;
+import selaras.web.http.UnderOverload.Priority;
 
 /**
  * The operations that send and acknowledge messages together: in one call, or in a two-phase commit
@@ -191,6 +193,7 @@ public class TransactionsResource {
    */
   @POST
   @Path("/{transaction_id}/commit")
+  @UnderOverload(Priority.FINISHING)
   @FastPath
   @RequiresRole(Role.CLIENT)
   @ChecksRights
@@ -205,6 +208,7 @@ public class TransactionsResource {
 
   @DELETE
   @Path("/{transaction_id}")
+  @UnderOverload(Priority.FINISHING)
   @FastPath
   @RequiresRole(Role.CLIENT)
   @ChecksRights

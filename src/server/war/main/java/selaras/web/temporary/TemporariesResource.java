@@ -26,6 +26,8 @@ import selaras.web.http.NameChecks;
 import selaras.web.http.Problem;
 import selaras.web.http.Reads;
 import selaras.web.http.RequiresRole;
+import selaras.web.http.UnderOverload;
+import selaras.web.http.UnderOverload.Priority;
 
 /** The operations that create, renew and delete temporaries. */
 @Path("/temporaries")
@@ -62,6 +64,7 @@ public class TemporariesResource {
   /** Renews leases, but ends what a topic fills that the caller may no longer consume. */
   @POST
   @Path("/renew")
+  @UnderOverload(Priority.FINISHING)
   @RequiresRole(Role.CLIENT)
   @ChecksRights
   @Reads(body = "names ttl_ms")
@@ -85,6 +88,7 @@ public class TemporariesResource {
 
   @POST
   @Path("/delete")
+  @UnderOverload(Priority.FINISHING)
   @FastPath
   @RequiresRole(Role.CLIENT)
   @ChecksRights

@@ -36,6 +36,8 @@ import selaras.web.http.Problem;
 import selaras.web.http.Reads;
 import selaras.web.http.RequiresRight;
 import selaras.web.http.RequiresRole;
+import selaras.web.http.UnderOverload;
+import selaras.web.http.UnderOverload.Priority;
 import selaras.web.queue.Sending;
 
 /** The operations on one topic and its subscriptions. */
@@ -57,6 +59,7 @@ public class TopicResource {
   /** Publishes one {@code message}, or several {@code messages}. */
   @POST
   @Path("/publish/{topic}")
+  @UnderOverload(Priority.SEND)
   @FastPath
   @Consumes(MediaType.APPLICATION_JSON)
   @RequiresRole(Role.CLIENT)

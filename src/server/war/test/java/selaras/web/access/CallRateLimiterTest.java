@@ -20,6 +20,7 @@ import selaras.access.Role;
 import selaras.web.http.Call;
 import selaras.web.http.FakeRequest;
 import selaras.web.http.Problem;
+import selaras.web.http.UnderOverload.Priority;
 
 /** Checks which requests count against which limit. */
 final class CallRateLimiterTest {
@@ -48,8 +49,11 @@ final class CallRateLimiterTest {
   void check_renewalsAndReleases_areNeverLimited() {
     spend(() -> call(ALICE, here));
     for (int i = 0; i < 2 * BURST; i++) {
-      passes(() -> call(ALICE, from("192.0.2.7", "/lock/renew")));
-      passes(() -> call(NOBODY, from("192.0.2.7", "/unlock")));
+      for (Optional<Caller> caller : List.of(ALICE, NOBODY)) {
+        Call renewal = callOf(caller, here);
+        renewal.prioritize(Priority.FINISHING);
+        passes(() -> limiter.check(renewal, PathKind.API));
+      }
       passes(() -> call(ALICE, from("192.0.2.7", "/")));
     }
     isLimited(() -> call(ALICE, here));

@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,10 +23,8 @@ import selaras.link.Frame;
 import selaras.link.FrameCodec;
 import selaras.link.WebSockets;
 import selaras.testing.Eventually;
-import selaras.web.ResourceMethods;
 import selaras.web.http.Call;
-import selaras.web.http.FastPath;
-import selaras.web.http.Operation;
+import selaras.web.http.UnderOverload.Priority;
 
 /** A link between a scripted client and a store that never answers. */
 @Timeout(60)
@@ -103,8 +100,8 @@ final class ServedLinkTest {
     }
 
     @Override
-    public FastPath.Kind kindOf(Call call) {
-      return call.path().equals(ACK) ? FastPath.Kind.ALWAYS_EXECUTE : FastPath.Kind.ORDINARY;
+    public Priority priorityOf(Frame.Ask ask) {
+      return ask.target().equals(ACK) ? Priority.ALWAYS_EXECUTE : Priority.ORDINARY;
     }
   }
 
@@ -171,22 +168,6 @@ final class ServedLinkTest {
     beImpatient();
     serve(new Client(List.of(List.of(BLOCKS, SEND), List.of(ACK)), true));
     Eventually.holds("both go on", () -> served.containsAll(List.of(SEND, ACK)));
-  }
-
-  @Test
-  void routes_declareTheirKind() {
-    assertThat(routesOf(FastPath.Kind.ALWAYS_EXECUTE)).containsExactly("POST /queue/ack/{queue}");
-    assertThat(routesOf(FastPath.Kind.READ_ONLY))
-        .containsExactlyInAnyOrder("GET /cache/{key}", "POST /cache/get");
-  }
-
-  private static Stream<String> routesOf(FastPath.Kind kind) {
-    return ResourceMethods.all().stream()
-        .filter(
-            it ->
-                it.isAnnotationPresent(FastPath.class)
-                    && it.getAnnotation(FastPath.class).value() == kind)
-        .map(it -> Operation.of(it).orElseThrow().name());
   }
 
   @Test
