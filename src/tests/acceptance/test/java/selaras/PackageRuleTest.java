@@ -32,6 +32,7 @@ final class PackageRuleTest {
     "selaras.lifecycle",
     "selaras.cluster",
     "selaras.consensus",
+    "selaras.consensus.roles",
     "selaras.consensus.trust",
     "selaras.damage",
     "selaras.disk",

@@ -36,7 +36,7 @@ public final class CandidateOrder {
     slowDisks = nodes;
   }
 
-  public boolean hasSlowDisk(NodeId node) {
+  private boolean hasSlowDisk(NodeId node) {
     return slowDisks.contains(node);
   }
 

@@ -1,48 +1,33 @@
 package selaras.consensus;
 
 import java.time.Duration;
-import java.util.function.LongSupplier;
 
 /**
- * A detector for a disk that hangs. A leader with a hanging disk would remain leader, since it
- * still sends heartbeats, but it could commit nothing. Not thread-safe.
+ * Measures how long the Raft log has waited for its disk. A leader with a hanging disk would remain
+ * leader, since it still sends heartbeats, but it could commit nothing. Not thread-safe.
  */
 public final class DiskWatch {
-  private final long patienceNanos;
-  private final LongSupplier nanoTime;
+  /** An idle log is sampled rarely, but a leader's write causes a sample within this time. */
+  private static final long UNSEEN_MAX = Duration.ofMillis(100).toNanos();
+
   private long written = Long.MIN_VALUE;
   private long since;
-  private int reports;
+  private boolean wasIdle;
 
   /**
-   * @param patience how long the disk may write nothing while entries wait to be written
-   */
-  public DiskWatch(Duration patience, LongSupplier nanoTime) {
-    this.patienceNanos = patience.toNanos();
-    this.nanoTime = nanoTime;
-  }
-
-  /**
-   * Returns whether the disk hangs. After it has returned true, it returns true again only if the
-   * disk still hangs after the same time has passed once more.
+   * Returns the nanoseconds for which entries have waited while none was written.
    *
    * @param written the index of the last log entry that is on the disk
    * @param last the index of the last log entry
    */
-  public boolean hangs(long written, long last) {
-    long now = nanoTime.getAsLong();
-    boolean isStalled = written < last && written == this.written;
-    if (isStalled && now - since < patienceNanos) {
-      return false;
+  public long stalledFor(long written, long last, long now) {
+    if (written >= last || written != this.written) {
+      since = now;
+    } else if (wasIdle) {
+      since = now - Math.min(now - since, UNSEEN_MAX);
     }
     this.written = written;
-    since = now;
-    reports = isStalled ? Math.min(reports + 1, 2) : 0;
-    return isStalled;
-  }
-
-  /** Returns whether the disk has been reported twice, and has still written nothing. */
-  public boolean keepsHanging() {
-    return reports > 1;
+    wasIdle = written >= last;
+    return now - since;
   }
 }

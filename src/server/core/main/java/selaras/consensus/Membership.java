@@ -39,7 +39,7 @@ public interface Membership {
    * Transfers the leadership if this node leads. The future completes within seconds, when the
    * attempt has ended; {@link Consensus#view} then tells whether this node still leads.
    *
-   * @param successor empty: the follower that has most of the log
+   * @param successor empty: the fittest follower
    * @return false, without an attempt, if this node does not lead or no such follower responds
    */
   CompletableFuture<Boolean> transferLeadership(Optional<NodeId> successor);

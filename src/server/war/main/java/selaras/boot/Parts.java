@@ -528,7 +528,7 @@ final class Parts {
     if (!(settings.redis.form() instanceof RedisMode.Raft raft)) {
       return Optional.empty();
     }
-    var log = new MasterLog(consensus, consensus, masterRegister, this::members);
+    var log = new MasterLog(consensus, consensus::redisProbed, masterRegister, this::members);
     var access = new RedisServerAccess(settings.redis, raft.silence());
     return Optional.of(
         new NodeFailover(self, raft.own(), raft.silence(), log, access, raftSettings.dir()));

@@ -2,52 +2,33 @@ package selaras.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 final class DiskWatchTest {
-  private long millis;
-  private final DiskWatch watch = new DiskWatch(Duration.ofMillis(1_500), () -> millis * 1_000_000);
+  private final DiskWatch watch = new DiskWatch();
 
-  private boolean hangsAt(long millis, long written, long last) {
-    this.millis = millis;
-    return watch.hangs(written, last);
+  private long stalledAt(long millis, long written, long last) {
+    return watch.stalledFor(written, last, millis * 1_000_000) / 1_000_000;
   }
 
   @Test
-  void disk_pendingWritesMakeNoProgress_isReportedOnce() {
-    assertThat(hangsAt(0, 7, 7)).isFalse();
-    assertThat(hangsAt(10_000, 7, 7)).isFalse();
-    assertThat(hangsAt(10_100, 7, 9)).isFalse();
-    assertThat(hangsAt(11_400, 7, 9)).isFalse();
-    assertThat(hangsAt(11_600, 7, 12)).isTrue();
-    assertThat(hangsAt(11_700, 7, 12)).isFalse();
-    assertThat(hangsAt(13_200, 7, 12)).isTrue();
+  void stall_excludesIdleTime_andLastsUntilTheDiskWrites() {
+    assertThat(stalledAt(0, 7, 7)).isZero();
+    assertThat(stalledAt(10_000, 7, 9)).isEqualTo(100);
+    assertThat(stalledAt(11_400, 7, 12)).isEqualTo(1_500);
+    assertThat(stalledAt(11_500, 8, 12)).isZero();
   }
 
   @Test
-  void firstCheck_nothingWrittenYet_isNotReportedAsHanging() {
-    assertThat(hangsAt(10_000, -1, 0)).isFalse();
-    assertThat(hangsAt(11_400, -1, 0)).isFalse();
-    assertThat(hangsAt(11_600, -1, 0)).isTrue();
+  void stall_withNothingWrittenYet_beginsAtTheFirstCheck() {
+    assertThat(stalledAt(10_000, -1, 0)).isZero();
+    assertThat(stalledAt(11_600, -1, 0)).isEqualTo(1_600);
   }
 
   @Test
-  void keepsHanging_fromTheSecondReportUntilTheDiskWrites() {
-    hangsAt(0, 7, 9);
-    hangsAt(1_600, 7, 9);
-    assertThat(watch.keepsHanging()).isFalse();
-    hangsAt(3_200, 7, 9);
-    hangsAt(3_300, 7, 9);
-    assertThat(watch.keepsHanging()).isTrue();
-    hangsAt(3_400, 8, 9);
-    assertThat(watch.keepsHanging()).isFalse();
-  }
-
-  @Test
-  void slowDisk_doesNotHang() {
+  void slowDisk_doesNotStall() {
     for (int entry = 0; entry < 20; entry++) {
-      assertThat(hangsAt(entry * 1_400L, entry, 1_000)).isFalse();
+      assertThat(stalledAt(entry * 1_400L, entry, 1_000)).isZero();
     }
   }
 }

@@ -50,11 +50,6 @@ record GuardedNode(RaftNode node, NodeId self, Optional<RatisTls> tls) implement
   }
 
   @Override
-  public void handOver() {
-    node.handOver();
-  }
-
-  @Override
   public void stop() {
     node.handOver();
     node.stopServer();

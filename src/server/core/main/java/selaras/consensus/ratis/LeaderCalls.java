@@ -104,6 +104,16 @@ final class LeaderCalls implements AutoCloseable {
                     .thenApply(reply -> answer.apply(content(reply))));
   }
 
+  /** Sends a text to all other members, since any of them may lead next. It may be lost. */
+  void tellOthers(String text) {
+    var type = RaftClientRequest.staleReadRequestType(0);
+    division.getRaftConf().getAllPeers().stream()
+        .map(RaftPeer::getId)
+        .filter(id -> !isMe(id))
+        .map(id -> request(clientId, id, Message.valueOf(text), type))
+        .forEach(request -> background.execute(() -> forward(request.getServerId(), request)));
+  }
+
   /**
    * Changes the members. Blocks a thread until the change has ended.
    *

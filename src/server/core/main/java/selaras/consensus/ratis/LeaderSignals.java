@@ -37,7 +37,7 @@ final class LeaderSignals implements ServerInterceptor {
       case "appendEntries" -> new Appends<>(next.startCall(call, headers));
       case "startLeaderElection" -> {
         watch.get().changes.offered();
-        watch.get().electionBegun();
+        watch.get().checkSoon();
         yield next.startCall(call, headers);
       }
       case "requestVote" -> {
@@ -118,7 +118,7 @@ final class LeaderSignals implements ServerInterceptor {
     public void sendMessage(A message) {
       super.sendMessage(message);
       if (!VoteConnections.isKeepAlive(request)) {
-        watch.get().electionBegun();
+        watch.get().checkSoon();
       }
       if (message instanceof RequestVoteReplyProto reply
           && !reply.getServerReply().getSuccess()

@@ -22,6 +22,7 @@ import selaras.consensus.CandidateOrder;
 import selaras.consensus.LeaderChanges;
 import selaras.consensus.LeaderlessWait;
 import selaras.consensus.ratis.workaround.ElectionStarter;
+import selaras.consensus.ratis.workaround.MajorityCheck;
 
 /**
  * A monitor of the leader. It starts an election when the leader's process has ended or has been
@@ -66,7 +67,7 @@ final class LeaderWatch {
   private final LeaderlessWait leaderless = new LeaderlessWait(new SecureRandom());
   private final long silenceMillis;
 
-  /** The interval of the checks on a calm follower, and the silence that ends its calm. */
+  /** The interval of the checks on a calm node, and the silence that ends its calm. */
   private final long calmMillis;
 
   private final ExecutorService background;
@@ -108,9 +109,9 @@ final class LeaderWatch {
         timer.standby(
             Task.LEADER_CHECK,
             () -> {
-              own.end().ifPresent(this::act);
+              boolean isBusy = own.review();
               checkLeader();
-              return !isCalm();
+              return isBusy || !isCalm();
             });
     wakeChecks = checks::wake;
     timer.repeat(
@@ -118,25 +119,29 @@ final class LeaderWatch {
         Duration.ZERO,
         Duration.ofMillis(calmMillis),
         () -> {
-          if (isCalm()) {
-            own.end().ifPresent(this::act); // keeps its view of the disk current
-          } else {
+          if (!isCalm() || own.review()) {
             checks.wake();
           }
         });
   }
 
-  /** Returns whether this node has heard from its leader so recently that no election is near. */
+  /**
+   * Returns whether this node has just heard from its leader or its majority, so no election is
+   * near.
+   */
   private boolean isCalm() {
     DivisionInfo info = division.getInfo();
+    if (info.isLeader()) {
+      return !MajorityCheck.isSilentFor(calmMillis, division);
+    }
     return info.isFollower()
         && info.getLeaderId() != null
         && info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs()
             < calmMillis;
   }
 
-  /** Resumes the frequent checks, since an election may have left this node without a leader. */
-  void electionBegun() {
+  /** Resumes the frequent checks, since an election or a write has begun. */
+  void checkSoon() {
     wakeChecks.run();
   }
 
@@ -190,7 +195,7 @@ final class LeaderWatch {
     background.execute(
         () -> {
           election.startElection(term, skipPreVote);
-          electionBegun();
+          checkSoon();
         });
   }
 

@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,17 +21,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.util.ExitUtils;
-import selaras.async.Attempts;
 import selaras.async.Background;
 import selaras.async.ElasticExecutor;
 import selaras.cluster.NodeId;
@@ -49,6 +51,8 @@ import selaras.consensus.ratis.repair.ServerObserver;
 import selaras.consensus.ratis.storage.StoredMembers;
 import selaras.consensus.ratis.workaround.LeadershipProof;
 import selaras.consensus.ratis.workaround.VoteConnections;
+import selaras.consensus.roles.RedisView;
+import selaras.consensus.roles.SelfReport;
 import selaras.disk.DiskVerdict;
 
 /** A Ratis server inside this process, with the parts through which this node uses it. */
@@ -62,7 +66,7 @@ final class RaftNode implements AutoCloseable {
   final LocalServer local;
   final RatisStateMachine machine;
   final ReadBarrier barrier;
-  final Offers offers;
+  final OwnLeadership own;
 
   private final RatisSettings settings;
   private final Addresses addresses;
@@ -88,8 +92,6 @@ final class RaftNode implements AutoCloseable {
   private final LeaderWatch leaderWatch;
   private final MembershipChanger changes;
   private final ServerObserver observer;
-  private final OwnLeadership own;
-  private final Attempts leavingDisk = new Attempts(Duration.ofSeconds(3));
 
   /**
    * Reads the state on the disk. Nothing runs before {@link #start}.
@@ -144,8 +146,13 @@ final class RaftNode implements AutoCloseable {
     this.changes =
         new MembershipChanger(
             local, addresses, settings, this::handOver, barrier::readIndexHere, background);
-    this.offers = new Offers(topology.self(), leader, leaderWatch.order, this::transferLeadership);
-    this.own = new OwnLeadership(division, this::handOver, () -> local.handOver(null));
+    this.own =
+        new OwnLeadership(
+            division,
+            addresses,
+            observer,
+            leader,
+            successor -> CompletableFuture.runAsync(() -> leave(successor), background));
   }
 
   private LeaderWatch leaderWatch() {
@@ -261,8 +268,8 @@ final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Transfers the leadership to the follower that has most of the log, if this node leads. Takes at
-   * most two seconds.
+   * Transfers the leadership to the fittest follower, if this node leads. Takes at most two
+   * seconds.
    */
   void handOver() {
     handOverTo(Optional.empty());
@@ -272,39 +279,34 @@ final class RaftNode implements AutoCloseable {
     return CompletableFuture.supplyAsync(() -> handOverTo(wanted), background);
   }
 
-  /** Hands over the leadership if this node's disk is slow. Never blocks; one thread calls it. */
+  /** A slow disk is no reason to interrupt a membership change. Never blocks. */
   void disksCompared(DiskVerdict verdict) {
-    NodeId self = addresses.topology().self();
     leaderWatch.order.setSlowDisks(verdict.slow());
-    if (!verdict.slow().contains(self)) {
-      leavingDisk.reset();
-    }
-    verdict.handover().filter(it -> it.from().equals(self)).ifPresent(this::leaveDisk);
+    var handover = verdict.handover().filter(any -> !local.isChanging());
+    own.disks = new DiskVerdict(verdict.times(), verdict.slow(), handover);
+    handover.ifPresent(any -> timer.execute(own::review));
   }
 
-  private void leaveDisk(DiskVerdict.Handover handover) {
-    Optional<NodeId> successor = successor(handover.faster()::contains);
-    if (successor.isPresent() && !local.isChanging() && leavingDisk.tryNow(System.nanoTime())) {
-      LOG.log(
-          Level.WARNING,
-          "the disk of raft.dir took %d ms to sync; this node hands over leadership to %s"
-              .formatted(handover.millis(), successor.get()));
-      background.execute(() -> handOverTo(successor));
+  void redisProbed(Supplier<RedisView> view) {
+    own.redis = view;
+    RedisView now = view.get();
+    if (now.offered() > 0 || now.isOwnClockWrong()) {
+      timer.execute(own::review);
     }
-  }
-
-  private Optional<NodeId> successor(Predicate<NodeId> wanted) {
-    return RatisView.successor(addresses, division, wanted, leaderWatch.order);
   }
 
   private boolean handOverTo(Optional<NodeId> wanted) {
-    Optional<NodeId> successor = successor(node -> wanted.map(node::equals).orElse(true));
+    Optional<String> successor = own.successor(wanted);
+    successor.ifPresent(any -> leave(successor));
+    return successor.isPresent();
+  }
+
+  private void leave(Optional<String> successor) {
     if (successor.isPresent()) {
       changes.prepareHandOver();
       leaderChanges.offered();
-      local.handOver(Addresses.toRaftId(successor.get()));
     }
-    return successor.isPresent();
+    local.handOver(successor.map(RaftPeerId::valueOf).orElse(null));
   }
 
   /**
@@ -318,7 +320,7 @@ final class RaftNode implements AutoCloseable {
 
     /**
      * Handles a request of a follower: an empty one asks for the read index, any other one is text.
-     * Fails if this node does not lead.
+     * All but a report fail if this node does not lead.
      */
     @Override
     public CompletableFuture<Message> queryStale(Message request, long minIndex) {
@@ -326,11 +328,24 @@ final class RaftNode implements AutoCloseable {
         return barrier.readIndexHere().thenApply(ReadBarrier::toMessage);
       }
       String text = request.getContent().toStringUtf8();
-      if (Offers.isOffer(text)) {
-        offers.receive(text);
+      Optional<SelfReport> report = SelfReport.parse(text, System.nanoTime());
+      if (report.isPresent()) {
+        own.reports.put(report.get().node(), report.get());
+        timer.execute(own::review);
         return CompletableFuture.completedFuture(Message.EMPTY);
       }
       return changes.answer(text).thenApply(Message::valueOf);
+    }
+
+    @Override
+    public TransactionContext startTransaction(RaftClientRequest request) {
+      leaderWatch.checkSoon();
+      return super.startTransaction(request);
+    }
+
+    @Override
+    public void notifyNotLeader(Collection<TransactionContext> pending) {
+      leaderWatch.checkSoon();
     }
 
     /** Ratis may report the same leader more than once. */

@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
@@ -32,7 +32,6 @@ import selaras.consensus.ConsensusView;
 import selaras.consensus.ConsensusView.PeerView;
 import selaras.consensus.ConsensusView.Role;
 import selaras.consensus.DiskRecord.Stage;
-import selaras.consensus.LeadershipOffers;
 import selaras.consensus.Membership;
 import selaras.consensus.MembershipOutcome;
 import selaras.consensus.Replicated;
@@ -43,6 +42,7 @@ import selaras.consensus.ratis.repair.Withdrawal;
 import selaras.consensus.ratis.storage.DiskFile;
 import selaras.consensus.ratis.storage.RaftDirectory;
 import selaras.consensus.ratis.storage.SyncMark;
+import selaras.consensus.roles.RedisView;
 import selaras.consensus.trust.History;
 import selaras.consensus.trust.PeerCommits;
 import selaras.consensus.trust.Survey;
@@ -58,7 +58,7 @@ import selaras.page.PageStore;
  * has lost its disk. Until then it is alive but not ready, and refuses all commands.
  */
 public final class RatisConsensus
-    implements Consensus, Membership, LeadershipOffers, DiskMonitor.Role, AutoCloseable {
+    implements Consensus, Membership, DiskMonitor.Role, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RatisConsensus.class.getName());
 
   /**
@@ -104,7 +104,6 @@ public final class RatisConsensus
   private volatile Optional<String> waitsFor = Optional.of("the node starts");
 
   private volatile boolean failed;
-  private volatile Predicate<Offer> acceptsOffer = offer -> false;
 
   public RatisConsensus(
       Topology topology, RatisSettings settings, Replicated replicated, ElasticExecutor callbacks) {
@@ -270,7 +269,6 @@ public final class RatisConsensus
       diskServer.close(); // both use the same port
     }
     guard.attach(new GuardedNode(made, topology.self(), settings.tls()));
-    made.offers.acceptIf(offer -> acceptsOffer.test(offer));
     if (disk.current().isOfMember()) {
       waitsFor = Optional.empty();
     } else {
@@ -385,22 +383,9 @@ public final class RatisConsensus
     return ifStarted(started -> started.transferLeadership(successor));
   }
 
-  @Override
-  public void offerToLead(int merit) {
-    RaftNode started = raft;
-    if (started != null) {
-      started.offers.send(merit);
-    }
-  }
-
-  @Override
-  public void abdicate() {
-    transferLeadership(Optional.empty());
-  }
-
-  @Override
-  public void acceptOffersIf(Predicate<Offer> test) {
-    acceptsOffer = test;
+  /** Takes the source of this node's current view of Redis, after each probe. Never blocks. */
+  public void redisProbed(Supplier<RedisView> view) {
+    Optional.ofNullable(raft).ifPresent(started -> started.redisProbed(view));
   }
 
   /** Transfers the leadership to another node if this node leads. Takes at most two seconds. */

@@ -3,14 +3,12 @@ package selaras.consensus.ratis;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import selaras.cluster.NodeId;
 import selaras.cluster.Peer;
-import selaras.consensus.CandidateOrder;
 import selaras.consensus.ConsensusView;
 import selaras.consensus.ConsensusView.PeerView;
 import selaras.consensus.ConsensusView.Role;
@@ -41,26 +39,16 @@ final class RatisView {
         waitsFor);
   }
 
-  /**
-   * Returns the follower that has most of the log among those that respond, if this node leads and
-   * there is one. One with a slow disk comes last.
-   */
-  static Optional<NodeId> successor(
-      Addresses addresses,
-      RaftServer.Division division,
-      Predicate<NodeId> wanted,
-      CandidateOrder order) {
+  /** Returns the followers that respond, with the longest log first, if this node leads. */
+  static List<PeerView> respondingFollowers(Addresses addresses, RaftServer.Division division) {
     if (!division.getInfo().isLeader()) {
-      return Optional.empty();
+      return List.of();
     }
     return peers(addresses, division).stream()
         .filter(peer -> peer.matchIndex() >= 0 && peer.lastContactMillis() <= SILENCE_MILLIS)
-        .filter(peer -> wanted.test(peer.node()))
-        .max(
-            Comparator.comparing((PeerView peer) -> !order.hasSlowDisk(peer.node()))
-                .thenComparingLong(PeerView::matchIndex)
-                .thenComparingLong(peer -> -peer.lastContactMillis()))
-        .map(PeerView::node);
+        .sorted(
+            Comparator.comparingLong(PeerView::lag).thenComparingLong(PeerView::lastContactMillis))
+        .toList();
   }
 
   private static Role role(DivisionInfo info) {

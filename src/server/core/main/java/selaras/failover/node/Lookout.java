@@ -27,6 +27,7 @@ final class Lookout implements AutoCloseable {
   private volatile MasterRecord watched = MasterRecord.EMPTY;
   private final LongAdder roundTrips = new LongAdder();
   private volatile boolean isCalm;
+  private volatile boolean steers;
   private long news;
   private boolean isClosed;
 
@@ -66,9 +67,14 @@ final class Lookout implements AutoCloseable {
     watch.start();
   }
 
-  /** Sets whether this node neither steers nor has seen anything that needs steering. */
-  void setCalm(boolean isCalm) {
+  /** Sets whether this node has seen nothing that needs steering, and whether it would steer. */
+  void setCalm(boolean isCalm, boolean steers) {
+    this.steers = steers;
     this.isCalm = isCalm;
+  }
+
+  boolean steers() {
+    return steers;
   }
 
   boolean isCalm() {

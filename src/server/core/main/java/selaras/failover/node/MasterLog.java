@@ -2,21 +2,23 @@ package selaras.failover.node;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import selaras.cluster.NodeId;
 import selaras.consensus.Consensus;
-import selaras.consensus.LeadershipOffers;
+import selaras.consensus.roles.RedisView;
 import selaras.failover.rules.MasterRecord;
 import selaras.failover.rules.MasterRegister;
 
 /**
  * The Raft log, as far as the choice of the master needs it. Thread-safe.
  *
+ * @param probed passes this node's view of Redis to the rule for the leader
  * @param members returns the members of Raft
  */
 public record MasterLog(
     Consensus consensus,
-    LeadershipOffers offers,
+    Consumer<Supplier<RedisView>> probed,
     MasterRegister register,
     Supplier<List<NodeId>> members) {
 

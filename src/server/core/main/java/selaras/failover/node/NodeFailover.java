@@ -11,17 +11,15 @@ import java.util.concurrent.TimeUnit;
 import selaras.async.Futures;
 import selaras.cluster.NodeId;
 import selaras.consensus.ConsensusException;
-import selaras.consensus.LeadershipOffers.Offer;
 import selaras.disk.DiskMonitor;
 import selaras.disk.DiskVerdict;
 import selaras.failover.Failover;
 import selaras.failover.FailoverStatus;
 import selaras.failover.Position;
-import selaras.failover.rules.Abdication;
 import selaras.failover.rules.Diagnosis;
 import selaras.failover.rules.MajorityProof;
 import selaras.failover.rules.MasterRecord;
-import selaras.failover.rules.Relief;
+import selaras.failover.rules.RedisOutlook;
 import selaras.failover.rules.Sighting;
 import selaras.failover.rules.Situation;
 import selaras.store.ClusterClock;
@@ -53,8 +51,7 @@ public final class NodeFailover
   private final ServerAccess access;
   private final Lookout lookout;
   private final SavedData savedData;
-  private final Relief relief;
-  private final Abdication abdication;
+  private final RedisOutlook outlook;
   private final MajorityProof proof = new MajorityProof();
   private final Thread thread =
       Thread.ofPlatform().daemon().name("redis-failover").unstarted(this::run);
@@ -91,14 +88,12 @@ public final class NodeFailover
     this.access = access;
     this.lookout = new Lookout(access, silence);
     this.savedData = new SavedData(access, directory);
-    this.relief = new Relief(silence);
-    this.abdication = new Abdication(own);
+    this.outlook = new RedisOutlook(own, silence);
   }
 
   /** Calls then wait briefly until this node has read from the log who the master is. */
   public void start() {
     servedUntil = lookout.now();
-    log.offers().acceptOffersIf(this::accepts);
     thread.start();
   }
 
@@ -141,17 +136,13 @@ public final class NodeFailover
       Situation now = situation(log.record());
       lookout.watch(now.record());
       proof.update(now);
-      relief.update(now);
+      outlook.update(now, System.currentTimeMillis() - clock().millis());
+      log.probed().accept(() -> outlook.view(lookout.now()));
       logNewMaster(now);
-      lookout.setCalm(isCalm(now));
+      lookout.setCalm(isCalm(now), log.leads());
       register(now);
-      if (abdication.isDue(now, log.leads(), System.currentTimeMillis() - clock().millis())) {
-        LOG.log(Level.WARNING, "this machine's clock is wrong; this node hands over leadership");
-        log.offers().abdicate();
-      }
       if (!log.leads()) {
         resign();
-        relief.takeOffer(now.now()).ifPresent(log.offers()::offerToLead);
         return false;
       }
       if (steerer == null) {
@@ -168,10 +159,10 @@ public final class NodeFailover
   }
 
   private boolean isCalm(Situation now) {
-    return !log.leads()
+    return (!log.leads() || now.isAtRest())
         && own.equals(now.record().servers().get(self))
         && proof.trustedLinks(now.record().epoch()).isPresent()
-        && relief.isAllInOrder(now);
+        && outlook.isAllInOrder(now);
   }
 
   /** The leader of a change probes without long pauses, since calls wait for its end. */
@@ -192,14 +183,6 @@ public final class NodeFailover
       steerer.close();
       steerer = null;
     }
-  }
-
-  private boolean accepts(Offer offer) {
-    boolean accepts = log.leads() && relief.accepts(offer.follower(), offer.merit(), lookout.now());
-    if (accepts) {
-      LOG.log(Level.INFO, "{0} is to lead, since it reaches more Redis servers", offer.follower());
-    }
-    return accepts;
   }
 
   private Situation situation(MasterRecord of) {

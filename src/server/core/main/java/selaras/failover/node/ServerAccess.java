@@ -40,6 +40,11 @@ public interface ServerAccess {
     /** Only finds out whether the server still answers. */
     void ping();
 
+    /**
+     * Returns whether data, role and clock are as at the last reading. Costs less than a reading.
+     */
+    boolean isUnchanged();
+
     @Override
     void close();
   }

@@ -11,8 +11,9 @@ import selaras.failover.rules.Sighting;
 import selaras.failover.rules.Sighting.Absence;
 
 /**
- * Probes one server at an interval and on request, on a daemon thread. An idle follower that has
- * seen nothing wrong mostly just pings, which notices a dead or silent server as soon.
+ * Probes one server at an interval and on request, on a daemon thread. An idle node that has seen
+ * nothing wrong mostly just pings, which notices a dead or silent server as soon. The leader's ping
+ * also notices a write, a new role and a clock that has jumped.
  */
 final class ServerWatch implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(ServerWatch.class.getName());
@@ -113,9 +114,8 @@ final class ServerWatch implements AutoCloseable {
     try {
       if (probe == null) {
         probe = access.probe(server);
-      } else if (!isRequested && isPingEnough()) {
+      } else if (!isRequested && isPingEnough() && ping()) {
         pings++;
-        probe.ping();
         return Optional.empty();
       }
       pings = 0;
@@ -133,6 +133,15 @@ final class ServerWatch implements AutoCloseable {
       LOG.log(failures == 0 ? Level.WARNING : Level.DEBUG, "a probe of " + server + " failed", e);
       return Optional.of(failed("its answer cannot be read", Absence.BRIEF, askedAt));
     }
+  }
+
+  /** Returns false if the server has to be read. */
+  private boolean ping() {
+    if (lookout.steers()) {
+      return probe.isUnchanged();
+    }
+    probe.ping();
+    return true;
   }
 
   private boolean isPingEnough() {

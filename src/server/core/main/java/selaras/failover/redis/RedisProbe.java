@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import selaras.failover.Position;
 import selaras.failover.node.ServerAccess;
 import selaras.failover.rules.ServerState;
@@ -15,6 +16,7 @@ import selaras.failover.rules.ServerState.Link;
 import selaras.failover.rules.ServerState.Persistence;
 import selaras.failover.rules.ServerVersion;
 import selaras.failover.rules.ServerVersion.Product;
+import selaras.store.ClusterClock;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ServerInfo;
 
@@ -76,6 +78,9 @@ final class RedisProbe implements ServerAccess.Probe {
   /** Whether the data were on disk at an earlier reading, since which the marker is watched. */
   private boolean wasOnDisk;
 
+  private ServerInfo lastRead;
+  private long lastReadAt;
+
   RedisProbe(ControlConnection connection, HostNames names, CopyGuard copyGuard) {
     this.connection = connection;
     this.names = names;
@@ -86,6 +91,8 @@ final class RedisProbe implements ServerAccess.Probe {
   public ServerAccess.Reading read() {
     List<Object> replies = connection.send(QUESTIONS);
     ServerInfo info = ServerInfo.parse((String) replies.get(4));
+    lastRead = info;
+    lastReadAt = System.nanoTime();
     Map<Object, Object> settings = pairs((List<?>) replies.get(5));
     Optional<String> wrongSetting = wrongSetting(settings);
     boolean isDirty = DIRTY.matcher((String) replies.get(6)).find();
@@ -125,6 +132,17 @@ final class RedisProbe implements ServerAccess.Probe {
   @Override
   public void ping() {
     connection.send(List.of(List.of("PING")));
+  }
+
+  @Override
+  public boolean isUnchanged() {
+    List<Object> replies = connection.send(List.of(List.of("INFO", "server", "replication")));
+    ServerInfo info = ServerInfo.parse((String) replies.getFirst());
+    long micros = info.number("server_time_usec") - lastRead.number("server_time_usec");
+    long jumpMillis = (micros - (System.nanoTime() - lastReadAt) / 1000) / 1000;
+    return Math.abs(jumpMillis) <= ClusterClock.SYNCHRONIZED_MILLIS
+        && Stream.of("role", "connected_slaves", "master_link_status", "master_repl_offset")
+            .allMatch(field -> info.text(field).equals(lastRead.text(field)));
   }
 
   private static ServerState.Origin origin(

@@ -2,8 +2,12 @@ package selaras.failover.rules;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import selaras.async.Attempts;
+import selaras.consensus.roles.Handicap;
+import selaras.consensus.roles.RoleRule;
 
 /** Finds what is wrong with a master that answers, and whether another one would do better. */
 final class MasterReview {
@@ -12,8 +16,7 @@ final class MasterReview {
 
   private final Progress progress;
   private final long silence;
-  private final SlowDisks slowDisks = new SlowDisks();
-  private final WrongClocks wrongClocks = new WrongClocks();
+  private final RoleRule rule = new RoleRule();
   private final Attempts changesForVersion = new Attempts(Duration.ofSeconds(4));
   private long phaseSince;
 
@@ -121,10 +124,49 @@ final class MasterReview {
 
   /** Takes each situation of a serving master, and returns why it is to hand over now. */
   Optional<String> reasonToHandOver(Situation now) {
+    String name = now.record().nameOf(now.record().master());
     if (hasOlderReplicaForAll(now) && changesForVersion.tryNow(now.now())) {
-      String master = now.record().nameOf(now.record().master());
-      return Optional.of(master + " has a version that not all servers can copy");
+      return Optional.of(name + " has a version that not all servers can copy");
     }
-    return wrongClocks.reasonToElect(now).or(() -> slowDisks.reasonToElect(now));
+    return rule.decide(now.handicapsOf(now.record().master()), contenders(now), now.now())
+        .map(
+            move ->
+                move.cause() == Handicap.WRONG_CLOCK
+                    ? name + " has a wrong clock"
+                    : "%s took %d ms to sync its disk"
+                        .formatted(name, now.disks().handover().orElseThrow().millis()));
+  }
+
+  private static List<RoleRule.Contender> contenders(Situation now) {
+    return now.record().voters().keySet().stream()
+        .map(it -> new RoleRule.Contender(it, now.handicapsOf(it), relievedBy(now, it)))
+        .toList();
+  }
+
+  /** A working replica that is behind catches up before it is sealed. */
+  private static Set<Handicap> relievedBy(Situation now, String server) {
+    boolean forClock =
+        now.hasWrongClock(now.record().master())
+            && now.likelyWinner()
+                .filter(it -> it.equals(server) || now.isWorkingReplica(server))
+                .isPresent();
+    List<String> faster = fasterReplicas(now);
+    boolean forDisk =
+        faster.contains(server)
+            && faster.size() >= now.record().majority()
+            && now.canFillMajority(server)
+            && now.hasSuccessor();
+    return Handicap.those(Map.of(Handicap.WRONG_CLOCK, forClock, Handicap.SLOW_DISK, forDisk));
+  }
+
+  /** Returns the voters that could confirm writes sooner than a slow master. */
+  private static List<String> fasterReplicas(Situation now) {
+    MasterRecord record = now.record();
+    return now.disks().handover().stream()
+        .filter(it -> record.master().equals(record.servers().get(it.from())))
+        .flatMap(it -> it.faster().stream())
+        .map(node -> record.servers().getOrDefault(node, ""))
+        .filter(server -> record.voters().containsKey(server) && now.isWorkingReplica(server))
+        .toList();
   }
 }

@@ -31,7 +31,7 @@ record Preference(Map<String, Integer> failures, Set<String> planned) {
   Comparator<String> among(Situation now, Map<String, ServerState> states, List<String> proven) {
     MasterRecord.Reign former = now.record().reign();
     return Comparator.<String, Boolean>comparing(
-            server -> !WrongClocks.isOutvoted(now, server) && failuresOf(server) < FAILURES_MAX)
+            server -> !now.hasWrongClock(server) && failuresOf(server) < FAILURES_MAX)
         .thenComparing(server -> planned.contains(server) && failuresOf(server) == 0)
         .thenComparing(server -> now.canFillMajority(server) && failuresOf(server) < FAILURES_MAX)
         .thenComparingInt(server -> -failuresOf(server))

@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import selaras.cluster.NodeId;
+import selaras.consensus.roles.Handicap;
 import selaras.disk.DiskVerdict;
 import selaras.failover.Position;
+import selaras.store.ClusterClock;
 
 /**
  * All that a node knows at one moment.
@@ -35,6 +38,37 @@ public record Situation(
 
   boolean hasSlowDisk(String server) {
     return disks.slow().stream().map(record.servers()::get).anyMatch(server::equals);
+  }
+
+  boolean hasWrongClock(String server) {
+    return answerOf(server)
+        .filter(it -> Math.abs(it.clockAheadMillis()) > ClusterClock.OUTVOTED_MILLIS)
+        .isPresent();
+  }
+
+  boolean hasRightClock(String server) {
+    return answerOf(server).isPresent() && !hasWrongClock(server);
+  }
+
+  Set<Handicap> handicapsOf(String server) {
+    return Handicap.those(
+        Map.of(
+            Handicap.WRONG_CLOCK,
+            hasWrongClock(server),
+            Handicap.DOUBTFUL_CLOCK,
+            answerOf(server).isEmpty(),
+            Handicap.SLOW_DISK,
+            hasSlowDisk(server)));
+  }
+
+  /**
+   * Returns whether all servers are healthy, and at the position that the log has for the master.
+   */
+  public boolean isAtRest() {
+    Position noted = record.floorOf(record.master());
+    return servers().stream()
+        .allMatch(
+            it -> handicapsOf(it).isEmpty() && stateOf(it).orElseThrow().position().equals(noted));
   }
 
   /** Returns the servers of the members, as far as they have named them. */

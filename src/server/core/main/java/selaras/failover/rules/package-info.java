@@ -63,7 +63,7 @@
  *   <li>A change that no fault forces is repeated only after a growing pause ({@link
  *       selaras.async.Attempts}).
  *   <li>A leader that reaches too few servers is replaced by a follower that reaches more ({@link
- *       selaras.failover.rules.Relief}).
+ *       selaras.consensus.roles.RoleRule}).
  *   <li>A replica without room for a copy gives up its files, if a majority without it has all that
  *       it has ({@link selaras.failover.rules.FullDisks}).
  * </ol>

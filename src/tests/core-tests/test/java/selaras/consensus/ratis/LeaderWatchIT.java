@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import selaras.consensus.ConsensusView;
 import selaras.consensus.LeaderChanges;
 import selaras.consensus.LeaderLoss;
+import selaras.consensus.roles.RedisView;
 import selaras.testing.Eventually;
 import selaras.testing.Listening;
 import selaras.testing.Pause;
@@ -54,6 +57,27 @@ final class LeaderWatchIT {
     assertThat(servers.submit(other)).isEqualTo(2);
     assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(SILENCE.dividedBy(2));
     assertThat(losses(other)).containsEntry(LeaderLoss.DEAD, 1L);
+  }
+
+  @Test
+  void aLeaderWithAWrongClock_leavesTheRoleToTheOnlyRightClock() throws Exception {
+    servers.start(1, 2, 3);
+    servers.submit(1);
+    servers.awaitSums(1);
+    int leader = servers.leader();
+    int wrong = leader % 3 + 1;
+    int right = wrong % 3 + 1;
+    var view = new RedisView(3, 0, true, Set.of());
+    servers.consensus(wrong).redisProbed(() -> view);
+    Eventually.holds(
+        "both others know",
+        RaftServers.BOUND,
+        () -> Stream.of(leader, right).noneMatch(n -> servers.consensus(n).own.reports.isEmpty()));
+    servers.consensus(leader).redisProbed(() -> view);
+    Eventually.holds(
+        "the right clock leads",
+        RaftServers.BOUND,
+        () -> servers.view(right).role() == ConsensusView.Role.LEADER);
   }
 
   @Test

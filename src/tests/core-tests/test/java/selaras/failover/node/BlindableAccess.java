@@ -53,6 +53,12 @@ final class BlindableAccess implements ServerAccess {
         probe.ping();
       }
 
+      @Override
+      public boolean isUnchanged() {
+        requireSight();
+        return probe.isUnchanged();
+      }
+
       private void requireSight() {
         if (isBlind) {
           throw new UnreachableException("it does not answer", Sighting.Absence.BRIEF, null);

@@ -83,7 +83,11 @@ final class FailoverCluster implements AutoCloseable {
     var callbacks = new ElasticExecutor("answers");
     var raft = new RatisConsensus(topology, raftSettings(dir), register, callbacks);
     var log =
-        new MasterLog(raft, raft, register, () -> raft.members().stream().map(Peer::id).toList());
+        new MasterLog(
+            raft,
+            raft::redisProbed,
+            register,
+            () -> raft.members().stream().map(Peer::id).toList());
     var access = new BlindableAccess(new RedisServerAccess(settings, form.silence()));
     failover.set(new NodeFailover(topology.self(), form.own(), form.silence(), log, access, dir));
     raft.start();

@@ -70,6 +70,27 @@ final class RedisServerAccessIT {
   }
 
   @Test
+  void isUnchanged_afterAPromotionOrAWrite_isFalse() {
+    try (ServerAccess.Probe probe = access.probe(one);
+        ServerAccess.Hold master = hold(one);
+        ServerAccess.Hold replica = hold(two);
+        Jedis direct = new Jedis(first.uri())) {
+      probe.read();
+      master.take(promotion(one, 1, 0));
+      assertThat(probe.isUnchanged()).isFalse();
+      replica.take(new Step.Follow(two, one, true));
+      Eventually.holds(
+          "it rests with a replica",
+          () ->
+              direct.info().contains("state=online")
+                  && probe.read().state().keys() > 0
+                  && probe.isUnchanged());
+      direct.set("key", "value");
+      assertThat(probe.isUnchanged()).isFalse();
+    }
+  }
+
+  @Test
   void probe_ofABusyServer_getsTheOverdueReply() {
     Duration silence = Duration.ofSeconds(8);
     try (ServerAccess.Probe probe = new RedisServerAccess(settings, silence).probe(one);

@@ -268,7 +268,7 @@ final class FailoverSimulation {
     hasCallers = true;
   }
 
-  private void step() {
+  void step() {
     tick++;
     now = tick * TICK;
     servers.forEach(this::step);

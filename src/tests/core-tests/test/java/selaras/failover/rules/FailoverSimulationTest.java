@@ -22,6 +22,11 @@ final class FailoverSimulationTest {
     assertThatCode(simulation::heal).doesNotThrowAnyException();
   }
 
+  @Test
+  void roles_amongFaultyMachines_settleOnFitOnes() {
+    Seeds.fixedAndFresh(4, 4).forEach(seed -> new RoleSimulation(seed).run());
+  }
+
   static void check(Seeds seeds) {
     var epochs = new LongSummaryStatistics();
     seeds.forEach(

@@ -14,6 +14,12 @@ final class ManyFailoversIT {
     FailoverSimulationTest.check(Seeds.fixedAndFresh(30, 10));
   }
 
+  @Test
+  @Tag("release")
+  void roles_amongFaultyMachines_settleOnFitOnes() {
+    Seeds.fixedAndFresh(80, 20).forEach(seed -> new RoleSimulation(seed).run());
+  }
+
   @ParameterizedTest
   @EnumSource
   @Tag("faults")

@@ -22,7 +22,7 @@ import selaras.failover.rules.Sighting.Absence;
  * of which the rest of the world goes on.
  */
 final class SimulatedNode {
-  private static final Duration SILENCE = Duration.ofSeconds(2);
+  static final Duration SILENCE = Duration.ofSeconds(2);
 
   private final FailoverSimulation world;
   private final Map<String, Sighting> sightings = new HashMap<>();
@@ -48,7 +48,7 @@ final class SimulatedNode {
     return world.log.get(applied);
   }
 
-  private Situation situation(MasterRecord record) {
+  Situation situation(MasterRecord record) {
     return new Situation(record, world.members, sightings, world.now());
   }
 
@@ -58,7 +58,8 @@ final class SimulatedNode {
     if (answer instanceof Sighting.Answered it) {
       sightings.put(
           server.address,
-          new Sighting.Answered(it.state(), it.floor(), it.askedAt(), world.now(), 0));
+          new Sighting.Answered(
+              it.state(), it.floor(), it.askedAt(), world.now(), server.clockAheadMillis));
     } else if (answer != null) {
       sightings.put(server.address, answer);
     } else if (world.reaches(this, server)) {
@@ -126,14 +127,18 @@ final class SimulatedNode {
           world.flaw == Flaw.SYNCS_UNSEEN
               || (world.flaw == Flaw.SYNCS_OF_REPLICAS_UNSEEN && !isMaster);
 
-      long micros = hasSlowDisk(server.getValue()) && !isHidden ? 40_000 : 2_000;
       disks.heard(
           server.getKey(),
-          new SyncTimes(SyncTimes.Basis.PROBES, micros, micros, micros, micros, micros),
+          syncTimes(hasSlowDisk(server.getValue()) && !isHidden),
           Optional.empty(),
           now);
     }
     return disks.decide(world.members, holder, now);
+  }
+
+  static SyncTimes syncTimes(boolean isSlow) {
+    long micros = isSlow ? 40_000 : 2_000;
+    return new SyncTimes(SyncTimes.Basis.PROBES, micros, micros, micros, micros, micros);
   }
 
   private boolean hasSlowDisk(String server) {
@@ -146,7 +151,11 @@ final class SimulatedNode {
         (server, sighting) ->
             sighting instanceof Sighting.Answered it
                 ? new Sighting.Answered(
-                    flawed(it.state()), it.floor(), it.askedAt(), it.answeredAt(), 0)
+                    flawed(it.state()),
+                    it.floor(),
+                    it.askedAt(),
+                    it.answeredAt(),
+                    it.clockAheadMillis())
                 : sighting);
     if (world.flaw == Flaw.ABSENT_DISKS_TRUSTED && record().epoch() > 1) {
       seen.replaceAll(this::asIfPresent);

@@ -66,6 +66,7 @@ final class SimulatedServer {
   final List<Link> replicas = new ArrayList<>();
   final List<Data> earlierDisks = new ArrayList<>();
   boolean isUp = true;
+  long clockAheadMillis;
   boolean isMaster;
   int run;
   Data memory = Data.EMPTY;

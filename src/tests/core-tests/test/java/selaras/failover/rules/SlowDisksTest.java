@@ -28,8 +28,8 @@ final class SlowDisksTest {
   }
 
   private static Optional<String> review(String slow, ServerState third) {
-    return new SlowDisks()
-        .reasonToElect(
+    return new MasterReview(new Progress(1), 2)
+        .reasonToHandOver(
             withSlow(slow, Map.of("a", master(120, 1, "b"), "b", replica(7, 120), "c", third)));
   }
 

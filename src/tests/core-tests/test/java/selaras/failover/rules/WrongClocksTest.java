@@ -5,6 +5,7 @@ import static selaras.failover.rules.Situations.master;
 import static selaras.failover.rules.Situations.replica;
 import static selaras.failover.rules.Situations.sealed;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -55,22 +56,21 @@ final class WrongClocksTest {
     assertThat(review(4_000, replica(7, 120))).isEmpty();
   }
 
-  @Test
-  void leader_ofAnOutvotedMachine_abdicates_evenIfItNoLongerReachesItsServer() {
-    Situation now = withClock("a", -HOUR, Map.of("a", master(120, 1, "b")));
-    var abdication = new Abdication("a");
-
-    assertThat(abdication.isDue(now, false, -HOUR)).isFalse();
-    assertThat(abdication.isDue(now, true, -HOUR)).isTrue();
-    assertThat(abdication.isDue(now, true, -HOUR)).as("again at once").isFalse();
-    assertThat(new Abdication("c").isDue(now, true, HOUR)).isTrue();
+  private static boolean isOwnClockWrong(String own, long serverAhead, long nodeAhead) {
+    var outlook = new RedisOutlook(own, Duration.ofSeconds(2));
+    outlook.update(withClock("a", serverAhead, Map.of("a", master(120, 1, "b"))), nodeAhead);
+    return outlook.view(1).isOwnClockWrong();
   }
 
   @Test
-  void leader_whoseServerHasAnotherClock_stays() {
-    Map<String, ServerState> states = Map.of("a", master(120, 1, "b"));
+  void node_ofAnOutvotedMachine_knowsIt_evenIfItNoLongerReachesItsServer() {
+    assertThat(isOwnClockWrong("a", -HOUR, -HOUR)).isTrue();
+    assertThat(isOwnClockWrong("c", 0, HOUR)).isTrue();
+  }
 
-    assertThat(new Abdication("a").isDue(withClock("a", 0, states), true, HOUR)).isFalse();
-    assertThat(new Abdication("a").isDue(withClock("a", HOUR, states), true, 0)).isFalse();
+  @Test
+  void node_whoseServerHasAnotherClock_isNotWrong() {
+    assertThat(isOwnClockWrong("a", 0, HOUR)).isFalse();
+    assertThat(isOwnClockWrong("a", HOUR, 0)).isFalse();
   }
 }

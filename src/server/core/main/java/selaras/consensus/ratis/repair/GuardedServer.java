@@ -17,9 +17,6 @@ public interface GuardedServer {
   /** Returns the last index that a follower has confirmed, or -1 if this node does not lead. */
   long confirmedBy(NodeId follower);
 
-  /** Transfers the leadership, if this node leads. */
-  void handOver();
-
   /** Stops the server for good. */
   void stop();
 }

@@ -26,5 +26,10 @@ public interface ServerObserver {
   /** Called when a follower needs a snapshot, or entries that cannot be read. */
   default void filesNeeded() {}
 
+  /** Returns whether the files are damaged, and the other nodes cannot repair them yet. */
+  default boolean awaitsRepair() {
+    return false;
+  }
+
   default void logFailed(Throwable cause) {}
 }

@@ -30,7 +30,6 @@ import selaras.damage.Damage.Kind;
 public final class StorageGuard implements ServerObserver, AutoCloseable {
 
   private static final Duration SURVEY_INTERVAL = Duration.ofMillis(500);
-  private static final Duration HANDOVER_INTERVAL = Duration.ofSeconds(20);
 
   private final Background timer = Background.serial();
   private final Rounds review = timer.standby(Task.LOG_AUDIT, this::review);
@@ -54,7 +53,7 @@ public final class StorageGuard implements ServerObserver, AutoCloseable {
   private volatile boolean isStarted;
   private Optional<LogPosition> behindAt = Optional.empty();
   private long surveyedAt = System.nanoTime() - SURVEY_INTERVAL.toNanos();
-  private long handedOverAt = System.nanoTime() - HANDOVER_INTERVAL.toNanos();
+  private volatile boolean isRepairPostponed;
 
   /**
    * @param reports receives damage for which no files are set aside
@@ -157,6 +156,7 @@ public final class StorageGuard implements ServerObserver, AutoCloseable {
   /** The state in memory is still right, so the node serves until the others can do without it. */
   private void repair(String finding) {
     if (directory.hasPeers() && (!isRunning() || audit.survey().canRepair())) {
+      isRepairPostponed = false;
       condemn(Damage.of(Kind.RAFT_LOG, finding));
       return;
     }
@@ -165,10 +165,12 @@ public final class StorageGuard implements ServerObserver, AutoCloseable {
             Kind.RAFT_LOG,
             finding
                 + "; no majority of other nodes can repair it now, so save a backup before this node stops"));
-    if (System.nanoTime() - handedOverAt >= HANDOVER_INTERVAL.toNanos()) {
-      handedOverAt = System.nanoTime();
-      server.handOver();
-    }
+    isRepairPostponed = true;
+  }
+
+  @Override
+  public boolean awaitsRepair() {
+    return isRepairPostponed && scrub.isDamaged();
   }
 
   private void condemn(Damage damage) {

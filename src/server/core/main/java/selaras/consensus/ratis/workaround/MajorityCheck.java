@@ -20,7 +20,11 @@ public final class MajorityCheck {
 
   /** Must be called on the leader. Takes no lock. */
   public static boolean isLost(RaftServer.Division division) {
-    long longest = division.properties().maxRpcTimeoutMs();
+    return isSilentFor(division.properties().maxRpcTimeoutMs(), division);
+  }
+
+  /** Returns whether the leader has heard from no majority for so many milliseconds. */
+  public static boolean isSilentFor(long longest, RaftServer.Division division) {
     RoleInfoProto role = division.getInfo().getRoleInfoProto();
     RaftConfiguration members = division.getRaftConf();
     long heard =

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import selaras.cluster.NodeId;
 
-final class ReliefTest {
+final class RedisOutlookTest {
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
   private static final NodeId B = new NodeId("b");
   private static final NodeId C = new NodeId("c");
@@ -22,7 +22,7 @@ final class ReliefTest {
   private static final Map<String, ServerState> WITHOUT_MASTER =
       Map.of("b", replica(7, 100), "c", replica(7, 100));
 
-  private final Relief relief = new Relief(Duration.ofSeconds(2));
+  private final RedisOutlook outlook = new RedisOutlook("b", Duration.ofSeconds(2));
   private long now;
 
   /** Returns after how many milliseconds of three seconds with these states offers are due. */
@@ -30,8 +30,8 @@ final class ReliefTest {
     List<Integer> times = new ArrayList<>();
     for (int millis = 50; millis <= 3_000; millis += 50) {
       now += Duration.ofMillis(50).toNanos();
-      relief.update(Situations.of(record, states, now));
-      if (relief.takeOffer(now).isPresent()) {
+      outlook.update(Situations.of(record, states, now), 0);
+      if (outlook.view(now).offered() > 0) {
         times.add(millis);
       }
     }
@@ -39,25 +39,25 @@ final class ReliefTest {
   }
 
   @Test
-  void takeOffer_masterIsGoneAndStays_beginsAfterHalfTheSilenceAndRepeats() {
+  void offer_masterIsGoneAndStays_beginsAfterHalfTheSilenceAndLasts() {
     assertThat(offers(SERVING, HEALTHY)).isEmpty();
-    assertThat(offers(SERVING, WITHOUT_MASTER)).startsWith(1_000, 1_250, 1_500);
+    assertThat(offers(SERVING, WITHOUT_MASTER)).startsWith(1_000, 1_050, 1_100);
     assertThat(offers(SERVING, HEALTHY)).isEmpty();
   }
 
   @Test
-  void takeOffer_serversAreDownAndReturn_leavesTheLeaderTimeToSeeThem() {
+  void offer_serversAreDownAndReturn_leavesTheLeaderTimeToSeeThem() {
     assertThat(offers(SERVING, Map.of("b", replica(7, 100)))).isEmpty();
     assertThat(offers(SERVING, WITHOUT_MASTER)).startsWith(1_050);
   }
 
   @Test
-  void takeOffer_onlyAReplicaIsDown_isNever() {
+  void offer_onlyAReplicaIsDown_isNever() {
     assertThat(offers(SERVING, Map.of("a", master(100, 1, "b"), "b", replica(7, 100)))).isEmpty();
   }
 
   @Test
-  void takeOffer_otherWorkThatTheLeaderLeavesUndone_isDue() {
+  void offer_otherWorkThatTheLeaderLeavesUndone_isDue() {
     assertThat(offers(SERVING.electing("a test"), HEALTHY)).as("an election").isNotEmpty();
     assertThat(offers(SERVING, HEALTHY)).isEmpty();
     assertThat(offers(SERVING, Map.of("a", master(100, 1), "b", sealed(7, 100))))
@@ -70,30 +70,19 @@ final class ReliefTest {
   }
 
   @Test
-  void takeOffer_serverOfAFormerMemberStillVotes_isDue() {
+  void offer_serverOfAFormerMemberStillVotes_isDue() {
     for (now = 0; now <= 2 * SECOND; now += SECOND / 10) {
       var sightings = Situations.of(SERVING, HEALTHY, now).sightings();
-      relief.update(new Situation(SERVING, List.of(B, C), sightings, now));
+      outlook.update(new Situation(SERVING, List.of(B, C), sightings, now), 0);
     }
-    assertThat(relief.takeOffer(now)).contains(3);
+    assertThat(outlook.view(now).offered()).isEqualTo(3);
   }
 
   @Test
-  void accepts_onlyAFollowerThatReachesMore_andEachOnceInAWhile() {
+  void reach_fallsOnlyAfterHalfTheSilence() {
     offers(SERVING, HEALTHY);
-    offers(SERVING, Map.of("a", master(100, 1), "b", replica(7, 100)));
-    assertThat(relief.accepts(B, 2, now)).isFalse();
-    assertThat(relief.accepts(B, 3, now)).isTrue();
-    assertThat(relief.accepts(B, 3, now + SECOND)).isFalse();
-    assertThat(relief.accepts(C, 3, now + SECOND)).isTrue();
-    assertThat(relief.accepts(B, 3, now + 10 * SECOND)).isTrue();
-  }
-
-  @Test
-  void accepts_afterOneRoundOfLateProbes_isFalse() {
-    offers(SERVING, HEALTHY);
-    now += SECOND / 2;
-    relief.update(Situations.of(SERVING, Map.of("a", master(100, 1)), now));
-    assertThat(relief.accepts(B, 2, now)).isFalse();
+    outlook.update(Situations.of(SERVING, Map.of("a", master(100, 1)), now + SECOND / 2), 0);
+    assertThat(outlook.view(now + SECOND / 2).reached()).isEqualTo(3);
+    assertThat(outlook.view(now + SECOND).reached()).isEqualTo(1);
   }
 }
