@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.LongSummaryStatistics;
 import org.junit.jupiter.api.Test;
+import selaras.consensus.roles.Handicap;
 import selaras.testing.Seeds;
 
 /** {@link ManyFailoversIT} runs more seeds. */
@@ -25,6 +26,16 @@ final class FailoverSimulationTest {
   @Test
   void roles_amongFaultyMachines_settleOnFitOnes() {
     Seeds.fixedAndFresh(4, 4).forEach(seed -> new RoleSimulation(seed).run());
+  }
+
+  @Test
+  void leader_withASlowDisk_passesOverAWrongClock_orStays() {
+    assertThat(new RoleSimulation(0).leaderAmong(Handicap.SLOW_DISK, Handicap.WRONG_CLOCK))
+        .isEqualTo(2);
+    assertThat(
+            new RoleSimulation(0)
+                .leaderAmong(Handicap.SLOW_DISK, Handicap.WRONG_CLOCK, Handicap.DAMAGED_LOG))
+        .isZero();
   }
 
   static void check(Seeds seeds) {

@@ -47,11 +47,23 @@ final class RoleSimulation {
     IntStream.range(0, world.size).forEach(n -> machines.add(new SimulatedMachine(world, n)));
     leader = machines.getFirst();
     areWrongClocksMute = world.chance(0.5);
+    world.isHealing = true;
+    world.awaitHealth();
+  }
+
+  /**
+   * Gives the first machines one fault each, and returns the number of the one that ends up
+   * leading.
+   */
+  int leaderAmong(Handicap... faults) {
+    for (int n = 0; n < faults.length; n++) {
+      machines.get(n).suffer(Set.of(faults[n]));
+    }
+    settle();
+    return machines.indexOf(leader);
   }
 
   void run() {
-    world.isHealing = true;
-    world.awaitHealth();
     int changes = world.random.nextInt(3);
     isTurbulent = true;
     for (int left = changes; left > 0; left--) {
