@@ -391,6 +391,13 @@ final class NodeFailoverIT {
     master.redis().kill();
     second.redis().kill();
     third.redis().start();
+    // a recovery waits for the best server that its node has last seen
+    Eventually.holds(
+        "both deaths are noticed",
+        BOUND,
+        () ->
+            third.status().servers().stream()
+                .allMatch(it -> it.version().isPresent() == it.address().equals(third.address())));
     Eventually.holds(
         "it recovers", BOUND, () -> third.failover().recover(awaitWaiting().epoch()).join());
     Eventually.holds(
