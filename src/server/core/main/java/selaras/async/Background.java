@@ -165,6 +165,10 @@ public final class Background implements Executor, AutoCloseable {
     Rounds.forgetThoseOf(this);
   }
 
+  public void closeGently() {
+    closeWith(() -> {});
+  }
+
   /** Blocks until no work is running, and returns false if that takes too long. */
   public synchronized boolean awaitIdle(Duration bound) throws InterruptedException {
     long end = System.nanoTime() + bound.toNanos();

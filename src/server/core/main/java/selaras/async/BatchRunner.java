@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * Executes {@linkplain CallBatch batches} on its own threads, so that the thread that collected one
@@ -20,16 +19,13 @@ public final class BatchRunner implements Executor, AutoCloseable {
   private final Map<CallBatch, Watched> running = new ConcurrentHashMap<>();
   private final Duration blockedAfter;
   private final ElasticExecutor threads;
-  private final ScheduledExecutorService timer;
-  private final StandbyTask watch;
+  private final Background background = Background.serial();
+  private final Rounds watch;
 
   public BatchRunner(String name, Duration blockedAfter) {
     this.blockedAfter = blockedAfter;
     this.threads = new ElasticExecutor(name);
-    this.timer = RepeatedTask.timer(name + "-relief");
-    this.watch =
-        new StandbyTask(
-            blockedAfter.dividedBy(2), "the check for blocked batches", this::relieve, timer);
+    this.watch = background.standby(Task.BLOCKED_BATCHES, blockedAfter.dividedBy(2), this::relieve);
   }
 
   /**
@@ -72,7 +68,7 @@ public final class BatchRunner implements Executor, AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    background.close();
     threads.close();
   }
 }

@@ -6,6 +6,9 @@ package selaras.async;
  * @param millis the pause between two rounds, or 0 if the task's owner supplies it
  */
 record Cadence(long millis, String text) {
+  static final Cadence SWEEP = setBy("queue.sweep.interval_ms");
+  static final Cadence REFRESH = setBy("redis.refresh_ms");
+
   static Cadence every(long millis) {
     return new Cadence(millis, millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms");
   }
@@ -14,7 +17,7 @@ record Cadence(long millis, String text) {
     return new Cadence(millis, every(millis).text + ", woken by " + event);
   }
 
-  static Cadence setBy(String setting) {
-    return new Cadence(0, "`" + setting + "`");
+  static Cadence setBy(String... settings) {
+    return new Cadence(0, "`" + String.join("`, `", settings) + "`");
   }
 }

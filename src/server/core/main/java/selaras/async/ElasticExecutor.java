@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +36,7 @@ public final class ElasticExecutor extends ThreadPoolExecutor {
   /** The threads that run a task now, with the time in nanoseconds at which it began. */
   private final Map<Thread, Long> busySince = new ConcurrentHashMap<>();
 
-  private final ScheduledExecutorService timer;
+  private final Background timer = Background.serial();
   private final AtomicBoolean checkScheduled = new AtomicBoolean();
   private final int maxThreads;
   private final Duration stallTime;
@@ -47,22 +45,21 @@ public final class ElasticExecutor extends ThreadPoolExecutor {
    * @param name the prefix of the thread names
    */
   public ElasticExecutor(String name) {
-    this(name, MAX_THREADS, Thread.ofPlatform().daemon().name(name + "-", 1).factory());
+    this(MAX_THREADS, Thread.ofPlatform().daemon().name(name + "-", 1).factory());
   }
 
   /**
-   * @param name the prefix of the name of the thread that looks for blocked ones
    * @param maxThreads the maximum number of threads, blocked ones included
    * @param factory makes the threads that run the tasks
    */
-  public ElasticExecutor(String name, int maxThreads, ThreadFactory factory) {
-    this(name, maxThreads, STALL_TIME, factory);
+  public ElasticExecutor(int maxThreads, ThreadFactory factory) {
+    this(maxThreads, STALL_TIME, factory);
   }
 
   /**
    * @param stallTime the time without a finished task after which threads are added
    */
-  ElasticExecutor(String name, int maxThreads, Duration stallTime, ThreadFactory factory) {
+  ElasticExecutor(int maxThreads, Duration stallTime, ThreadFactory factory) {
     super(
         MIN_THREADS,
         MIN_THREADS,
@@ -74,11 +71,6 @@ public final class ElasticExecutor extends ThreadPoolExecutor {
     allowCoreThreadTimeOut(true);
     this.maxThreads = maxThreads;
     this.stallTime = stallTime;
-    this.timer =
-        new ScheduledThreadPoolExecutor(
-            1,
-            Thread.ofPlatform().daemon().name(name + "-watch").factory(),
-            new ThreadPoolExecutor.DiscardPolicy());
   }
 
   @Override
@@ -124,7 +116,7 @@ public final class ElasticExecutor extends ThreadPoolExecutor {
   }
 
   private void scheduleCheck(long done) {
-    timer.schedule(() -> check(done), stallTime.toNanos(), TimeUnit.NANOSECONDS);
+    timer.after(stallTime, () -> check(done));
   }
 
   /**
@@ -153,7 +145,11 @@ public final class ElasticExecutor extends ThreadPoolExecutor {
     int size = Math.min(threads, maxThreads);
     if (size > getMaximumPoolSize()) {
       setMaximumPoolSize(size);
-      setCorePoolSize(size);
+      try {
+        setCorePoolSize(size);
+      } catch (OutOfMemoryError noMoreThreads) {
+        // the existing threads carry on
+      }
     } else if (size < getMaximumPoolSize()) {
       setCorePoolSize(size);
       setMaximumPoolSize(size);
@@ -176,6 +172,6 @@ public final class ElasticExecutor extends ThreadPoolExecutor {
   @Override
   public void close() {
     shutdown();
-    timer.shutdown();
+    timer.closeGently();
   }
 }

@@ -2,7 +2,7 @@ package selaras.async;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,12 +48,12 @@ public final class Rounds {
   }
 
   /** Returns the seconds since each task last succeeded or woke up, or 0 while it sleeps. */
-  public static Map<Task, Double> secondsSinceSuccess() {
-    Map<Task, Double> all = new EnumMap<>(Task.class);
+  public static Map<String, Double> secondsSinceSuccess() {
+    Map<String, Double> all = new HashMap<>();
     for (Rounds it : ACTIVE) {
       long since = it.succeededAt;
       long nanos = it.state.get() == State.ASLEEP ? 0 : System.nanoTime() - since;
-      all.merge(it.task, nanos / 1e9, Math::max);
+      all.merge(it.task.label(), nanos / 1e9, Math::max);
     }
     return all;
   }
@@ -85,7 +85,8 @@ public final class Rounds {
 
   private void run() {
     state.set(State.AWAKE);
-    if (ACTIVE.contains(this) && (leavesWork() || !state.compareAndSet(State.AWAKE, State.ASLEEP))) {
+    if (ACTIVE.contains(this)
+        && (leavesWork() || !state.compareAndSet(State.AWAKE, State.ASLEEP))) {
       background.after(pause.get(), this::run);
     }
   }

@@ -1,15 +1,14 @@
 package selaras.disk;
 
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.cluster.NodeId;
 import selaras.cluster.Peer;
 
@@ -19,7 +18,7 @@ import selaras.cluster.Peer;
  */
 public final class DiskMonitor implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(DiskMonitor.class.getName());
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
   private static final String PEAKS = "-PEAKS ";
 
   /** A role whose holder's disk delays every write. Neither method may block. */
@@ -42,7 +41,7 @@ public final class DiskMonitor implements AutoCloseable {
 
   private record Watched(SyncProbe probe, Role role, DiskVote vote) {}
 
-  private final ScheduledExecutorService timer = RepeatedTask.timer("disk-monitor");
+  private final Background background = Background.serial();
   private final Map<DiskUse, Watched> disks = new ConcurrentHashMap<>();
   private final Map<DiskUse, DiskVerdict> verdicts = new ConcurrentHashMap<>();
   private final NodeId self;
@@ -63,12 +62,10 @@ public final class DiskMonitor implements AutoCloseable {
 
   public void start() {
     disks.values().forEach(disk -> disk.probe.start(() -> hasPeers));
-    RepeatedTask.every(
-        SyncWindow.PAUSE,
-        "reading the sync peaks",
-        () -> disks.values().forEach(disk -> disk.probe.samplePeak()),
-        timer);
-    RepeatedTask.every(SyncWindow.PAUSE, INTERVAL, "comparing the disks", this::compare, timer);
+    background.repeat(
+        Task.DISK_PEAKS, () -> disks.values().forEach(disk -> disk.probe.samplePeak()));
+    background.repeat(
+        Task.DISK_COMPARISON, SyncWindow.PAUSE, Task.DISK_COMPARISON.pause(), this::compare);
   }
 
   public DiskVerdict verdict(DiskUse use) {
@@ -132,7 +129,7 @@ public final class DiskMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    background.close();
     disks.values().forEach(disk -> disk.probe.close());
     exchange.close();
   }

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 
 /**
  * Samples the sync time of one disk.
@@ -35,8 +35,8 @@ public final class SyncProbe implements AutoCloseable {
     default void close() {}
   }
 
-  private final ScheduledExecutorService timer = RepeatedTask.timer("disk-probe");
-  private final ExecutorService syncs = RepeatedTask.timer("disk-probe-sync");
+  private final Background background = Background.serial();
+  private final Background syncs = Background.serial();
   private final SyncWindow window = new SyncWindow(SyncTimes.Basis.PROBES);
   private final SyncWindow peaks = new SyncWindow(SyncTimes.Basis.PEAKS);
   private final Target target;
@@ -53,16 +53,13 @@ public final class SyncProbe implements AutoCloseable {
   }
 
   void start(BooleanSupplier hasPeers) {
-    RepeatedTask.every(
-        Duration.ZERO,
-        SyncWindow.PAUSE,
-        "probing a disk",
+    background.start(
+        Task.DISK_PROBE,
         () -> {
           if (rounds++ % ROUNDS_ALONE == 0 || hasPeers.getAsBoolean()) {
             sample();
           }
-        },
-        timer);
+        });
   }
 
   Optional<SyncTimes> times() {
@@ -79,8 +76,10 @@ public final class SyncProbe implements AutoCloseable {
   }
 
   void sample() {
+    var sync = new FutureTask<>(target::sync);
+    syncs.execute(sync);
     try {
-      await(syncs.submit(target::sync)).ifPresent(took -> window.add(took, System.nanoTime()));
+      await(sync).ifPresent(took -> window.add(took, System.nanoTime()));
     } catch (ExecutionException e) {
       throw new IllegalStateException(e.getCause());
     } catch (InterruptedException closed) {
@@ -108,8 +107,7 @@ public final class SyncProbe implements AutoCloseable {
   /** Does not wait, since the disk may hang. */
   @Override
   public void close() {
-    timer.shutdownNow();
-    syncs.execute(target::close);
-    syncs.shutdown();
+    background.close();
+    syncs.closeWith(target::close);
   }
 }

@@ -6,11 +6,12 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Optional;
+import selaras.async.Task;
 
 /** Summarizes the latest syncs of one disk. Thread-safe. All arguments are in nanoseconds. */
 public final class SyncWindow {
   /** The pause between two samples, and so the most that a probe can miss of a stall. */
-  public static final Duration PAUSE = Duration.ofMillis(250);
+  public static final Duration PAUSE = Task.DISK_PROBE.pause();
 
   private static final long RECENT = Duration.ofSeconds(6).toNanos();
   private static final long PERIOD = Duration.ofSeconds(5).toNanos();

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.queue.HiddenQueue;
 import selaras.queue.Partition;
 import selaras.queue.QueueAdmin;
@@ -44,14 +44,13 @@ public final class QueueHistory {
   }
 
   /** Starts to sample each queue whose first partition this node owns. */
-  public void start(
-      Supplier<List<Partition>> owned, QueueAdmin admin, ScheduledExecutorService timer) {
+  public void start(Supplier<List<Partition>> owned, QueueAdmin admin, Background background) {
     Runnable round =
         () ->
             Sweep.each(
                 owned.get().stream().filter(QueueHistory::isSampled).toList(),
                 it -> Polling.run(() -> sample(it, admin)));
-    RepeatedTask.every(interval, "the history of queues", round, timer);
+    background.repeat(Task.QUEUE_HISTORY, interval, round);
   }
 
   /** Temporary queues have no history, since there is no limit to how many a day has. */

@@ -12,16 +12,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import selaras.access.Capacity;
 import selaras.access.LimitReached;
 import selaras.access.Owner;
 import selaras.access.Places;
+import selaras.async.Background;
 import selaras.async.Futures;
-import selaras.async.StandbyTask;
+import selaras.async.Rounds;
+import selaras.async.Task;
 import selaras.queue.NewMessage;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
@@ -59,9 +59,8 @@ public final class JobWaits implements AutoCloseable {
   private final Map<String, JobName> awaitedByMessageId = new ConcurrentHashMap<>();
   private final RecentSubmissions recent = new RecentSubmissions(System::nanoTime);
   private final String address;
-  private final StandbyTask polls;
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("job-waits").factory());
+  private final Rounds polls;
+  private final Background background = Background.serial();
 
   /** How a wait ends. */
   public sealed interface Outcome {}
@@ -86,12 +85,8 @@ public final class JobWaits implements AutoCloseable {
     this.threads = threads;
     this.address = address;
     this.polls =
-        new StandbyTask(
-            interval.dividedBy(CHECKS_PER_INTERVAL),
-            "the poll for awaited jobs",
-            this::pollDue,
-            timer);
-    timer.setRemoveOnCancelPolicy(true);
+        background.standby(
+            Task.AWAITED_JOBS, interval.dividedBy(CHECKS_PER_INTERVAL), this::pollDue);
   }
 
   /** Stores messages, and marks them as awaited if they are a few jobs. */
@@ -185,7 +180,7 @@ public final class JobWaits implements AutoCloseable {
   /** Ends all waits, whose callers go on at other nodes. */
   @Override
   public void close() {
-    timer.shutdownNow();
+    background.close();
     List.copyOf(waits.values()).forEach(all -> all.forEach(Wait::stop));
   }
 
@@ -212,15 +207,14 @@ public final class JobWaits implements AutoCloseable {
     }
 
     void begin(Duration time) {
-      try {
-        Future<?> end =
-            timer.schedule(() -> soon(this::readLast), time.toNanos(), TimeUnit.NANOSECONDS);
-        outcome.whenComplete((any, failure) -> end.cancel(false));
-        polls.wake();
-        recent.take(name).ifPresentOrElse(this::watchMessage, this::readUnlessReading);
-      } catch (RejectedExecutionException closed) {
+      if (background.isClosed()) {
         stop();
+        return;
       }
+      Future<?> end = background.after(time, () -> soon(this::readLast));
+      outcome.whenComplete((any, failure) -> end.cancel(false));
+      polls.wake();
+      recent.take(name).ifPresentOrElse(this::watchMessage, this::readUnlessReading);
     }
 
     void soon(Runnable task) {

@@ -1,12 +1,11 @@
 package selaras.lock;
 
-import java.time.Duration;
 import java.util.OptionalLong;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
+import selaras.async.Background;
 import selaras.async.Futures;
-import selaras.async.RepeatedTask;
-import selaras.async.StandbyTask;
+import selaras.async.Rounds;
+import selaras.async.Task;
 import selaras.cluster.NodeId;
 import selaras.consensus.Consensus;
 import selaras.lock.table.LockCodec;
@@ -27,15 +26,7 @@ import selaras.lock.table.LockViews;
  * <p>Thread-safe. At most one entry is in flight.
  */
 public final class LeaseExpirer implements AutoCloseable {
-  /**
-   * The time between two checks, in ms. A lease can end late by this much while its leader keeps
-   * running.
-   */
-  static final long CHECK_MILLIS = 25;
-
-  /** The same while nothing is due within {@link #SOON_MILLIS}. */
-  private static final Duration LOOK_AHEAD_INTERVAL = Duration.ofMillis(250);
-
+  /** Longer than the pause of {@link Task#LEASE_LOOKAHEAD}. */
   private static final long SOON_MILLIS = 300;
 
   private static final long LOG_TIME_AT_LEAST_EVERY_MILLIS = 1_000;
@@ -43,13 +34,11 @@ public final class LeaseExpirer implements AutoCloseable {
   /** The same while there are only remembered outcomes, which do no harm by staying longer. */
   private static final long LOG_TIME_FOR_OUTCOMES_EVERY_MILLIS = 10_000;
 
-  private static final Duration ABANDONED_CHECK = Duration.ofSeconds(1);
-
   private final Consensus consensus;
   private final ReplicatedLocks locks;
   private final LockLimits limits;
   private final AbandonedWaits abandonedWaits;
-  private final ScheduledExecutorService timer = RepeatedTask.timer("lease-keeper");
+  private final Background background = Background.serial();
   private final AtomicBoolean proposing = new AtomicBoolean();
 
   /**
@@ -68,15 +57,8 @@ public final class LeaseExpirer implements AutoCloseable {
   }
 
   public void start() {
-    var checks =
-        new StandbyTask(
-            Duration.ofMillis(CHECK_MILLIS), "the check of the leases", this::checkAndGoOn, timer);
-    var lookAhead =
-        new StandbyTask(
-            LOOK_AHEAD_INTERVAL,
-            "the search for leases that end soon",
-            () -> lookAhead(checks),
-            timer);
+    var checks = background.standby(Task.LEASE_EXPIRY, this::checkAndGoOn);
+    var lookAhead = background.standby(Task.LEASE_LOOKAHEAD, () -> lookAhead(checks));
     locks.whenChanged(
         () -> {
           checks.wake();
@@ -84,15 +66,11 @@ public final class LeaseExpirer implements AutoCloseable {
         });
     checks.wake();
     lookAhead.wake();
-    RepeatedTask.every(
-        ABANDONED_CHECK,
-        "the check for disconnected callers",
-        abandonedWaits::removeAbandoned,
-        timer);
+    background.repeat(Task.ABANDONED_WAITS, abandonedWaits::removeAbandoned);
   }
 
   /** Wakes the frequent checks in time. Returns whether anything will become due. */
-  private boolean lookAhead(StandbyTask checks) {
+  private boolean lookAhead(Rounds checks) {
     if (isDueSoon()) {
       checks.wake();
     }
@@ -143,6 +121,6 @@ public final class LeaseExpirer implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    background.close();
   }
 }

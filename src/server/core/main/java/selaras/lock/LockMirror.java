@@ -7,8 +7,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import selaras.async.Background;
 import selaras.async.ReportedFailure;
-import selaras.async.StopSignal;
+import selaras.async.Rounds;
+import selaras.async.Task;
 import selaras.consensus.Consensus;
 import selaras.consensus.ConsensusView;
 import selaras.lock.table.ResourceView;
@@ -23,9 +25,8 @@ import selaras.lock.table.ResourceView;
  * then replaces it. Renewals are not written: the mirror shows the end of a lease as it was when
  * the holders or the queue of the resource last changed.
  *
- * <p>It runs on one daemon thread and reads the table page by page, so that the log never waits
- * long. While the store fails, the writer tries again every second. It logs the first failure and
- * the recovery.
+ * <p>It reads the table page by page, so that the log never waits long. While the store fails, the
+ * writer tries again every second. It logs the first failure and the recovery.
  */
 public final class LockMirror implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LockMirror.class.getName());
@@ -33,7 +34,7 @@ public final class LockMirror implements AutoCloseable {
   /** The maximum number of resources that are read and sent at once. */
   static final int PAGE = 200;
 
-  private static final long RETRY_MILLIS = 1_000;
+  private static final Duration RETRY = Duration.ofSeconds(1);
 
   /** While nothing changes, one of this many rounds writes to the store. */
   static final int IDLE_ROUNDS = 10;
@@ -42,7 +43,7 @@ public final class LockMirror implements AutoCloseable {
   private final ReplicatedLocks locks;
   private final EventLog events;
   private final MirrorStore store;
-  private final StopSignal stop = new StopSignal();
+  private final Background background = Background.serial();
 
   /**
    * The resources in the mirror that are delayed after an expiry. The end of a delay causes no
@@ -71,31 +72,35 @@ public final class LockMirror implements AutoCloseable {
   }
 
   /**
-   * Starts the thread. May be called only once.
+   * Starts the rounds. May be called only once.
    *
    * @param interval the time between two rounds; zero if there is no mirror
    */
   public void start(Duration interval) {
     if (!interval.isZero()) {
-      Thread.ofPlatform().daemon().name("lock-mirror").start(() -> run(interval.toMillis()));
+      Duration idleTime = interval.multipliedBy(IDLE_ROUNDS - 1);
+      new Rounds(
+              Task.LOCK_MIRROR,
+              () -> failing ? RETRY : interval,
+              () -> roundAndRest(idleTime),
+              background)
+          .wake();
     }
   }
 
-  private void run(long intervalMillis) {
-    Duration idleTime = Duration.ofMillis(intervalMillis).multipliedBy(IDLE_ROUNDS - 1);
+  private boolean roundAndRest(Duration idleTime) {
+    EventId before = events.last();
+    round();
     try {
-      while (!stop.isGivenWithin(failing ? RETRY_MILLIS : intervalMillis)) {
-        EventId before = events.last();
-        round();
-        if (!failing && delayed.isEmpty() && locks.nextDeadline().isEmpty()) {
-          // only an event can change the mirror now, so the idle rounds need not run
-          events.after(before, 1, idleTime);
-          idleRounds = IDLE_ROUNDS - 1;
-        }
+      if (!failing && delayed.isEmpty() && locks.nextDeadline().isEmpty()) {
+        // only an event can change the mirror now, so the idle rounds need not run
+        events.after(before, 1, idleTime);
+        idleRounds = IDLE_ROUNDS - 1;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    return true;
   }
 
   /** Updates the mirror, if this node leads. */
@@ -231,7 +236,7 @@ public final class LockMirror implements AutoCloseable {
 
   private void failed(Level level, String why) {
     written = MirrorStore.AsOf.NEVER;
-    if (!failing && !stop.isGiven()) {
+    if (!failing && !background.isClosed()) {
       LOG.log(level, "the mirror of the locks is not written: " + why);
     }
     failing = true;
@@ -239,6 +244,6 @@ public final class LockMirror implements AutoCloseable {
 
   @Override
   public void close() {
-    stop.give();
+    background.closeGently();
   }
 }

@@ -1,8 +1,7 @@
 package selaras.lock;
 
-import java.time.Duration;
-import java.util.concurrent.ScheduledExecutorService;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.consensus.Consensus;
 import selaras.lock.table.LockCodec;
 import selaras.lock.table.LockCommand;
@@ -13,11 +12,10 @@ import selaras.lock.table.LockCommand;
  * command may be logged twice without harm.
  */
 public final class SeriesStarter implements AutoCloseable {
-  private static final Duration CHECK = Duration.ofSeconds(1);
 
   private final Consensus consensus;
   private final ReplicatedLocks locks;
-  private final ScheduledExecutorService timer = RepeatedTask.timer("series-starter");
+  private final Background background = Background.serial();
 
   public SeriesStarter(Consensus consensus, ReplicatedLocks locks) {
     this.consensus = consensus;
@@ -25,7 +23,7 @@ public final class SeriesStarter implements AutoCloseable {
   }
 
   public void start() {
-    RepeatedTask.every(CHECK, "the check for numbered ids", this::check, timer);
+    background.repeat(Task.NUMBERED_IDS, this::check);
   }
 
   void check() {
@@ -36,6 +34,6 @@ public final class SeriesStarter implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    background.close();
   }
 }

@@ -5,9 +5,8 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.store.Polling;
 import selaras.store.StoreUnavailableException;
 import selaras.store.outage.Gaps;
@@ -21,9 +20,6 @@ import selaras.store.outage.Sweep;
  *
  * <p>At the same interval, and however long a sweep takes, it sends a heartbeat of this node, so
  * that other nodes take over the partitions of a node that has stopped.
- *
- * <p>There are two daemon threads. A sweep that fails is retried at the next interval; of several
- * failures in a row only the first is logged.
  */
 public final class Housekeeper implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Housekeeper.class.getName());
@@ -37,9 +33,7 @@ public final class Housekeeper implements AutoCloseable {
   private final QueueMaintenance maintenance;
   private final PartitionOwners owners;
   private final LiveNodes liveNodes;
-  private final ScheduledExecutorService threads =
-      Executors.newScheduledThreadPool(
-          2, Thread.ofPlatform().daemon().name("selaras-queue-housekeeper-", 1).factory());
+  private final Background background = Background.parallel();
   private volatile List<Partition> all = List.of();
   private volatile List<Partition> owned = List.of();
 
@@ -50,15 +44,9 @@ public final class Housekeeper implements AutoCloseable {
   }
 
   public void start(Duration interval) {
-    RepeatedTask.every(
-        Duration.ZERO,
-        interval,
-        "the announcement that this node is alive",
-        liveNodes::announce,
-        threads);
+    background.repeat(Task.NODE_HEARTBEAT, Duration.ZERO, interval, liveNodes::announce);
     // the first sweep comes after the first heartbeat, whose response lists the other nodes
-    RepeatedTask.every(
-        interval.multipliedBy(2), interval, "housekeeping of queues", this::sweep, threads);
+    background.repeat(Task.QUEUE_SWEEP, interval.multipliedBy(2), interval, this::sweep);
   }
 
   /** Returns the partitions of all queues in the latest sweep. */
@@ -124,10 +112,7 @@ public final class Housekeeper implements AutoCloseable {
    */
   @Override
   public void close() {
-    if (!threads.isShutdown()) {
-      threads.execute(this::leave);
-      threads.shutdown();
-    }
+    background.closeWith(this::leave);
   }
 
   private void leave() {

@@ -1,6 +1,5 @@
 package selaras.schedule;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,10 +8,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import selaras.async.Background;
 import selaras.async.CallBatch;
 import selaras.async.Futures;
-import selaras.async.ReportedFailure;
-import selaras.async.StopSignal;
+import selaras.async.Rounds;
+import selaras.async.Task;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.store.RequestSupersededException;
@@ -20,18 +20,14 @@ import selaras.store.RequestSupersededException;
 /**
  * Sends the messages of the schedules that are due. One node does that for the cluster. The others
  * step in for a schedule that has been due for some seconds, so that none depends on one node.
- *
- * <p>It has one daemon thread. A round that fails is tried again, and of several failures in a row
- * only the first is logged.
  */
 public final class Scheduler implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(Scheduler.class.getName());
 
   /** The maximum number of schedules of a round, whose messages share their calls to the store. */
   private static final int AT_ONCE = 250;
 
   /** The longest pause, after which a new schedule is noticed. */
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(900);
+  private static final Duration LOOK_AGAIN = Task.SCHEDULES.pause();
 
   private static final Duration AFTER_FAILURE = Duration.ofMillis(200);
   private static final Duration AFTER_REFUSAL = Duration.ofSeconds(1);
@@ -42,10 +38,12 @@ public final class Scheduler implements AutoCloseable {
   private final ScheduleOutlet outlet;
   private final Timetables timetables;
   private final Schedules schedules;
-  private final StopSignal stop = new StopSignal();
+  private final Background background = Background.serial();
   private final AtomicLong sent = new AtomicLong();
   private final AtomicLong skipped = new AtomicLong();
   private volatile BooleanSupplier isInCharge = () -> false;
+  private Duration pause = LOOK_AGAIN;
+  private boolean isFailing;
 
   public Scheduler(
       ScheduleStore store, ScheduleOutlet outlet, Timetables timetables, Schedules schedules) {
@@ -60,7 +58,7 @@ public final class Scheduler implements AutoCloseable {
    */
   public void start(BooleanSupplier isOwnTask) {
     isInCharge = isOwnTask;
-    Thread.ofPlatform().daemon().name("selaras-scheduler").start(this::run);
+    new Rounds(Task.SCHEDULES, () -> pause, this::sendDue, background).wake();
   }
 
   public boolean isInCharge() {
@@ -77,21 +75,15 @@ public final class Scheduler implements AutoCloseable {
     return skipped.get();
   }
 
-  private void run() {
-    boolean isFailing = false;
-    for (Duration pause = LOOK_AGAIN; !stop.isGivenWithin(pause.toMillis()); ) {
-      try {
-        pause = round(isInCharge() ? Duration.ZERO : STEP_IN_AFTER);
-        isFailing = false;
-      } catch (RuntimeException | Error e) {
-        if (!isFailing && !stop.isGiven() && ReportedFailure.needsWarning(e)) {
-          LOG.log(
-              Level.WARNING, "sending by schedule failed, and will be retried: " + e.getMessage());
-        }
-        LOG.log(Level.DEBUG, "sending by schedule", e);
-        pause = isFailing ? LOOK_AGAIN : AFTER_FAILURE;
-        isFailing = true;
-      }
+  private boolean sendDue() {
+    try {
+      pause = round(isInCharge() ? Duration.ZERO : STEP_IN_AFTER);
+      isFailing = false;
+      return true;
+    } catch (RuntimeException | Error e) {
+      pause = isFailing ? LOOK_AGAIN : AFTER_FAILURE;
+      isFailing = true;
+      throw e;
     }
   }
 
@@ -229,6 +221,6 @@ public final class Scheduler implements AutoCloseable {
 
   @Override
   public void close() {
-    stop.give();
+    background.closeGently();
   }
 }

@@ -1,20 +1,18 @@
 package selaras.topic;
 
+import static selaras.async.Task.TOPIC_SWEEP;
+
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
 import selaras.async.ReportedFailure;
 import selaras.store.Polling;
 
@@ -34,9 +32,7 @@ public final class Forwarders implements AutoCloseable {
   private final Predicate<String> isOwnedHere;
   private final Predicate<String> isForwardedHere;
   private final Map<String, Task> tasks = new ConcurrentHashMap<>();
-  private final ScheduledExecutorService threads =
-      Executors.newScheduledThreadPool(
-          THREADS, Thread.ofPlatform().daemon().name("topic-forwarder-", 1).factory());
+  private final Background threads = Background.limitedTo(THREADS);
   private volatile Set<String> owned = Set.of();
 
   /**
@@ -54,7 +50,7 @@ public final class Forwarders implements AutoCloseable {
   }
 
   public void start(Duration interval) {
-    RepeatedTask.every(interval, "the search for messages in topics", this::sweep, threads);
+    threads.repeat(TOPIC_SWEEP, interval, this::sweep);
   }
 
   /** Returns the topics that this node owned in the latest sweep. */
@@ -79,7 +75,7 @@ public final class Forwarders implements AutoCloseable {
 
   @Override
   public void close() {
-    threads.shutdownNow();
+    threads.close();
   }
 
   private final class Task implements Runnable {
@@ -105,7 +101,7 @@ public final class Forwarders implements AutoCloseable {
 
     void poll() {
       if (wishes.getAndIncrement() == 0) {
-        schedule(this, Duration.ZERO);
+        threads.execute(this);
       }
     }
 
@@ -113,9 +109,9 @@ public final class Forwarders implements AutoCloseable {
     public void run() {
       int answered = wishes.get();
       if (round()) {
-        schedule(this, forwarder.gathering());
+        threads.after(forwarder.gathering(), this);
       } else if (wishes.addAndGet(-answered) > 0) {
-        schedule(this, Duration.ZERO);
+        threads.execute(this);
       }
     }
 
@@ -133,7 +129,7 @@ public final class Forwarders implements AutoCloseable {
         return isMore && isCurrent;
       } catch (RuntimeException | Error e) {
         Level level =
-            isFailing || threads.isShutdown() || !ReportedFailure.needsWarning(e)
+            isFailing || threads.isClosed() || !ReportedFailure.needsWarning(e)
                 ? Level.DEBUG
                 : Level.WARNING;
         LOG.log(level, "the topic " + topic + " was not read, and will be retried: " + e);
@@ -146,15 +142,7 @@ public final class Forwarders implements AutoCloseable {
       if (retry != null) {
         retry.cancel(false);
       }
-      retry = schedule(this::wake, pause);
-    }
-
-    private Future<?> schedule(Runnable step, Duration pause) {
-      try {
-        return threads.schedule(step, pause.toNanos(), TimeUnit.NANOSECONDS);
-      } catch (RejectedExecutionException nodeStops) {
-        return null;
-      }
+      retry = threads.after(pause, this::wake);
     }
   }
 }

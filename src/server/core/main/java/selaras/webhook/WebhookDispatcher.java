@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.lifecycle.NodeState;
 import selaras.queue.consumer.LongPolls;
 import selaras.store.Polling;
@@ -23,8 +23,6 @@ import selaras.store.StoreUnavailableException;
  * checks which queues these are, and whether their webhooks have changed. While the owner of a
  * queue changes, two nodes may send its messages; the leases prevent them from sending the same
  * message.
- *
- * <p>One daemon thread makes the checks, and a few others process the responses of receivers.
  */
 public final class WebhookDispatcher implements AutoCloseable {
   private static final int THREADS = 8;
@@ -42,7 +40,7 @@ public final class WebhookDispatcher implements AutoCloseable {
   private final ExecutorService threads =
       Executors.newFixedThreadPool(
           THREADS, Thread.ofPlatform().daemon().name("webhooks-", 1).factory());
-  private final ScheduledExecutorService timer = RepeatedTask.timer("webhook-keeper");
+  private final Background background = Background.parallel();
   private final Map<String, WebhookSender> senders = new HashMap<>();
   private final WebhookCalls calls;
   private boolean stopped;
@@ -64,12 +62,12 @@ public final class WebhookDispatcher implements AutoCloseable {
     this.hosts = hosts;
     this.isOwnedHere = isOwnedHere;
     this.calls = new WebhookCalls(state, longPolls);
-    this.shared = new WebhookSender.Shared(longPolls, client, calls, limits, threads, timer);
+    this.shared = new WebhookSender.Shared(longPolls, client, calls, limits, threads, background);
     state.endWaitsBy(this::stop);
   }
 
   public void start(Duration interval) {
-    RepeatedTask.every(interval, "the check of the webhooks", this::checkWebhooks, timer);
+    background.repeat(Task.WEBHOOKS, interval, this::checkWebhooks);
   }
 
   /** Returns the number of calls of this node since it started, by their result. */
@@ -133,7 +131,7 @@ public final class WebhookDispatcher implements AutoCloseable {
   @Override
   public void close() {
     stop();
-    timer.shutdownNow();
+    background.close();
     if (!threads.isShutdown()) {
       CompletableFuture.supplyAsync(calls::abandonAll, threads)
           .thenCompose(Function.identity())

@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import selaras.async.Background;
 import selaras.async.Futures;
+import selaras.async.Rounds;
+import selaras.async.Task;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
@@ -41,7 +42,7 @@ final class WebhookSender implements AutoCloseable {
       WebhookCalls calls,
       WebhookLimits limits,
       Executor threads,
-      ScheduledExecutorService timer) {}
+      Background background) {}
 
   private final Webhook webhook;
   private final Shared shared;
@@ -128,10 +129,7 @@ final class WebhookSender implements AutoCloseable {
   }
 
   private void pollAfter(Duration pause) {
-    shared
-        .timer()
-        .schedule(
-            () -> shared.threads().execute(this::poll), pause.toMillis(), TimeUnit.MILLISECONDS);
+    shared.background().after(pause, () -> shared.threads().execute(this::poll));
   }
 
   private void send(Delivery delivery) {
@@ -139,28 +137,27 @@ final class WebhookSender implements AutoCloseable {
       shared.longPolls().returnToQueue(webhook.queue(), List.of(delivery));
       return;
     }
-    Future<?> extensions = keepLeased(delivery);
+    Rounds extensions = keepLeased(delivery);
     Futures.begun(() -> shared.client().call(webhook, delivery))
         .whenCompleteAsync(
             (status, failure) -> callEnded(delivery, errorOf(status, failure), extensions),
             shared.threads());
   }
 
-  private Future<?> keepLeased(Delivery delivery) {
-    long millis = shared.limits().lease().toMillis() / 3;
+  private Rounds keepLeased(Delivery delivery) {
+
     LeaseCommand extend =
         new LeaseCommand.Extend(
             delivery.receipt().toString(), Optional.of(shared.limits().lease()), Optional.empty());
     return shared
-        .timer()
-        .scheduleWithFixedDelay(
+        .background()
+        .repeat(
+            Task.WEBHOOK_LEASES,
+            shared.limits().lease().dividedBy(3),
             () ->
                 shared
                     .threads()
-                    .execute(() -> shared.longPolls().trySettle(webhook.queue(), extend)),
-            millis,
-            millis,
-            TimeUnit.MILLISECONDS);
+                    .execute(() -> shared.longPolls().trySettle(webhook.queue(), extend)));
   }
 
   /** Returns why a call has failed, without the exception's message, which may show the URL. */
@@ -174,14 +171,14 @@ final class WebhookSender implements AutoCloseable {
         : Optional.of("the webhook responded with status " + status);
   }
 
-  private void callEnded(Delivery delivery, Optional<String> error, Future<?> extensions) {
+  private void callEnded(Delivery delivery, Optional<String> error, Rounds extensions) {
     boolean accepted = error.isEmpty();
     Duration pause = recordResult(accepted);
     if (shared.calls().ended(delivery, accepted)) {
       settle(commandFor(delivery, error), SETTLE_ATTEMPTS)
           .whenComplete(
               (done, failure) -> {
-                extensions.cancel(false);
+                extensions.cancel();
                 shared.calls().messageSettled();
               });
     }

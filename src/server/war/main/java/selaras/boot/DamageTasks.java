@@ -1,10 +1,8 @@
 package selaras.boot;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
-import selaras.async.RepeatedTask;
+import selaras.async.Task;
 import selaras.damage.DamageEvents;
 import selaras.damage.Damages;
 import selaras.damage.Evidence;
@@ -14,11 +12,9 @@ import selaras.lock.TokenJump;
 import selaras.page.RollbackHold;
 import selaras.store.redis.disk.KeeperLink;
 
-/** Runs the tasks that react to damage. Polling has its own thread, since a disk may hang. */
-final class DamageTasks implements AutoCloseable {
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
-
-  private final ScheduledExecutorService timer = RepeatedTask.timer("damage-reports");
+/** Runs the tasks that react to damage. */
+final class DamageTasks {
+  private DamageTasks() {}
 
   /** The service names Redis's directory, so damage is reported even if Redis cannot start. */
   static KeeperLink keeperLink(Damages damages, Path raftDir, Failover failover) {
@@ -35,18 +31,13 @@ final class DamageTasks implements AutoCloseable {
                 .orElse(0));
   }
 
-  void start(Parts parts) {
+  static void start(Parts parts) {
     String node = parts.topology.self().value();
     var events = new DamageEvents(node, parts.damages, text -> HistoryTasks.note(parts, text));
-    RepeatedTask.every(Duration.ZERO, INTERVAL, "reading the damage reports", events, timer);
+    parts.background.start(Task.DAMAGE_REPORTS, events);
     var hold = new RollbackHold(parts.damages, parts.pages.needed::keepForBackup);
-    RepeatedTask.every(INTERVAL, "keeping the pages of rolled-back data", hold, parts.queueTimer);
+    parts.background.repeat(Task.ROLLBACK_PAGES, hold);
     var jump = new TokenJump(parts.damages, parts.consensus, parts.clock::passedMillis);
-    RepeatedTask.every(INTERVAL, "skipping rolled-back fencing tokens", jump, parts.queueTimer);
-  }
-
-  @Override
-  public void close() {
-    timer.shutdownNow();
+    parts.background.repeat(Task.ROLLBACK_TOKENS, jump);
   }
 }

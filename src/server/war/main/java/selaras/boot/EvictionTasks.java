@@ -1,10 +1,9 @@
 package selaras.boot;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import selaras.async.RepeatedTask;
+import selaras.async.Task;
 import selaras.cache.redis.CacheMemory;
 import selaras.memory.Account;
 import selaras.memory.Allowances;
@@ -14,20 +13,17 @@ import selaras.store.redis.keys.FenceKeeper;
 
 /** The background tasks that free the memory of cached values, old fences and expired keys. */
 record EvictionTasks(Parts parts) {
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
-  private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(2);
 
   /** Its owner evicts for the whole cluster. */
   private static final Partition EVICTIONS = new Partition("evictions", 0);
 
   void start() {
     Map<String, FenceKeeper> keepers = new HashMap<>();
-    RepeatedTask.every(INTERVAL, "cache eviction", this::evictValues, parts.queueTimer);
-    parts.cacheOrigin.memory().shrinkOnGrowth(this::evictsHere, parts.queueTimer);
-    RepeatedTask.every(
-        INTERVAL, "merging old fences", () -> mergeFences(keepers), parts.queueTimer);
+    parts.background.repeat(Task.CACHE_EVICTION, this::evictValues);
+    parts.cacheOrigin.memory().shrinkOnGrowth(this::evictsHere, parts.background);
+    parts.background.repeat(Task.OLD_FENCES, () -> mergeFences(keepers));
     var sweep = new ExpirySweep(parts.store);
-    RepeatedTask.every(SWEEP_INTERVAL, "key expiry", () -> expireKeys(sweep), parts.queueTimer);
+    parts.background.repeat(Task.KEY_EXPIRY, () -> expireKeys(sweep));
   }
 
   private boolean evictsHere() {

@@ -1,8 +1,6 @@
 package selaras.boot;
 
-import java.time.Duration;
-import java.util.concurrent.ScheduledExecutorService;
-import selaras.async.RepeatedTask;
+import selaras.async.Task;
 import selaras.consensus.ConsensusView;
 import selaras.history.ClusterChanges;
 import selaras.history.ClusterEvent;
@@ -11,20 +9,18 @@ import selaras.web.cluster.Version;
 
 /** Connects and starts the tasks that write the history. */
 final class HistoryTasks {
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
   private HistoryTasks() {}
 
-  static void start(Parts parts, ScheduledExecutorService timer) {
-    parts.queueHistory.start(parts.housekeeper::owned, parts.queueAdmin, timer);
+  static void start(Parts parts) {
+    parts.queueHistory.start(parts.housekeeper::owned, parts.queueAdmin, parts.background);
     note(parts, parts.topology.self() + " has started, version " + Version.TEXT);
     parts.consensus.whenRestored(
         file -> note(parts, parts.topology.self() + " has restored the locks from " + file));
     var changes = new ClusterChanges(parts.topology.self(), text -> note(parts, text));
     var limits = new LimitEvents(text -> note(parts, text), System::nanoTime);
     parts.queueCatalog.usages().reportTo(limits);
-    RepeatedTask.every(
-        LOOK_EVERY, "the journal of events", () -> look(parts, changes, limits), timer);
+    parts.background.repeat(Task.EVENT_JOURNAL, () -> look(parts, changes, limits));
   }
 
   private static void look(Parts parts, ClusterChanges changes, LimitEvents limits) {

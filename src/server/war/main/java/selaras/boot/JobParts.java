@@ -61,7 +61,7 @@ final class JobParts {
             carrier.wake(partition);
           }
         });
-    former.start(interval, parts.partitionOwners::isOwnedHere, parts.queueTimer);
+    former.start(interval, parts.partitionOwners::isOwnedHere, parts.background);
   }
 
   void close() {

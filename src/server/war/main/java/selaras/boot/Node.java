@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import selaras.access.PrincipalShare;
 import selaras.access.jwt.JwtTokens;
-import selaras.async.RepeatedTask;
+import selaras.async.Task;
 import selaras.consensus.ratis.Rehearsal;
 import selaras.failover.node.NodeFailover;
 import selaras.lock.ReplicatedLocks;
@@ -65,7 +65,7 @@ public class Node implements ServletContextListener {
   @Inject private Parts parts;
   @Inject private DefinitionsApplier applier;
   private final Deployment deployment = new Deployment(this::start);
-  private final DamageTasks damageTasks = new DamageTasks();
+
   private SignalHandler signals;
   private boolean destroyed;
 
@@ -95,10 +95,10 @@ public class Node implements ServletContextListener {
     // a start leaves much garbage, which a node with little load would never collect; no caller
     // waits for the collection now
     System.gc();
-    parts.settings.tls.startReloading();
+    parts.settings.tls.startReloading(parts.background);
     parts.consensus.whenDamaged(parts.damages::report);
     parts.consensus.start();
-    damageTasks.start(parts);
+    DamageTasks.start(parts);
     parts.ownRedis.ifPresent(NodeFailover::start);
     parts.leaseExpirer.start();
     parts.seriesStarter.start();
@@ -168,11 +168,11 @@ public class Node implements ServletContextListener {
     parts.pages.start(parts.settings.sweepInterval);
     parts.store.includeWarnings(parts.pagingHealth::warnings);
     startAccounting();
-    parts.transactionKeeper.start(parts.queueTimer);
-    parts.messageCounter.start(parts.settings.sweepInterval, parts.queueTimer);
+    parts.transactionKeeper.start(parts.background);
+    parts.messageCounter.start(parts.settings.sweepInterval, parts.background);
     parts.messageMoves.start(
-        parts.settings.sweepInterval, parts.housekeeper::owned, parts.queueTimer);
-    parts.temporaries.start(parts.settings.sweepInterval, parts.queueTimer);
+        parts.settings.sweepInterval, parts.housekeeper::owned, parts.background);
+    parts.temporaries.start(parts.settings.sweepInterval, parts.background);
     parts.forwarders.start(parts.settings.sweepInterval);
     parts.queueNotifications.onPublished(parts.forwarders::wake);
     parts.queueNotifications.onGrown(
@@ -185,7 +185,7 @@ public class Node implements ServletContextListener {
     parts.longPolls.start();
     new EvictionTasks(parts).start();
     UnusedRemoval.start(parts);
-    HistoryTasks.start(parts, parts.queueTimer);
+    HistoryTasks.start(parts);
     parts.scheduler.start(() -> parts.partitionOwners.isOwnedHere(SCHEDULES));
     parts.webhookDispatcher.start(parts.settings.sweepInterval);
   }
@@ -193,21 +193,12 @@ public class Node implements ServletContextListener {
   private void startAccounting() {
     var census = new RedisCensus(parts.store, parts.settings.mirrorKey, parts.share);
     var task = new CensusTask(parts.memory, census::take, System::nanoTime);
-    RepeatedTask.every(
-        Duration.ZERO,
-        Duration.ofSeconds(1),
-        "measuring the memory accounts",
-        task,
-        parts.queueTimer);
+    parts.background.start(Task.MEMORY_CENSUS, task);
     if (!parts.share.equals(PrincipalShare.WHOLE)) {
       var charges =
           new ChargeCounter(
               parts.queueCatalog.usages(), parts.topics::names, parts.messageCountLimit);
-      RepeatedTask.every(
-          parts.settings.sweepInterval,
-          "counting the shares of principals",
-          charges,
-          parts.queueTimer);
+      parts.background.repeat(Task.PRINCIPAL_SHARES, parts.settings.sweepInterval, charges);
     }
   }
 
@@ -261,9 +252,8 @@ public class Node implements ServletContextListener {
       Thread.currentThread().interrupt();
     }
     parts.webhookClient.close();
-    parts.queueTimer.shutdownNow();
-    damageTasks.close();
-    parts.settings.tls.stopReloading();
+    parts.background.close();
+
     parts.pages.close();
     parts.forwarders.close();
     parts.jobParts.close();

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.input.ConfigReader;
 import selaras.pem.CaBundle;
 import selaras.pem.CertificateState;
@@ -41,7 +41,6 @@ final class NodeTls extends ConfigReader {
   private final Optional<TlsFiles> redisAuthority;
   private final Optional<OwnRedisTls> ownRedis;
   private final Duration interval = millis("api.tls.reload_ms");
-  private final ScheduledExecutorService timer = RepeatedTask.timer("tls-files");
 
   /**
    * @param host the name under which the other nodes reach this one
@@ -110,19 +109,15 @@ final class NodeTls extends ConfigReader {
         .toList();
   }
 
-  void startReloading() {
+  void startReloading(Background background) {
     if (!all().isEmpty()) {
-      RepeatedTask.every(interval, "the check of the TLS files", this::check, timer);
+      background.repeat(Task.TLS_FILES, interval, this::check);
     }
   }
 
   void check() {
     all().forEach(TlsFiles::check);
     ownRedis.ifPresent(OwnRedisTls::check);
-  }
-
-  void stopReloading() {
-    timer.shutdown();
   }
 
   /** Describes the certificates in use, without reading a file. */

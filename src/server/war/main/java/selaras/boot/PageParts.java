@@ -7,9 +7,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.consensus.ratis.MemberDisks;
 import selaras.memory.MemoryPolicy;
 import selaras.page.DiskPages;
@@ -76,7 +76,7 @@ final class PageParts implements AutoCloseable {
   private final ExecutorService writers = Executors.newCachedThreadPool(threads("page-writer-"));
   private final ExecutorService fetchers =
       Executors.newFixedThreadPool(FETCHING_THREADS, threads("page-reader-"));
-  private final ScheduledExecutorService timer = RepeatedTask.timer("page-keeper");
+  private final Background background = Background.serial();
   private final MemberDisks disks;
   private final PageKeeper keeper;
   private final PageRoom room;
@@ -111,7 +111,7 @@ final class PageParts implements AutoCloseable {
     needed = new RedisNeededPages(parts.store, () -> partitionsWithPages(parts));
     var keeping = new PageKeeper.Rules(settings.keepUnneeded, isBucket ? 0 : CHECKS_PER_ROUND);
     keeper = new PageKeeper(needed, folder, store, keeping, System::nanoTime);
-    comparisons = new PageComparisons(keeper::round, timer);
+    comparisons = new PageComparisons(keeper::round, background);
 
     catalog = new RedisPageCatalog(parts.store);
     var rules =
@@ -180,7 +180,7 @@ final class PageParts implements AutoCloseable {
   void start(Duration interval) {
     memory.notePageDeletionDelay(deletionDelay);
     pager.start(interval);
-    RepeatedTask.every(Duration.ZERO, interval, "the upkeep of pages", this::keepIfDue, timer);
+    background.repeat(Task.PAGE_UPKEEP, Duration.ZERO, interval, this::keepIfDue);
   }
 
   /** A round that has failed or left copies missing is repeated soon. */
@@ -203,7 +203,7 @@ final class PageParts implements AutoCloseable {
   @Override
   public void close() {
     pager.close();
-    timer.shutdownNow();
+    background.close();
     fetchers.shutdown();
     writers.shutdown();
     disks.close();

@@ -7,8 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import selaras.access.AccessSettings;
 import selaras.access.CachedTokens;
 import selaras.access.Capacity;
@@ -18,6 +16,7 @@ import selaras.access.TokenSync;
 import selaras.access.Tokens;
 import selaras.access.jwt.JwtTokens;
 import selaras.access.redis.RedisTokenBoard;
+import selaras.async.Background;
 import selaras.async.ElasticExecutor;
 import selaras.async.Piggyback;
 import selaras.async.ResponseBacklog;
@@ -324,10 +323,8 @@ final class Parts {
       new RedisTransactions(
           store.scripts(), workQueue, settings.transactionsMax, queueLimits.rememberFor(), share);
 
-  /** Runs the tasks of the queues, each on a thread of its own, so that none delays another. */
-  final ScheduledExecutorService queueTimer =
-      Executors.newScheduledThreadPool(
-          10, Thread.ofPlatform().daemon().name("queue-tasks-", 1).factory());
+  /** Runs the tasks that need not be stopped in any particular order. */
+  final Background background = Background.parallel();
 
   final TransactionKeeper transactionKeeper = new TransactionKeeper(transactions);
 
@@ -492,7 +489,7 @@ final class Parts {
           webhookLimits);
 
   private static ElasticExecutor executor(String name) {
-    return new ElasticExecutor(name, ElasticExecutor.MAX_THREADS, GrizzlyThreads.named(name));
+    return new ElasticExecutor(ElasticExecutor.MAX_THREADS, GrizzlyThreads.named(name));
   }
 
   void startDeletingLibraries() {

@@ -2,11 +2,10 @@ package selaras.boot;
 
 import java.time.Duration;
 import selaras.access.TokenSync;
-import selaras.async.RepeatedTask;
+import selaras.async.Task;
 
 /** Runs this node's {@link TokenSync}. */
 final class TokenExchanges {
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** The wait is short, because locks must keep working while Redis is down. */
   private static final Duration MAX_START_DELAY = Duration.ofSeconds(10);
@@ -15,12 +14,7 @@ final class TokenExchanges {
 
   static void start(Parts parts) {
     if (!parts.settings.access.isOpen()) {
-      RepeatedTask.every(
-          Duration.ZERO,
-          INTERVAL,
-          "the comparison of tokens",
-          parts.tokenSync::exchange,
-          parts.queueTimer);
+      parts.background.start(Task.TOKENS, parts.tokenSync::exchange);
     }
   }
 

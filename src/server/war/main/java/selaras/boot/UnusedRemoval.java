@@ -27,14 +27,14 @@ final class UnusedRemoval {
         new RedisUnusedQueues(
             parts.store, parts.queueCatalog, parts.partitions, () -> neededQueues(parts));
     var topics = new RedisUnusedTopics(parts.store, parts.topicQueues);
-    queues.start(parts.settings.sweepInterval, isOwnTask, parts.queueTimer);
+    queues.start(parts.settings.sweepInterval, isOwnTask, parts.background);
     parts.queueCatalog.whenFull(started(queues, parts, isOwnTask)::makeRoom);
     parts.topics.whenFull(started(topics, parts, isOwnTask)::makeRoom);
   }
 
   private static UnusedNames started(ImplicitNames names, Parts parts, BooleanSupplier isOwnTask) {
     var unused = new UnusedNames(names, parts.settings.keepUnused, System::nanoTime);
-    unused.start(isOwnTask, parts.queueTimer);
+    unused.start(isOwnTask, parts.background);
     return unused;
   }
 

@@ -75,7 +75,7 @@ final class ElasticExecutorTest {
 
   private static ElasticExecutor executor(Duration stallTime) {
     return new ElasticExecutor(
-        "answers", ElasticExecutor.MAX_THREADS, stallTime, Thread.ofPlatform().daemon().factory());
+        ElasticExecutor.MAX_THREADS, stallTime, Thread.ofPlatform().daemon().factory());
   }
 
   private void holdUp() {

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
+import selaras.async.Task;
 import selaras.cluster.NodeId;
 import selaras.lock.table.Claim;
 import selaras.lock.table.LockCommand;
@@ -65,7 +66,7 @@ final class FullTableTest {
       consensus.leads();
       expirer.start();
       acquire("1", "r", false);
-      Pause.millis(8 * LeaseExpirer.CHECK_MILLIS);
+      Pause.millis(8 * Task.LEASE_EXPIRY.pause().toMillis());
       assertThat(copy.nextDeadline()).isPresent();
 
       consensus.clockMillis = 2 * LEASE.toMillis();
@@ -114,7 +115,7 @@ final class FullTableTest {
     consensus.leads();
     try (var expirer = new LeaseExpirer(SELF, consensus, copy, pending, LockLimits.DEFAULT)) {
       while (consensus.clockMillis < millis) {
-        long next = consensus.clockMillis + LeaseExpirer.CHECK_MILLIS;
+        long next = consensus.clockMillis + Task.LEASE_EXPIRY.pause().toMillis();
         consensus.clockMillis = next;
         expirer.check();
       }

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.queue.Partition;
 import selaras.queue.QueueMaintenance;
 import selaras.queue.redis.PartitionKeys;
@@ -78,8 +78,8 @@ public final class FormerQueues {
   /**
    * @param mine whether this node owns a partition; it sweeps the queues whose first one it owns
    */
-  public void start(Duration interval, Predicate<Partition> mine, ScheduledExecutorService timer) {
-    RepeatedTask.every(interval, "the sweep of deleted queues", () -> sweep(mine), timer);
+  public void start(Duration interval, Predicate<Partition> mine, Background background) {
+    background.repeat(Task.DELETED_QUEUES, interval, () -> sweep(mine));
   }
 
   /** Returns the partitions that may hold job history of deleted queues. Blocks. */

@@ -12,8 +12,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -22,9 +20,10 @@ import selaras.access.Capacity;
 import selaras.access.LimitReached;
 import selaras.access.Places;
 import selaras.access.PrincipalShare;
+import selaras.async.Background;
 import selaras.async.CallBatch;
 import selaras.async.Futures;
-import selaras.async.RepeatedTask;
+import selaras.async.Task;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
@@ -63,9 +62,7 @@ public final class LongPolls implements AutoCloseable {
   private final ExecutorService polls =
       Executors.newFixedThreadPool(
           POLL_THREADS, Thread.ofPlatform().daemon().name("queue-polls-", 1).factory());
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().daemon().name("queue-waits").factory());
+  private final Background timer = Background.serial();
 
   /** Changes only under its own lock, which is taken before that of a queue. */
   private final Map<String, SharedPolls> awaited = new ConcurrentHashMap<>();
@@ -93,12 +90,11 @@ public final class LongPolls implements AutoCloseable {
         new Capacity(
             "waiters", "for one queue on one node", limits.waitersOfQueue(), PrincipalShare.WHOLE);
     this.callbacks = callbacks;
-    timer.setRemoveOnCancelPolicy(true);
   }
 
   /** Starts the polls at an interval. Must be called only once. */
   public void start() {
-    RepeatedTask.every(limits.poll(), "the poll for waiting consumers", this::pollAll, timer);
+    timer.repeat(Task.WAITING_CONSUMERS, limits.poll(), this::pollAll);
   }
 
   /**
@@ -203,11 +199,7 @@ public final class LongPolls implements AutoCloseable {
 
   /** Runs a task after a delay, unless this node stops first. */
   public Future<?> after(Duration delay, Runnable task) {
-    try {
-      return timer.schedule(() -> callbacks.execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (RejectedExecutionException e) {
-      return CompletableFuture.failedFuture(e);
-    }
+    return timer.after(delay, () -> callbacks.execute(task));
   }
 
   /** Lets a consumer wait, or returns why it may not. */
@@ -217,7 +209,7 @@ public final class LongPolls implements AutoCloseable {
       Optional<ConsumeOutcome> refusal = takePlace(name, waiter);
       if (refusal.isEmpty()) {
         Runnable endWait = pollsOf(name).join(waiter);
-        Future<?> timeout = timer.schedule(endWait, wait.toMillis(), TimeUnit.MILLISECONDS);
+        Future<?> timeout = timer.after(wait, endWait);
         waiter.whenOver(() -> timeout.cancel(false));
         endOfWait.thenRun(endWait);
       }
@@ -360,7 +352,7 @@ public final class LongPolls implements AutoCloseable {
     for (SharedPolls its : awaited.values()) {
       its.removeWaiters().forEach(waiter -> waiter.end(new ConsumeOutcome.NodeStops()));
     }
-    timer.shutdownNow();
+    timer.close();
     polls.shutdown();
   }
 }

@@ -1,5 +1,6 @@
 package selaras.queue.consumer;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -8,13 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import selaras.async.Background;
 import selaras.async.CallBatch;
 import selaras.async.Futures;
 import selaras.queue.Consume;
@@ -180,13 +181,13 @@ final class SharedPolls {
   }
 
   /** Keeps only the earliest time, since the poll at that time learns the next one. */
-  synchronized void signalAfter(long nanos, ScheduledExecutorService timer) {
+  synchronized void signalAfter(long nanos, Background timer) {
     long left = wake == null ? 0 : wake.getDelay(TimeUnit.NANOSECONDS);
     if (!isStopped && (left <= 0 || nanos < left)) {
       if (left > 0) {
         wake.cancel(false);
       }
-      wake = timer.schedule(() -> signal(""), nanos, TimeUnit.NANOSECONDS);
+      wake = timer.after(Duration.ofNanos(nanos), () -> signal(""));
     }
   }
 

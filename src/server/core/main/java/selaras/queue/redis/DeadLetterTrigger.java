@@ -3,10 +3,9 @@ package selaras.queue.redis;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import selaras.async.Background;
 import selaras.queue.Partition;
 import selaras.queue.QueueDefinition;
 
@@ -21,13 +20,12 @@ final class DeadLetterTrigger {
   /** The moves that have not begun. Calls share them, so there is at most one for a partition. */
   private final Map<Partition, CompletableFuture<Void>> planned = new ConcurrentHashMap<>();
 
-  private volatile Mover mover;
-
-  private record Mover(Consumer<Partition> move, Executor threads) {}
+  private final Background threads = Background.limitedTo(8);
+  private volatile Consumer<Partition> mover;
 
   /** Sets the function that moves the dead letters of a partition. Until then, nothing is moved. */
-  void start(Consumer<Partition> move, Executor threads) {
-    mover = new Mover(move, threads);
+  void start(Consumer<Partition> move) {
+    mover = move;
   }
 
   /** Returns a future that completes, never with a failure, when the caller should go on. */
@@ -35,24 +33,21 @@ final class DeadLetterTrigger {
     if (mover == null || definition.deadLetterQueue().isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    try {
-      return planned
-          .computeIfAbsent(from, this::plan)
-          .copy()
-          .orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
-          // on a thread of its own, since the caller may block
-          .handleAsync((moved, failure) -> null, Thread::startVirtualThread);
-    } catch (RejectedExecutionException nodeStops) {
-      return CompletableFuture.completedFuture(null);
-    }
+
+    return planned
+        .computeIfAbsent(from, this::plan)
+        .copy()
+        .orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+        // on a thread of its own, since the caller may block
+        .handleAsync((moved, failure) -> null, Thread::startVirtualThread);
   }
 
   private CompletableFuture<Void> plan(Partition from) {
     return CompletableFuture.runAsync(
         () -> {
           planned.remove(from);
-          mover.move().accept(from);
+          mover.accept(from);
         },
-        mover.threads());
+        threads);
   }
 }

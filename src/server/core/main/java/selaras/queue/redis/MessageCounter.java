@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.queue.MessageCountLimit;
 import selaras.queue.Partition;
 import selaras.store.Polling;
@@ -48,10 +48,9 @@ public final class MessageCounter {
   }
 
   /** Starts to count, unless the number of messages is not limited. */
-  public void start(Duration interval, ScheduledExecutorService timer) {
+  public void start(Duration interval, Background background) {
     if (messageLimit.isLimited()) {
-      RepeatedTask.every(
-          interval, "the count of all messages", () -> Polling.run(this::count), timer);
+      background.repeat(Task.MESSAGE_COUNT, interval, () -> Polling.run(this::count));
     }
   }
 

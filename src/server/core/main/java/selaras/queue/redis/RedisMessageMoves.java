@@ -1,5 +1,8 @@
 package selaras.queue.redis;
 
+import static selaras.async.Task.DEAD_LETTERS;
+import static selaras.async.Task.MESSAGE_MOVES;
+
 import com.google.gson.Gson;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,14 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import selaras.async.Background;
 import selaras.async.Futures;
-import selaras.async.RepeatedTask;
 import selaras.memory.Verdict;
 import selaras.memory.Write;
 import selaras.queue.Consume;
@@ -101,19 +103,13 @@ public final class RedisMessageMoves implements MoveTasks, MessageMover {
   /**
    * @param owned returns the partitions that this node owns
    */
-  public void start(
-      Duration interval, Supplier<List<Partition>> owned, ScheduledExecutorService timer) {
-    queues.deadLetters().start(this::moveAllDeadLetters, timer);
-    RepeatedTask.every(
+  public void start(Duration interval, Supplier<List<Partition>> owned, Background background) {
+    queues.deadLetters().start(this::moveAllDeadLetters);
+    background.repeat(
+        DEAD_LETTERS,
         interval,
-        "the move of dead letters",
-        () -> Polling.run(() -> Sweep.each(owned.get(), this::moveAnyDeadLetters)),
-        timer);
-    RepeatedTask.every(
-        interval,
-        "the move of messages",
-        () -> continueTasks(it -> owned.get().contains(it)),
-        timer);
+        () -> Polling.run(() -> Sweep.each(owned.get(), this::moveAnyDeadLetters)));
+    background.repeat(MESSAGE_MOVES, interval, () -> continueTasks(it -> owned.get().contains(it)));
   }
 
   /** Looks first, since an expired definition would take a durable round trip for each queue. */

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import selaras.async.Background;
 import selaras.async.Futures;
-import selaras.async.RepeatedTask;
+import selaras.async.Task;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
 import selaras.queue.definition.redis.CatalogEntry;
@@ -95,14 +95,14 @@ public final class RedisUnusedQueues implements ImplicitNames {
   /**
    * @param isOwnTask whether this node is the one that looks after the retired queues
    */
-  public void start(Duration interval, BooleanSupplier isOwnTask, ScheduledExecutorService timer) {
+  public void start(Duration interval, BooleanSupplier isOwnTask, Background background) {
     Runnable round =
         () -> {
           if (isOwnTask.getAsBoolean()) {
             checkRetired();
           }
         };
-    RepeatedTask.every(interval, "the check of removed queues", round, timer);
+    background.repeat(Task.RETIRED_QUEUES, interval, round);
   }
 
   /** Puts the retired queues back that are in use, and forgets those whose time is over. */

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
+import selaras.async.Background;
 import selaras.async.Futures;
-import selaras.async.RepeatedTask;
+import selaras.async.Task;
 import selaras.store.Polling;
 import selaras.store.outage.Sweep;
 
@@ -34,9 +34,8 @@ public final class TransactionKeeper {
     this.transactions = transactions;
   }
 
-  public void start(ScheduledExecutorService timer) {
-    RepeatedTask.every(
-        COMMIT, "the completion of transactions", () -> Polling.run(this::sweep), timer);
+  public void start(Background background) {
+    background.repeat(Task.TRANSACTIONS, () -> Polling.run(this::sweep));
   }
 
   /**

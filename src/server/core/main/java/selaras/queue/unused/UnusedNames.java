@@ -6,14 +6,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.queue.QueueBusyException;
 
 /**
@@ -28,7 +28,6 @@ public final class UnusedNames {
   /** How long the result of a search for room holds, if it has found none. */
   private static final Duration NO_ROOM_KNOWN = Duration.ofSeconds(1);
 
-  private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(1);
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
 
   private final ImplicitNames names;
@@ -56,16 +55,16 @@ public final class UnusedNames {
   /**
    * @param isOwnTask whether this node is the one that sweeps
    */
-  public void start(BooleanSupplier isOwnTask, ScheduledExecutorService timer) {
+  public void start(BooleanSupplier isOwnTask, Background background) {
     if (!keep.isZero()) {
-      Duration interval = Collections.min(List.of(keep, LONGEST_INTERVAL));
+      Duration interval = Collections.min(List.of(keep, Task.UNUSED_NAMES.pause()));
       Runnable round =
           () -> {
             if (isOwnTask.getAsBoolean()) {
               sweep();
             }
           };
-      RepeatedTask.every(interval, "the removal of unused queues and topics", round, timer);
+      background.repeat(Task.UNUSED_NAMES, interval, round);
     }
   }
 

@@ -5,11 +5,10 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.args.Rawable;
+import selaras.async.Background;
 
 /**
  * Writes commands in a bounded time. A socket has no timeout for writes: when a host disappears
@@ -30,13 +29,7 @@ final class BoundedWrites implements AutoCloseable {
    */
   private static final int TRANSFER_BYTES = 128 << 10;
 
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().daemon().name("redis-writes").factory());
-
-  BoundedWrites() {
-    timer.setRemoveOnCancelPolicy(true);
-  }
+  private final Background timer = Background.parallel();
 
   static long bytesOf(CommandArguments command) {
     long bytes = 0;
@@ -68,7 +61,7 @@ final class BoundedWrites implements AutoCloseable {
 
   /** Writes the commands and flushes them, or else closes the connection after the given time. */
   void write(Connection connection, List<CommandArguments> commands, Duration time) {
-    Future<?> end = timer.schedule(() -> close(connection), time.toMillis(), TimeUnit.MILLISECONDS);
+    Future<?> end = timer.after(time, () -> close(connection));
     try {
       commands.forEach(connection::sendCommand);
       connection.getMany(0);
@@ -87,6 +80,6 @@ final class BoundedWrites implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    timer.close();
   }
 }

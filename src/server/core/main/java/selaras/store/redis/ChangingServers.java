@@ -4,42 +4,40 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import redis.clients.jedis.exceptions.JedisException;
+import selaras.async.Background;
+import selaras.async.Rounds;
+import selaras.async.Task;
 import selaras.store.StoreUnavailableException;
 
 /**
  * Masters that may change. They are refreshed at an interval, and soon after a failure that
- * suggests a new master, on a daemon thread, so that this blocks no caller. The thread starts when
- * the masters are first needed.
+ * suggests a new master, in the background, so that this blocks no caller. That starts when the
+ * masters are first needed.
  */
 abstract class ChangingServers implements Servers {
   private static final System.Logger LOG = System.getLogger(ChangingServers.class.getName());
 
-  /** The minimum pause between two refreshes, regardless of how many calls fail. */
-  private static final long PAUSE_MILLIS = 50;
-
   final ConnectionFactory connections;
-  private final long intervalMillis;
-  private final BlockingQueue<Boolean> refreshRequests = new ArrayBlockingQueue<>(1);
+  private final Duration interval;
+  private final Background background = Background.serial();
+  private final Rounds search =
+      background.standby(Task.MASTER_SEARCH, Duration.ZERO, this::refreshAndPause);
   private final CountDownLatch first = new CountDownLatch(1);
   private final AtomicBoolean begun = new AtomicBoolean();
-  private final Thread thread;
 
-  /** The refusals in the running refresh. Only the thread of the refreshes uses them. */
+  /** The refusals in the running refresh. */
   private final Set<String> refusals = new TreeSet<>();
 
   /** The refusals in the last refresh; empty if there were none. */
   private volatile String lastRefusals = "";
 
-  ChangingServers(String name, ConnectionFactory connections, Duration every) {
+  ChangingServers(ConnectionFactory connections, Duration every) {
     this.connections = connections;
-    this.intervalMillis = every.toMillis();
-    this.thread = Thread.ofPlatform().daemon().name(name).unstarted(this::run);
+    this.interval = every;
   }
 
   /** Finds the masters in a bounded time. May throw. */
@@ -72,13 +70,15 @@ abstract class ChangingServers implements Servers {
 
   @Override
   public void suspect() {
-    refreshRequests.offer(Boolean.TRUE);
+    if (begun.get()) {
+      search.wake();
+    }
   }
 
-  /** Starts the thread if necessary, and blocks until the first refresh has ended. */
+  /** Starts the refreshes if necessary, and blocks until the first refresh has ended. */
   void awaitFirst() {
     if (begun.compareAndSet(false, true)) {
-      thread.start();
+      background.repeat(Task.MASTER_REFRESH, Duration.ZERO, interval, this::refreshAndPause);
     }
     try {
       first.await(connections.timeout().toMillis(), TimeUnit.MILLISECONDS);
@@ -87,17 +87,16 @@ abstract class ChangingServers implements Servers {
     }
   }
 
-  private void run() {
+  /** The pause limits the refreshes, however many calls fail. Returns that no work is left. */
+  private boolean refreshAndPause() {
+    refreshSafely();
+    first.countDown();
     try {
-      while (true) {
-        refreshSafely();
-        first.countDown();
-        Thread.sleep(PAUSE_MILLIS);
-        refreshRequests.poll(intervalMillis, TimeUnit.MILLISECONDS);
-      }
+      Thread.sleep(Task.MASTER_SEARCH.pause());
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }
+    return false;
   }
 
   private void refreshSafely() {
@@ -114,13 +113,13 @@ abstract class ChangingServers implements Servers {
     lastRefusals = now;
   }
 
-  /** Stops the thread. Waits at most one second for a refresh in progress. */
+  /** Waits at most one second for a refresh in progress. */
   @Override
   public void close() {
     begun.set(true);
-    thread.interrupt();
+    background.close();
     try {
-      thread.join(1000);
+      background.awaitIdle(Duration.ofSeconds(1));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

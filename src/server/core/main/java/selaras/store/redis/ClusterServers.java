@@ -37,7 +37,7 @@ final class ClusterServers extends ChangingServers {
   private final Map<HostAndPort, RedisServer> servers = new ConcurrentHashMap<>();
 
   ClusterServers(RedisMode.Cluster form, ConnectionFactory connections, Duration refresh) {
-    super("redis-cluster", connections, refresh);
+    super(connections, refresh);
     this.configured = form.nodes();
     this.slots =
         new JedisClusterInfoCache(connections.config, connections.poolConfig(), form.nodes());

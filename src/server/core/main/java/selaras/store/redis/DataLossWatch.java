@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.store.AcknowledgedTrips;
 import selaras.store.AcknowledgedTrips.Count;
 import selaras.store.DataLoss;
@@ -59,9 +59,9 @@ final class DataLossWatch implements AutoCloseable {
   private final AcknowledgedTrips trips;
   private final LongAdder lostTrips = new LongAdder();
   private final LongAdder lostMessages = new LongAdder();
-  private final ScheduledExecutorService timer = RepeatedTask.timer("redis-losses");
+  private final Background background = Background.serial();
 
-  /** The losses that Redis has not been told yet, by server. Only the timer changes this. */
+  /** The losses that Redis has not been told yet, by server. Only the task changes this. */
   private volatile Map<String, DataLoss> unreported = Map.of();
 
   /** What makes those reports unique. It stays the same while they are sent again. */
@@ -97,7 +97,7 @@ final class DataLossWatch implements AutoCloseable {
           }
           updateWarning(servers, scripts);
         };
-    RepeatedTask.every(Duration.ZERO, interval, "the check for lost data", check, timer);
+    background.repeat(Task.DATA_LOSS, Duration.ZERO, interval, check);
   }
 
   CompletableFuture<Void> report(RedisScripts scripts, LostMessages loss) {
@@ -283,7 +283,7 @@ final class DataLossWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    background.close();
     save();
   }
 }

@@ -6,9 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -17,7 +14,8 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.store.MasterUsage;
 import selaras.store.StoreWarning;
 import selaras.store.StoreWarning.Setting;
@@ -33,15 +31,13 @@ import selaras.store.redis.outage.OutageTracker;
 final class RedisWatch implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RedisWatch.class.getName());
 
-  private static final Duration CLEANING = Duration.ofMinutes(1);
-
   /** Bounds how often the usage is read out of turn. */
   private static final Duration REFRESH_AFTER = Duration.ofMillis(20);
 
   private final Servers servers;
   private final OutageTracker outages;
   private final RedisSettings settings;
-  private final ScheduledExecutorService timer = RepeatedTask.timer("redis-watch");
+  private final Background background = Background.serial();
   private final AtomicBoolean isRefreshDue = new AtomicBoolean();
   private volatile List<StoreWarning> warnings = List.of();
   private volatile List<MasterUsage> usage = List.of();
@@ -57,12 +53,11 @@ final class RedisWatch implements AutoCloseable {
   }
 
   void start() {
-    RepeatedTask.every(Duration.ZERO, settings.refresh(), "the check of Redis", this::check, timer);
+    background.repeat(Task.REDIS_CHECK, Duration.ZERO, settings.refresh(), this::check);
   }
 
   void start(UnusedLibraries libraries) {
-    Runnable round = libraries::recordOwnAndDeleteOthers;
-    RepeatedTask.every(CLEANING, "the deletion of old libraries in Redis", round, timer);
+    background.repeat(Task.OLD_LIBRARIES, libraries::recordOwnAndDeleteOthers);
   }
 
   synchronized void include(Supplier<List<StoreWarning>> more) {
@@ -83,12 +78,8 @@ final class RedisWatch implements AutoCloseable {
   }
 
   void refreshUsage() {
-    try {
-      if (isRefreshDue.compareAndSet(false, true)) {
-        timer.schedule(this::readUsage, REFRESH_AFTER.toMillis(), TimeUnit.MILLISECONDS);
-      }
-    } catch (RejectedExecutionException e) {
-      LOG.log(Level.DEBUG, "the watch has been closed", e);
+    if (isRefreshDue.compareAndSet(false, true)) {
+      background.after(REFRESH_AFTER, this::readUsage);
     }
   }
 
@@ -208,6 +199,6 @@ final class RedisWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    background.close();
   }
 }

@@ -24,7 +24,7 @@ final class SentinelServers extends ChangingServers {
   private volatile RedisServer master;
 
   SentinelServers(RedisMode.Sentinel form, ConnectionFactory connections, Duration refresh) {
-    super("redis-sentinels", connections, refresh);
+    super(connections, refresh);
     this.form = form;
   }
 

@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
 import selaras.access.CachedTokens;
 import selaras.access.Tokens.Proof;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.store.ClusterClock;
 import selaras.store.StoreUnavailableException;
 import selaras.web.http.Call;
@@ -23,14 +23,13 @@ import selaras.web.http.Problem;
  */
 @Singleton
 class WaitingCalls {
-  private static final Duration INTERVAL = Duration.ofMillis(500);
 
   /** Lets an ordinary long poll finish, so that a client that renews its JWT sees no error. */
   private static final Duration GRACE_OF_POLLS = Duration.ofMinutes(1);
 
   private final CachedTokens tokens;
   private final ClusterClock clock;
-  private final ScheduledExecutorService timer = RepeatedTask.timer("rights-watch");
+  private final Background background = Background.serial();
 
   /** For each wait, the edition of the tokens under which it was last checked. */
   private final Map<Wait, Long> editions = new ConcurrentHashMap<>();
@@ -70,7 +69,7 @@ class WaitingCalls {
   }
 
   void start() {
-    RepeatedTask.every(INTERVAL, "the check of waiting calls", this::checkAll, timer);
+    background.repeat(Task.WAITING_RIGHTS, this::checkAll);
   }
 
   /**
@@ -115,6 +114,6 @@ class WaitingCalls {
 
   @PreDestroy
   void close() {
-    timer.shutdownNow();
+    background.close();
   }
 }

@@ -10,8 +10,8 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
-import java.util.concurrent.ScheduledExecutorService;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.cluster.Topology;
 import selaras.lifecycle.NodeState;
 
@@ -26,7 +26,7 @@ public class FirstRequest implements ServletContextListener {
   public static final String WARM_UP_PATH = "/health/warm-up";
 
   private static final System.Logger LOG = System.getLogger(FirstRequest.class.getName());
-  private static final Duration PAUSE = Duration.ofMillis(50);
+
   private static final int TIMEOUT_MILLIS = 2_000;
   private static final int RESPONSE_MILLIS = 30_000;
 
@@ -38,7 +38,7 @@ public class FirstRequest implements ServletContextListener {
   @Inject private Topology topology;
   @Inject private NodeState state;
 
-  private final ScheduledExecutorService timer = RepeatedTask.timer("first-request");
+  private final Background background = Background.serial();
   private long firstAttempt = Long.MAX_VALUE;
 
   @Override
@@ -46,7 +46,7 @@ public class FirstRequest implements ServletContextListener {
     String address =
         listen.hostInUrl().orElse(topology.me().host()) + ":" + topology.me().httpPort();
     String url = "http://" + address + event.getServletContext().getContextPath();
-    RepeatedTask.every(PAUSE, "the first request", () -> send(url), timer);
+    background.repeat(Task.FIRST_REQUEST, () -> send(url));
   }
 
   private void send(String base) {
@@ -54,7 +54,7 @@ public class FirstRequest implements ServletContextListener {
       isAnswered(base + "/health/live");
     } else if (state.hasBegun() && isWarmUpOver(base)) {
       state.warmedUp();
-      timer.shutdown();
+      background.closeGently();
     }
   }
 
@@ -79,6 +79,6 @@ public class FirstRequest implements ServletContextListener {
 
   @Override
   public void contextDestroyed(ServletContextEvent event) {
-    timer.shutdownNow();
+    background.close();
   }
 }

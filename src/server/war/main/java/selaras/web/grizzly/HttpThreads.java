@@ -34,7 +34,7 @@ public class HttpThreads implements ServletContextListener {
       return;
     }
     ExecutorService before = listener.getWorkerThreadPool();
-    ElasticExecutor few = new ElasticExecutor("http", MAX_THREADS, factory());
+    ElasticExecutor few = new ElasticExecutor(MAX_THREADS, factory());
     listener.setWorkerThreadPool(few);
     end =
         () -> {

@@ -8,10 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import org.glassfish.grizzly.filterchain.Filter;
@@ -23,7 +19,8 @@ import org.glassfish.grizzly.nio.transport.TCPNIOServerConnection;
 import org.glassfish.grizzly.nio.transport.TCPNIOTransport;
 import org.glassfish.grizzly.ssl.SSLEngineConfigurator;
 import org.glassfish.grizzly.ssl.SSLFilter;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.pem.TlsFiles;
 import selaras.web.tls.TlsSettings;
 
@@ -39,7 +36,7 @@ public class TlsPort implements ServletContextListener {
    * only when the port is restarted, which ends the requests that are waiting there.
    */
   private static final System.Logger LOG = System.getLogger(TlsPort.class.getName());
-  private static final Duration PAUSE = Duration.ofMillis(100);
+
   private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
 
   @Inject private TlsSettings settings;
@@ -49,8 +46,7 @@ public class TlsPort implements ServletContextListener {
   private final FailedHandshakes failedHandshakes =
       new FailedHandshakes(System::nanoTime, line -> LOG.log(Level.WARNING, line));
 
-  private ScheduledExecutorService timer;
-  private ScheduledFuture<?> opening;
+  private final Background opening = Background.serial();
   private SSLContext context;
   private HandshakeQueue handshakes;
   private TCPNIOServerConnection port;
@@ -64,11 +60,7 @@ public class TlsPort implements ServletContextListener {
     context = contextOf(files);
     var limits = HandshakeQueue.Limits.forProcessors(Runtime.getRuntime().availableProcessors());
     handshakes = new HandshakeQueue(limits, GrizzlyThreads.named("tls-handshakes"));
-    timer =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("https-", 1).factory());
-    opening =
-        RepeatedTask.every(PAUSE, "the opening of the port for HTTPS", this::ensureOpen, timer);
+    opening.repeat(Task.HTTPS_PORT, this::ensureOpen);
     // the listener is known from the first request on, which is answered after the port is open
     server.known().thenAccept(this::open);
   }
@@ -99,7 +91,7 @@ public class TlsPort implements ServletContextListener {
                 .processor(chain(listener))
                 .build()
                 .bind(address.at(settings.port()));
-        opening.cancel(false);
+        opening.closeGently();
         LOG.log(Level.INFO, "HTTPS at port {0}", "" + settings.port());
       } catch (IOException e) {
         throw new UncheckedIOException("port " + settings.port() + ": " + e.getMessage(), e);
@@ -125,8 +117,8 @@ public class TlsPort implements ServletContextListener {
 
   @Override
   public void contextDestroyed(ServletContextEvent event) {
-    if (timer != null) {
-      timer.shutdownNow(); // the port is closed with the listener
+    if (handshakes != null) {
+      opening.close(); // the port is closed with the listener
       handshakes.close();
     }
   }

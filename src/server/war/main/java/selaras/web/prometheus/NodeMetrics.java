@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import selaras.access.TokenSync;
 import selaras.access.Tokens;
+import selaras.async.Rounds;
 import selaras.cache.CacheStats;
 import selaras.cache.CoherentCache;
 import selaras.cache.EvictedValues;
@@ -59,6 +60,11 @@ class NodeMetrics {
     describeLocks(metrics);
     describeCache(metrics.of("cache_", () -> cache.stats()));
     describeRedis(metrics);
+    metrics.gauge(
+        "background_last_success_age_seconds",
+        "Time since a background task last succeeded or woke up; 0 while it has no work.",
+        "task",
+        any -> Rounds.secondsSinceSuccess());
     describeTransactions(metrics.of("transactions_", () -> transactions.list(Optional.empty())));
     metrics
         .of("webhook_", () -> webhooks.counts())

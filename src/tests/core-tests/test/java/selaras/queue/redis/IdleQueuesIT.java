@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import selaras.access.PrincipalShare;
+import selaras.async.Background;
 import selaras.history.QueueHistory;
 import selaras.history.redis.RedisHistoryStore;
 import selaras.memory.MemoryPolicy;
@@ -33,13 +32,13 @@ class IdleQueuesIT {
 
   private final RealRedis redis = RealRedis.inMemory();
   private final Jedis raw = new Jedis(redis.uri());
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final Background timer = Background.serial();
   private final AtomicInteger rounds = new AtomicInteger();
   private RedisQueues queues;
 
   @AfterEach
   void close() {
-    timer.shutdownNow();
+    timer.close();
     queues.close();
     raw.close();
     redis.close();

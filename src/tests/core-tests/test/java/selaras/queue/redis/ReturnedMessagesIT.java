@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
+import selaras.async.Background;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
@@ -69,7 +69,7 @@ class ReturnedMessagesIT extends QueueOnOneNode {
         orders,
         MessageMovesIT.definition(Duration.ZERO, Optional.of(target))
             .withProperties(DEAD_ON_CONSUME));
-    try (var timer = Executors.newSingleThreadScheduledExecutor()) {
+    try (var timer = Background.serial()) {
       queues.moves.start(Duration.ofHours(1), List::of, timer);
       useUpDeliveries();
       queues.produce(orders, "good");

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Rounds;
+import selaras.async.Task;
 import selaras.store.StoreUnavailableException;
 import selaras.store.StoreUnavailableException.Extent;
 import selaras.testing.Eventually;
@@ -42,18 +44,18 @@ class SweepTest {
   @Test
   void repeatedTask_leavesAnOutageToItsSource_butWarnsOfAFailureAfterIt() {
     List<String> log = new CopyOnWriteArrayList<>();
-    var listening = new Listening(RepeatedTask.class, log::add);
-    try (var timer = RepeatedTask.timer("sweep-test")) {
-      RepeatedTask.every(
+    var listening = new Listening(Rounds.class, log::add);
+    try (var timer = Background.serial()) {
+      timer.repeat(
+          Task.QUEUE_SWEEP,
           Duration.ofMillis(1),
-          "this sweep",
-          () -> fail(visited.isEmpty() ? Extent.ALL : Extent.CALL),
-          timer);
+          () -> fail(visited.isEmpty() ? Extent.ALL : Extent.CALL));
       String first =
           Eventually.found(
               "a warning",
               Duration.ofMinutes(1),
-              () -> log.stream().filter(it -> it.startsWith("this sweep")).findFirst());
+              () ->
+                  log.stream().filter(it -> it.startsWith(Task.QUEUE_SWEEP.purpose())).findFirst());
       assertThat(first).endsWith("CALL");
     } finally {
       listening.close();

@@ -4,16 +4,15 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.store.StoreWarning;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.ServerInfo;
@@ -28,17 +27,17 @@ import selaras.store.redis.ServerInfo;
  */
 public final class OwnDiskWatch implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(OwnDiskWatch.class.getName());
-  private static final Duration INTERVAL = Duration.ofSeconds(5);
+
   private static final String MIN_REWRITE = "auto-aof-rewrite-min-size";
 
   private final String own;
   private final KeeperLink keeper;
   private final JedisClientConfig config;
-  private final ScheduledExecutorService timer = RepeatedTask.timer("redis-disk");
+  private final Background background = Background.serial();
   private volatile List<StoreWarning> warnings = List.of();
   private volatile Optional<Path> directory = Optional.empty();
 
-  // only the timer uses these
+  // only the task uses these
   private Jedis connection;
   private Figures latest;
 
@@ -55,7 +54,7 @@ public final class OwnDiskWatch implements AutoCloseable {
   }
 
   public void start() {
-    RepeatedTask.every(Duration.ZERO, INTERVAL, "the check of Redis's disk", this::check, timer);
+    background.start(Task.REDIS_DISK, this::check);
   }
 
   public List<StoreWarning> warnings() {
@@ -128,7 +127,6 @@ public final class OwnDiskWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.execute(this::disconnect);
-    timer.shutdown();
+    background.closeWith(this::disconnect);
   }
 }

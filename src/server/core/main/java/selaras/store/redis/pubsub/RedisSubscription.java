@@ -6,28 +6,28 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.exceptions.JedisException;
+import selaras.async.Background;
 import selaras.async.ReportedFailure;
 import selaras.async.StopSignal;
+import selaras.async.Task;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RedisStore;
 
 /**
  * A subscription to Redis channels on one connection. Passes the messages to a listener in order.
  *
- * <p>It has two daemon threads. The first one reads messages. When its connection is lost, it
- * notifies the listener and connects again after pauses that double up to a limit, with full jitter
- * (Brooker, "Exponential backoff and jitter", 2015). The second one publishes heartbeats to a
- * channel that only this subscription uses. Redis processes commands in order, so a received
- * heartbeat proves that all messages published before it have arrived. If no heartbeat arrives in
- * time, the connection counts as lost. In a Redis Cluster, each master also delivers messages that
- * were published on other masters. Therefore each heartbeat is published on every master, and a new
- * connection may use a different master.
+ * <p>A daemon thread reads messages. When its connection is lost, it notifies the listener and
+ * connects again after pauses that double up to a limit, with full jitter (Brooker, "Exponential
+ * backoff and jitter", 2015). A task publishes heartbeats to a channel that only this subscription
+ * uses. Redis processes commands in order, so a received heartbeat proves that all messages
+ * published before it have arrived. If no heartbeat arrives in time, the connection counts as lost.
+ * In a Redis Cluster, each master also delivers messages that were published on other masters.
+ * Therefore each heartbeat is published on every master, and a new connection may use a different
+ * master.
  *
  * <p>Thread-safe. Channels can be added and removed at any time, and are kept when the connection
  * is renewed.
@@ -41,7 +41,7 @@ public final class RedisSubscription implements AutoCloseable {
   private final SubscriptionSettings settings;
   private final SubscriptionListener listener;
   private final Set<String> channels;
-  private final Semaphore heartbeatDue = new Semaphore(0);
+  private final Background background = Background.serial();
   private final StopSignal stop = new StopSignal();
   private Connection connection;
   private volatile boolean wasConnected = true;
@@ -63,10 +63,10 @@ public final class RedisSubscription implements AutoCloseable {
     this.listener = listener;
   }
 
-  /** Starts the threads. May only be called once. */
+  /** Subscribes. May only be called once. */
   public void start() {
     Thread.ofPlatform().daemon().name(name + "-subscription").start(this::run);
-    Thread.ofPlatform().daemon().name(name + "-heartbeat").start(this::heartbeat);
+    background.repeat(Task.CHANNEL_HEARTBEAT, settings.heartbeat(), this::heartbeat);
   }
 
   /**
@@ -118,7 +118,7 @@ public final class RedisSubscription implements AutoCloseable {
     wasConnected = true;
     addLateChannels();
     listener.connected(since);
-    heartbeatDue.release();
+    background.execute(this::heartbeat);
   }
 
   /** Subscribes to channels that were added while the connection was being opened. */
@@ -143,19 +143,13 @@ public final class RedisSubscription implements AutoCloseable {
   }
 
   private void heartbeat() {
-    while (!stop.isGiven()) {
-      Connection current = current();
-      if (current != null && current.complete) {
-        try {
-          heartbeat(current);
-        } catch (StoreUnavailableException e) {
-          LOG.log(Level.DEBUG, "a heartbeat of a subscription was not sent", e);
-        } catch (RuntimeException | Error e) {
-          // the next heartbeat is sent nevertheless
-          LOG.log(Level.WARNING, "a heartbeat of a subscription failed", e);
-        }
+    Connection current = current();
+    if (current != null && current.complete) {
+      try {
+        heartbeat(current);
+      } catch (StoreUnavailableException e) {
+        LOG.log(Level.DEBUG, "a heartbeat of a subscription was not sent", e);
       }
-      awaitNextHeartbeat();
     }
   }
 
@@ -175,20 +169,6 @@ public final class RedisSubscription implements AutoCloseable {
     }
   }
 
-  /**
-   * Blocks until the next heartbeat is due. The first heartbeat of a connection is due immediately.
-   */
-  private void awaitNextHeartbeat() {
-    try {
-      if (heartbeatDue.tryAcquire(settings.heartbeat().toMillis(), TimeUnit.MILLISECONDS)) {
-        heartbeatDue.drainPermits();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      stop.give();
-    }
-  }
-
   private synchronized Connection current() {
     return connection;
   }
@@ -203,7 +183,7 @@ public final class RedisSubscription implements AutoCloseable {
   @Override
   public void close() {
     stop.give();
-    heartbeatDue.release();
+    background.closeGently();
     Connection current = current();
     if (current != null) {
       current.end();

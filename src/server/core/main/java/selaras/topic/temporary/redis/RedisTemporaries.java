@@ -6,12 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import selaras.access.Capacity;
 import selaras.access.LimitReached;
 import selaras.access.Owner;
 import selaras.access.redis.Capacities;
-import selaras.async.RepeatedTask;
+import selaras.async.Background;
+import selaras.async.Task;
 import selaras.queue.redis.TemporaryCatalog;
 import selaras.queue.redis.TopicQueues;
 import selaras.store.Polling;
@@ -112,10 +112,9 @@ public final class RedisTemporaries implements Temporaries {
     return store.call(redis -> redis.zcard(TemporaryCatalog.key("leases")));
   }
 
-  public void start(Duration interval, ScheduledExecutorService timer) {
+  public void start(Duration interval, Background background) {
     Duration outage = interval.plus(LATENESS_MAX);
-    RepeatedTask.every(
-        interval, "the removal of temporary queues and topics", () -> sweep(outage), timer);
+    background.repeat(Task.TEMPORARIES, interval, () -> sweep(outage));
   }
 
   /**

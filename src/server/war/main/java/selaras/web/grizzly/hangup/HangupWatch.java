@@ -5,22 +5,21 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import selaras.async.StandbyTask;
+import selaras.async.Background;
+import selaras.async.Rounds;
+import selaras.async.Task;
 
 /**
  * A periodic check, twenty times a second, whether the clients that wait for responses are still
  * connected. A response that is complete before the next check only costs an entry in a list. A
  * later one also costs a selector key.
  *
- * <p>Thread-safe. Two daemon threads serve all clients. If a check fails, the next one tries again.
+ * <p>Thread-safe.
  */
 public final class HangupWatch implements AutoCloseable {
   /*
@@ -35,19 +34,11 @@ public final class HangupWatch implements AutoCloseable {
    * So the code first counts the bytes, and only then checks that the response is not complete.
    */
   private static final System.Logger LOG = System.getLogger(HangupWatch.class.getName());
-  private static final Duration PAUSE = Duration.ofMillis(50);
-
-  // Platform threads, because the code that runs after a hang-up may load classes. Virtual threads
-  // that wait for a monitor of class loading can occupy all carrier threads, and then the virtual
-  // thread that holds the monitor cannot run.
-  private final ScheduledExecutorService threads =
-      Executors.newScheduledThreadPool(
-          2, Thread.ofPlatform().daemon().name("hangups-", 1).factory());
+  private final Background threads = Background.limitedTo(2);
   private final Selector selector;
   private final Queue<WaitingClient> added = new ConcurrentLinkedQueue<>();
   private final List<WaitingClient> callers = new ArrayList<>();
-  private final StandbyTask checks =
-      new StandbyTask(PAUSE, "the check for clients that have hung up", this::check, threads);
+  private final Rounds checks = threads.standby(Task.HANGUPS, this::check);
 
   public HangupWatch() {
     try {
@@ -98,7 +89,7 @@ public final class HangupWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    threads.shutdownNow();
+    threads.close();
     try {
       selector.close();
     } catch (IOException e) {

@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import selaras.access.Capacity;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
+import selaras.async.Background;
 import selaras.async.Futures;
 import selaras.queue.MessageCountLimit;
 import selaras.queue.Produce;
@@ -199,7 +199,7 @@ final class RedisTemporariesIT {
   void messages_countTowardsTheLimitOfAllQueues() {
     send(node, create(TemporaryName.QUEUE, LONG));
     var limit = new MessageCountLimit(1, PrincipalShare.WHOLE);
-    try (var timer = Executors.newSingleThreadScheduledExecutor()) {
+    try (var timer = Background.serial()) {
       new MessageCounter(node.store, List::of, any -> true, limit).start(SHORT, timer);
       Eventually.holds(
           "it is counted",
