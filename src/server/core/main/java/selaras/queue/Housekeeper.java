@@ -2,8 +2,10 @@ package selaras.queue;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import selaras.async.Background;
 import selaras.async.Task;
@@ -30,12 +32,20 @@ public final class Housekeeper implements AutoCloseable {
    */
   private static final int ROUNDS_PER_SWEEP = 20;
 
+  /** A resting partition is still swept once in this many rounds, to find damage. */
+  private static final int ROUNDS_AT_REST = 60;
+
   private final QueueMaintenance maintenance;
   private final PartitionOwners owners;
   private final LiveNodes liveNodes;
   private final Background background = Background.parallel();
   private volatile List<Partition> all = List.of();
   private volatile List<Partition> owned = List.of();
+
+  /** When each owned partition was last active, or taken over. */
+  private volatile Map<Partition, Long> activeAt = Map.of();
+
+  private int round;
 
   public Housekeeper(QueueMaintenance maintenance, PartitionOwners owners, LiveNodes liveNodes) {
     this.maintenance = maintenance;
@@ -59,20 +69,42 @@ public final class Housekeeper implements AutoCloseable {
     return owned;
   }
 
+  /** Returns the owned partitions that have not rested for this long. */
+  public List<Partition> activeWithin(Duration time) {
+    long since = System.nanoTime() - time.toNanos();
+    return activeAt.entrySet().stream()
+        .filter(it -> it.getValue() - since >= 0)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   /**
-   * Processes each partition that this node owns once. It stops early only if the whole store is
-   * unavailable.
+   * Processes each active partition that this node owns once. It stops early only if the whole
+   * store is unavailable.
    */
   void sweep() {
     all = Gaps.allowed().read("catalog", maintenance::partitions).orElse(all);
     List<Partition> mine = all.stream().filter(owners::isOwnedHere).toList();
     owned = mine;
+    List<Partition> due = dueAmong(mine);
     Set<String> busy = new HashSet<>();
     Sweep.steps(
         () ->
             Sweep.each(
-                Polling.get(() -> maintenance.skim(mine)), partition -> sweep(partition, busy)),
+                Polling.get(() -> maintenance.skim(due)), partition -> sweep(partition, busy)),
         () -> maintenance.finishDeletions(owners::isOwnedHere));
+  }
+
+  private List<Partition> dueAmong(List<Partition> mine) {
+    Set<Partition> active = new HashSet<>(Polling.get(() -> maintenance.active(mine)));
+    long now = System.nanoTime();
+    Map<Partition, Long> times = new HashMap<>();
+    mine.forEach(it -> times.put(it, active.contains(it) ? now : activeAt.getOrDefault(it, now)));
+    activeAt = times;
+    round = (round + 1) % ROUNDS_AT_REST;
+    return mine.stream()
+        .filter(it -> active.contains(it) || Math.floorMod(it.hashCode(), ROUNDS_AT_REST) == round)
+        .toList();
   }
 
   private void sweep(Partition partition, Set<String> busy) {

@@ -8,6 +8,11 @@ public interface QueueMaintenance {
   /** Returns the partitions of all known queues. */
   List<Partition> partitions();
 
+  /** Leaves out partitions that have been empty for some seconds, and need no housekeeping. */
+  default List<Partition> active(List<Partition> partitions) {
+    return partitions;
+  }
+
   /**
    * Makes the messages of a partition ready again whose lease or delay has ended, turns messages
    * that were delivered too often into dead letters, removes messages that are older than the queue

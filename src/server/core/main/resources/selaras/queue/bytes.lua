@@ -276,10 +276,16 @@ function bytes.age_of_sample(p, sample)
   return p.now - string.match(sample, '^%d+')
 end
 
+-- Returns the sample as if it were one interval old, so that a long rest (queue/rest) does not dilute the rates.
+function bytes.redate_sample(p, sample)
+  return (string.gsub(sample, '^%d+', integer(p.now - bytes.SAMPLE_MS)))
+end
+
 -- Keeps the time and what a partition or topic holds, from which queue/usage computes its growth.
 -- lasting  see pages/memory
-function bytes.sample(p, count, size, lasting)
-  redis.call('HSET', p.COUNTS, 'older_usage', redis.call('HGET', p.COUNTS, 'newer_usage') or '',
+function bytes.sample(p, count, size, lasting, has_rested)
+  local previous = redis.call('HGET', p.COUNTS, 'newer_usage') or ''
+  redis.call('HSET', p.COUNTS, 'older_usage', has_rested and bytes.redate_sample(p, previous) or previous,
     'newer_usage', bytes.pack_sample(p, count, size, lasting))
 end
 

@@ -1,7 +1,7 @@
 -- Housekeeping: ends the leases and delays whose time is over, and removes the messages that have expired or waited for
 -- longer than the queue keeps them. It goes on with the lanes and with a recount of the bytes. Every ten seconds it
 -- also samples the totals, from which queue/stats computes the rates, removes what belongs to no message, and checks
--- that no text is missing.
+-- that no text is missing. Work that an empty partition can have must be listed in queue/rest.
 --   max           how many leases to end, how many delays, and how many old messages to remove
 --   skims         if set, returns an empty list at once for a partition that may have much work
 --   retention_ms  the time after which a ready message is removed; missing for never
@@ -14,6 +14,7 @@
 local bytes = require 'queue/bytes'
 local expiry = require 'queue/expiry'
 local memory = require 'pages/memory'
+local rest = require 'queue/rest'
 local states = require 'queue/states'
 
 local p = require('queue/partition').open(args)
@@ -44,10 +45,13 @@ end
 local is_sampled = sequence and (not newer or sample_age >= bytes.SAMPLE_MS)
 local needs_audit = audit
 if is_sampled then
-  local sample = bytes.pack_sample(p, sequence, delivered or 0, acknowledged or 0)
   local usage = bytes.usage(p)
-  redis.call('HSET', p.COUNTS, 'older', newer or '', 'newer', sample)
-  bytes.sample(p, usage.count, usage.bytes, (memory.lasting(p, usage, args)))
+  if usage.count > 0 or not rest.is_resting(p.COUNTS) then
+    local has_rested = newer and sample_age > 2 * bytes.SAMPLE_MS and rest.has_rested(p, newer)
+    redis.call('HSET', p.COUNTS, 'older', has_rested and bytes.redate_sample(p, newer) or newer or '',
+      'newer', bytes.pack_sample(p, sequence, delivered or 0, acknowledged or 0))
+    bytes.sample(p, usage.count, usage.bytes, (memory.lasting(p, usage, args)), has_rested)
+  end
   require('store/answers').fade_remembered(p)
   require('rerun/scheduled').remove_ended(p)
   needs_audit = audit or require('queue/audit').is_needed(p, usage, counts[1] or 0)

@@ -1,5 +1,6 @@
 package selaras.boot;
 
+import java.time.Duration;
 import selaras.async.Task;
 import selaras.consensus.ConsensusView;
 import selaras.history.ClusterChanges;
@@ -13,7 +14,11 @@ final class HistoryTasks {
   private HistoryTasks() {}
 
   static void start(Parts parts) {
-    parts.queueHistory.start(parts.housekeeper::owned, parts.queueAdmin, parts.background);
+    // a queue that has begun to rest still needs a sample that shows it empty
+    Duration recently =
+        parts.queueHistory.interval().plus(parts.settings.sweepInterval).multipliedBy(3);
+    parts.queueHistory.start(
+        () -> parts.housekeeper.activeWithin(recently), parts.queueAdmin, parts.background);
     note(parts, parts.topology.self() + " has started, version " + Version.TEXT);
     parts.consensus.whenRestored(
         file -> note(parts, parts.topology.self() + " has restored the locks from " + file));

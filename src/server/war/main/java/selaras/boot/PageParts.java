@@ -125,7 +125,7 @@ final class PageParts implements AutoCloseable {
         new Pager(
             new TextBudget(catalog, writer, rules, System::nanoTime),
             new ThinPages(catalog, reader),
-            () -> parts.housekeeper.all(),
+            () -> settings.isOn ? activeAndPagedHere(parts) : List.of(),
             it -> settings.isOn && isPagedHere(it, parts));
     room = new PageRoom(store, () -> settings.isOn);
     lost =
@@ -145,6 +145,11 @@ final class PageParts implements AutoCloseable {
    */
   private boolean hasPages() {
     return health.pages() > 0;
+  }
+
+  private List<Partition> activeAndPagedHere(Parts parts) {
+    return parts.workQueue.active(
+        parts.housekeeper.all().stream().filter(it -> isPagedHere(it, parts)).toList());
   }
 
   /** One node pages all partitions of a master. */

@@ -35,6 +35,8 @@ final class QueueScripts {
   static final LuaScript END_HOLD = LuaScript.load("queue/end-hold").alsoWhenFull().finishing();
   static final LuaScript FORGET = LuaScript.load("queue/forget").alsoWhenFull().finishing();
   static final LuaScript SWEEP = LuaScript.load("queue/sweep").alsoWhenFull().expendable();
+  static final LuaScript FIND_ACTIVE =
+      LuaScript.load("queue/find-active").alsoWhenFull().repeatable();
   static final LuaScript DEMAND = LuaScript.load("pace/demand").expendable();
   static final LuaScript STATS = LuaScript.load("queue/stats").expendable();
   static final LuaScript DESCRIBE =

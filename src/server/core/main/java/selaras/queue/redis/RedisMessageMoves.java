@@ -108,15 +108,22 @@ public final class RedisMessageMoves implements MoveTasks, MessageMover {
     background.repeat(
         DEAD_LETTERS,
         interval,
-        () -> Polling.run(() -> Sweep.each(owned.get(), this::moveAnyDeadLetters)));
+        () ->
+            Polling.run(() -> Sweep.each(activeWithTarget(owned.get()), this::moveAnyDeadLetters)));
     background.repeat(MESSAGE_MOVES, interval, () -> continueTasks(it -> owned.get().contains(it)));
+  }
+
+  private List<Partition> activeWithTarget(List<Partition> all) {
+    return queues.active(all.stream().filter(this::mayHaveTarget).toList());
+  }
+
+  private boolean mayHaveTarget(Partition from) {
+    return catalog.lastKnown(from.queue()).map(it -> it.deadLetterQueue().isPresent()).orElse(true);
   }
 
   /** Looks first, since an expired definition would take a durable round trip for each queue. */
   private void moveAnyDeadLetters(Partition from) {
-    boolean mayHaveTarget =
-        catalog.lastKnown(from.queue()).map(it -> it.deadLetterQueue().isPresent()).orElse(true);
-    if (mayHaveTarget && store.call(redis -> redis.exists(PartitionKeys.part(from, "dead")))) {
+    if (store.call(redis -> redis.exists(PartitionKeys.part(from, "dead")))) {
       moveAllDeadLetters(from);
     }
   }

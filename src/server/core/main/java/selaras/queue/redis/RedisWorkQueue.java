@@ -500,6 +500,11 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   }
 
   @Override
+  public List<Partition> active(List<Partition> all) {
+    return new SweepCalls(catalog, noticeListener).active(all);
+  }
+
+  @Override
   public int sweep(Partition partition) {
     return new SweepCalls(catalog, noticeListener).sweep(partition);
   }

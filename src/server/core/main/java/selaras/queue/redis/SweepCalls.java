@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import selaras.async.CallBatch;
 import selaras.async.Futures;
 import selaras.queue.Partition;
@@ -12,7 +13,7 @@ import selaras.queue.loss.redis.PartitionLosses;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.ScriptCall;
 
-/** Runs {@code queue/sweep.lua} for {@link selaras.queue.QueueMaintenance}. All methods block. */
+/** Finds the partitions that have work, and sweeps them. */
 record SweepCalls(RedisQueueCatalog catalog, Consumer<Partition> noticeListener) {
   private static final System.Logger LOG = System.getLogger(SweepCalls.class.getName());
 
@@ -22,6 +23,47 @@ record SweepCalls(RedisQueueCatalog catalog, Consumer<Partition> noticeListener)
 
   /** The partitions of one round trip. The script declines those that may take long. */
   private static final int GROUP = 16;
+
+  /** The partitions of one probe, which then occupies Redis for about a millisecond. */
+  private static final int PROBED = 128;
+
+  List<Partition> active(List<Partition> all) {
+    return Futures.await(
+        probe(
+            all,
+            group -> QueueScripts.FIND_ACTIVE.call().key("PARTITIONS", keys(group, "counts"))));
+  }
+
+  /**
+   * Returns the partitions that a script selects. It returns all if that fails, and in a Redis
+   * Cluster, where a script has only one hash slot.
+   */
+  private CompletableFuture<List<Partition>> probe(
+      List<Partition> all, Function<List<Partition>, ScriptCall> script) {
+    if (all.isEmpty() || catalog.store().isPartitioned()) {
+      return CompletableFuture.completedFuture(all);
+    }
+    List<ScriptCall> calls = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += PROBED) {
+      calls.add(script.apply(all.subList(from, Math.min(from + PROBED, all.size()))));
+    }
+    return Futures.all(catalog.store().scripts().runAll(calls))
+        .handle((replies, failure) -> failure == null ? selected(all, replies) : all);
+  }
+
+  private static List<Partition> selected(List<Partition> all, List<Object> replies) {
+    List<Partition> found = new ArrayList<>();
+    for (int group = 0; group < replies.size(); group++) {
+      for (Object place : (List<?>) replies.get(group)) {
+        found.add(all.get(group * PROBED + ((Long) place).intValue()));
+      }
+    }
+    return found;
+  }
+
+  private static List<String> keys(List<Partition> partitions, String name) {
+    return partitions.stream().map(it -> PartitionKeys.part(it, name)).toList();
+  }
 
   int sweep(Partition partition) {
     return workIn(
