@@ -1,8 +1,10 @@
 package selaras.queue;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -71,6 +73,14 @@ public interface WorkQueue {
    */
   CompletableFuture<List<LeaseOutcome>> ackAll(
       String queue, List<String> receipts, Map<String, String> results, Optional<String> requestId);
+
+  /**
+   * Returns queues that have no messages, not even delayed or leased ones. It may miss any of them,
+   * but costs far less than a consume call for each.
+   */
+  default CompletableFuture<Set<String>> emptyAmong(Collection<String> queues) {
+    return CompletableFuture.completedFuture(Set.of());
+  }
 
   /** Returns whether the queue had several partitions when it was last seen. Does not block. */
   default boolean isKnownAsPartitioned(String queue) {

@@ -2,9 +2,11 @@ package selaras.queue.consumer;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,6 +53,8 @@ public final class LongPolls implements AutoCloseable {
 
   /** A later wake is cut to this, so that the timer soon forgets a queue without consumers. */
   private static final Duration MAX_WAKE = Duration.ofSeconds(5);
+
+  private static final Duration PROBE_PATIENCE = Duration.ofMillis(250);
 
   private final WorkQueue queue;
   private final ReadyNotifications notifications;
@@ -283,8 +287,31 @@ public final class LongPolls implements AutoCloseable {
       }
     }
     // the polls of all queues share their round trips
-    polls.execute(
-        () -> CallBatch.include(() -> awaited.values().forEach(SharedPolls::regularPoll)));
+    if (!awaited.isEmpty()) {
+      polls.execute(() -> CallBatch.include(this::pollUnlessEmpty));
+    }
+  }
+
+  /** If the probe fails or is slow, the polls themselves find out what is wrong. */
+  private void pollUnlessEmpty() {
+    Map<String, Runnable> due = new HashMap<>();
+    awaited.forEach((name, its) -> its.regularPolls().ifPresent(poll -> due.put(name, poll)));
+    if (due.isEmpty()) {
+      return;
+    }
+    var empty = new CompletableFuture<Set<String>>();
+    Future<?> timeout = timer.after(PROBE_PATIENCE, () -> empty.complete(Set.of()));
+    List<String> names = List.copyOf(due.keySet());
+    empty.thenAcceptAsync(
+        skipped -> {
+          timeout.cancel(false);
+          due.keySet().removeAll(skipped);
+          CallBatch.include(() -> due.values().forEach(Runnable::run));
+        },
+        polls);
+    Futures.begun(() -> queue.emptyAmong(names))
+        .exceptionally(failure -> Set.of())
+        .thenAccept(empty::complete);
   }
 
   /**

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import selaras.async.Background;
 import selaras.async.CallBatch;
 import selaras.async.Futures;
@@ -173,8 +174,20 @@ final class SharedPolls {
     }
   }
 
-  synchronized void regularPoll() {
-    for (WaitingLine line : lines.values()) {
+  /**
+   * Makes the regular polls that are due, and returns those that only a queue with messages needs.
+   */
+  synchronized Optional<Runnable> regularPolls() {
+    Map<Boolean, List<WaitingLine>> byRest =
+        lines.values().stream()
+            .filter(WaitingLine::countInterval)
+            .collect(Collectors.partitioningBy(WaitingLine::mayRest));
+    poll(byRest.get(false));
+    return Optional.of(byRest.get(true)).filter(it -> !it.isEmpty()).map(it -> () -> poll(it));
+  }
+
+  private synchronized void poll(List<WaitingLine> some) {
+    for (WaitingLine line : some) {
       line.regularPoll();
       pollIfDue(line);
     }

@@ -30,6 +30,12 @@ final class WaitingLine {
   /** Only one regular poll in so many is made for sparing watchers. */
   static final int SPARED_POLLS = 5;
 
+  /**
+   * Each named consumer polls even an empty queue this often. After 20 seconds, {@code turns.lua}
+   * may forget that it was let in.
+   */
+  private static final long REST_NANOS = 14_000_000_000L;
+
   /*
    * A watcher at the front of the line is woken instead, and may then look at the queue by itself.
    * The next one is woken when that look has ended. Each look that leaves messages behind allows one
@@ -43,6 +49,7 @@ final class WaitingLine {
   private boolean expectsMessage;
 
   private int sparedPolls;
+  private long polledAt;
 
   /** Whether nothing but a regular poll suggests that the queue has messages. */
   private boolean isOnlyDoubted;
@@ -91,6 +98,7 @@ final class WaitingLine {
   WaitingLine(LongSupplier nanos) {
     this.nanos = nanos;
     this.justEmptiedUntil = nanos.getAsLong();
+    this.polledAt = justEmptiedUntil;
   }
 
   long signals() {
@@ -156,15 +164,27 @@ final class WaitingLine {
     emptiness.signal(message);
   }
 
+  /** Counts an interval, and returns whether the regular poll is due. */
+  boolean countInterval() {
+    boolean maySpare = line.stream().allMatch(it -> it.kind() == LongPoll.Kind.SPARING_WATCH);
+    sparedPolls = maySpare && !line.isEmpty() ? (sparedPolls + 1) % SPARED_POLLS : 0;
+    return sparedPolls == 0;
+  }
+
+  /** Returns whether the regular poll is needless if the queue has no messages at all. */
+  boolean mayRest() {
+    long named = line.stream().filter(it -> it.command().caller().consumer().isPresent()).count();
+    // they take turns, and each turn may come an interval late
+    return emptiness.isEmpty()
+        && nanos.getAsLong() - polledAt < REST_NANOS / Math.max(1, 2 * named - 1);
+  }
+
   /** Counts the regular poll as a notification, in case one was lost. */
   void regularPoll() {
-    boolean maySpare = line.stream().allMatch(it -> it.kind() == LongPoll.Kind.SPARING_WATCH);
-    if (!maySpare || line.isEmpty() || ++sparedPolls >= SPARED_POLLS) {
-      sparedPolls = 0;
-      boolean hadNews = hasNews();
-      signal("");
-      isOnlyDoubted = !hadNews;
-    }
+    polledAt = nanos.getAsLong();
+    boolean hadNews = hasNews();
+    signal("");
+    isOnlyDoubted = !hadNews;
   }
 
   /** Counts a message that is about to be stored. */

@@ -37,6 +37,8 @@ final class QueueScripts {
   static final LuaScript SWEEP = LuaScript.load("queue/sweep").alsoWhenFull().expendable();
   static final LuaScript FIND_ACTIVE =
       LuaScript.load("queue/find-active").alsoWhenFull().repeatable();
+  static final LuaScript FIND_OCCUPIED =
+      LuaScript.load("queue/find-occupied").alsoWhenFull().expendable();
   static final LuaScript DEMAND = LuaScript.load("pace/demand").expendable();
   static final LuaScript STATS = LuaScript.load("queue/stats").expendable();
   static final LuaScript DESCRIBE =

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import redis.clients.jedis.params.ZRangeParams;
 import selaras.access.Capacity;
 import selaras.access.Owner;
@@ -221,6 +222,19 @@ public final class RedisQueueCatalog implements QueueCatalog {
 
   QueueMemory memoryOf(String queue, QueueDefinition definition) {
     return new QueueMemory(memory, this::masterOf, queue, definition.partitions());
+  }
+
+  CompletableFuture<List<String>> existingAmong(List<String> queues) {
+    return queues.isEmpty()
+        ? CompletableFuture.completedFuture(queues)
+        : store
+            .begin(redis -> redis.hmget(DEFINITIONS, queues.toArray(String[]::new)))
+            .thenApply(
+                entries ->
+                    IntStream.range(0, queues.size())
+                        .filter(i -> entries.get(i) != null)
+                        .mapToObj(queues::get)
+                        .toList());
   }
 
   /** Returns the creator of each queue that has one. Blocks. */

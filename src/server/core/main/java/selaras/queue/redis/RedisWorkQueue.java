@@ -2,6 +2,7 @@ package selaras.queue.redis;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -477,6 +478,15 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
     // an earlier withdrawal may have overtaken the poll
     var withdrawal = new Consume.Withdrawal(pollId.get(), List.of(), owner, Optional.of(consumer));
     return noted.thenCompose(done -> withdraw(queue, withdrawal)).thenRun(() -> {});
+  }
+
+  @Override
+  public CompletableFuture<Set<String>> emptyAmong(Collection<String> queues) {
+    // a single active consumer keeps its turn by polling, and the others are not in the catalog
+    Predicate<String> needsPolls =
+        it -> hasSingleConsumer(it) || TemporaryName.isAny(it) || HiddenQueue.isOne(it);
+    return new SweepCalls(catalog, noticeListener)
+        .emptyAmong(queues.stream().filter(needsPolls.negate()).toList());
   }
 
   @Override

@@ -2,7 +2,10 @@ package selaras.queue.redis;
 
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -32,6 +35,36 @@ record SweepCalls(RedisQueueCatalog catalog, Consumer<Partition> noticeListener)
         probe(
             all,
             group -> QueueScripts.FIND_ACTIVE.call().key("PARTITIONS", keys(group, "counts"))));
+  }
+
+  /** This is no poll, so a master that has lost its majority reports no queue as empty. */
+  CompletableFuture<Set<String>> emptyAmong(Collection<String> queues) {
+    List<Partition> partitions = new ArrayList<>();
+    List<String> unknown = new ArrayList<>();
+    for (String queue : queues) {
+      catalog
+          .lastKnown(queue)
+          .ifPresentOrElse(
+              it -> partitions.addAll(it.partitionsOf(queue)), () -> unknown.add(queue));
+    }
+    return CallBatch.inOneRoundTrip(
+        () ->
+            probe(partitions, SweepCalls::findOccupied)
+                .thenCombine(
+                    catalog.existingAmong(unknown),
+                    (occupied, created) -> {
+                      Set<String> empty = new HashSet<>(queues);
+                      occupied.forEach(it -> empty.remove(it.queue()));
+                      created.forEach(empty::remove);
+                      return empty;
+                    }));
+  }
+
+  private static ScriptCall findOccupied(List<Partition> group) {
+    return QueueScripts.FIND_OCCUPIED
+        .call()
+        .key("BODIES", keys(group, "body"))
+        .key("CATALOGS", keys(group, "pages"));
   }
 
   /**
