@@ -36,7 +36,7 @@ public final class LockMirror implements AutoCloseable {
 
   private static final Duration RETRY = Duration.ofSeconds(1);
 
-  /** While nothing changes, one of this many rounds writes to the store. */
+  /** While nothing changes, one of this many rounds checks the store. */
   static final int IDLE_ROUNDS = 10;
 
   private final Consensus consensus;

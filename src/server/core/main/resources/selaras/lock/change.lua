@@ -12,6 +12,9 @@ if was[1] ~= args.leader or was[2] ~= args.term or was[3] ~= args.previous
   or tonumber(was[4]) ~= redis.call('HLEN', args.MIRROR) then
   return 0
 end
+if args.number == args.previous then -- only a check
+  return 1
+end
 call_with_all('HSET', args.MIRROR, args.resources)
 call_with_all('HDEL', args.MIRROR, args.free)
 redis.call('HSET', args.STATE, 'index', args.index, 'log_time_ms', args.log_time_ms, 'number', args.number,

@@ -6,6 +6,7 @@ import java.util.List;
 import selaras.cluster.NodeId;
 import selaras.lock.MirrorStore;
 import selaras.lock.table.ResourceView;
+import selaras.store.Polling;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ScriptCall;
@@ -44,6 +45,9 @@ public final class RedisMirror implements MirrorStore {
   /** The number of the last write that was tried. No number is used twice. */
   private long number;
 
+  /** The state of that write; null before the first. */
+  private AsOf tried;
+
   /** The number of the last write that is known to have been carried out. */
   private long done;
 
@@ -63,11 +67,14 @@ public final class RedisMirror implements MirrorStore {
 
   @Override
   public boolean change(AsOf asOf, Page page) {
-    return isDone(
-        write(CHANGE, asOf)
+    boolean isCheck =
+        page.inUse().isEmpty() && page.free().isEmpty() && asOf.equals(tried) && done == number;
+    ScriptCall call =
+        (isCheck ? call(CHANGE, asOf) : write(CHANGE, asOf))
             .data("previous", done)
             .data("resources", fields(page))
-            .data("free", List.copyOf(page.free())));
+            .data("free", List.copyOf(page.free()));
+    return isCheck ? Polling.get(() -> isDone(call)) : isDone(call);
   }
 
   @Override
@@ -78,6 +85,12 @@ public final class RedisMirror implements MirrorStore {
 
   /** Returns a call with the writer, the state that the mirror reaches, and a new number. */
   private ScriptCall write(LuaScript script, AsOf asOf) {
+    number++;
+    tried = asOf;
+    return call(script, asOf);
+  }
+
+  private ScriptCall call(LuaScript script, AsOf asOf) {
     return script
         .call()
         .key("MIRROR", locks)
@@ -86,7 +99,7 @@ public final class RedisMirror implements MirrorStore {
         .data("term", asOf.term())
         .data("index", asOf.index())
         .data("log_time_ms", asOf.logMillis())
-        .data("number", ++number);
+        .data("number", number);
   }
 
   private boolean isDone(ScriptCall write) {
