@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import selaras.async.Background;
+import selaras.async.Rounds;
 import selaras.async.Task;
 import selaras.store.Polling;
 import selaras.store.StoreUnavailableException;
@@ -35,6 +36,8 @@ public final class Housekeeper implements AutoCloseable {
   /** A resting partition is still swept once in this many rounds, to find damage. */
   private static final int ROUNDS_AT_REST = 60;
 
+  private static final long JUST_NANOS = Duration.ofMillis(100).toNanos();
+
   private final QueueMaintenance maintenance;
   private final PartitionOwners owners;
   private final LiveNodes liveNodes;
@@ -45,6 +48,7 @@ public final class Housekeeper implements AutoCloseable {
   /** When each owned partition was last active, or taken over. */
   private volatile Map<Partition, Long> activeAt = Map.of();
 
+  private volatile long confirmedAt = System.nanoTime() - JUST_NANOS;
   private int round;
 
   public Housekeeper(QueueMaintenance maintenance, PartitionOwners owners, LiveNodes liveNodes) {
@@ -54,9 +58,34 @@ public final class Housekeeper implements AutoCloseable {
   }
 
   public void start(Duration interval) {
-    background.repeat(Task.NODE_HEARTBEAT, Duration.ZERO, interval, liveNodes::announce);
-    // the first sweep comes after the first heartbeat, whose response lists the other nodes
-    background.repeat(Task.QUEUE_SWEEP, interval.multipliedBy(2), interval, this::sweep);
+    Rounds sweeps =
+        background.standby(
+            Task.QUEUE_SWEEP,
+            interval,
+            () -> {
+              sweep();
+              return false;
+            });
+    background.repeat(Task.NODE_HEARTBEAT, Duration.ZERO, interval, () -> announce(sweeps));
+  }
+
+  /** A sweep follows each heartbeat, also one that has failed. */
+  private void announce(Rounds sweeps) {
+    long start = System.nanoTime();
+    try {
+      liveNodes.announce();
+      confirmedAt = start;
+    } finally {
+      sweeps.wakeAfter(Duration.ZERO);
+    }
+  }
+
+  /** A heartbeat that has just been confirmed saves this reading a confirmation of its own. */
+  private List<Partition> readCatalog() {
+    long at = confirmedAt;
+    return System.nanoTime() - at < JUST_NANOS
+        ? maintenance.partitionsAsOf(at)
+        : maintenance.partitions();
   }
 
   /** Returns the partitions of all queues in the latest sweep. */
@@ -83,7 +112,7 @@ public final class Housekeeper implements AutoCloseable {
    * store is unavailable.
    */
   void sweep() {
-    all = Gaps.allowed().read("catalog", maintenance::partitions).orElse(all);
+    all = Gaps.allowed().read("catalog", this::readCatalog).orElse(all);
     List<Partition> mine = all.stream().filter(owners::isOwnedHere).toList();
     owned = mine;
     List<Partition> due = dueAmong(mine);

@@ -506,19 +506,23 @@ public final class RedisQueueCatalog implements QueueCatalog {
   @Override
   public SortedMap<String, QueueDefinition> latestOfAll() {
     SortedMap<String, QueueDefinition> all = new TreeMap<>();
-    readAll().entrySet().stream()
+    readAll(System.nanoTime()).entrySet().stream()
         .filter(it -> !it.getValue().deleting())
         .forEach(it -> all.put(it.getKey(), it.getValue().definition()));
     return all;
   }
 
-  private Map<String, CatalogEntry> readAll() {
-    return cache.reload(() -> store.call(redis -> redis.hgetAll(DEFINITIONS)));
+  private Map<String, CatalogEntry> readAll(long nanos) {
+    return cache.reload(nanos, () -> store.call(redis -> redis.hgetAll(DEFINITIONS)));
   }
 
   /** Returns the partitions of all queues, including queues that are being deleted. */
   List<Partition> allPartitions() {
-    return readAll().entrySet().stream()
+    return allPartitions(System.nanoTime());
+  }
+
+  List<Partition> allPartitions(long nanos) {
+    return readAll(nanos).entrySet().stream()
         .flatMap(it -> it.getValue().definition().partitionsOf(it.getKey()).stream())
         .toList();
   }

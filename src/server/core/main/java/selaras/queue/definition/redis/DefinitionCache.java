@@ -30,7 +30,7 @@ public final class DefinitionCache {
   /** What was known when a read of the catalog began. Its reply may take long. */
   public record ReadStart(String queue, long version, long nanos) {}
 
-  private record Cached(CatalogEntry entry, ReadStart start) {}
+  private record Cached(String text, CatalogEntry entry, ReadStart start) {}
 
   public DefinitionCache(QueueLimits limits) {
     this.limits = limits;
@@ -92,15 +92,23 @@ public final class DefinitionCache {
     if (entries.size() > limits.queuesMax()) {
       entries.clear();
     }
-    CatalogEntry entry = CatalogEntry.parse(text, limits.defaults());
-    entries.put(start.queue, new Cached(entry, start));
+    Cached old = entries.get(start.queue);
+    CatalogEntry entry =
+        old != null && old.text.equals(text)
+            ? old.entry
+            : CatalogEntry.parse(text, limits.defaults());
+    entries.put(start.queue, new Cached(text, entry, start));
     return Optional.of(entry);
   }
 
-  /** Replaces the cache with a reading of the whole catalog, and returns its entries by queue. */
-  public Map<String, CatalogEntry> reload(Supplier<Map<String, String>> catalog) {
+  /**
+   * Replaces the cache with a reading of the whole catalog, and returns its entries by queue.
+   *
+   * @param nanos a time at which the reading was not outdated
+   */
+  public Map<String, CatalogEntry> reload(long nanos, Supplier<Map<String, String>> catalog) {
     Map<String, Long> before = new HashMap<>(versions);
-    long nanos = System.nanoTime();
+
     Map<String, String> texts = catalog.get();
     entries.keySet().retainAll(texts.keySet());
     Map<String, CatalogEntry> all = new LinkedHashMap<>();
