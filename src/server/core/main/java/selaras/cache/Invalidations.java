@@ -4,9 +4,9 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The receiver of the messages that nodes send each other. One thread at a time may call its
- * methods, except {@link #heard}, which any thread may call. Messages may arrive late, twice, in
- * another order or not at all: the bound of staleness holds in any case. Only the states M and E
- * require that the message about each load arrives.
+ * methods, except {@link #heard} and {@link #isUnused}, which any thread may call. Messages may
+ * arrive late, twice, in another order or not at all: the bound of staleness holds in any case.
+ * Only the states M and E require that the message about each load arrives.
  */
 public interface Invalidations {
 
@@ -54,4 +54,7 @@ public interface Invalidations {
 
   /** Returns the number of the last change that the node has heard of in each partition. */
   long[] heard();
+
+  /** Returns whether neither this node nor its programs have copies. */
+  boolean isUnused();
 }

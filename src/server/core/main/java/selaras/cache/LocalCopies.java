@@ -191,6 +191,11 @@ class LocalCopies implements Invalidations {
   }
 
   @Override
+  public boolean isUnused() {
+    return copies.size() == 0 && watches.count() == 0;
+  }
+
+  @Override
   public void disconnected() {
     // The order matters: first new tickets can no longer store copies, then the old tickets cannot
     // either, and then all copies are dropped.

@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -87,6 +88,7 @@ public final class InvalidationListener implements SubscriptionListener, AutoClo
 
   private final String answerChannel;
   private final RedisSubscription subscription;
+  private volatile OptionalLong provedAt = OptionalLong.empty();
 
   public InvalidationListener(
       NodeId self, RedisStore store, ChannelSettings settings, Invalidations invalidations) {
@@ -173,6 +175,9 @@ public final class InvalidationListener implements SubscriptionListener, AutoClo
 
   @Override
   public Optional<String> heartbeat() {
+    if (maySkipProof()) {
+      return Optional.of("");
+    }
     long[] heard = invalidations.heard();
     announce();
     // the confirmed registration has just shown that the master is up to date
@@ -189,6 +194,18 @@ public final class InvalidationListener implements SubscriptionListener, AutoClo
       return Optional.empty();
     }
     return Optional.of(LongStream.of(made).mapToObj(Long::toString).collect(joining(" ")));
+  }
+
+  /**
+   * Without copies, the proof is only kept ready for the first one. So it may use up half of its
+   * time, and the heartbeats in between only check the connection.
+   */
+  private boolean maySkipProof() {
+    long life = settings.maxSilence().toNanos();
+    long beat = settings.heartbeat().toNanos();
+    // heartbeats are never quite punctual, so this rounds to the nearest
+    return provedAt.stream().anyMatch(at -> System.nanoTime() - at + beat / 2 < life / 2)
+        && invalidations.isUnused();
   }
 
   /**
@@ -211,12 +228,16 @@ public final class InvalidationListener implements SubscriptionListener, AutoClo
 
   @Override
   public void confirmed(long sentNanos, String carried) {
-    invalidations.confirmed(
-        sentNanos, Stream.of(carried.split(" ")).mapToLong(Long::parseLong).toArray());
+    if (!carried.isEmpty()) {
+      invalidations.confirmed(
+          sentNanos, Stream.of(carried.split(" ")).mapToLong(Long::parseLong).toArray());
+      provedAt = OptionalLong.of(sentNanos);
+    }
   }
 
   @Override
   public void disconnected() {
+    provedAt = OptionalLong.empty();
     invalidations.disconnected();
   }
 
