@@ -21,6 +21,9 @@ public final class CensusTask implements Runnable {
   /** A change like this makes quotas so wrong that a tenth of the rest has to do. */
   private static final double LARGE_CHANGE = 0.25;
 
+  /** The buffers of connections alone make a nearly empty Redis vary by several percent. */
+  private static final long MAX_NOISE_BYTES = 512 << 10;
+
   private final MemoryPolicy policy;
   private final Supplier<Map<String, MemoryCensus>> census;
   private final LongSupplier nanos;
@@ -62,8 +65,11 @@ public final class CensusTask implements Runnable {
     if (policy.hasCacheShrunk(master.master())) { // queues may have grown by just as much
       return age >= rest / 10;
     }
-    double change = Math.abs(used - policy.censusOf(master.master()).usedBytes()) / (double) used;
+    long bytes = Math.abs(used - policy.censusOf(master.master()).usedBytes());
+    double change = bytes / (double) used;
+    boolean isNoise =
+        change < LARGE_CHANGE && bytes < Math.min(MAX_NOISE_BYTES, master.maxBytes() / 1000);
     return age >= (change >= LARGE_CHANGE ? rest / 10 : rest)
-        && (change >= NOTICEABLE_CHANGE || age >= MAX_AGE.toNanos());
+        && ((change >= NOTICEABLE_CHANGE && !isNoise) || age >= MAX_AGE.toNanos());
   }
 }

@@ -3,9 +3,11 @@ package selaras.queue.paging.redis;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import selaras.async.Futures;
 import selaras.page.NeededPages;
 import selaras.page.PageName;
@@ -49,11 +51,18 @@ public final class RedisNeededPages implements NeededPages {
   @Override
   public Set<PageName> names() {
     Set<PageName> names = new LinkedHashSet<>();
-    for (Partition partition : partitions.get()) {
-      for (String key : List.of("pages", "archive:pages")) {
-        names.addAll(RedisPageCatalog.allPagesIn(store, PartitionKeys.part(partition, key)));
-      }
-    }
+    List<String> keys =
+        partitions.get().stream()
+            .flatMap(
+                it ->
+                    Stream.of(
+                        PartitionKeys.part(it, "pages"), PartitionKeys.part(it, "archive:pages")))
+            .toList();
+    Futures.inGroups(
+            keys,
+            key -> store.begin(redis -> redis.exists(key)).thenApply(it -> Map.entry(key, it)))
+        .filter(Map.Entry::getValue)
+        .forEach(it -> names.addAll(RedisPageCatalog.allPagesIn(store, it.getKey())));
     return names;
   }
 

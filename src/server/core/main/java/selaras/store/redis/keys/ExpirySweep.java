@@ -43,11 +43,20 @@ public final class ExpirySweep {
   private static final int QUIET_STEPS = 4;
   private static final long MAX_NANOS = Duration.ofSeconds(2).toNanos();
 
+  /** New keys may replace as many old ones, so only this many runs in a row are skipped. */
+  private static final int MAX_RESTS = 15;
+
   private final RedisStore store;
   private final KeyScan scan;
   private ScanCursor cursor = ScanCursor.START;
   private boolean defers;
   private boolean hasHandedBack;
+
+  /** The number of keys when the latest scan began, and the first deadline that it has met. */
+  private Object keyCount;
+
+  private long nextDeadline;
+  private int rests;
 
   public ExpirySweep(RedisStore store) {
     this.store = store;
@@ -59,11 +68,39 @@ public final class ExpirySweep {
     if (defers != store.clock().isVoted()) {
       defers = !defers;
       hasHandedBack = false;
+      nextDeadline = 0;
       cursor = ScanCursor.START;
+    }
+    if (defers && cursor.equals(ScanCursor.START) && mayRest()) {
+      return;
     }
     if (!hasHandedBack && (!mayHaveDeferredKeys() || sweep())) {
       hasHandedBack = !store.clock().isVoted();
     }
+  }
+
+  /** Returns whether another scan would find what the last one has found. */
+  private boolean mayRest() {
+    Object count =
+        store.inspect(master(), List.of(new CommandArguments(Command.DBSIZE))).getFirst();
+    if (count.equals(keyCount) && dueBefore() <= nextDeadline && rests++ < MAX_RESTS) {
+      return true;
+    }
+    keyCount = count;
+    nextDeadline = Long.MAX_VALUE;
+    rests = 0;
+    return false;
+  }
+
+  private String master() {
+    return store.setup().servers().stream()
+        .findFirst()
+        .orElseThrow(() -> StoreUnavailableException.noMaster("Redis has no master"));
+  }
+
+  /** A deadline may have been set by a clock that was this far behind. */
+  private long dueBefore() {
+    return store.clock().millis() - ClusterClock.REFUSED_MILLIS;
   }
 
   private boolean mayHaveDeferredKeys() {
@@ -82,6 +119,7 @@ public final class ExpirySweep {
           dueAmong(
               page.items().stream().filter(it -> !LEFT_TO_REDIS.matcher(it).lookingAt()).toList());
       if (!due.isEmpty()) {
+        nextDeadline = 0;
         store.scripts().runAndWait(EXPIRE.call().key("KEYS", due));
       }
       cursor = page.next().orElse(ScanCursor.START);
@@ -98,16 +136,17 @@ public final class ExpirySweep {
     if (keys.isEmpty()) {
       return keys;
     }
-    String master =
-        store.setup().servers().stream()
-            .findFirst()
-            .orElseThrow(() -> StoreUnavailableException.noMaster("Redis has no master"));
+
     List<Object> expiries =
         store.inspect(
-            master,
+            master(),
             keys.stream().map(it -> new CommandArguments(Command.PEXPIRETIME).key(it)).toList());
-    // a deadline may have been set by a clock that was this far behind
-    long now = store.clock().millis() - ClusterClock.REFUSED_MILLIS;
+    for (Object it : expiries) {
+      if (it instanceof Long expiry && DeferredExpiry.isDeferred(expiry)) {
+        nextDeadline = Math.min(nextDeadline, DeferredExpiry.deadline(expiry));
+      }
+    }
+    long now = dueBefore();
     return IntStream.range(0, keys.size())
         .filter(i -> expiries.get(i) instanceof Long expiry && isDue(expiry, now))
         .mapToObj(keys::get)
