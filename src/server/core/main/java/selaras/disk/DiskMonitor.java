@@ -1,11 +1,13 @@
 package selaras.disk;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import selaras.async.Background;
 import selaras.async.Task;
@@ -14,12 +16,19 @@ import selaras.cluster.Peer;
 
 /**
  * Collects the sync times of all members once a second, and tells each role the verdict.
- * Thread-safe.
+ *
+ * <p>The disks are probed rarely while no member has work or has seen a slow sync. All members
+ * speed up together, since only equal samples are comparable. Thread-safe.
  */
 public final class DiskMonitor implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(DiskMonitor.class.getName());
 
   private static final String PEAKS = "-PEAKS ";
+
+  /** A line in a report. Release 0.9 ignores it and never sends it. */
+  private static final String AT_REST = "AT-REST\n";
+
+  private static final long ALERT_NANOS = Duration.ofSeconds(3).toNanos();
 
   /** A role whose holder's disk delays every write. Neither method may block. */
   public interface Role {
@@ -48,6 +57,10 @@ public final class DiskMonitor implements AutoCloseable {
   private final Supplier<List<Peer>> members;
   private final Exchange exchange;
   private volatile boolean hasPeers;
+  private long workedAt = System.nanoTime();
+  private volatile long alertedAt = workedAt;
+  private LongSupplier work = System::nanoTime;
+  private long seenWork;
 
   public DiskMonitor(NodeId self, Supplier<List<Peer>> members, Exchange exchange) {
     this.self = self;
@@ -60,12 +73,32 @@ public final class DiskMonitor implements AutoCloseable {
     disks.put(use, new Watched(probe, role, new DiskVote()));
   }
 
+  /** Lets the probes rest while this count stands still. To be called before the start. */
+  public void restWithout(LongSupplier workCount) {
+    work = workCount;
+  }
+
   public void start() {
-    disks.values().forEach(disk -> disk.probe.start(() -> hasPeers));
+    disks.values().forEach(disk -> disk.probe.start(this::isAlert));
     background.repeat(
         Task.DISK_PEAKS, () -> disks.values().forEach(disk -> disk.probe.samplePeak()));
     background.repeat(
         Task.DISK_COMPARISON, SyncWindow.PAUSE, Task.DISK_COMPARISON.pause(), this::compare);
+  }
+
+  /** Without peers, the times are only displayed. */
+  private boolean isAlert() {
+    return hasPeers && (System.nanoTime() - alertedAt < ALERT_NANOS || !isAtRest());
+  }
+
+  private synchronized boolean isAtRest() {
+    long count = work.getAsLong();
+    if (count != seenWork) {
+      seenWork = count;
+      workedAt = System.nanoTime();
+    }
+    return System.nanoTime() - workedAt >= ALERT_NANOS
+        && disks.values().stream().noneMatch(it -> it.probe.isSuspect());
   }
 
   public DiskVerdict verdict(DiskUse use) {
@@ -74,7 +107,7 @@ public final class DiskMonitor implements AutoCloseable {
 
   /** Returns this node's sync times, with one line for each disk and one for its peaks. */
   public String report() {
-    var text = new StringBuilder();
+    var text = new StringBuilder(isAtRest() ? AT_REST : "");
     disks.forEach(
         (use, disk) -> {
           disk.probe.times().ifPresent(it -> text.append(use + " " + it.text() + "\n"));
@@ -84,6 +117,9 @@ public final class DiskMonitor implements AutoCloseable {
   }
 
   private void heard(NodeId member, String report, long askedAt) {
+    if (!report.contains(AT_REST)) {
+      alertedAt = System.nanoTime();
+    }
     disks.forEach(
         (use, disk) ->
             find(report, use + " ")

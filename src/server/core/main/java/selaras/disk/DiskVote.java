@@ -26,7 +26,7 @@ public final class DiskVote {
   /** A probe that queues behind one sync of Raft and one of Redis takes three times as long. */
   private static final int STEADY_FACTOR = 4;
 
-  private static final long STEADY_MICROS = 15_000;
+  static final long STEADY_MICROS = 15_000;
   private static final long STEADY_PEAK_MICROS = 50_000;
 
   /** Of a shared stall this long, every member's probe sees more than a third. */

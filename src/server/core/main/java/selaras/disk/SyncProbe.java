@@ -24,8 +24,8 @@ public final class SyncProbe implements AutoCloseable {
   private static final long FIRST_STEP = Duration.ofMillis(10).toNanos();
   private static final long LONGEST_STEP = Duration.ofMillis(100).toNanos();
 
-  /** Without peers the times are only displayed, so one round in this many is enough. */
-  private static final int ROUNDS_ALONE = 12;
+  /** At rest, one round in this many syncs, and the others repeat its result. */
+  private static final int ROUNDS_AT_REST = 12;
 
   /** The disk. Only one thread calls it. */
   public interface Target {
@@ -42,6 +42,7 @@ public final class SyncProbe implements AutoCloseable {
   private final Target target;
   private final Supplier<Optional<Duration>> peak;
   private long rounds;
+  private OptionalLong latest = OptionalLong.empty();
 
   /**
    * @param peak the longest recent sync of the disk's user, in case some member cannot write to its
@@ -52,14 +53,21 @@ public final class SyncProbe implements AutoCloseable {
     this.peak = peak;
   }
 
-  void start(BooleanSupplier hasPeers) {
+  void start(BooleanSupplier isAlert) {
     background.start(
         Task.DISK_PROBE,
         () -> {
-          if (rounds++ % ROUNDS_ALONE == 0 || hasPeers.getAsBoolean()) {
+          if (rounds++ % ROUNDS_AT_REST == 0 || latest.isEmpty() || isAlert.getAsBoolean()) {
             sample();
+          } else {
+            window.add(latest.getAsLong(), System.nanoTime());
           }
         });
+  }
+
+  /** Returns whether a recent sync was slow enough to matter in a {@link DiskVote}. */
+  boolean isSuspect() {
+    return window.longest() / 1000 >= DiskVote.STEADY_MICROS;
   }
 
   Optional<SyncTimes> times() {
@@ -79,7 +87,8 @@ public final class SyncProbe implements AutoCloseable {
     var sync = new FutureTask<>(target::sync);
     syncs.execute(sync);
     try {
-      await(sync).ifPresent(took -> window.add(took, System.nanoTime()));
+      latest = await(sync);
+      latest.ifPresent(took -> window.add(took, System.nanoTime()));
     } catch (ExecutionException e) {
       throw new IllegalStateException(e.getCause());
     } catch (InterruptedException closed) {

@@ -56,6 +56,10 @@ public final class SyncWindow {
     add(new Sample(took, now - PAUSE.toNanos(), now));
   }
 
+  synchronized long longest() {
+    return samples.stream().mapToLong(Sample::took).max().orElse(0);
+  }
+
   /** Returns empty if there is no recent sample. */
   public synchronized Optional<SyncTimes> summary(long now) {
     long start = now - RECENT;

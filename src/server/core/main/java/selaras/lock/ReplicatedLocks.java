@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import selaras.access.Owner;
 import selaras.consensus.Replicated;
@@ -33,6 +34,7 @@ public final class ReplicatedLocks implements Replicated {
   private final List<LockListener> listeners;
   private final LockCounters counters = new LockCounters();
   private volatile PrincipalUsage usage = new PrincipalUsage();
+  private final LongAdder changes = new LongAdder();
   private LockTable table = new LockTable(this::tell, usage);
   private long index;
   private int ordinal;
@@ -68,7 +70,7 @@ public final class ReplicatedLocks implements Replicated {
         !table.keepsSeries() && (missesSeries || NumberedId.parse(decoded.requestId()).isPresent());
     footprint = table.footprint();
     counters.answered(outcome);
-    changed.run();
+    noteChange();
     return OutcomeCodec.encode(outcome);
   }
 
@@ -91,7 +93,7 @@ public final class ReplicatedLocks implements Replicated {
     usage = restored;
     footprint = table.footprint();
     listeners.forEach(listener -> listener.restored(lastIndex, table.views()));
-    changed.run();
+    noteChange();
   }
 
   /** Sets what runs after each command and each snapshot that is restored. It must not block. */
@@ -141,6 +143,16 @@ public final class ReplicatedLocks implements Replicated {
   /** Returns what a principal has in the table. Does not wait for the lock on the table. */
   Usage usageOf(String principal) {
     return usage.of(principal);
+  }
+
+  private void noteChange() {
+    changes.increment();
+    changed.run();
+  }
+
+  /** Returns how often the table has changed. Never blocks, not even during a snapshot. */
+  public long changeCount() {
+    return changes.sum();
   }
 
   private synchronized <T> T read(Function<LockTable, T> question) {

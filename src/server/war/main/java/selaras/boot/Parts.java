@@ -513,6 +513,7 @@ final class Parts {
 
   private DiskMonitor disks() {
     DiskMonitor monitor = consensus.newDiskMonitor();
+    monitor.restWithout(() -> store.scripts().workCount() + lockTable.changeCount());
     var raftFile = new ProbeFile(() -> Optional.of(raftSettings.dir()));
     monitor.watch(DiskUse.RAFT, new SyncProbe(raftFile, Optional::empty), consensus);
     var redisFile = new ProbeFile(() -> ownDisk.flatMap(OwnDiskWatch::directory));

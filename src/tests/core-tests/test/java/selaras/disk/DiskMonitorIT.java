@@ -41,6 +41,7 @@ final class DiskMonitorIT {
               ? new SyncProbe(OptionalLong::empty, () -> Optional.of(Duration.ZERO))
               : taking(node.id().equals(HOLDER) ? 200 : 2),
           new Held(DiskUse.REDIS, moved));
+      monitor.restWithout(() -> 0);
       monitors.put(node.id(), monitor);
     }
     monitors.values().forEach(DiskMonitor::start);

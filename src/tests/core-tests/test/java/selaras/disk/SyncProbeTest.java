@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.testing.Eventually;
@@ -40,6 +41,24 @@ final class SyncProbeTest {
           "it is reported", () -> probe.times().filter(it -> it.median() > 300_000).isPresent());
     } finally {
       end.complete(OptionalLong.empty());
+    }
+  }
+
+  @Test
+  void atRest_skipsSyncs_untilItIsAlerted() {
+    var syncs = new AtomicInteger();
+    var rounds = new AtomicInteger();
+    var syncsAtAlert = new CompletableFuture<Integer>();
+    try (var probe =
+        new SyncProbe(() -> OptionalLong.of(syncs.incrementAndGet()), Optional::empty)) {
+      probe.start(
+          () -> {
+            if (rounds.incrementAndGet() == 5) {
+              syncsAtAlert.complete(syncs.get());
+            }
+            return rounds.get() == 4;
+          });
+      assertThat(syncsAtAlert).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(2);
     }
   }
 

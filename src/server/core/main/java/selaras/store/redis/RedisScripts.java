@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisException;
 import selaras.async.CallBatch;
 import selaras.async.Futures;
+import selaras.store.Polling;
 import selaras.store.redis.RoundTrip.Plain;
 import selaras.store.redis.outage.OutageTracker;
 import selaras.store.retry.FailoverQueue;
@@ -30,6 +32,7 @@ public final class RedisScripts {
   private static final int LARGE_ASYNC_CHARS = 4 << 20;
 
   private final Semaphore largeAsync = new Semaphore(LARGE_ASYNC_CHARS);
+  private final LongAdder work = new LongAdder();
   private final RedisCall.Context context;
 
   /**
@@ -68,6 +71,7 @@ public final class RedisScripts {
   }
 
   private CompletableFuture<Object> start(ScriptCall call, boolean isIdempotent) {
+    count(call);
     RedisCall attempts = new RedisCall(context, call, isIdempotent);
     if (!call.isLarge()) {
       return attempts.start(false);
@@ -84,8 +88,20 @@ public final class RedisScripts {
 
   /** Runs all of these calls in as few round trips as possible. Returns one result for each. */
   public List<CompletableFuture<Object>> runAll(List<ScriptCall> calls) {
+    calls.forEach(this::count);
     return RedisCall.startAll(
         context, calls.stream().map(call -> new RedisCall(context, call, false)).toList());
+  }
+
+  private void count(ScriptCall call) {
+    if (!call.script().isExpendable() || (call.script().isRepeatable() && !Polling.isActive())) {
+      work.increment();
+    }
+  }
+
+  /** Returns how many scripts this node has run for callers, as opposed to heartbeats and polls. */
+  public long workCount() {
+    return work.sum();
   }
 
   /** Runs a script and blocks until its result is there. */
