@@ -88,6 +88,18 @@ class RedisMirrorIT {
   }
 
   @Test
+  void change_ofNothing_writesNothing_butNoticesALoss() {
+    publish(mirror, 1, "a");
+    var asOf = new AsOf(1, 9, LOG_MILLIS);
+    mirror.change(asOf, inUse());
+    var before = state();
+    assertThat(mirror.change(asOf, inUse())).isTrue();
+    assertThat(state()).isEqualTo(before);
+    store.call(client -> client.del(KEY));
+    assertThat(mirror.change(asOf, inUse())).isFalse();
+  }
+
+  @Test
   void change_onTopOfTheLast_setsAndRemoves() {
     publish(mirror, 1, "a", "b");
     Page page = new Page(LOG_MILLIS, List.of(contended()), List.of("a", "never there"));

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
@@ -18,7 +20,9 @@ import selaras.queue.Partition;
 import selaras.queue.QueueLimits;
 import selaras.queue.paging.Pager;
 import selaras.queue.paging.ThinPages;
+import selaras.store.Polling;
 import selaras.store.redis.RedisStore;
+import selaras.store.redis.ServerInfo;
 import selaras.store.redis.SteadyMaster;
 import selaras.testing.Eventually;
 import selaras.testing.neighbour.RealRedis;
@@ -71,9 +75,97 @@ class IdleQueuesIT {
     assertLaterRoundsCauseNoSync();
   }
 
+  @Test
+  void housekeeping_ofRestingPartitions_writesNothing() {
+    useQueuesOnce(HOUR);
+    assertThat(queues.work.active(IDLE)).isEqualTo(IDLE);
+    IDLE.forEach(this::letRest);
+    assertThat(queues.work.active(IDLE)).isEmpty();
+    Runnable round =
+        () ->
+            Polling.run(
+                () -> {
+                  queues.work.active(queues.work.partitionsAsOf(System.nanoTime()));
+                  IDLE.forEach(queues.work::sweep);
+                });
+    round.run();
+    IDLE.forEach(this::letRest);
+    long before = writes();
+    round.run();
+    assertThat(writes()).isEqualTo(before);
+  }
+
+  @Test
+  void restingPartition_isWokenByAMessageOrDamage_andItsRatesIgnoreTheRest() {
+    useQueuesOnce(HOUR);
+    IDLE.forEach(this::letRest);
+    queues.produce("plain", "2");
+    queues.ack("plain", queues.take("plain"));
+    assertThat(queues.work.active(IDLE)).containsExactly(IDLE.getFirst());
+    queues.work.sweep(IDLE.getFirst());
+    assertThat(queues.admin.stats("plain").producedPerSecond()).isBetween(0.005, 0.1);
+    raw.set(PartitionKeys.part(IDLE.getLast(), "counts"), "not a hash");
+    assertThat(queues.work.active(IDLE)).isEqualTo(IDLE);
+  }
+
+  @Test
+  void probeOfManyQueues_takesOneTrip_andFindsMessagesInEveryState() {
+    useQueuesOnce(HOUR);
+    List<String> names = IntStream.range(0, 200).mapToObj(i -> "q" + i).toList();
+    names.forEach(it -> queues.define(it, RedisQueues.DEFAULTS));
+    List<String> occupied = List.of("q0", "q128", "q199");
+    occupied.forEach(it -> queues.produce(it, "1"));
+    queues.take("q128");
+    queues.nack("q199", queues.take("q199"), HOUR);
+    queues.work.partitions();
+    long before = position();
+    assertThat(queues.work.emptyAmong(names).join())
+        .hasSize(197)
+        .doesNotContainAnyElementsOf(occupied);
+    assertThat(position() - before).isOne();
+    queues.define("new", RedisQueues.DEFAULTS);
+    assertThat(queues.work.emptyAmong(List.of("new", "missing")).join()).containsExactly("missing");
+  }
+
+  @Test
+  void waitingConsumer_isSparedItsPolls_butGetsAMessageWithoutANotification() {
+    useQueuesOnce(HOUR);
+    try (var node = new WaitingNode(queues, INTERVAL, 1, UnaryOperator.identity())) {
+      var outcome = node.await("plain");
+      // a consume call counts as work, and a probe raises only the position
+      Eventually.holds(
+          "rounds pass without a consume call",
+          () -> {
+            long calls = queues.store.scripts().workCount();
+            long last = position() + 10;
+            Eventually.holds("it keeps probing", () -> position() > last);
+            return queues.store.scripts().workCount() == calls;
+          });
+      queues.produce("plain", "2");
+      assertThat(WaitingNode.body(outcome)).isEqualTo("2");
+    }
+  }
+
+  /** Takes two samples, and makes them look years old. */
+  private void letRest(Partition partition) {
+    String counts = PartitionKeys.part(partition, "counts");
+    for (int sample = 0; sample < 2; sample++) {
+      queues.work.sweep(partition);
+      raw.hset(counts, "newer", raw.hget(counts, "newer").replaceFirst("\\d+", "1"));
+    }
+  }
+
+  private long position() {
+    return Long.parseLong(raw.hget(RedisStore.POSITION_KEY, "counter"));
+  }
+
+  private long writes() {
+    return ServerInfo.parse(raw.info()).number("rdb_changes_since_last_save");
+  }
+
   private void useQueuesOnce(Duration definitionAge) {
     var limits =
-        new QueueLimits(RedisQueues.DEFAULTS, HOUR, 64, 10, 1_000, 250, 8, HOUR, definitionAge);
+        new QueueLimits(RedisQueues.DEFAULTS, HOUR, 64, 10, 1_000, 250, 250, HOUR, definitionAge);
     queues =
         new RedisQueues(
             new SteadyMaster(redis)::connect,
@@ -93,13 +185,13 @@ class IdleQueuesIT {
   }
 
   private void assertLaterRoundsCauseNoSync() {
-    String before = positionAfterSomeRounds();
+    long before = positionAfterSomeRounds();
     assertThat(positionAfterSomeRounds()).isEqualTo(before);
   }
 
-  private String positionAfterSomeRounds() {
+  private long positionAfterSomeRounds() {
     int last = rounds.get() + 5;
     Eventually.holds("the task keeps running", () -> rounds.get() > last);
-    return raw.hget(RedisStore.POSITION_KEY, "counter");
+    return position();
   }
 }

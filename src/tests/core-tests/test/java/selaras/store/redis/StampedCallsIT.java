@@ -109,6 +109,18 @@ final class StampedCallsIT {
   }
 
   @Test
+  void sweep_scansAgainOnlyForNewKeys() {
+    show("7");
+    sweep.run();
+    direct.configResetStat();
+    sweep.run();
+    assertThat(direct.info("commandstats")).doesNotContain("cmdstat_scan");
+    direct.set(PARTITION + "dedup:a", "", new SetParams().pxAt(DEFERRAL + 1));
+    sweep.run();
+    assertThat(direct.exists(PARTITION + "dedup:a")).isFalse();
+  }
+
+  @Test
   void sweep_deletesOnlyOverdueKeys_andOtherwiseWritesNothing() {
     List<String> ordinary = List.of("foreign", "selaras:{c1}:entry:a", PARTITION + "active");
     List<String> deferred =
