@@ -20,7 +20,8 @@ environment (default)
   BASELINE          a second archive, which takes part in the same turns
   PEERS (yes)       no: without RabbitMQ and etcd. Each is only started if a load needs it
   LOADS             ($USUAL_LOADS)
-                    also: $MORE_LOADS
+                    also: $MORE_LOADS; or idle, which runs alone
+  IDLE_SECONDS (120)  IDLE_QUEUES (1000)  how long idle waits before it measures, and on how many queues its worker waits
   TURNS (5)         how often each load is measured
   SECONDS_EACH (2)  how long a turn lasts; three times as long for everyday, and six times for slow
   WARM_UP (8)       how many passes over all loads come before, since the code has to be compiled
@@ -39,7 +40,7 @@ EOF
 if [ -n "${QUICK:-}" ]; then WARM_UP=1 TURNS=2; fi
 : "${BASELINE:=}" "${PEERS:=yes}" "${LOADS:=$USUAL_LOADS}" "${TURNS:=5}" "${SECONDS_EACH:=2}" "${WARM_UP:=8}"
 : "${BACKLOG:=10000}" "${ACK_EVERY:=100}" "${CONNECT:=all}" "${PEER_CONNECT:=leader}" "${MACHINES:=cloud}"
-: "${SHAPES:=$USUAL_SHAPES}" "${RECOVERY_SECONDS:=15}"
+: "${SHAPES:=$USUAL_SHAPES}" "${RECOVERY_SECONDS:=15}" "${IDLE_SECONDS:=120}" "${IDLE_QUEUES:=1000}"
 EVERYDAY_RATE=200
 
 . "$(dirname "${BASH_SOURCE[0]}")/common/beside.sh"
@@ -49,6 +50,7 @@ EVERYDAY_RATE=200
 . "$HERE/common/etcd.sh"
 . "$HERE/common/everyday.sh"
 . "$HERE/deployed/sides.sh"
+. "$HERE/deployed/idle.sh"
 . "$HERE/deployed/costs.sh"
 . "$HERE/deployed/fleet.sh"
 . "$HERE/deployed/pool.sh"
@@ -57,8 +59,10 @@ check_option() { [[ ${!1} =~ ^($2)$ ]] || fail "$1 must be ${3:-${2/|/ or }}: ${
 
 check_options() {
   local name
-  check_loads "$USUAL_LOADS $MORE_LOADS"
-  for name in TURNS SECONDS_EACH RECOVERY_SECONDS; do check_option $name '[1-9][0-9]*' 'a positive whole number'; done
+  [ "$LOADS" = idle ] || check_loads "$USUAL_LOADS $MORE_LOADS"
+  for name in TURNS SECONDS_EACH RECOVERY_SECONDS IDLE_SECONDS IDLE_QUEUES; do
+    check_option $name '[1-9][0-9]*' 'a positive whole number'
+  done
   for name in CONNECT PEER_CONNECT; do check_option $name 'all|leader'; done
   check_option WARM_UP '0|[1-9][0-9]*' 'a whole number'
   check_option BACKLOG '[1-9][0-9]*00' 'a multiple of 100'
@@ -127,6 +131,7 @@ if [[ $MACHINES == cloud && -z ${CLOUD_DIR:-} ]]; then exec "$HERE/cloud.sh" "$H
 NEEDS=redis-server prepare deployed programs rabbitmq etcd selaras baseline
 clusters_up
 trust_installed selaras
+if has_load idle; then idle_table; exit; fi
 if [[ $LOADS != fleet && $LOADS != pool ]]; then
   programs_up
   warm_up_sides
