@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import selaras.consensus.Restore;
@@ -147,6 +148,17 @@ final class PackageRuleTest {
         .dependOnClassesThat()
         .resideOutsideOfPackages("java..", "selaras..")
         .check(CLASSES);
+  }
+
+  /** The JWT library needs an executor of its own. */
+  @Test
+  void server_hasNoTimerOutsideTheTableOfTasks() {
+    var timer = Pattern.compile("Scheduled(Executor|ThreadPool)|java\\.util\\.Timer|@Schedule\\b");
+    assertThat(Modules.files("main/java"))
+        .filteredOn(
+            file -> file.startsWith("src/server") && timer.matcher(Modules.read(file)).find())
+        .extracting(file -> file.getFileName().toString())
+        .containsExactlyInAnyOrder("Background.java", "PublicKeys.java");
   }
 
   @Test

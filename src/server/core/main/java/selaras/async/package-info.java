@@ -1,5 +1,5 @@
 /**
- * Helpers for asynchronous responses: futures, the threads that send responses, repeated tasks, and
- * a throttle.
+ * Helpers for asynchronous responses: futures, the threads that send responses, background work,
+ * and a throttle.
  */
 package selaras.async;
