@@ -27,6 +27,7 @@ import selaras.failover.node.FailoverCluster.Machine;
 import selaras.store.StoreUnavailableException;
 import selaras.store.StoreWarning;
 import selaras.store.redis.LuaScript;
+import selaras.store.redis.RedisStore;
 import selaras.store.redis.ScriptCall;
 import selaras.testing.Eventually;
 import selaras.testing.Processes;
@@ -130,7 +131,7 @@ final class ClockJumpIT {
 
   private static void assertScriptsSeeTheRightTime(Machine node) {
     long before = System.currentTimeMillis();
-    List<?> reply = (List<?>) run(node, READ.call().key("HASH", "none"));
+    List<?> reply = (List<?>) run(node, READ.call().key("HASH", RedisStore.POSITION_KEY));
     assertThat((Long) reply.getFirst()).isBetween(before, System.currentTimeMillis());
   }
 
