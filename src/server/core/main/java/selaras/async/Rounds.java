@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -33,6 +34,7 @@ public final class Rounds {
   private final BooleanSupplier round;
   private final Background background;
   private volatile long succeededAt = System.nanoTime();
+  private volatile Future<?> next;
   private boolean isFailing;
 
   /**
@@ -59,7 +61,7 @@ public final class Rounds {
   }
 
   static void forgetThoseOf(Background closed) {
-    ACTIVE.removeIf(it -> it.background == closed);
+    ACTIVE.stream().filter(it -> it.background == closed).forEach(Rounds::cancel);
   }
 
   /** Has a round begin within the pause. To be called after work was added. Never blocks. */
@@ -74,20 +76,23 @@ public final class Rounds {
       succeededAt = System.nanoTime();
     }
     if (seen != State.WOKEN && state.getAndSet(State.WOKEN) == State.ASLEEP) {
-      background.after(delay, this::run);
+      next = background.after(delay, this::run);
     }
   }
 
   /** Begins no further round. */
   public void cancel() {
     ACTIVE.remove(this);
+    if (next != null) {
+      next.cancel(false); // or the clock would keep an undeployed application until it is due
+    }
   }
 
   private void run() {
     state.set(State.AWAKE);
     if (ACTIVE.contains(this)
         && (leavesWork() || !state.compareAndSet(State.AWAKE, State.ASLEEP))) {
-      background.after(pause.get(), this::run);
+      next = background.after(pause.get(), this::run);
     }
   }
 

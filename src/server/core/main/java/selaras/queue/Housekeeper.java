@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Future;
 import selaras.async.Background;
 import selaras.async.Rounds;
 import selaras.async.Task;
@@ -49,6 +50,7 @@ public final class Housekeeper implements AutoCloseable {
   private volatile Map<Partition, Long> activeAt = Map.of();
 
   private volatile long confirmedAt = System.nanoTime() - JUST_NANOS;
+  private volatile boolean isAnnouncing;
   private int round;
 
   public Housekeeper(QueueMaintenance maintenance, PartitionOwners owners, LiveNodes liveNodes) {
@@ -64,19 +66,27 @@ public final class Housekeeper implements AutoCloseable {
             interval,
             () -> {
               sweep();
-              return false;
+              return isAnnouncing;
             });
     background.repeat(Task.NODE_HEARTBEAT, Duration.ZERO, interval, () -> announce(sweeps));
   }
 
-  /** A sweep follows each heartbeat, also one that has failed. */
+  /**
+   * A sweep follows each heartbeat. Sweeps continue without a slow one, since the other masters of
+   * a Redis Cluster may be healthy.
+   */
   private void announce(Rounds sweeps) {
     long start = System.nanoTime();
+    Runnable wake = () -> sweeps.wakeAfter(Duration.ZERO);
+    isAnnouncing = true;
+    Future<?> ifSlow = background.after(Duration.ofNanos(JUST_NANOS), wake);
     try {
       liveNodes.announce();
       confirmedAt = start;
     } finally {
-      sweeps.wakeAfter(Duration.ZERO);
+      isAnnouncing = false;
+      ifSlow.cancel(false);
+      wake.run();
     }
   }
 
@@ -98,11 +108,16 @@ public final class Housekeeper implements AutoCloseable {
     return owned;
   }
 
-  /** Returns the owned partitions that have not rested for this long. */
+  /**
+   * Returns the owned partitions whose queues may have been active within this time. That includes
+   * every queue with several partitions, since other nodes watch some of them.
+   */
   public List<Partition> activeWithin(Duration time) {
     long since = System.nanoTime() - time.toNanos();
+    Set<String> partitioned = new HashSet<>();
+    all.stream().filter(it -> it.index() > 0).forEach(it -> partitioned.add(it.queue()));
     return activeAt.entrySet().stream()
-        .filter(it -> it.getValue() - since >= 0)
+        .filter(it -> it.getValue() - since >= 0 || partitioned.contains(it.getKey().queue()))
         .map(Map.Entry::getKey)
         .toList();
   }

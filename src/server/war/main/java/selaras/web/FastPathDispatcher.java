@@ -164,7 +164,11 @@ public class FastPathDispatcher {
   /** Returns what the route declares. The target may have a query. */
   Priority priorityOf(String method, String target) {
     int query = target.indexOf('?');
-    Priority declared = find(priorities, method, query < 0 ? target : target.substring(0, query));
+    int end = query < 0 ? target.length() : query;
+    while (end > 1 && target.charAt(end - 1) == '/') { // JAX-RS ignores a trailing slash
+      end--;
+    }
+    Priority declared = find(priorities, method, target.substring(0, end));
     return declared == null ? Priority.ORDINARY : declared;
   }
 

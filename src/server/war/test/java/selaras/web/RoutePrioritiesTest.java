@@ -66,6 +66,12 @@ final class RoutePrioritiesTest {
             "DELETE /transactions/{transaction_id}");
   }
 
+  @Test
+  void trailingSlash_keepsThePriority() {
+    assertThat(routes.priorityOf("POST", "/queue/produce/q/")).isEqualTo(Priority.SEND);
+    assertThat(routes.priorityOf("POST", "/queue/nack/q/?a=b")).isEqualTo(Priority.FINISHING);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "GET, /unlock",

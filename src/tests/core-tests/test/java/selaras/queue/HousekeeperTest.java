@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -128,6 +129,45 @@ class HousekeeperTest {
     PartitionOwners owners = new PartitionOwners(self, new BothAlive());
     try (Housekeeper housekeeper = new Housekeeper(leases, owners, new BothAlive())) {
       housekeeper.sweep();
+    }
+  }
+
+  @Test
+  void sweeps_continueWhileTheHeartbeatHangs() throws InterruptedException {
+    CountDownLatch sweeps = new CountDownLatch(3);
+    CompletableFuture<Void> response = new CompletableFuture<>();
+    LiveNodes silent =
+        new BothAlive() {
+          @Override
+          public void announce() {
+            response.join();
+          }
+        };
+    Backlog leases =
+        new Backlog() {
+          @Override
+          public void finishDeletions(Predicate<Partition> mine) {
+            sweeps.countDown();
+          }
+        };
+
+    try (var housekeeper = new Housekeeper(leases, new PartitionOwners(ONE, silent), silent)) {
+      housekeeper.start(Duration.ofMillis(1));
+      assertThat(sweeps.await(1, TimeUnit.MINUTES)).isTrue();
+    } finally {
+      response.complete(null);
+    }
+  }
+
+  @Test
+  void queueWithSeveralPartitions_alwaysCountsAsActive() {
+    LiveNodes nodes = new BothAlive();
+    try (var housekeeper = new Housekeeper(new Backlog(), new PartitionOwners(ONE, nodes), nodes)) {
+      housekeeper.sweep();
+
+      assertThat(housekeeper.activeWithin(Duration.ZERO))
+          .isNotEmpty()
+          .containsExactlyInAnyOrderElementsOf(housekeeper.owned());
     }
   }
 

@@ -13,7 +13,9 @@ import selaras.async.Attempts;
 /**
  * Decides when the Raft leader or the Redis master gives up its role, and to whom. A role leaves a
  * {@link Handicap} only for a machine whose handicaps are all lighter. Every move is thus an
- * improvement, so roles settle, and nothing moves if all machines suffer alike.
+ * improvement, so roles settle, and nothing moves if all machines suffer alike. The exception is
+ * {@link Handicap#FEW_SERVERS}, which only the holder knows of itself: with a second fault, the
+ * role can return to it, at the pace of the pauses.
  *
  * <p>Deterministic and not thread-safe. It remembers only its own attempts, since one that fails
  * also holds up writes.

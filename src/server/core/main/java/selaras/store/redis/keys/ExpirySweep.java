@@ -74,8 +74,13 @@ public final class ExpirySweep {
     if (defers && cursor.equals(ScanCursor.START) && mayRest()) {
       return;
     }
-    if (!hasHandedBack && (!mayHaveDeferredKeys() || sweep())) {
-      hasHandedBack = !store.clock().isVoted();
+    try {
+      if (!hasHandedBack && (!mayHaveDeferredKeys() || sweep())) {
+        hasHandedBack = !store.clock().isVoted();
+      }
+    } catch (RuntimeException e) {
+      nextDeadline = 0; // a failed scan is no reason to rest
+      throw e;
     }
   }
 
