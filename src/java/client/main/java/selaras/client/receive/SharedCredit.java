@@ -6,6 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,9 @@ public final class SharedCredit extends CreditHolder {
   private static final Duration MIN_REST = Duration.ofMillis(50);
 
   private static final Duration REST_PER_QUEUE = Duration.ofMillis(10);
+
+  /** Each is a consume call that a free slot waits for. */
+  private static final int MAX_URGENT_CHECKS = 8;
 
   final int concurrency;
   private final IntSupplier capacity;
@@ -178,6 +182,8 @@ public final class SharedCredit extends CreditHolder {
     if (credit <= 0 || members.stream().noneMatch(Member::hasDemand)) {
       if (hasGrown && subscription.isOffered()) {
         grant(0);
+      } else if (!subscription.isOffered()) {
+        endUrgentRests();
       }
       return;
     }
@@ -210,6 +216,16 @@ public final class SharedCredit extends CreditHolder {
       }
     }
     subscription.submit(open);
+  }
+
+  /** Lets a full pool ask its most urgent queues first when a slot becomes free. */
+  private void endUrgentRests() {
+    int lowest = members.stream().mapToInt(it -> it.priority).min().orElse(0);
+    members.stream()
+        .filter(it -> it.priority > lowest)
+        .sorted(Comparator.comparingInt(it -> -it.priority))
+        .limit(MAX_URGENT_CHECKS)
+        .forEach(it -> it.restsUntil = System.nanoTime());
   }
 
   private void poll(int credit) {
