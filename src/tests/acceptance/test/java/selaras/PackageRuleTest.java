@@ -332,6 +332,7 @@ final class PackageRuleTest {
             "selaras.client.lease",
             "selaras.client.memory",
             "selaras.client.messaging",
+            "selaras.client.outage",
             "selaras.client.queue",
             "selaras.client.receive",
             "selaras.client.schedule",

@@ -127,8 +127,9 @@ final class RedisQueues implements AutoCloseable {
   void shortenDelays(String name, Duration time) {
     String key = "selaras:q:{" + name + "/0}:delayed";
     List<String> delayed = store.call(client -> client.zrange(key, 0, -1));
+    double millis = time.toMillis() + 1.0; // a delay that ends in this millisecond still holds
     for (String sequence : delayed) {
-      store.call(client -> client.zincrby(key, (double) -time.toMillis(), sequence));
+      store.call(client -> client.zincrby(key, -millis, sequence));
     }
   }
 

@@ -31,7 +31,7 @@ final class RetriesIT extends QueueOnOneNode {
     queues.fail(orders, queues.take(orders));
     long hours = 0;
     for (; queues.admin.stats(orders).delayed() > 0; hours++) {
-      queues.shortenDelays(orders, HOUR.plusSeconds(1)); // what is due in this ms still counts
+      queues.shortenDelays(orders, HOUR);
     }
     return hours;
   }
@@ -116,7 +116,7 @@ final class RetriesIT extends QueueOnOneNode {
       queues.fail(orders, queues.take(orders));
       String delayed = "selaras:q:{" + orders + "/0}:delayed";
       waits += queues.store.call(redis -> redis.zscore(delayed, "1")) - before;
-      queues.shortenDelays(orders, HOUR.plusSeconds(1)); // what is due in this ms still counts
+      queues.shortenDelays(orders, HOUR);
     }
 
     assertThat(waits).isGreaterThan(60_000);
