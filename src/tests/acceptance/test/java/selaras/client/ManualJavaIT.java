@@ -48,7 +48,7 @@ final class ManualJavaIT {
           """
           java | putIfVersion | values.get("visits", Integer.class).value().get() | 2
           java | fencedBy | selaras.queue("sums").browse("", Integer.class).mapToInt(it -> it.content()).sum() | 3
-          jobs | selaras.work("totals" | total | 7
+          jobs | pool.work("totals" | total | 7
           joins | selaras.work("squares" | sum | 30
           pace | cancelNamed | selaras.queue("reminders").statistics().cancelled() | 2
           transactions | selaras.transaction() | selaras.queue("mails").statistics().depth() | 2
