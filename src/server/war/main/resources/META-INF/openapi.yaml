@@ -4179,7 +4179,7 @@ components:
         Makes a job unique. If an open job has this name, nothing is queued, and the response has duplicate and that
         job's IDs. Requires job_id and 0.10 nodes. Not for the parts or the message of a join.
       required: [unique]
-      additionalProperties: false
+      x-rejects-unknown-fields: true # Payara drops the whole document if additionalProperties is a boolean
       properties:
         unique: {type: string, minLength: 1, maxLength: 256, description: the name}
         until: {type: string, enum: [finished, started], default: finished, description: "with started, it only joins a job that has not been delivered"}

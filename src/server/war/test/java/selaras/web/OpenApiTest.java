@@ -93,7 +93,7 @@ final class OpenApiTest {
 
   /** Returns the members of a schema. Nested ones are named like {@code fence.resource_id}. */
   private Stream<String> members(Map<String, Object> schema) {
-    if (schema.get("additionalProperties") instanceof Boolean isOpen && !isOpen) {
+    if (schema.containsKey("x-rejects-unknown-fields")) {
       return Stream.empty(); // its reader rejects unknown fields itself
     }
     Stream<String> ofParts =
