@@ -8,9 +8,11 @@ import com.rabbitmq.client.ListAddressResolver;
 import com.rabbitmq.client.MessageProperties;
 import com.rabbitmq.client.impl.ForgivingExceptionHandler;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
@@ -25,6 +27,7 @@ final class RabbitFleet implements FleetLoad.Instance {
   private static final int RECONNECT_MILLIS = 500;
 
   private static final int CONFIRM_MILLIS = 10_000;
+  private static final Set<String> DECLARED = new HashSet<>();
 
   private final Connection connection;
   private final Queue<Channel> idleSenders = new ConcurrentLinkedQueue<>();
@@ -63,7 +66,12 @@ final class RabbitFleet implements FleetLoad.Instance {
   @Override
   public void listen(String queue, Consumer<String> handler) throws IOException {
     Channel channel = connection.createChannel();
-    channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
+    // RabbitMQ can refuse a consumer while another connection is still creating the queue
+    synchronized (DECLARED) {
+      if (DECLARED.add(queue)) {
+        channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
+      }
+    }
     channel.basicQos(1);
     RabbitSpeed.handleEach(channel, queue, handler);
   }
