@@ -20,6 +20,8 @@ import selaras.queue.subscription.CreditGrant;
 import selaras.queue.subscription.CreditSubscription;
 import selaras.queue.subscription.OpenSubscriptions;
 import selaras.queue.subscription.PooledQueue;
+import selaras.store.UpgradeGate;
+import selaras.store.UpgradeLevel;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.Problem;
@@ -38,6 +40,7 @@ class GrantRequests {
   @Inject private ConsumerLimits consumerLimits;
   @Inject private ConsumerNotes consumers;
   @Inject private OpenSubscriptions subscriptions;
+  @Inject private UpgradeGate upgrade;
 
   /** Reads all grants of a body or a note, so that none is spent if another is invalid. */
   List<CreditGrant> all(Body body) {
@@ -96,9 +99,10 @@ class GrantRequests {
     Map<PooledQueue, ConsumerName> named = new LinkedHashMap<>();
     List<PooledQueue> queues =
         grant.objects("queues", MAX_ENTRIES).stream().map(it -> queue(it, named)).toList();
-    grant
-        .optionalNumber("concurrency", 1, Long.MAX_VALUE)
-        .ifPresent(it -> consumers.notePool(grant.call(), pool(grant), it, named));
+    var concurrency = grant.optionalNumber("concurrency", 1, Long.MAX_VALUE);
+    if (upgrade.wasOpen(UpgradeLevel.RELEASE_0_10)) {
+      concurrency.ifPresent(it -> consumers.notePool(grant.call(), pool(grant), it, named));
+    }
     return queues;
   }
 
