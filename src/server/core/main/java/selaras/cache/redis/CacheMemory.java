@@ -61,7 +61,7 @@ public final class CacheMemory {
     }
     return Optional.of(policy.on(masterOf(put)))
         .filter(this::isCrowded)
-        .map(any -> evictFor(put, bytesOf(put)));
+        .map(any -> evictFor(put, bytesOf(put), false));
   }
 
   private static long bytesOf(Put put) {
@@ -73,8 +73,8 @@ public final class CacheMemory {
   }
 
   /** Evicts values for a refused write. Returns whether it may take their place. */
-  CompletableFuture<Boolean> makeSpace(Put put, long bytes) {
-    return evictFor(put, bytes)
+  CompletableFuture<Boolean> makeSpace(Put put, long bytes, MemoryRefusal.Cause cause) {
+    return evictFor(put, bytes, cause == MemoryRefusal.Cause.PRINCIPAL_MEMORY)
         .thenApply(
             freed -> {
               policy.noteEvicted(masterOf(put), freed >= bytes ? freed - bytes : freed);
@@ -82,9 +82,12 @@ public final class CacheMemory {
             });
   }
 
-  /** A principal that is over its share evicts only its own values. */
-  private CompletableFuture<Long> evictFor(Put put, long bytes) {
-    boolean isOverShare = policy.overShare(Account.CACHE, put.owner()).isPresent();
+  /**
+   * A principal that is over its share evicts only its own values. The share follows the memory in
+   * use, so it may have grown since the write was refused.
+   */
+  private CompletableFuture<Long> evictFor(Put put, long bytes, boolean wasOverShare) {
+    boolean isOverShare = wasOverShare || policy.overShare(Account.CACHE, put.owner()).isPresent();
     return evictor.free(
         masterOf(put), bytes, isOverShare ? put.owner().fingerprint() : Evictor.ANYBODY);
   }

@@ -150,7 +150,7 @@ public final class RedisOrigin implements Origin, AutoCloseable {
       long bytes, ScriptCall call, Put put, MemoryRefusal refusal) {
     var refused = new Answer(new WriteOutcome.Full(refusal), false, false, 0);
     return memory
-        .makeSpace(put, bytes)
+        .makeSpace(put, bytes, refusal.cause())
         .thenComposeAsync(
             hasSpace -> hasSpace ? send(call, put) : CompletableFuture.completedFuture(refused),
             scripts.callbacks());

@@ -27,6 +27,7 @@ import selaras.memory.Account;
 import selaras.memory.CensusTask;
 import selaras.memory.MemoryCensus;
 import selaras.memory.MemoryPolicy;
+import selaras.memory.MemoryRefusal.Cause;
 import selaras.memory.MemorySettings;
 import selaras.store.MasterUsage;
 import selaras.store.ScanCursor;
@@ -102,7 +103,7 @@ class CacheMemoryIT {
       var written = (Written) node.put(write("price", true, Owner.NOBODY));
       other.awaitHit("price", Mesi.S);
 
-      assertThat(node.memory().makeSpace(Put.of("new", "1"), 1).join()).isTrue();
+      assertThat(node.memory().makeSpace(Put.of("new", "1"), 1, Cause.QUOTA).join()).isTrue();
 
       for (CacheNode each : List.of(node, other)) {
         Eventually.holds("the copy is gone", () -> each.get("price") instanceof ReadOutcome.Absent);
@@ -134,7 +135,7 @@ class CacheMemoryIT {
     String cold = CacheNode.entry(names.get(5));
     direct.restore(cold, 0, direct.dump(cold), new RestoreParams().replace().idleTime(600));
 
-    node.memory().makeSpace(Put.of("new", "1"), 1).join();
+    node.memory().makeSpace(Put.of("new", "1"), 1, Cause.QUOTA).join();
 
     assertThat(keys("k")).extracting(ListedKey::name).hasSize(7).doesNotContain(names.get(5));
   }
@@ -189,7 +190,7 @@ class CacheMemoryIT {
     node.memory().sweep();
     try (var other = new CacheNode("two", redis)) {
       other.memory().sweep();
-      other.memory().makeSpace(Put.of("new", "1"), 2 << 20).join();
+      other.memory().makeSpace(Put.of("new", "1"), 2 << 20, Cause.QUOTA).join();
       for (int i = 0; usedBytes() < used; i++) {
         direct.set("queue-" + i, VALUE);
       }
@@ -221,6 +222,15 @@ class CacheMemoryIT {
 
     assertThat(keys("loaded:shop:")).hasSize(10);
     assertThat(node.put(write("more", false, SHOP))).isInstanceOf(Written.class);
+  }
+
+  @Test
+  void shareThatHasGrownSinceTheRefusal_stillSparesOtherPrincipals() {
+    load(10, SHOP);
+
+    node.memory().makeSpace(write("more", true, BILLING), 1, Cause.PRINCIPAL_MEMORY).join();
+
+    assertThat(keys("loaded:shop:")).hasSize(10);
   }
 
   @Test
