@@ -92,7 +92,7 @@ public final class LockMirror implements AutoCloseable {
     EventId before = events.last();
     round();
     try {
-      if (!failing && delayed.isEmpty() && locks.nextDeadline().isEmpty()) {
+      if (!failing && isTimeless()) {
         // only an event can change the mirror now, so the idle rounds need not run
         events.after(before, 1, idleTime);
         idleRounds = IDLE_ROUNDS - 1;
@@ -101,6 +101,11 @@ public final class LockMirror implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     return true;
+  }
+
+  /** Returns whether nothing in the mirror depends on the log time. */
+  private boolean isTimeless() {
+    return delayed.isEmpty() && locks.nextDeadline().isEmpty();
   }
 
   /** Updates the mirror, if this node leads. */
@@ -126,10 +131,13 @@ public final class LockMirror implements AutoCloseable {
    * Writes the changes. While nothing changes, most rounds do not call the store, and some check
    * whether the mirror is complete.
    */
-  private void bringUpTo(MirrorStore.AsOf now) throws InterruptedException {
+  private void bringUpTo(MirrorStore.AsOf applied) throws InterruptedException {
     Optional<Set<String>> changed =
-        written.term() == now.term() ? changedResources() : Optional.empty();
-    boolean isIdle = now.equals(written) && changed.filter(Set::isEmpty).isPresent();
+        written.term() == applied.term() ? changedResources() : Optional.empty();
+    boolean isUnchanged = changed.filter(Set::isEmpty).isPresent();
+    // The log notes each write to Redis. Mirroring that entry would cause the next one, for ever.
+    MirrorStore.AsOf now = isUnchanged && isTimeless() ? written : applied;
+    boolean isIdle = isUnchanged && now.equals(written);
     idleRounds = isIdle ? idleRounds + 1 : 0;
     if (idleRounds % IDLE_ROUNDS != 0) {
       return;

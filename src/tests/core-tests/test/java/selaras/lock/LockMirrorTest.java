@@ -41,6 +41,17 @@ final class LockMirrorTest {
   }
 
   @Test
+  void round_withoutLocks_doesNotFollowOtherLogEntries() {
+    mirror.round();
+    MirrorStore.AsOf before = store.says;
+    for (int round = 0; round <= LockMirror.IDLE_ROUNDS; round++) {
+      locks.advance(++consensus.index, locks.now() + 1000);
+      mirror.round();
+    }
+    assertThat(store.says).isEqualTo(before);
+  }
+
+  @Test
   void round_notLeading_writesNothing() {
     consensus.leads = false;
     take("a");
