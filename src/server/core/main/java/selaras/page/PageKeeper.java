@@ -111,6 +111,11 @@ public final class PageKeeper {
         it -> hangs ? new Status(it.needed, it.lacking, Set.of(Trouble.FOLDER), it.foreign) : it);
   }
 
+  /** Returns whether the next round may delete pages. Only for the thread of the rounds. */
+  public boolean hasUnneededPages() {
+    return !unneededSince.isEmpty();
+  }
+
   public void round() {
     activeAt = nanos.getAsLong();
     try {

@@ -46,6 +46,9 @@ public interface ElectedMaster<E extends ElectedMaster.EpochRecord> {
    */
   boolean awaitStored(E serving, long counter, Duration maxWait);
 
+  /** Returns whether the latest probes show the master with a majority. Never blocks. */
+  boolean hasMajority(E serving);
+
   /** Returns the clock against which the master's is checked. */
   default ClusterClock clock() {
     return ClusterClock.LOCAL;

@@ -302,6 +302,11 @@ public final class NodeFailover
   }
 
   @Override
+  public boolean hasMajority(MasterRecord serving) {
+    return MajorityProof.isFollowed(situation(serving));
+  }
+
+  @Override
   public void suspect() {
     lookout.probeSoon(record.master());
   }

@@ -71,6 +71,11 @@ final class RedisProbe implements ServerAccess.Probe {
           List.of("CLIENT", "INFO"),
           List.of("LATENCY", "LATEST"));
 
+  private static final List<List<String>> GLANCE =
+      List.of(
+          List.of("INFO", "server", "replication"),
+          List.of("HMGET", RedisStore.POSITION_KEY, "epoch", "counter"));
+
   private final ControlConnection connection;
   private final HostNames names;
   private final CopyGuard copyGuard;
@@ -79,6 +84,7 @@ final class RedisProbe implements ServerAccess.Probe {
   private boolean wasOnDisk;
 
   private ServerInfo lastRead;
+  private Position lastPosition;
   private long lastReadAt;
 
   RedisProbe(ControlConnection connection, HostNames names, CopyGuard copyGuard) {
@@ -108,6 +114,7 @@ final class RedisProbe implements ServerAccess.Probe {
       connection.send(List.of(List.of("UNWATCH")));
     }
     List<?> stored = (List<?>) replies.get(2);
+    lastPosition = position(stored);
     var state =
         new ServerState(
             info.text("run_id").orElseThrow(),
@@ -136,12 +143,13 @@ final class RedisProbe implements ServerAccess.Probe {
 
   @Override
   public boolean isUnchanged() {
-    List<Object> replies = connection.send(List.of(List.of("INFO", "server", "replication")));
+    List<Object> replies = connection.send(GLANCE);
     ServerInfo info = ServerInfo.parse((String) replies.getFirst());
     long micros = info.number("server_time_usec") - lastRead.number("server_time_usec");
     long jumpMillis = (micros - (System.nanoTime() - lastReadAt) / 1000) / 1000;
     return Math.abs(jumpMillis) <= ClusterClock.SYNCHRONIZED_MILLIS
-        && Stream.of("role", "connected_slaves", "master_link_status", "master_repl_offset")
+        && position((List<?>) replies.getLast()).equals(lastPosition)
+        && Stream.of("role", "connected_slaves", "master_link_status")
             .allMatch(field -> info.text(field).equals(lastRead.text(field)));
   }
 

@@ -89,6 +89,18 @@ public final class MajorityProof {
     return replicas + 1 >= record.majority();
   }
 
+  /** Returns whether enough voters are linked to the master to confirm a write. */
+  public static boolean isFollowed(Situation now) {
+    MasterRecord record = now.record();
+    long replicas =
+        record.voters().keySet().stream()
+            .flatMap(server -> now.stateOf(server).stream())
+            .filter(state -> state.hasStored(record.reign()))
+            .filter(state -> state.follows(record.master()) && state.hasLink(ServerState.Link.UP))
+            .count();
+    return replicas + 1 >= record.majority();
+  }
+
   /**
    * Returns whether a majority has a write on disk, in its own epoch or in a later one.
    *

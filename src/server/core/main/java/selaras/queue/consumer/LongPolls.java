@@ -32,6 +32,7 @@ import selaras.queue.LeaseCommand;
 import selaras.queue.LeaseCommand.HandBack;
 import selaras.queue.QueueBusyException;
 import selaras.queue.WorkQueue;
+import selaras.store.Polling;
 
 /**
  * The long polls on this node, for all queues. A waiting consumer blocks no thread. Instead a few
@@ -309,7 +310,7 @@ public final class LongPolls implements AutoCloseable {
           CallBatch.include(() -> due.values().forEach(Runnable::run));
         },
         polls);
-    Futures.begun(() -> queue.emptyAmong(names))
+    Futures.begun(() -> Polling.get(() -> queue.emptyAmong(names)))
         .exceptionally(failure -> Set.of())
         .thenAccept(empty::complete);
   }

@@ -37,7 +37,6 @@ record SweepCalls(RedisQueueCatalog catalog, Consumer<Partition> noticeListener)
             group -> QueueScripts.FIND_ACTIVE.call().key("PARTITIONS", keys(group, "counts"))));
   }
 
-  /** This is no poll, so a master that has lost its majority reports no queue as empty. */
   CompletableFuture<Set<String>> emptyAmong(Collection<String> queues) {
     List<Partition> partitions = new ArrayList<>();
     List<String> unknown = new ArrayList<>();

@@ -32,7 +32,13 @@ final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
   private static final Set<ProtocolCommand> WITHOUT_DATA =
       Set.of(Command.PUBLISH, Command.INFO, Command.WAIT);
 
+  /** Its confirmation covers all that the master has written before. */
+  private static final List<CommandArguments> CONFIRM = List.of(new CommandArguments(Command.PING));
+
   private static final long NOTE_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
+
+  /** Until then, the next caller's round trip may still carry the note. */
+  private static final long LAST_NOTE_NANOS = Duration.ofMillis(500).toNanos();
 
   /**
    * While a machine is down, one stalled sync holds up the majority. Waiting again is cheaper than
@@ -52,6 +58,9 @@ final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
 
   // a race only makes a note slightly older, or repeats it
   private volatile long lastConfirmed;
+  private volatile long lastOfCallers;
+  private volatile long noted;
+  private volatile long confirmedAt;
   private volatile long notedAt = System.nanoTime() - NOTE_INTERVAL_NANOS;
 
   /**
@@ -96,7 +105,27 @@ final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
       return refused(commands, own, proof.getFirst(), missing.get());
     }
     lastConfirmed = (Long) proof.getFirst();
+    confirmedAt = System.nanoTime();
+    if (!commands.equals(CONFIRM)) {
+      lastOfCallers = lastConfirmed;
+    }
     return own;
+  }
+
+  /** Confirms what earlier replies have shown. Returns the refusal if that fails. */
+  Optional<JedisDataException> confirm(Function<List<CommandArguments>, List<Object>> exchange) {
+    return send(CONFIRM, exchange).getFirst() instanceof JedisDataException refusal
+        ? Optional.of(refusal)
+        : Optional.empty();
+  }
+
+  /**
+   * Returns whether even a poll without news must be confirmed: the master may have lost its
+   * majority, or the data do not say yet that the last calls were confirmed.
+   */
+  boolean isConfirmationDue() {
+    return (noted < lastOfCallers && System.nanoTime() - confirmedAt >= LAST_NOTE_NANOS)
+        || !elected.hasMajority(serving);
   }
 
   /** Redis reads 16 KB at a time, and syncs after every read that completes a script. */
@@ -139,7 +168,8 @@ final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
       return advance;
     }
     notedAt = now;
-    return advance.data("confirmed", lastConfirmed);
+    noted = lastConfirmed;
+    return advance.data("confirmed", noted);
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -23,32 +24,32 @@ import selaras.store.Polling;
  * Saves an idle cluster the writes that confirm a round trip. If all commands of a round trip are
  * {@linkplain Polling polls}, it is confirmed afterwards, and only if one of its replies differs
  * from the last confirmed reply to the same command. So no reply shows what a fail-over could undo.
+ * Polls fail like other calls once the probes show that the master has lost its majority.
  *
  * <p>Thread-safe. One object serves one epoch.
  */
 final class PolledReplies implements Acknowledgement {
   private static final int COMMANDS_MAX = 50_000;
 
-  /** Its confirmation covers all that the master has written before. */
-  private static final List<CommandArguments> CONFIRM = List.of(new CommandArguments(Command.PING));
-
   private static final Set<ProtocolCommand> READS =
       Set.of(
           Command.EXISTS,
+          Command.GET,
           Command.HGETALL,
           Command.HKEYS,
           Command.HLEN,
           Command.HMGET,
           Command.SMEMBERS,
           Command.ZCARD,
-          Command.ZRANGE);
+          Command.ZRANGE,
+          Command.ZRANGEBYSCORE);
 
   /** The digest of the last confirmed reply, by the digest of its command. */
   private final Map<BigInteger, BigInteger> confirmed = new ConcurrentHashMap<>();
 
-  private final Acknowledgement majority;
+  private final MajorityAcknowledgement<?> majority;
 
-  PolledReplies(Acknowledgement majority) {
+  PolledReplies(MajorityAcknowledgement<?> majority) {
     this.majority = majority;
   }
 
@@ -66,11 +67,14 @@ final class PolledReplies implements Acknowledgement {
     }
     List<Object> replies = exchange.apply(commands);
     Map<BigInteger, BigInteger> news = news(commands, replies);
-    if (news.isEmpty()) {
+    if (news.isEmpty() && !majority.isConfirmationDue()) {
       return replies;
     }
-    if (majority.send(CONFIRM, exchange).getFirst() instanceof JedisDataException refusal) {
-      return replies.stream().map(it -> it instanceof JedisDataException ? it : refusal).toList();
+    Optional<JedisDataException> refusal = majority.confirm(exchange);
+    if (refusal.isPresent()) {
+      return replies.stream()
+          .map(it -> it instanceof JedisDataException ? it : refusal.get())
+          .toList();
     }
     if (confirmed.size() >= COMMANDS_MAX) {
       confirmed.clear();

@@ -180,6 +180,7 @@ final class NodeFailoverIT {
 
   @Test
   void poll_withTheSameAnswer_writesNothingButNewsNeedAMajority() {
+    assertThat(poll("unchanged")).isFalse();
     assertThat(poll("polled")).isFalse();
     try (Jedis direct = new Jedis(master.redis().uri())) {
       String counter = direct.hget(RedisStore.POSITION_KEY, "counter");
@@ -193,6 +194,7 @@ final class NodeFailoverIT {
       for (int attempt = 0; attempt < 2; attempt++) {
         assertThatThrownBy(() -> poll("polled")).isInstanceOf(StoreUnavailableException.class);
       }
+      assertThatThrownBy(() -> poll("unchanged")).isInstanceOf(StoreUnavailableException.class);
     } finally {
       second.redis().resume();
       third.redis().resume();

@@ -197,6 +197,41 @@ final class ElectedServersIT {
   }
 
   @Test
+  void polledRead_withoutNews_isConfirmedWhileNoMajorityIsSeen() {
+    poll();
+    int confirmed = election.roundTrips.get();
+    poll();
+    assertThat(election.roundTrips).hasValue(confirmed);
+
+    election.hasMajority = false;
+    poll();
+    assertThat(election.roundTrips).hasValue(confirmed + 1);
+  }
+
+  @Test
+  void polledRead_afterTheLastCall_notesItsConfirmationInTheDataOnce() {
+    poll();
+    store.scripts().runAndWait(COUNT);
+    try (Jedis direct = new Jedis(former.uri())) {
+      String last = "1." + direct.hget(RedisStore.POSITION_KEY, "counter");
+      Eventually.holds(
+          "the call is noted",
+          () -> {
+            poll();
+            return last.equals(direct.hget(RedisStore.POSITION_KEY, "confirmed"));
+          });
+    }
+    int confirmed = election.roundTrips.get();
+    Pause.of(Duration.ofMillis(600)); // longer than a note waits for a caller
+    poll();
+    assertThat(election.roundTrips).hasValue(confirmed);
+  }
+
+  private void poll() {
+    Polling.run(() -> store.call(it -> it.exists("absent")));
+  }
+
+  @Test
   void polledRead_withANewReplyAtASealedMaster_goesToTheNextOne() {
     seal();
     assertThat(
@@ -459,6 +494,7 @@ final class ElectedServersIT {
     final AtomicInteger waiting = new AtomicInteger();
     final AtomicInteger roundTrips = new AtomicInteger();
     volatile boolean isStuck;
+    volatile boolean hasMajority = true;
     volatile boolean endsBeforeConfirming;
     private volatile MasterRecord record = MasterRecord.EMPTY;
 
@@ -505,6 +541,11 @@ final class ElectedServersIT {
         return false;
       }
       return true;
+    }
+
+    @Override
+    public boolean hasMajority(MasterRecord serving) {
+      return hasMajority;
     }
 
     @Override

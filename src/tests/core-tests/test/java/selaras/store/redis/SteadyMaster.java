@@ -82,6 +82,11 @@ public final class SteadyMaster implements ElectedMaster<SteadyMaster.Epoch>, Cl
   }
 
   @Override
+  public boolean hasMajority(Epoch serving) {
+    return true;
+  }
+
+  @Override
   public void suspect() {}
 
   @Override
