@@ -26,6 +26,7 @@ public final class TokenSync {
   private final Supplier<Collection<NodeId>> members;
   private final CountDownLatch caughtUp = new CountDownLatch(1);
   private volatile List<String> differing = List.of();
+  private volatile List<?> exchanged = List.of();
 
   public TokenSync(
       NodeId self,
@@ -46,6 +47,11 @@ public final class TokenSync {
     exchange();
   }
 
+  /** Returns whether this node's tokens or the members have changed since the latest exchange. */
+  public boolean hasNews() {
+    return !exchanged.equals(List.of(tokens.digest(), memberNames()));
+  }
+
   /** Reads the board, and writes only what has changed. */
   public void exchange() {
     try {
@@ -60,6 +66,7 @@ public final class TokenSync {
       board.put(DIGESTS, self.value(), own);
     }
     List<String> names = memberNames();
+    exchanged = List.of(ofTokens, names);
     differing =
         names.stream().filter(it -> !digests.getOrDefault(it, own).startsWith(ofTokens)).toList();
     digests.keySet().stream()

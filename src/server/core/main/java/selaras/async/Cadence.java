@@ -17,6 +17,11 @@ record Cadence(long millis, String text) {
     return new Cadence(millis, every(millis).text + ", woken by " + event);
   }
 
+  /** Marks a task that a {@link Lull} runs. */
+  Cadence orChange() {
+    return new Cadence(millis, text + ", woken by a change in Redis");
+  }
+
   static Cadence setBy(String... settings) {
     return new Cadence(0, "`" + String.join("`, `", settings) + "`");
   }

@@ -117,6 +117,14 @@ public final class CoherentCache {
     return copies.watches();
   }
 
+  /**
+   * Renews the proof if it has lapsed for lack of use, since watches need one. The future completes
+   * within a heartbeat's time, whether or not that has succeeded.
+   */
+  public CompletableFuture<Void> wake() {
+    return copies.rest().end();
+  }
+
   private static List<String> distinct(List<String> keys) {
     return keys.stream().distinct().toList();
   }
@@ -242,6 +250,15 @@ public final class CoherentCache {
         counters.transitions(),
         strictWaiting(),
         copies.proof().isConnected(),
-        copies.proof().ageNanos() < 0 ? -1 : copies.proof().ageNanos() / 1_000_000);
+        proofAgeMillis());
+  }
+
+  /** A resting cache has no copy that could be stale. */
+  private long proofAgeMillis() {
+    long age = copies.proof().ageNanos();
+    if (age < 0) {
+      return -1;
+    }
+    return copies.rest().isResting() ? 0 : age / 1_000_000;
   }
 }

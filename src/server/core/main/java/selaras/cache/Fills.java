@@ -94,8 +94,9 @@ final class Fills {
       var loads = origin.read(fills.stream().map(Fill::reading).toList()).iterator();
       fills.forEach(
           fill ->
-              loads
-                  .next()
+              copies
+                  .rest()
+                  .endBefore(loads.next())
                   .thenApply(loaded -> outcome(fill, loaded))
                   .whenComplete((outcome, failure) -> end(fill, outcome, failure)));
     } catch (RuntimeException | Error e) {

@@ -1,12 +1,13 @@
 package selaras.cache;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * The receiver of the messages that nodes send each other. One thread at a time may call its
- * methods, except {@link #heard} and {@link #isUnused}, which any thread may call. Messages may
- * arrive late, twice, in another order or not at all: the bound of staleness holds in any case.
- * Only the states M and E require that the message about each load arrives.
+ * methods, except {@link #heard} and {@link #rests}, which any thread may call. Messages may arrive
+ * late, twice, in another order or not at all: the bound of staleness holds in any case. Only the
+ * states M and E require that the message about each load arrives.
  */
 public interface Invalidations {
 
@@ -55,6 +56,11 @@ public interface Invalidations {
   /** Returns the number of the last change that the node has heard of in each partition. */
   long[] heard();
 
-  /** Returns whether neither this node nor its programs have copies. */
-  boolean isUnused();
+  /**
+   * Returns whether the next heartbeat need not renew the proof, because the cache has had no
+   * recent call, and neither this node nor its programs have copies.
+   *
+   * @param renewal if so, the next call uses this to start a heartbeat, and waits for its future
+   */
+  boolean rests(Supplier<CompletableFuture<Void>> renewal);
 }

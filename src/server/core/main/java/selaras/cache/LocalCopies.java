@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import selaras.cluster.NodeId;
 
@@ -40,7 +41,11 @@ class LocalCopies implements Invalidations {
    */
   private final AtomicLongArray heard;
 
+  /** When the last copy expires. An expired copy is removed only once it is looked up. */
+  private final AtomicLong lastExpiry;
+
   private final Proof proof;
+  private final ProofRest rest;
   private final StrictWrites strictWrites;
   private final Watches watches;
   private final AtomicLong lastTicket = new AtomicLong();
@@ -61,6 +66,8 @@ class LocalCopies implements Invalidations {
     this.stripes = new Stripes(settings.partitions());
     this.heard = new AtomicLongArray(settings.partitions().count());
     this.proof = new Proof(settings, nanos);
+    this.lastExpiry = new AtomicLong(nanos.getAsLong());
+    this.rest = new ProofRest(settings.maxSilence(), nanos);
     this.strictWrites = new StrictWrites(origin, settings.maxSilence(), this::limit);
     this.watches = new Watches(settings, proof, nanos, this::limit);
   }
@@ -191,8 +198,9 @@ class LocalCopies implements Invalidations {
   }
 
   @Override
-  public boolean isUnused() {
-    return copies.size() == 0 && watches.count() == 0;
+  public boolean rests(Supplier<CompletableFuture<Void>> renewal) {
+    boolean hasCopies = copies.size() > 0 && lastExpiry.get() - nanos.getAsLong() >= 0;
+    return rest.update(hasCopies || watches.count() > 0 || !proof.isConnected(), renewal);
   }
 
   @Override
@@ -287,6 +295,10 @@ class LocalCopies implements Invalidations {
   /** Completes the future after this time, unless it is completed before. */
   void limit(CompletableFuture<Void> pending, long nanos) {
     pending.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS);
+  }
+
+  ProofRest rest() {
+    return rest;
   }
 
   Proof proof() {
@@ -420,6 +432,7 @@ class LocalCopies implements Invalidations {
   }
 
   private Copy keep(String key, Copy copy) {
+    lastExpiry.accumulateAndGet(copy.expiresAtNanos(), (last, its) -> its - last > 0 ? its : last);
     invalid.remove(key);
     Copy before = copies.peek(key);
     counters.transition(before == null ? Mesi.I : before.state(), copy.state());

@@ -22,7 +22,9 @@ record Writes(LocalCopies copies, Origin origin) {
 
   private CompletableFuture<Answer> send(
       Ticket ticket, Supplier<CompletableFuture<Answer>> call, Optional<Put> put) {
-    return Futures.begun(call)
+    return copies
+        .rest()
+        .endBefore(Futures.begun(call))
         .whenComplete(
             (answer, failure) -> {
               if (failure == null) {

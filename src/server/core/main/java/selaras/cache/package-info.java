@@ -106,6 +106,9 @@
  * avoids needless repairs, which would drop copies although the message about the change is still
  * on its way.
  *
+ * <p>A node without copies and calls lets its proof and its registration end, unless the origin may
+ * lose confirmed writes. Its next call resumes the heartbeats ({@code ProofRest}).
+ *
  * <p>A process that was stopped finds its proof too old when it continues. For this its clock has
  * to run while the process is stopped. The monotonic clock does so. On some systems, Linux among
  * them, it stops while the whole machine is suspended. After the resume, such a node serves its old

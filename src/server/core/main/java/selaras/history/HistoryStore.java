@@ -2,8 +2,12 @@ package selaras.history;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
-/** Keeps samples and events, and drops the oldest. Thread-safe; every call blocks. */
+/**
+ * Keeps samples and events, and drops the oldest. Thread-safe; calls block unless they return a
+ * future.
+ */
 public interface HistoryStore {
   /** The most samples of a queue. At one a minute, they cover a day. */
   int MAX_SAMPLES = 1_440;
@@ -20,9 +24,9 @@ public interface HistoryStore {
 
   /**
    * Adds a sample with the present time. It is left out if another node has just added one, or if
-   * the queue is empty and unchanged.
+   * the queue is empty and unchanged. The future returns the queue.
    */
-  void add(String queue, QueueSample sample, Duration interval);
+  CompletableFuture<String> add(String queue, QueueSample sample, Duration interval);
 
   Samples samples(String queue);
 

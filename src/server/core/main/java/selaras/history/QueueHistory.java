@@ -3,15 +3,19 @@ package selaras.history;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import selaras.async.Background;
 import selaras.async.Task;
 import selaras.queue.HiddenQueue;
 import selaras.queue.Partition;
 import selaras.queue.QueueAdmin;
-import selaras.queue.QueueBusyException;
+import selaras.queue.QueueStats;
 import selaras.store.Polling;
+import selaras.store.StoreUnavailableException;
+import selaras.store.outage.Gaps;
 import selaras.store.outage.Sweep;
 import selaras.temporary.TemporaryName;
 
@@ -43,25 +47,40 @@ public final class QueueHistory {
     return interval;
   }
 
-  /** Starts to sample each queue whose first partition this node owns. */
-  public void start(Supplier<List<Partition>> owned, QueueAdmin admin, Background background) {
-    Runnable round =
-        () ->
-            Sweep.each(
-                owned.get().stream().filter(QueueHistory::isSampled).toList(),
-                it -> Polling.run(() -> sample(it, admin)));
-    background.repeat(Task.QUEUE_HISTORY, interval, round);
+  /**
+   * Starts to sample queues. A hundred of them share a round trip.
+   *
+   * @param partitions returns all partitions of the queues that this node samples
+   */
+  public void start(Supplier<List<Partition>> partitions, QueueAdmin admin, Background background) {
+    background.repeat(
+        Task.QUEUE_HISTORY, interval, () -> Polling.run(() -> sampleAll(partitions.get(), admin)));
   }
 
   /** Temporary queues have no history, since there is no limit to how many a day has. */
   private static boolean isSampled(Partition it) {
-    return it.index() == 0 && !TemporaryName.isAny(it.queue()) && !HiddenQueue.isOne(it.queue());
+    return !TemporaryName.isAny(it.queue()) && !HiddenQueue.isOne(it.queue());
   }
 
-  private void sample(Partition first, QueueAdmin admin) {
-    QueueBusyException.unlessBusy(() -> admin.stats(first.queue()))
-        .filter(stats -> stats.produced() > 0)
-        .ifPresent(stats -> store.add(first.queue(), QueueSample.of(stats), interval));
+  private void sampleAll(List<Partition> partitions, QueueAdmin admin) {
+    try {
+      sample(partitions, admin);
+    } catch (StoreUnavailableException e) {
+      throw e;
+    } catch (RuntimeException damage) { // it must not cost the other queues their samples
+      Sweep.each(
+          partitions.stream().collect(Collectors.groupingBy(Partition::queue)).values(),
+          ofOneQueue -> sample(ofOneQueue, admin));
+    }
+  }
+
+  private void sample(List<Partition> partitions, QueueAdmin admin) {
+    Gaps gaps = Gaps.allowed();
+    Map<String, QueueStats> stats =
+        admin.stats(partitions.stream().filter(QueueHistory::isSampled).toList(), gaps);
+    List<String> used = stats.keySet().stream().filter(it -> stats.get(it).produced() > 0).toList();
+    gaps.readAll(used, it -> it, it -> store.add(it, QueueSample.of(stats.get(it)), interval))
+        .forEach(added -> {});
   }
 
   /** Returns the points of a queue, the oldest first. An idle time has a point at each end. */

@@ -7,9 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Future;
 import selaras.async.Background;
-import selaras.async.Rounds;
+import selaras.async.Lull;
 import selaras.async.Task;
 import selaras.store.Polling;
 import selaras.store.StoreUnavailableException;
@@ -37,7 +36,8 @@ public final class Housekeeper implements AutoCloseable {
   /** A resting partition is still swept once in this many rounds, to find damage. */
   private static final int ROUNDS_AT_REST = 60;
 
-  private static final long JUST_NANOS = Duration.ofMillis(100).toNanos();
+  /** The first heartbeat usually tells the owners by then. */
+  private static final Duration FIRST_SWEEP = Duration.ofMillis(100);
 
   private final QueueMaintenance maintenance;
   private final PartitionOwners owners;
@@ -49,9 +49,8 @@ public final class Housekeeper implements AutoCloseable {
   /** When each owned partition was last active, or taken over. */
   private volatile Map<Partition, Long> activeAt = Map.of();
 
-  private volatile long confirmedAt = System.nanoTime() - JUST_NANOS;
-  private volatile boolean isAnnouncing;
   private int round;
+  private long sweptAt = System.nanoTime();
 
   public Housekeeper(QueueMaintenance maintenance, PartitionOwners owners, LiveNodes liveNodes) {
     this.maintenance = maintenance;
@@ -59,43 +58,27 @@ public final class Housekeeper implements AutoCloseable {
     this.liveNodes = liveNodes;
   }
 
-  public void start(Duration interval) {
-    Rounds sweeps =
-        background.standby(
-            Task.QUEUE_SWEEP,
-            interval,
-            () -> {
-              sweep();
-              return isAnnouncing;
-            });
-    background.repeat(Task.NODE_HEARTBEAT, Duration.ZERO, interval, () -> announce(sweeps));
+  public void start(Duration interval, Lull lull) {
+    background.repeat(Task.NODE_HEARTBEAT, Duration.ZERO, interval, () -> announce(lull));
+    lull.repeat(
+        background, Task.QUEUE_SWEEP, FIRST_SWEEP, interval, () -> sweep(roundsDue(interval)));
   }
 
-  /**
-   * A sweep follows each heartbeat. Sweeps continue without a slow one, since the other masters of
-   * a Redis Cluster may be healthy.
-   */
-  private void announce(Rounds sweeps) {
-    long start = System.nanoTime();
-    Runnable wake = () -> sweeps.wakeAfter(Duration.ZERO);
-    isAnnouncing = true;
-    Future<?> ifSlow = background.after(Duration.ofNanos(JUST_NANOS), wake);
+  /** A master that has lost its majority still answers the lull's probe, but no heartbeat. */
+  private void announce(Lull lull) {
     try {
       liveNodes.announce();
-      confirmedAt = start;
-    } finally {
-      isAnnouncing = false;
-      ifSlow.cancel(false);
-      wake.run();
+    } catch (RuntimeException e) {
+      lull.end();
+      throw e;
     }
   }
 
-  /** A heartbeat that has just been confirmed saves this reading a confirmation of its own. */
-  private List<Partition> readCatalog() {
-    long at = confirmedAt;
-    return System.nanoTime() - at < JUST_NANOS
-        ? maintenance.partitionsAsOf(at)
-        : maintenance.partitions();
+  /** Counts the rounds that a sleep has skipped, too. */
+  private int roundsDue(Duration interval) {
+    long before = sweptAt;
+    sweptAt = System.nanoTime();
+    return Math.clamp((sweptAt - before) / interval.toNanos(), 1, ROUNDS_AT_REST);
   }
 
   /** Returns the partitions of all queues in the latest sweep. */
@@ -109,46 +92,60 @@ public final class Housekeeper implements AutoCloseable {
   }
 
   /**
-   * Returns the owned partitions whose queues may have been active within this time. That includes
-   * every queue with several partitions, since other nodes watch some of them.
+   * Returns all partitions of the queues that may have been active within this time, and whose
+   * first partition this node owns. That includes every queue with several partitions, since other
+   * nodes watch some of them.
    */
   public List<Partition> activeWithin(Duration time) {
     long since = System.nanoTime() - time.toNanos();
+    List<Partition> known = all;
+    Map<Partition, Long> times = activeAt;
     Set<String> partitioned = new HashSet<>();
-    all.stream().filter(it -> it.index() > 0).forEach(it -> partitioned.add(it.queue()));
-    return activeAt.entrySet().stream()
-        .filter(it -> it.getValue() - since >= 0 || partitioned.contains(it.getKey().queue()))
-        .map(Map.Entry::getKey)
+    known.stream().filter(it -> it.index() > 0).forEach(it -> partitioned.add(it.queue()));
+    return known.stream()
+        .filter(
+            it -> {
+              Long at = times.get(new Partition(it.queue(), 0));
+              return at != null && (at - since >= 0 || partitioned.contains(it.queue()));
+            })
         .toList();
   }
 
   /**
    * Processes each active partition that this node owns once. It stops early only if the whole
    * store is unavailable.
+   *
+   * @param rounds for how many rounds the resting partitions take their turns
+   * @return whether a partition is active, and so may have a deadline
    */
-  void sweep() {
-    all = Gaps.allowed().read("catalog", this::readCatalog).orElse(all);
+  boolean sweep(int rounds) {
+    all = Gaps.allowed().read("catalog", () -> Polling.get(maintenance::partitions)).orElse(all);
     List<Partition> mine = all.stream().filter(owners::isOwnedHere).toList();
     owned = mine;
-    List<Partition> due = dueAmong(mine);
+    Set<Partition> active = activeAmong(mine);
+    List<Partition> due =
+        mine.stream().filter(it -> active.contains(it) || hasTurn(it, rounds)).toList();
+    round = (round + rounds) % ROUNDS_AT_REST;
     Set<String> busy = new HashSet<>();
     Sweep.steps(
         () ->
             Sweep.each(
                 Polling.get(() -> maintenance.skim(due)), partition -> sweep(partition, busy)),
         () -> maintenance.finishDeletions(owners::isOwnedHere));
+    return !active.isEmpty();
   }
 
-  private List<Partition> dueAmong(List<Partition> mine) {
+  private boolean hasTurn(Partition resting, int rounds) {
+    return Math.floorMod(resting.hashCode() - (long) round, ROUNDS_AT_REST) < rounds;
+  }
+
+  private Set<Partition> activeAmong(List<Partition> mine) {
     Set<Partition> active = new HashSet<>(Polling.get(() -> maintenance.active(mine)));
     long now = System.nanoTime();
     Map<Partition, Long> times = new HashMap<>();
     mine.forEach(it -> times.put(it, active.contains(it) ? now : activeAt.getOrDefault(it, now)));
     activeAt = times;
-    round = (round + 1) % ROUNDS_AT_REST;
-    return mine.stream()
-        .filter(it -> active.contains(it) || Math.floorMod(it.hashCode(), ROUNDS_AT_REST) == round)
-        .toList();
+    return active;
   }
 
   private void sweep(Partition partition, Set<String> busy) {

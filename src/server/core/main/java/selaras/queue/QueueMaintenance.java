@@ -8,16 +8,6 @@ public interface QueueMaintenance {
   /** Returns the partitions of all known queues. */
   List<Partition> partitions();
 
-  /**
-   * Does the same without a write to the store.
-   *
-   * @param confirmedAt the start of a call that the store has confirmed, in nanoseconds. Later
-   *     changes may be missing
-   */
-  default List<Partition> partitionsAsOf(long confirmedAt) {
-    return partitions();
-  }
-
   /** Leaves out partitions that have been empty for some seconds, and need no housekeeping. */
   default List<Partition> active(List<Partition> partitions) {
     return partitions;

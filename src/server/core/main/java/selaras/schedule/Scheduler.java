@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import selaras.async.Background;
 import selaras.async.CallBatch;
 import selaras.async.Futures;
+import selaras.async.Lull;
 import selaras.async.Rounds;
 import selaras.async.Task;
 import selaras.queue.Produce;
@@ -44,6 +45,7 @@ public final class Scheduler implements AutoCloseable {
   private volatile BooleanSupplier isInCharge = () -> false;
   private Duration pause = LOOK_AGAIN;
   private boolean isFailing;
+  private boolean isAnyNear;
 
   public Scheduler(
       ScheduleStore store, ScheduleOutlet outlet, Timetables timetables, Schedules schedules) {
@@ -55,10 +57,14 @@ public final class Scheduler implements AutoCloseable {
 
   /**
    * @param isOwnTask whether this node is the one that sends for the cluster
+   * @param lull lets the other nodes sleep while no schedule is near
    */
-  public void start(BooleanSupplier isOwnTask) {
+  public void start(BooleanSupplier isOwnTask, Lull lull) {
     isInCharge = isOwnTask;
-    new Rounds(Task.SCHEDULES, () -> pause, this::sendDue, background).wake();
+    BooleanSupplier round = () -> sendDue() || isInCharge() || !lull.hasLasted(LOOK_AGAIN);
+    var rounds = new Rounds(Task.SCHEDULES, () -> pause, round, background);
+    rounds.wake();
+    lull.wakes(rounds);
   }
 
   public boolean isInCharge() {
@@ -75,11 +81,12 @@ public final class Scheduler implements AutoCloseable {
     return skipped.get();
   }
 
+  /** Returns whether a schedule is due soon. */
   private boolean sendDue() {
     try {
       pause = round(isInCharge() ? Duration.ZERO : STEP_IN_AFTER);
       isFailing = false;
-      return true;
+      return isAnyNear;
     } catch (RuntimeException | Error e) {
       pause = isFailing ? LOOK_AGAIN : AFTER_FAILURE;
       isFailing = true;
@@ -95,6 +102,9 @@ public final class Scheduler implements AutoCloseable {
   public Duration round(Duration overdue) {
     ScheduleStore.Due due = store.due(overdue, AT_ONCE);
     List<Schedule> all = due.reading().schedules();
+    isAnyNear =
+        due.firstDue() != Timetable.NEVER
+            && due.firstDue() - due.reading().now() < Lull.HORIZON.toMillis();
     if (all.isEmpty()) {
       long millis = due.firstDue() + overdue.toMillis() - due.reading().now();
       return due.firstDue() == Timetable.NEVER || millis <= 0

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import selaras.async.Background;
+import selaras.async.Lull;
 import selaras.async.ReportedFailure;
 import selaras.store.Polling;
 
@@ -49,8 +50,8 @@ public final class Forwarders implements AutoCloseable {
     this.isForwardedHere = isForwardedHere;
   }
 
-  public void start(Duration interval) {
-    threads.repeat(TOPIC_SWEEP, interval, this::sweep);
+  public void start(Duration interval, Lull lull) {
+    lull.repeat(threads, TOPIC_SWEEP, interval, this::sweep);
   }
 
   /** Returns the topics that this node owned in the latest sweep. */
@@ -58,12 +59,14 @@ public final class Forwarders implements AutoCloseable {
     return owned;
   }
 
-  private void sweep() {
+  /** Returns whether a topic has failed, and needs the next sweep to continue. */
+  private boolean sweep() {
     Set<String> all = Polling.get(log::names);
     owned = all.stream().filter(isOwnedHere).collect(Collectors.toUnmodifiableSet());
     Set<String> forwarded = all.stream().filter(isForwardedHere).collect(Collectors.toSet());
     tasks.keySet().retainAll(forwarded);
     forwarded.forEach(topic -> tasks.computeIfAbsent(topic, Task::new).poll());
+    return tasks.values().stream().anyMatch(it -> it.isFailing);
   }
 
   /** Has the messages of a topic forwarded, if that is this node's task. Returns at once. */
@@ -87,7 +90,7 @@ public final class Forwarders implements AutoCloseable {
 
     private final AtomicBoolean expectsMessages = new AtomicBoolean();
     private Future<?> retry;
-    private boolean isFailing;
+    private volatile boolean isFailing;
 
     Task(String topic) {
       this.topic = topic;

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import selaras.async.Background;
+import selaras.async.Lull;
 import selaras.async.Task;
 import selaras.lifecycle.NodeState;
 import selaras.queue.consumer.LongPolls;
@@ -66,8 +67,8 @@ public final class WebhookDispatcher implements AutoCloseable {
     state.endWaitsBy(this::stop);
   }
 
-  public void start(Duration interval) {
-    background.repeat(Task.WEBHOOKS, interval, this::checkWebhooks);
+  public void start(Duration interval, Lull lull) {
+    lull.follow(background, Task.WEBHOOKS, interval, this::checkWebhooks);
   }
 
   /** Returns the number of calls of this node since it started, by their result. */

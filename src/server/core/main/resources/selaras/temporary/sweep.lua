@@ -1,6 +1,7 @@
 -- Ends temporaries whose leases are over. If no node has swept for outage_ms, the cluster was down and nobody could
 -- renew. The owners then get as much time again for it.
--- Returns two lists of at most max remains: of what has ended now, and of what is due for its second removal
+-- Returns two lists of at most max remains: of what has ended now, and of what is due for its second removal;
+-- and 0 if no later sweep has work
 local temporaries = require 'temporary/temporaries'
 
 local t = temporaries.open(args)
@@ -27,4 +28,4 @@ t.remains = {}
 for _, name in ipairs(redis.call('ZRANGEBYSCORE', t.ENDED, '-inf', t.now_text, 'LIMIT', 0, t.max)) do
   temporaries.leave_remains(t, name) -- which makes it due again, in case this node dies
 end
-return {expired, t.remains}
+return {expired, t.remains, redis.call('EXISTS', t.LEASES, t.ENDED)}

@@ -19,7 +19,8 @@ record EvictionTasks(Parts parts) {
 
   void start() {
     Map<String, FenceKeeper> keepers = new HashMap<>();
-    parts.background.repeat(Task.CACHE_EVICTION, this::evictValues);
+    Task eviction = Task.CACHE_EVICTION;
+    parts.store.lull().follow(parts.background, eviction, eviction.pause(), this::evictValues);
     parts.cacheOrigin.memory().shrinkOnGrowth(this::evictsHere, parts.background);
     parts.background.repeat(Task.OLD_FENCES, () -> mergeFences(keepers));
     var sweep = new ExpirySweep(parts.store);

@@ -11,6 +11,9 @@ import selaras.web.cluster.Version;
 /** Connects and starts the tasks that write the history. */
 final class HistoryTasks {
 
+  /** A lull this long shows that Redis answers both probes and heartbeats. */
+  private static final Duration ANSWERING = Duration.ofSeconds(2);
+
   private HistoryTasks() {}
 
   static void start(Parts parts) {
@@ -29,7 +32,7 @@ final class HistoryTasks {
   }
 
   private static void look(Parts parts, ClusterChanges changes, LimitEvents limits) {
-    boolean hasRedis = parts.store.isReachable();
+    boolean hasRedis = parts.store.lull().hasLasted(ANSWERING) || parts.store.isReachable();
     ConsensusView raft = parts.consensus.view();
     changes.look(raft, parts.failover.status(), hasRedis);
     limits.forgetOld();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import selaras.access.PrincipalShare;
 import selaras.access.jwt.JwtTokens;
+import selaras.async.Lull;
 import selaras.async.Task;
 import selaras.consensus.ratis.Rehearsal;
 import selaras.failover.node.NodeFailover;
@@ -162,18 +163,19 @@ public class Node implements ServletContextListener {
         .cache
         .watches()
         .awaitEarlierLeases(Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()));
+    Lull lull = parts.store.lull();
     TokenExchanges.start(parts);
-    parts.invalidationListener.start();
-    parts.housekeeper.start(parts.settings.sweepInterval);
-    parts.pages.start(parts.settings.sweepInterval);
+    parts.invalidationListener.start(parts::mayRest);
+    parts.housekeeper.start(parts.settings.sweepInterval, lull);
+    parts.pages.start(parts.settings.sweepInterval, lull);
     parts.store.includeWarnings(parts.pagingHealth::warnings);
     startAccounting();
-    parts.transactionKeeper.start(parts.background);
+    parts.transactionKeeper.start(parts.background, lull);
     parts.messageCounter.start(parts.settings.sweepInterval, parts.background);
     parts.messageMoves.start(
         parts.settings.sweepInterval, parts.housekeeper::owned, parts.background);
     parts.temporaries.start(parts.settings.sweepInterval, parts.background);
-    parts.forwarders.start(parts.settings.sweepInterval);
+    parts.forwarders.start(parts.settings.sweepInterval, lull);
     parts.queueNotifications.onPublished(parts.forwarders::wake);
     parts.queueNotifications.onGrown(
         partition -> {
@@ -186,8 +188,8 @@ public class Node implements ServletContextListener {
     new EvictionTasks(parts).start();
     UnusedRemoval.start(parts);
     HistoryTasks.start(parts);
-    parts.scheduler.start(() -> parts.partitionOwners.isOwnedHere(SCHEDULES));
-    parts.webhookDispatcher.start(parts.settings.sweepInterval);
+    parts.scheduler.start(() -> parts.partitionOwners.isOwnedHere(SCHEDULES), lull);
+    parts.webhookDispatcher.start(parts.settings.sweepInterval, lull);
   }
 
   private void startAccounting() {

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import selaras.async.Background;
+import selaras.async.Lull;
 import selaras.async.Task;
 import selaras.consensus.ratis.MemberDisks;
 import selaras.memory.MemoryPolicy;
@@ -32,6 +33,7 @@ import selaras.queue.paging.TextBudget;
 import selaras.queue.paging.ThinPages;
 import selaras.queue.paging.redis.RedisNeededPages;
 import selaras.queue.paging.redis.RedisPageCatalog;
+import selaras.store.Polling;
 import selaras.store.Store;
 import selaras.temporary.TemporaryName;
 import selaras.web.cluster.PageSetup;
@@ -111,7 +113,7 @@ final class PageParts implements AutoCloseable {
     needed = new RedisNeededPages(parts.store, () -> partitionsWithPages(parts));
     var keeping = new PageKeeper.Rules(settings.keepUnneeded, isBucket ? 0 : CHECKS_PER_ROUND);
     keeper = new PageKeeper(needed, folder, store, keeping, System::nanoTime);
-    comparisons = new PageComparisons(keeper::round, background);
+    comparisons = new PageComparisons(() -> compare(keeper), background);
 
     catalog = new RedisPageCatalog(parts.store);
     var rules =
@@ -171,6 +173,15 @@ final class PageParts implements AutoCloseable {
     return room.get();
   }
 
+  /** Only a round that may delete pages needs a catalog that a majority has just confirmed. */
+  private static void compare(PageKeeper keeper) {
+    if (keeper.hasUnneededPages()) {
+      keeper.round();
+    } else {
+      Polling.run(keeper::round);
+    }
+  }
+
   /** Deleted queues are listed last, so that none is missed that is deleted meanwhile. */
   private static List<Partition> partitionsWithPages(Parts parts) {
     List<Partition> all = new ArrayList<>(parts.workQueue.partitions());
@@ -182,9 +193,9 @@ final class PageParts implements AutoCloseable {
     return Thread.ofPlatform().daemon().name(name, 1).factory();
   }
 
-  void start(Duration interval) {
+  void start(Duration interval, Lull lull) {
     memory.notePageDeletionDelay(deletionDelay);
-    pager.start(interval);
+    pager.start(interval, lull);
     background.repeat(Task.PAGE_UPKEEP, Duration.ZERO, interval, this::keepIfDue);
   }
 

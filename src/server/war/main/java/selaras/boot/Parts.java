@@ -287,7 +287,8 @@ final class Parts {
 
   // queues
 
-  private final RedisLiveNodes liveNodes = new RedisLiveNodes(self, store, settings.memberSilence);
+  private final RedisLiveNodes liveNodes =
+      new RedisLiveNodes(self, store, settings.memberSilence, this::mayRest);
 
   @Produces @Singleton
   final RedisUpgradeGate upgradeGate = new RedisUpgradeGate(liveNodes, store, this::members);
@@ -538,6 +539,14 @@ final class Parts {
    */
   private Optional<NodeId> preferredForwarder() {
     return ownRedis.map(NodeFailover::record).flatMap(it -> it.nodeOf(it.master()));
+  }
+
+  /**
+   * Returns whether heartbeats may do without durable writes. An external Redis can lose its latest
+   * writes, so nodes that share one rely on the earlier heartbeats being there.
+   */
+  boolean mayRest() {
+    return store.isElected() || members().size() == 1;
   }
 
   /** Returns the check of callers' tokens. In the open mode it has no tokens and is never used. */

@@ -1,7 +1,9 @@
 package selaras.boot;
 
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import selaras.access.TokenSync;
+import selaras.async.Lull;
 import selaras.async.Task;
 
 /** Runs this node's {@link TokenSync}. */
@@ -14,7 +16,20 @@ final class TokenExchanges {
 
   static void start(Parts parts) {
     if (!parts.settings.access.isOpen()) {
-      parts.background.start(Task.TOKENS, parts.tokenSync::exchange);
+      Lull lull = parts.store.lull();
+      BooleanSupplier exchange =
+          () -> {
+            parts.tokenSync.exchange();
+            return false;
+          };
+      lull.repeat(parts.background, Task.TOKENS, Duration.ZERO, Task.TOKENS.pause(), exchange);
+      parts.background.repeat(
+          Task.TOKEN_FILE,
+          () -> {
+            if (parts.tokenSync.hasNews()) {
+              lull.end();
+            }
+          });
     }
   }
 

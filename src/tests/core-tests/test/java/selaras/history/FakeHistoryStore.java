@@ -3,6 +3,7 @@ package selaras.history;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import selaras.store.StoreUnavailableException;
 
 /** Returns given samples, and keeps events until it has no more room. */
@@ -12,7 +13,7 @@ final class FakeHistoryStore implements HistoryStore {
   int room = Integer.MAX_VALUE;
 
   @Override
-  public void add(String queue, QueueSample sample, Duration interval) {
+  public CompletableFuture<String> add(String queue, QueueSample sample, Duration interval) {
     throw new UnsupportedOperationException();
   }
 

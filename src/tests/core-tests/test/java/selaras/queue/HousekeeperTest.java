@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import selaras.async.Lull;
 import selaras.cluster.NodeId;
 
 class HousekeeperTest {
@@ -125,10 +126,31 @@ class HousekeeperTest {
     assertThat(leases.finished).hasSizeGreaterThan(1).isEqualTo(leases.calls);
   }
 
+  @Test
+  void sweep_restingPartitions_eachTakesOneTurnInSixtyRounds_evenIfASleepSkipsSome() {
+    Backlog resting =
+        new Backlog() {
+          @Override
+          public List<Partition> active(List<Partition> partitions) {
+            return List.of();
+          }
+        };
+    LiveNodes nodes = new BothAlive();
+    try (var housekeeper = new Housekeeper(resting, new PartitionOwners(ONE, nodes), nodes)) {
+      for (int rounds : List.of(1, 30, 1, 28)) {
+        assertThat(housekeeper.sweep(rounds)).as("has a deadline").isFalse();
+      }
+
+      assertThat(resting.calls)
+          .isNotEmpty()
+          .containsExactlyInAnyOrderElementsOf(housekeeper.owned());
+    }
+  }
+
   private static void sweep(QueueMaintenance leases, NodeId self) {
     PartitionOwners owners = new PartitionOwners(self, new BothAlive());
     try (Housekeeper housekeeper = new Housekeeper(leases, owners, new BothAlive())) {
-      housekeeper.sweep();
+      housekeeper.sweep(1);
     }
   }
 
@@ -152,7 +174,7 @@ class HousekeeperTest {
         };
 
     try (var housekeeper = new Housekeeper(leases, new PartitionOwners(ONE, silent), silent)) {
-      housekeeper.start(Duration.ofMillis(1));
+      housekeeper.start(Duration.ofMillis(1), Lull.never());
       assertThat(sweeps.await(1, TimeUnit.MINUTES)).isTrue();
     } finally {
       response.complete(null);
@@ -160,15 +182,17 @@ class HousekeeperTest {
   }
 
   @Test
-  void queueWithSeveralPartitions_alwaysCountsAsActive() {
+  void queueWithSeveralPartitions_alwaysCountsAsActive_atOneNode() {
     LiveNodes nodes = new BothAlive();
-    try (var housekeeper = new Housekeeper(new Backlog(), new PartitionOwners(ONE, nodes), nodes)) {
-      housekeeper.sweep();
-
-      assertThat(housekeeper.activeWithin(Duration.ZERO))
-          .isNotEmpty()
-          .containsExactlyInAnyOrderElementsOf(housekeeper.owned());
+    List<Partition> active = new ArrayList<>();
+    for (NodeId self : List.of(ONE, TWO)) {
+      try (var keeper = new Housekeeper(new Backlog(), new PartitionOwners(self, nodes), nodes)) {
+        keeper.sweep(1);
+        active.addAll(keeper.activeWithin(Duration.ZERO));
+      }
     }
+
+    assertThat(active).isEqualTo(new Backlog().partitions());
   }
 
   @Test
@@ -185,7 +209,7 @@ class HousekeeperTest {
         };
     PartitionOwners owners = new PartitionOwners(ONE, liveNodes);
     Housekeeper housekeeper = new Housekeeper(new Backlog(), owners, liveNodes);
-    housekeeper.start(Duration.ofMillis(1));
+    housekeeper.start(Duration.ofMillis(1), Lull.never());
     housekeeper.close();
     housekeeper.close();
     assertThat(left.await(10, TimeUnit.SECONDS)).isTrue();

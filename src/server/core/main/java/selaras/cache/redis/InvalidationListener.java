@@ -6,11 +6,12 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -88,7 +89,8 @@ public final class InvalidationListener implements SubscriptionListener, AutoClo
 
   private final String answerChannel;
   private final RedisSubscription subscription;
-  private volatile OptionalLong provedAt = OptionalLong.empty();
+  private volatile BooleanSupplier mayRest = () -> false;
+  private volatile CompletableFuture<Void> nextProof = new CompletableFuture<>();
 
   public InvalidationListener(
       NodeId self, RedisStore store, ChannelSettings settings, Invalidations invalidations) {
@@ -109,8 +111,14 @@ public final class InvalidationListener implements SubscriptionListener, AutoClo
         new RedisSubscription("cache", store, settings.subscription(), channels, this);
   }
 
-  /** Starts the subscription. May only be called once. */
-  public void start() {
+  /**
+   * Starts the subscription. May only be called once.
+   *
+   * @param mayRest whether an unused cache may let its registration end. If Redis can lose the
+   *     first registration after that, strict writers would not wait for this node
+   */
+  public void start(BooleanSupplier mayRest) {
+    this.mayRest = mayRest;
     subscription.start();
   }
 
@@ -175,7 +183,7 @@ public final class InvalidationListener implements SubscriptionListener, AutoClo
 
   @Override
   public Optional<String> heartbeat() {
-    if (maySkipProof()) {
+    if (mayRest.getAsBoolean() && invalidations.rests(this::renewProof)) {
       return Optional.of("");
     }
     long[] heard = invalidations.heard();
@@ -196,16 +204,14 @@ public final class InvalidationListener implements SubscriptionListener, AutoClo
     return Optional.of(LongStream.of(made).mapToObj(Long::toString).collect(joining(" ")));
   }
 
-  /**
-   * Without copies, the proof is only kept ready for the first one. So it may use up half of its
-   * time, and the heartbeats in between only check the connection.
-   */
-  private boolean maySkipProof() {
-    long life = settings.maxSilence().toNanos();
-    long beat = settings.heartbeat().toNanos();
-    // heartbeats are never quite punctual, so this rounds to the nearest
-    return provedAt.stream().anyMatch(at -> System.nanoTime() - at + beat / 2 < life / 2)
-        && invalidations.isUnused();
+  /** Completes on another thread than the subscription's, which callers must not hold up. */
+  private CompletableFuture<Void> renewProof() {
+    var proof = new CompletableFuture<Void>();
+    nextProof = proof;
+    subscription.beatNow();
+    return proof
+        .completeOnTimeout(null, settings.heartbeat().toNanos(), TimeUnit.NANOSECONDS)
+        .thenRunAsync(() -> {}, store.scripts().callbacks());
   }
 
   /**
@@ -231,13 +237,12 @@ public final class InvalidationListener implements SubscriptionListener, AutoClo
     if (!carried.isEmpty()) {
       invalidations.confirmed(
           sentNanos, Stream.of(carried.split(" ")).mapToLong(Long::parseLong).toArray());
-      provedAt = OptionalLong.of(sentNanos);
+      nextProof.complete(null);
     }
   }
 
   @Override
   public void disconnected() {
-    provedAt = OptionalLong.empty();
     invalidations.disconnected();
   }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import redis.clients.jedis.params.ZRangeParams;
@@ -33,7 +34,7 @@ public final class RedisHistoryStore implements HistoryStore {
   }
 
   @Override
-  public void add(String queue, QueueSample it, Duration interval) {
+  public CompletableFuture<String> add(String queue, QueueSample it, Duration interval) {
     String numbers =
         LongStream.of(
                 it.depth(),
@@ -45,15 +46,16 @@ public final class RedisHistoryStore implements HistoryStore {
                 it.acknowledged())
             .mapToObj(Long::toString)
             .collect(Collectors.joining(" "));
-    store
+    return store
         .scripts()
-        .runAndWait(
+        .run(
             sampleCall(queue)
                 .data("numbers", numbers)
                 .with("is_empty", it.isEmpty())
                 .with("is_full", !memory.admitsSamples(store.masterOf(samplesOf(queue))))
                 .with("interval_ms", interval.toMillis())
-                .with("max", MAX_SAMPLES));
+                .with("max", MAX_SAMPLES))
+        .thenApply(any -> queue);
   }
 
   @Override

@@ -79,7 +79,7 @@ public final class FormerQueues {
    * @param mine whether this node owns a partition; it sweeps the queues whose first one it owns
    */
   public void start(Duration interval, Predicate<Partition> mine, Background background) {
-    background.repeat(Task.DELETED_QUEUES, interval, () -> sweep(mine));
+    store.lull().repeat(background, Task.DELETED_QUEUES, interval, () -> sweep(mine));
   }
 
   /** Returns the partitions that may hold job history of deleted queues. Blocks. */
@@ -96,10 +96,14 @@ public final class FormerQueues {
     return Polling.get(() -> store.call(redis -> redis.hgetAll(RedisQueueCatalog.FORMER)));
   }
 
-  /** Sweeps the partitions that no housekeeper knows of, and forgets the queues that are done. */
-  public void sweep(Predicate<Partition> mine) {
+  /**
+   * Sweeps the partitions that no housekeeper knows of, and forgets the queues that are done.
+   * Returns whether there were any.
+   */
+  public boolean sweep(Predicate<Partition> mine) {
+    Map<String, String> all = entries();
     Sweep.each(
-        entries().entrySet(),
+        all.entrySet(),
         entry -> {
           String queue = entry.getKey();
           String text = entry.getValue();
@@ -107,6 +111,7 @@ public final class FormerQueues {
             store.scripts().retryAndWait(call(queue).with("outdated", text));
           }
         });
+    return !all.isEmpty();
   }
 
   /** Returns whether nothing is left. */

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import selaras.async.Background;
+import selaras.async.Lull;
 import selaras.async.Rounds;
 import selaras.async.Task;
 import selaras.queue.Partition;
@@ -55,15 +56,17 @@ public final class Pager implements AutoCloseable {
     this.isPagedHere = isPagedHere;
   }
 
-  public void start(Duration interval) {
-    background.repeat(Task.DEEP_QUEUES, interval, () -> Polling.run(this::lookAtAll));
+  public void start(Duration interval, Lull lull) {
+    lull.repeat(background, Task.DEEP_QUEUES, interval, () -> Polling.get(this::lookAtAll));
     background.repeat(
         Task.THIN_PAGES, interval.multipliedBy(LOOKS_PER_DISSOLVING), this::dissolveThinPages);
   }
 
-  private void lookAtAll() {
+  /** Returns whether there are messages, whose place also depends on how fast they are consumed. */
+  private boolean lookAtAll() {
     withPages = budget.lookAtOnly(partitions.get().stream().filter(isPagedHere).toList());
     steps.wakeAfter(Duration.ZERO);
+    return budget.hasSeenMessages();
   }
 
   private void dissolveThinPages() {

@@ -101,6 +101,13 @@ public final class TextBudget {
     return depths.keySet();
   }
 
+  /** Returns whether any partition had bodies or job history when it was last looked at. */
+  boolean hasSeenMessages() {
+    return seen.values().stream()
+        .map(Seen::depth)
+        .anyMatch(it -> it.residentBytes() + it.paged() + it.historyBytes() + it.linkBytes() > 0);
+  }
+
   private Depth note(Partition partition, Depth depth) {
     long now = nanos.getAsLong();
     seen.merge(

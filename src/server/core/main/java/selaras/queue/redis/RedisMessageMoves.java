@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import selaras.async.Background;
 import selaras.async.Futures;
+import selaras.async.Lull;
 import selaras.memory.Verdict;
 import selaras.memory.Write;
 import selaras.queue.Consume;
@@ -105,12 +106,18 @@ public final class RedisMessageMoves implements MoveTasks, MessageMover {
    */
   public void start(Duration interval, Supplier<List<Partition>> owned, Background background) {
     queues.deadLetters().start(this::moveAllDeadLetters);
-    background.repeat(
-        DEAD_LETTERS,
-        interval,
-        () ->
-            Polling.run(() -> Sweep.each(activeWithTarget(owned.get()), this::moveAnyDeadLetters)));
-    background.repeat(MESSAGE_MOVES, interval, () -> continueTasks(it -> owned.get().contains(it)));
+    Lull lull = store.lull();
+    lull.repeat(
+        background, DEAD_LETTERS, interval, () -> Polling.get(() -> moveDeadLetters(owned.get())));
+    lull.repeat(
+        background, MESSAGE_MOVES, interval, () -> continueTasks(it -> owned.get().contains(it)));
+  }
+
+  /** Returns whether any partition may get dead letters to move. */
+  private boolean moveDeadLetters(List<Partition> owned) {
+    List<Partition> active = activeWithTarget(owned);
+    Sweep.each(active, this::moveAnyDeadLetters);
+    return !active.isEmpty();
   }
 
   private List<Partition> activeWithTarget(List<Partition> all) {
@@ -358,14 +365,16 @@ public final class RedisMessageMoves implements MoveTasks, MessageMover {
    *
    * @param mine whether this node owns a partition; it continues the tasks of queues whose first
    *     partition it owns
+   * @return whether there were any
    */
-  void continueTasks(Predicate<Partition> mine) {
+  boolean continueTasks(Predicate<Partition> mine) {
     List<MoveTask> tasks =
         Polling.get(() -> store.call(redis -> redis.hgetAll(TASKS))).values().stream()
             .map(RedisMessageMoves::parse)
             .filter(it -> it.isRunning() && mine.test(new Partition(it.source(), 0)))
             .toList();
     Sweep.each(tasks, this::proceed);
+    return !tasks.isEmpty();
   }
 
   /** Moves messages until the turn of the task is over, or as many as it may in a second. */

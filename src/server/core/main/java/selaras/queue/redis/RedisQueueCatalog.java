@@ -96,7 +96,7 @@ public final class RedisQueueCatalog implements QueueCatalog {
     this.store = store;
     this.usages = new RedisUsages(scripts, this);
     this.temporaries = new TemporaryCatalog(store);
-    this.cache = new DefinitionCache(limits);
+    this.cache = new DefinitionCache(limits, store.lull());
     this.versions =
         new DefinitionVersions(
             (partition, call) -> scripts.runWithRetries(PartitionKeys.add(partition, call)), cache);
@@ -506,23 +506,19 @@ public final class RedisQueueCatalog implements QueueCatalog {
   @Override
   public SortedMap<String, QueueDefinition> latestOfAll() {
     SortedMap<String, QueueDefinition> all = new TreeMap<>();
-    readAll(System.nanoTime()).entrySet().stream()
+    readAll().entrySet().stream()
         .filter(it -> !it.getValue().deleting())
         .forEach(it -> all.put(it.getKey(), it.getValue().definition()));
     return all;
   }
 
-  private Map<String, CatalogEntry> readAll(long nanos) {
-    return cache.reload(nanos, () -> store.call(redis -> redis.hgetAll(DEFINITIONS)));
+  private Map<String, CatalogEntry> readAll() {
+    return cache.reload(() -> store.call(redis -> redis.hgetAll(DEFINITIONS)));
   }
 
   /** Returns the partitions of all queues, including queues that are being deleted. */
   List<Partition> allPartitions() {
-    return allPartitions(System.nanoTime());
-  }
-
-  List<Partition> allPartitions(long nanos) {
-    return readAll(nanos).entrySet().stream()
+    return readAll().entrySet().stream()
         .flatMap(it -> it.getValue().definition().partitionsOf(it.getKey()).stream())
         .toList();
   }

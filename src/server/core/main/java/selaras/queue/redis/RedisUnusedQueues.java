@@ -96,17 +96,15 @@ public final class RedisUnusedQueues implements ImplicitNames {
    * @param isOwnTask whether this node is the one that looks after the retired queues
    */
   public void start(Duration interval, BooleanSupplier isOwnTask, Background background) {
-    Runnable round =
-        () -> {
-          if (isOwnTask.getAsBoolean()) {
-            checkRetired();
-          }
-        };
-    background.repeat(Task.RETIRED_QUEUES, interval, round);
+    BooleanSupplier round = () -> isOwnTask.getAsBoolean() && checkRetired();
+    store.lull().repeat(background, Task.RETIRED_QUEUES, interval, round);
   }
 
-  /** Puts the retired queues back that are in use, and forgets those whose time is over. */
-  void checkRetired() {
+  /**
+   * Puts the retired queues back that are in use, and forgets those whose time is over. Returns
+   * whether there were any.
+   */
+  boolean checkRetired() {
     var call = QueueScripts.READ_HASH.call().key("HASH", RedisQueueCatalog.RETIRED);
     List<?> reply = (List<?>) Polling.get(() -> store.scripts().runAndWait(call));
     List<?> all = (List<?>) reply.get(1);
@@ -126,6 +124,7 @@ public final class RedisUnusedQueues implements ImplicitNames {
     watched.removeAll(unused);
     Sweep.steps(
         () -> Sweep.each(watched, it -> catalog.retire(it, true)), () -> endAll(over, kept));
+    return !all.isEmpty();
   }
 
   private void endAll(List<String> queues, Duration kept) {

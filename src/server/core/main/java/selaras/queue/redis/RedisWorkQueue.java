@@ -43,7 +43,6 @@ import selaras.queue.policy.ConsumerHeartbeats;
 import selaras.queue.policy.ConsumerName;
 import selaras.queue.search.Searches;
 import selaras.queue.transaction.TransactedMessage;
-import selaras.store.Polling;
 import selaras.store.redis.Fences;
 import selaras.store.redis.RedisStore;
 import selaras.temporary.TemporaryName;
@@ -503,11 +502,6 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   @Override
   public List<Partition> partitions() {
     return catalog.allPartitions();
-  }
-
-  @Override
-  public List<Partition> partitionsAsOf(long confirmedAt) {
-    return Polling.get(() -> catalog.allPartitions(confirmedAt));
   }
 
   @Override

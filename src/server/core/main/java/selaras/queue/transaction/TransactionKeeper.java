@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import selaras.async.Background;
 import selaras.async.Futures;
+import selaras.async.Lull;
 import selaras.async.Task;
 import selaras.store.Polling;
 import selaras.store.outage.Sweep;
@@ -34,21 +35,24 @@ public final class TransactionKeeper {
     this.transactions = transactions;
   }
 
-  public void start(Background background) {
-    background.repeat(Task.TRANSACTIONS, () -> Polling.run(this::sweep));
+  public void start(Background background, Lull lull) {
+    Task task = Task.TRANSACTIONS;
+    lull.repeat(background, task, task.pause(), () -> Polling.get(this::sweep));
   }
 
   /**
    * Settles receipts, and ends each transaction that its caller should have finished by now. A step
-   * that fails does not hold up the others.
+   * that fails does not hold up the others. Returns whether there were any transactions.
    */
-  void sweep() {
+  boolean sweep() {
     List<Runnable> steps = new ArrayList<>();
     steps.add(transactions::settleReceipts);
-    transactions.list(Optional.empty()).stream()
+    List<PreparedTransaction> all = transactions.list(Optional.empty());
+    all.stream()
         .filter(TransactionKeeper::isOverdue)
         .forEach(overdue -> steps.add(() -> end(overdue)));
     Sweep.each(steps, Runnable::run);
+    return !all.isEmpty();
   }
 
   private void end(PreparedTransaction overdue) {

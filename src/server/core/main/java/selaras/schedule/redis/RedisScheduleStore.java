@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import redis.clients.jedis.resps.Tuple;
 import selaras.access.Capacity;
 import selaras.access.Owner;
 import selaras.access.redis.Capacities;
@@ -13,6 +14,7 @@ import selaras.schedule.Schedule;
 import selaras.schedule.ScheduleState;
 import selaras.schedule.ScheduleStore;
 import selaras.schedule.Timetable;
+import selaras.store.ClusterClock;
 import selaras.store.Polling;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisScripts;
@@ -66,8 +68,14 @@ public final class RedisScheduleStore implements ScheduleStore {
 
   @Override
   public Due due(Duration overdue, int max) {
-    if (!Polling.get(() -> store.call(redis -> redis.exists(RUNNING)))) {
-      return new Due(new Reading(0, List.of()), Timetable.NEVER);
+    List<Tuple> first =
+        Polling.get(() -> store.call(redis -> redis.zrangeWithScores(RUNNING, 0, 0)));
+    long firstDue = first.isEmpty() ? Timetable.NEVER : (long) first.getFirst().getScore();
+    long now = store.clock().millis();
+    // the master refuses calls if its clock is further from a voted one
+    if (first.isEmpty()
+        || (store.clock().isVoted() && firstDue - now > 2 * ClusterClock.REFUSED_MILLIS)) {
+      return new Due(new Reading(now, List.of()), firstDue);
     }
     List<?> reply =
         (List<?>) scripts.retryAndWait(call(DUE).with("overdue_ms", overdue).with("max", max));

@@ -14,9 +14,11 @@ import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import selaras.async.Background;
+import selaras.async.Lull;
 import selaras.async.Task;
 import selaras.store.AcknowledgedTrips;
 import selaras.store.AcknowledgedTrips.Count;
@@ -89,15 +91,17 @@ final class DataLossWatch implements AutoCloseable {
   /**
    * @param countsTrips false if only the reports are to be read
    */
-  void start(Servers servers, RedisScripts scripts, Duration interval, boolean countsTrips) {
-    Runnable check =
+  void start(
+      Servers servers, RedisScripts scripts, Lull lull, Duration interval, boolean countsTrips) {
+    BooleanSupplier check =
         () -> {
           if (countsTrips) {
             checkTrips(servers, scripts);
           }
           updateWarning(servers, scripts);
+          return !unreported.isEmpty();
         };
-    background.repeat(Task.DATA_LOSS, Duration.ZERO, interval, check);
+    lull.repeat(background, Task.DATA_LOSS, Duration.ZERO, interval, check);
   }
 
   CompletableFuture<Void> report(RedisScripts scripts, LostMessages loss) {

@@ -21,6 +21,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.RedisProtocol;
+import selaras.async.Lull;
 import selaras.store.ClusterClock;
 import selaras.store.ElectedMaster;
 import selaras.store.LostMessages;
@@ -62,6 +63,7 @@ public final class RedisStore implements Store, AutoCloseable {
   private final RedisScripts scripts;
   private final RedisWatch watch;
   private final DataLossWatch losses;
+  private final Lull lull;
 
   /**
    * @param callbacks completes the futures of asynchronous script calls
@@ -94,14 +96,24 @@ public final class RedisStore implements Store, AutoCloseable {
     this.failures = new FailureTranslator(servers::suspect, this::usage);
     this.outages = new OutageTracker(isPartitioned());
     this.scripts = new RedisScripts(servers, failures, outages, settings.timeout(), callbacks);
-    this.watch = new RedisWatch(servers, outages, settings);
+    this.lull = new Lull(settings.refresh());
+    this.watch = new RedisWatch(servers, outages, settings, lull);
   }
 
   /** Starts to check the servers at an interval. Until then there are no {@link #warnings}. */
   public void startChecks() {
     watch.start();
-    boolean countsTrips = !(settings.form() instanceof RedisMode.Raft);
-    losses.start(servers, scripts, settings.refresh(), countsTrips);
+    losses.start(servers, scripts, lull, settings.refresh(), !isElected());
+  }
+
+  /** Returns what lets tasks sleep while nothing changes in Redis. */
+  public Lull lull() {
+    return lull;
+  }
+
+  /** Returns whether the nodes choose the master, so that no confirmed write is ever lost. */
+  public boolean isElected() {
+    return servers.isElected();
   }
 
   /** Starts to delete the libraries of functions that no member of the cluster runs. */

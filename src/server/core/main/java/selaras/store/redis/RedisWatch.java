@@ -3,8 +3,11 @@ package selaras.store.redis;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -15,6 +18,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
 import selaras.async.Background;
+import selaras.async.Lull;
 import selaras.async.Task;
 import selaras.store.MasterUsage;
 import selaras.store.StoreWarning;
@@ -24,7 +28,8 @@ import selaras.store.redis.outage.OutageTracker;
 /**
  * Checks the settings and the state of every master at an interval, so that it also notices a
  * fail-over and a {@code CONFIG SET}. It logs when a warning begins and when it ends. It reads
- * {@code INFO}, since managed services forbid {@code CONFIG}.
+ * {@code INFO}, since managed services forbid {@code CONFIG}. This is also the probe of the node's
+ * {@link Lull}, because every change makes the append-only file grow.
  *
  * <p>Thread-safe. A master that does not answer keeps the warnings that it had.
  */
@@ -37,6 +42,7 @@ final class RedisWatch implements AutoCloseable {
   private final Servers servers;
   private final OutageTracker outages;
   private final RedisSettings settings;
+  private final Lull lull;
   private final Background background = Background.serial();
   private final AtomicBoolean isRefreshDue = new AtomicBoolean();
   private volatile List<StoreWarning> warnings = List.of();
@@ -46,7 +52,8 @@ final class RedisWatch implements AutoCloseable {
   private volatile Runnable usageListener = () -> {};
   private List<StoreWarning> logged = List.of();
 
-  RedisWatch(Servers servers, OutageTracker outages, RedisSettings settings) {
+  RedisWatch(Servers servers, OutageTracker outages, RedisSettings settings, Lull lull) {
+    this.lull = lull;
     this.outages = outages;
     this.servers = servers;
     this.settings = settings;
@@ -98,11 +105,20 @@ final class RedisWatch implements AutoCloseable {
   }
 
   private void check() {
-    List<MasterUsage> figures = new ArrayList<>();
+    long askedAt = System.nanoTime();
+    Map<String, ServerInfo> replies = new LinkedHashMap<>();
+    List<RedisServer> masters = servers.masters();
     List<StoreWarning> found = new ArrayList<>(servers.warnings());
     found.addAll(others.get());
-    servers.masters().forEach(master -> found.addAll(check(master, figures)));
-    usage = List.copyOf(figures);
+    try {
+      masters.forEach(master -> found.addAll(check(master, replies)));
+    } finally {
+      observe(replies.values(), masters.size(), askedAt);
+    }
+    usage =
+        replies.entrySet().stream()
+            .map(it -> it.getValue().usage(it.getKey(), isCluster()))
+            .toList();
     found.addAll(
         outages.warnings(servers.masters().stream().map(it -> "" + it.address()).toList()));
     found.sort(Comparator.comparing(StoreWarning::setting).thenComparing(StoreWarning::server));
@@ -112,11 +128,20 @@ final class RedisWatch implements AutoCloseable {
     warnings = List.copyOf(found);
   }
 
-  private List<StoreWarning> check(RedisServer master, List<MasterUsage> figures) {
+  private void observe(Collection<ServerInfo> replies, int masters, long askedAt) {
+    List<String> marks = replies.stream().flatMap(it -> it.changeMark().stream()).toList();
+    if (marks.isEmpty() || marks.size() < masters) {
+      lull.end();
+    } else {
+      lull.observe(marks, askedAt);
+    }
+  }
+
+  private List<StoreWarning> check(RedisServer master, Map<String, ServerInfo> replies) {
     String address = master.address().toString();
     try {
       ServerInfo info = info(master);
-      figures.add(info.usage(address, isCluster()));
+      replies.put(address, info);
       List<StoreWarning> found =
           new ServerCheck(address, info, settings).warnings(() -> confirmingReplicas(master));
       outages.checked(

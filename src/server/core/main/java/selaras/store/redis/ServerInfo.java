@@ -55,6 +55,17 @@ public record ServerInfo(Map<String, String> fields) {
     return number("used_memory") - number("mem_not_counted_for_evict");
   }
 
+  /**
+   * Returns a text that differs after every stored change, or empty if the server cannot tell. The
+   * replication offset would also count published messages and pings.
+   */
+  Optional<String> changeMark() {
+    String file = text("run_id").orElse("") + " " + number("aof_rewrites");
+    return text("aof_current_size")
+        .filter(any -> is("aof_last_write_status", "ok") && is("aof_rewrite_in_progress", "0"))
+        .map(size -> file + " " + size);
+  }
+
   /** Fills in a limit if the server reports its usage, but no limit of its own. */
   ServerInfo withDefaultLimit(long maxBytes) {
     if (maxBytes == 0 || number("maxmemory") > 0 || usedMemory() <= 0) {

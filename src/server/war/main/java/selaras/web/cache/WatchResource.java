@@ -19,6 +19,7 @@ import selaras.access.Role;
 import selaras.access.rules.NameKind;
 import selaras.access.rules.Right;
 import selaras.async.ElasticExecutor;
+import selaras.async.Futures;
 import selaras.cache.CoherentCache;
 import selaras.cache.WatchNews;
 import selaras.cache.WatchedRead;
@@ -57,6 +58,7 @@ public class WatchResource {
     Call call = body.call();
     call.rights().requireSome(Right.LOOK, NameKind.CACHE_KEY);
     String id = call.owner().mark(UUID.randomUUID().toString().replace("-", ""));
+    Futures.await(cache.wake());
     return switch (cache.watches().open(id, call.principal(), capacity)) {
       case OPENED ->
           JsonAnswer.success()
@@ -84,7 +86,11 @@ public class WatchResource {
         cache
             .watches()
             .poll(id, after, body.timeOrZero("wait_ms", MAX_WAIT), callbacks)
-            .orElseThrow(() -> cache.watches().givesLeases() ? noSuchWatch() : noProof());
+            .orElseThrow(
+                () ->
+                    cache.watches().givesLeases() || !cache.wake().isDone()
+                        ? noSuchWatch()
+                        : noProof());
     return call.waitFor(news)
         .thenApply(
             its ->

@@ -71,7 +71,7 @@ final class CacheNode implements AutoCloseable {
     this.origin = new RedisOrigin(self, store, channels, new Fences(FENCE_MEMORY, store), policy);
     this.cache = new CoherentCache(self, settings, origin, System::nanoTime, answers);
     this.messages = new InvalidationListener(self, store, channels, cache.invalidations());
-    messages.start();
+    messages.start(() -> true);
     awaitConnected();
   }
 

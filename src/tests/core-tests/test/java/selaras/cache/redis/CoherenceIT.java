@@ -64,6 +64,25 @@ class CoherenceIT {
   }
 
   @Test
+  void unusedCache_letsItsRegistrationEnd_andItsNextCallRegistersAgainBeforeAHit() {
+    one.putFor("expired", "1", 1);
+    try (RedisClient direct = RedisClient.create(redis.uri())) {
+      Eventually.holds(
+          "no node is registered",
+          () -> direct.zcount(EntryKeys.NODES, System.currentTimeMillis(), Long.MAX_VALUE) == 0);
+      assertThat(two.cache.watches().givesLeases()).isFalse();
+      assertThat(two.cache.stats().proofAgeMs()).isZero();
+
+      one.put("a", "1");
+      one.awaitHit("a", Mesi.M);
+      assertThat(direct.zscore(EntryKeys.NODES, "node-1"))
+          .isGreaterThan(System.currentTimeMillis());
+    }
+    two.cache.putStrictly(Put.of("a", "2")).join();
+    assertThat(one.get("a")).isEqualTo(found("2", 2, Mesi.S, Source.REDIS));
+  }
+
+  @Test
   void get_onOtherNode_missesThenSharesWithTheHolder() {
     one.put("a", "1");
     assertThat(two.get("a")).isEqualTo(found("1", 1, Mesi.S, Source.REDIS));

@@ -38,8 +38,8 @@ class HistoryStoreIT extends QueueOnOneNode {
   void samples_areLimited_expire_andASecondNodeAddsNone() {
     storeOldSamples(HistoryStore.MAX_SAMPLES, "1 0 0 0 0 1 0");
 
-    store.add(orders, new QueueSample(0, 7, 6, 5, 4, 3, 2, 1), MINUTE);
-    store.add(orders, new QueueSample(0, 8, 0, 0, 0, 0, 0, 0), MINUTE);
+    store.add(orders, new QueueSample(0, 7, 6, 5, 4, 3, 2, 1), MINUTE).join();
+    store.add(orders, new QueueSample(0, 8, 0, 0, 0, 0, 0, 0), MINUTE).join();
 
     var all = store.samples(orders).all();
     assertThat(all).hasSize(HistoryStore.MAX_SAMPLES);
@@ -59,7 +59,8 @@ class HistoryStoreIT extends QueueOnOneNode {
     storeOldSamples(100, "1 0 0 0 0 1 0");
 
     new RedisHistoryStore(queues.store, memory)
-        .add(orders, new QueueSample(0, 7, 6, 5, 4, 3, 2, 1), MINUTE);
+        .add(orders, new QueueSample(0, 7, 6, 5, 4, 3, 2, 1), MINUTE)
+        .join();
 
     assertThat(store.samples(orders).all()).hasSize(100).last().matches(it -> it.depth() == 7);
   }
@@ -68,7 +69,7 @@ class HistoryStoreIT extends QueueOnOneNode {
   void idleQueue_addsNoSample() {
     storeOldSamples(1, "0 0 0 2 0 9 7");
 
-    store.add(orders, new QueueSample(0, 0, 0, 0, 2, 0, 9, 7), MINUTE);
+    store.add(orders, new QueueSample(0, 0, 0, 0, 2, 0, 9, 7), MINUTE).join();
 
     assertThat(store.samples(orders).all()).hasSize(1);
   }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import selaras.access.PrincipalShare;
 import selaras.async.Background;
+import selaras.async.Lull;
 import selaras.history.QueueHistory;
 import selaras.history.redis.RedisHistoryStore;
 import selaras.memory.MemoryPolicy;
@@ -55,7 +56,7 @@ class IdleQueuesIT {
     var budget = pages.budget(pages.rules(1 << 20, 50), System::nanoTime);
     var thin = new ThinPages(pages.catalog, pages.reader);
     try (var pager = new Pager(budget, thin, this::beginRound, any -> true)) {
-      pager.start(INTERVAL);
+      pager.start(INTERVAL, Lull.never());
       assertLaterRoundsCauseNoSync();
     }
   }
@@ -76,6 +77,31 @@ class IdleQueuesIT {
   }
 
   @Test
+  void sampling_ofManyQueues_sharesRoundTrips() {
+    useQueuesOnce(HOUR);
+    List<Partition> all = IntStream.range(0, 50).mapToObj(i -> new Partition("q" + i, 0)).toList();
+    all.forEach(it -> queues.produce(it.queue(), "1"));
+    var samples = new RedisHistoryStore(queues.store, MemoryPolicy.unlimited());
+    long before = position();
+    new QueueHistory(samples, INTERVAL)
+        .start(() -> rounds.getAndIncrement() == 0 ? all : List.of(), queues.admin, timer);
+    Eventually.holds("the first round has ended", () -> rounds.get() > 1);
+
+    assertThat(position() - before).isLessThan(10);
+    assertThat(all).allSatisfy(it -> assertThat(samples.samples(it.queue()).all()).hasSize(1));
+  }
+
+  @Test
+  void sampling_withADamagedQueue_stillSamplesTheOthers() {
+    useQueuesOnce(HOUR);
+    raw.set(PartitionKeys.part(IDLE.getFirst(), "counts"), "not a hash");
+    var samples = new RedisHistoryStore(queues.store, MemoryPolicy.unlimited());
+    new QueueHistory(samples, INTERVAL).start(this::beginRound, queues.admin, timer);
+
+    Eventually.holds("orders has a sample", () -> !samples.samples("orders").all().isEmpty());
+  }
+
+  @Test
   void housekeeping_ofRestingPartitions_writesNothing() {
     useQueuesOnce(HOUR);
     assertThat(queues.work.active(IDLE)).isEqualTo(IDLE);
@@ -85,7 +111,7 @@ class IdleQueuesIT {
         () ->
             Polling.run(
                 () -> {
-                  queues.work.active(queues.work.partitionsAsOf(System.nanoTime()));
+                  queues.work.active(queues.work.partitions());
                   IDLE.forEach(queues.work::sweep);
                 });
     round.run();
@@ -132,14 +158,15 @@ class IdleQueuesIT {
     useQueuesOnce(HOUR);
     try (var node = new WaitingNode(queues, INTERVAL, 1, UnaryOperator.identity())) {
       var outcome = node.await("plain");
-      // a consume call counts as work, and a probe raises only the position
+      // a consume call counts as work, and a probe does not
       Eventually.holds(
-          "rounds pass without a consume call",
+          "rounds pass without a consume call or a write",
           () -> {
             long calls = queues.store.scripts().workCount();
-            long last = position() + 10;
-            Eventually.holds("it keeps probing", () -> position() > last);
-            return queues.store.scripts().workCount() == calls;
+            long position = position();
+            long last = redis.calls("fcall") + 10;
+            Eventually.holds("it keeps probing", () -> redis.calls("fcall") > last);
+            return queues.store.scripts().workCount() == calls && position() == position;
           });
       queues.produce("plain", "2");
       assertThat(WaitingNode.body(outcome)).isEqualTo("2");
@@ -177,6 +204,19 @@ class IdleQueuesIT {
       queues.produce(it.queue(), "1");
       queues.ack(it.queue(), queues.take(it.queue()));
     }
+    awaitLastNote();
+  }
+
+  /** A poll makes one more write after the last call, which records its confirmation. */
+  private void awaitLastNote() {
+    long used = position();
+    Eventually.holds(
+        "the data say that the last call was confirmed",
+        () -> {
+          Polling.run(() -> queues.store.call(it -> it.exists("absent")));
+          return Long.parseLong(raw.hget(RedisStore.POSITION_KEY, "confirmed").substring(2))
+              >= used;
+        });
   }
 
   private List<Partition> beginRound() {

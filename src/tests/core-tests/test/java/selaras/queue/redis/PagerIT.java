@@ -14,6 +14,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import selaras.async.Lull;
 import selaras.page.PageFile;
 import selaras.page.PageName;
 import selaras.page.PagedText;
@@ -178,7 +179,7 @@ final class PagerIT extends PagingFixture {
   void pager_onItsOwnThreads_findsADeepQueue() throws InterruptedException {
     send(300);
     try (var pager = pager(List.of(partition))) {
-      pager.start(Duration.ofMillis(10));
+      pager.start(Duration.ofMillis(10), Lull.never());
       Eventually.holds(
           "the backlog is paged", Duration.ofSeconds(30), () -> pages.paged(partition) >= 290);
       assertThat(pages.paged(partition)).isGreaterThanOrEqualTo(290);

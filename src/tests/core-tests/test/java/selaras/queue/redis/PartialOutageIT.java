@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.util.JedisClusterCRC16;
 import selaras.access.PrincipalShare;
+import selaras.async.Lull;
 import selaras.cluster.NodeId;
 import selaras.job.JobName;
 import selaras.job.JobState;
@@ -179,7 +180,7 @@ class PartialOutageIT {
     var self = new NodeId("node-1");
     var live = new RedisLiveNodes(self, node.store, BOUND);
     try (var housekeeper = new Housekeeper(recording, new PartitionOwners(self, live), live)) {
-      housekeeper.start(Duration.ofMillis(100));
+      housekeeper.start(Duration.ofMillis(100), Lull.never());
       Eventually.holds("all others are swept", BOUND, () -> swept.containsAll(available));
     }
   }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
+import selaras.async.Lull;
 import selaras.lifecycle.NodeState;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
@@ -157,7 +158,7 @@ class WebhookDispatcherIT {
               },
               state,
               limits);
-      dispatcher.start(Duration.ofMillis(50));
+      dispatcher.start(Duration.ofMillis(50), Lull.never());
       open.add(node);
       open.add(dispatcher);
     }

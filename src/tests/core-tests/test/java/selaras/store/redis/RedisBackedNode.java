@@ -138,7 +138,7 @@ final class RedisBackedNode implements AutoCloseable {
             System::nanoTime,
             answers);
     messages = new InvalidationListener(self, store, channels, cache.invalidations());
-    messages.start();
+    messages.start(store::isElected);
     Eventually.holds("the node hears the others", () -> cache.stats().connected());
   }
 

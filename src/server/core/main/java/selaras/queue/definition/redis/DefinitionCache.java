@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import selaras.async.Futures;
+import selaras.async.Lull;
 import selaras.queue.HiddenQueue;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
@@ -24,6 +25,7 @@ public final class DefinitionCache {
   public static final int MAX_ATTEMPTS = 5;
 
   private final QueueLimits limits;
+  private final Lull lull;
   private final Map<String, Cached> entries = new ConcurrentHashMap<>();
   private final Map<String, Long> versions = new ConcurrentHashMap<>();
 
@@ -32,7 +34,11 @@ public final class DefinitionCache {
 
   private record Cached(String text, CatalogEntry entry, ReadStart start) {}
 
-  public DefinitionCache(QueueLimits limits) {
+  /**
+   * @param lull keeps definitions from expiring while nothing changes
+   */
+  public DefinitionCache(QueueLimits limits, Lull lull) {
+    this.lull = lull;
     this.limits = limits;
   }
 
@@ -60,7 +66,7 @@ public final class DefinitionCache {
   private boolean isUsable(Cached it, Duration maxAge) {
     return !it.entry.deleting()
         && it.start.version == versionOf(it.start.queue)
-        && System.nanoTime() - it.start.nanos < maxAge.toNanos();
+        && System.nanoTime() - lull.currentUntil(it.start.nanos) < maxAge.toNanos();
   }
 
   /** Returns the definition that was read last, however long ago. */
@@ -101,12 +107,9 @@ public final class DefinitionCache {
     return Optional.of(entry);
   }
 
-  /**
-   * Replaces the cache with a reading of the whole catalog, and returns its entries by queue.
-   *
-   * @param nanos a time at which the reading was not outdated
-   */
-  public Map<String, CatalogEntry> reload(long nanos, Supplier<Map<String, String>> catalog) {
+  /** Replaces the cache with a reading of the whole catalog, and returns its entries by queue. */
+  public Map<String, CatalogEntry> reload(Supplier<Map<String, String>> catalog) {
+    long nanos = System.nanoTime();
     Map<String, Long> before = new HashMap<>(versions);
 
     Map<String, String> texts = catalog.get();

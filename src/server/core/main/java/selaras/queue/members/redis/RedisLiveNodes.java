@@ -6,8 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import selaras.cluster.NodeId;
 import selaras.queue.LiveNodes;
+import selaras.store.Polling;
 import selaras.store.UpgradeLevel;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
@@ -15,7 +17,8 @@ import selaras.store.redis.ScriptCall;
 
 /**
  * The live nodes, according to the heartbeats that they write to Redis. All nodes read the same
- * list, and its times are from the clock of Redis.
+ * list, and its times are from the clock of Redis. A change of the list wakes the sleeping tasks,
+ * since partitions then have other owners.
  *
  * <p>Thread-safe. Before its first heartbeat a node knows only itself; after it has left, it keeps
  * its latest list.
@@ -32,14 +35,23 @@ public final class RedisLiveNodes implements LiveNodes {
   private final NodeId self;
   private final RedisStore store;
   private final ScriptCall heartbeat;
+  private final BooleanSupplier isInMemory;
   private volatile Heartbeats latest;
+  private volatile Heartbeats previous = Heartbeats.of(List.of());
   private volatile boolean announced;
   private volatile boolean gone;
 
+  public RedisLiveNodes(NodeId self, RedisStore store, Duration silence) {
+    this(self, store, silence, () -> false);
+  }
+
   /**
    * @param silence the time without a heartbeat after which a node counts as dead
+   * @param isInMemory whether heartbeats stay in the memory of the master, where they cost no sync
    */
-  public RedisLiveNodes(NodeId self, RedisStore store, Duration silence) {
+  public RedisLiveNodes(
+      NodeId self, RedisStore store, Duration silence, BooleanSupplier isInMemory) {
+    this.isInMemory = isInMemory;
     this.self = self;
     this.store = store;
     this.heartbeat =
@@ -53,22 +65,24 @@ public final class RedisLiveNodes implements LiveNodes {
       return;
     }
     announced = true;
-    List<?> names = (List<?>) store.scripts().runAndWait(heartbeat);
+    ScriptCall call = heartbeat.with("in_memory", isInMemory.getAsBoolean());
+    List<?> reply = (List<?>) Polling.get(() -> store.scripts().runAndWait(call));
     if (gone) {
       // this node has left meanwhile, and its entry may have been removed before this heartbeat
       remove();
       return;
     }
-    Set<NodeId> found = new HashSet<>();
-    double lowestFraction = Double.POSITIVE_INFINITY;
-    for (int i = 0; i < names.size(); i += 2) {
-      found.add(new NodeId((String) names.get(i)));
-      lowestFraction = Math.min(lowestFraction, Double.parseDouble((String) names.get(i + 1)) % 1);
+    Heartbeats found = Heartbeats.of(reply.subList(1, reply.size()));
+    // a new master knows no node until its next heartbeat, so the previous list counts once more
+    Heartbeats next = reply.getFirst().equals(0L) ? found.plus(previous) : found;
+    previous = found;
+    boolean hasChanged = !next.alive().equals(latest.alive());
+    latest = next;
+    if (hasChanged) {
+      LOG.log(
+          Level.INFO, "the nodes that share the queues are now {0}", new TreeSet<>(next.alive()));
+      store.lull().end();
     }
-    if (!found.equals(latest.alive())) {
-      LOG.log(Level.INFO, "the nodes that share the queues are now {0}", new TreeSet<>(found));
-    }
-    latest = new Heartbeats(Set.copyOf(found), lowestFraction);
   }
 
   @Override
@@ -94,6 +108,23 @@ public final class RedisLiveNodes implements LiveNodes {
    * @param lowestFraction tells the earliest release among the live nodes; see {@code announce.lua}
    */
   record Heartbeats(Set<NodeId> alive, double lowestFraction) {
+    /** Reads the id and the fraction of each node. */
+    static Heartbeats of(List<?> pairs) {
+      Set<NodeId> alive = new HashSet<>();
+      double lowest = Double.POSITIVE_INFINITY;
+      for (int i = 0; i < pairs.size(); i += 2) {
+        alive.add(new NodeId((String) pairs.get(i)));
+        lowest = Math.min(lowest, Double.parseDouble((String) pairs.get(i + 1)));
+      }
+      return new Heartbeats(Set.copyOf(alive), lowest);
+    }
+
+    Heartbeats plus(Heartbeats other) {
+      Set<NodeId> all = new HashSet<>(alive);
+      all.addAll(other.alive);
+      return new Heartbeats(Set.copyOf(all), Math.min(lowestFraction, other.lowestFraction));
+    }
+
     boolean hasReleaseBefore(UpgradeLevel level) {
       return switch (level) {
         case RELEASE_0_10 -> lowestFraction < 0.9921875;

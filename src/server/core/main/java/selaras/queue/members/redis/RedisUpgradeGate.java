@@ -36,6 +36,9 @@ public final class RedisUpgradeGate implements UpgradeGate, LiveNodes {
   /** The minimum time between two heartbeats that callers of a closed gate cause. */
   private static final long RECHECK_NANOS = Duration.ofMillis(50).toNanos();
 
+  /** A lost key would have been noticed by then. */
+  private static final Duration SETTLED = Duration.ofSeconds(2);
+
   private final RedisLiveNodes nodes;
   private final RedisStore store;
   private final Supplier<Collection<NodeId>> members;
@@ -87,8 +90,9 @@ public final class RedisUpgradeGate implements UpgradeGate, LiveNodes {
       open.remove(level);
       store.call(redis -> redis.del(opened));
     } else if (wasOpen(level) || latest.alive().containsAll(members.get())) {
-      open.add(level);
-      createIfMissing(opened);
+      if (open.add(level) || !store.lull().hasLasted(SETTLED)) {
+        createIfMissing(opened);
+      }
     } else if (store.call(redis -> redis.exists(opened))) {
       open.add(level);
     }

@@ -85,6 +85,11 @@ public final class RedisSubscription implements AutoCloseable {
     }
   }
 
+  /** Sends an additional heartbeat. Does not block. */
+  public void beatNow() {
+    background.execute(this::heartbeat);
+  }
+
   private void run() {
     long pauseMillis = FIRST_PAUSE_MILLIS;
     do {
@@ -118,7 +123,7 @@ public final class RedisSubscription implements AutoCloseable {
     wasConnected = true;
     addLateChannels();
     listener.connected(since);
-    background.execute(this::heartbeat);
+    beatNow();
   }
 
   /** Subscribes to channels that were added while the connection was being opened. */

@@ -114,16 +114,18 @@ public final class RedisTemporaries implements Temporaries {
 
   public void start(Duration interval, Background background) {
     Duration outage = interval.plus(LATENESS_MAX);
-    background.repeat(Task.TEMPORARIES, interval, () -> sweep(outage));
+    store.lull().repeat(background, Task.TEMPORARIES, interval, () -> sweep(outage));
   }
 
   /**
    * Ends the temporaries whose leases are over, and removes what late calls have left of others.
    *
    * @param outage the time without a sweep after which owners get time to renew
+   * @return whether any are left, or await their second removal
    */
-  void sweep(Duration outage) {
+  boolean sweep(Duration outage) {
     boolean isMore = true;
+    boolean areAnyLeft = false;
     for (int round = 0; isMore && round < ROUNDS_PER_SWEEP; round++) {
       var call =
           SWEEP
@@ -138,7 +140,9 @@ public final class RedisTemporaries implements Temporaries {
         catalog.run(FORGET.call().data("names", finished));
       }
       isMore = Math.max(expired.size(), finished.size()) >= SWEPT_AT_ONCE;
+      areAnyLeft = !reply.get(2).equals(0L);
     }
+    return areAnyLeft;
   }
 
   /** Removes the data of the remains of {@code temporaries.lua}, and returns their names. */

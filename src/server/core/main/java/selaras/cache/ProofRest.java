@@ -1,0 +1,59 @@
+package selaras.cache;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Lets the proof of an unused cache lapse, since each renewal is a durable write. The next call
+ * resumes the renewals, and its response waits for the first one, so that the read after it can be
+ * a hit. To the protocol, that is only a slow origin. Thread-safe.
+ */
+final class ProofRest {
+  private final long unusedNanos;
+  private final LongSupplier nanos;
+
+  /** Ends the rest; null if there is none. */
+  private final AtomicReference<Supplier<CompletableFuture<Void>>> resume = new AtomicReference<>();
+
+  private volatile CompletableFuture<Void> renewed = CompletableFuture.completedFuture(null);
+  private volatile long calledAt;
+
+  /**
+   * @param unused the time without a call after which a rest may begin
+   */
+  ProofRest(Duration unused, LongSupplier nanos) {
+    this.unusedNanos = unused.toNanos();
+    this.nanos = nanos;
+    this.calledAt = nanos.getAsLong();
+  }
+
+  /** Begins or continues a rest, unless the cache is in use. Returns whether it rests. */
+  boolean update(boolean hasCopies, Supplier<CompletableFuture<Void>> renewal) {
+    boolean rests = !hasCopies && nanos.getAsLong() - calledAt >= unusedNanos;
+    resume.set(rests ? renewal : null);
+    return rests;
+  }
+
+  boolean isResting() {
+    return resume.get() != null;
+  }
+
+  /** Ends a rest. The future completes when the proof is renewed, or that has taken too long. */
+  CompletableFuture<Void> end() {
+    calledAt = nanos.getAsLong();
+    Supplier<CompletableFuture<Void>> renewal = isResting() ? resume.getAndSet(null) : null;
+    if (renewal != null) {
+      renewed = renewal.get();
+    }
+    return renewed;
+  }
+
+  /** Ends a rest, and delays a response of the origin until then. */
+  <T> CompletableFuture<T> endBefore(CompletableFuture<T> response) {
+    CompletableFuture<Void> proof = end();
+    return proof.isDone() ? response : response.thenCompose(it -> proof.thenApply(any -> it));
+  }
+}
