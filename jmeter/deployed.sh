@@ -7,7 +7,7 @@
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
 USUAL_LOADS='send-1 send-16 transact-1 listen-1 topic-3 request-1 large-1 job-1 miss-1 lock-1 lock-50 everyday fleet'
-MORE_LOADS='listen-16 job-16 slow pool'
+MORE_LOADS='listen-16 job-16 slow pool timing'
 USUAL_SHAPES='1x1 10x1 10x12 20x40'
 
 usage() {
@@ -54,6 +54,7 @@ EVERYDAY_RATE=200
 . "$HERE/deployed/costs.sh"
 . "$HERE/deployed/fleet.sh"
 . "$HERE/deployed/pool.sh"
+. "$HERE/deployed/timing.sh"
 
 check_option() { [[ ${!1} =~ ^($2)$ ]] || fail "$1 must be ${3:-${2/|/ or }}: ${!1}"; } # NAME PATTERN [DESCRIPTION]
 
@@ -132,7 +133,7 @@ NEEDS=redis-server prepare deployed programs rabbitmq etcd selaras baseline
 clusters_up
 trust_installed selaras
 if has_load idle; then idle_table; exit; fi
-if [[ $LOADS != fleet && $LOADS != pool ]]; then
+if [[ $LOADS != fleet && $LOADS != pool && $LOADS != timing ]]; then
   programs_up
   warm_up_sides
 fi
@@ -146,4 +147,5 @@ if has_load everyday; then
 fi
 if has_load slow; then latency_table $SLOW_RATE $SLOW_HANDLERS slow; fi
 if has_load pool; then pool_table; fi
+if has_load timing; then timing_table; fi
 if has_load fleet; then fleet_tables; fi

@@ -17,7 +17,7 @@ name_of() { # SIDE
 
 peer_of() { # LOAD: the system that it is compared with, if any
   [ "$PEERS" = yes ] || return 0
-  case $1 in job-* | miss-* | pool) ;; lock-*) echo etcd ;; idle) echo rabbitmq etcd ;; *) echo rabbitmq ;; esac
+  case $1 in job-* | miss-* | pool | timing) ;; lock-*) echo etcd ;; idle) echo rabbitmq etcd ;; *) echo rabbitmq ;; esac
 }
 
 sides_of() { echo "$BUILDS $(peer_of "$1")"; } # LOAD
