@@ -47,9 +47,12 @@ public final class TokenSync {
     exchange();
   }
 
-  /** Returns whether this node's tokens or the members have changed since the latest exchange. */
+  /**
+   * Returns whether this node's tokens, its revocations or the members have changed since the
+   * latest exchange.
+   */
   public boolean hasNews() {
-    return !exchanged.equals(List.of(tokens.digest(), memberNames()));
+    return !exchanged.equals(List.of(tokens.digest(), digestOfRevocations(), memberNames()));
   }
 
   /** Reads the board, and writes only what has changed. */
@@ -60,13 +63,14 @@ public final class TokenSync {
       revocations.save(); // last, so that a failing disk cannot keep them from the other nodes
     }
     String ofTokens = tokens.digest();
-    String own = ofTokens + " " + digestOfRevocations();
+    String ofRevocations = digestOfRevocations();
+    String own = ofTokens + " " + ofRevocations;
     Map<String, String> digests = new HashMap<>(board.read(DIGESTS));
     if (!own.equals(digests.remove(self.value()))) {
       board.put(DIGESTS, self.value(), own);
     }
     List<String> names = memberNames();
-    exchanged = List.of(ofTokens, names);
+    exchanged = List.of(ofTokens, ofRevocations, names);
     differing =
         names.stream().filter(it -> !digests.getOrDefault(it, own).startsWith(ofTokens)).toList();
     digests.keySet().stream()

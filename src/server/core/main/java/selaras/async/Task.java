@@ -82,7 +82,7 @@ public enum Task {
   HTTPS_PORT(wokenBy("startup", 100), "opening the HTTPS port"),
   TLS_FILES(setBy("api.tls.reload_ms"), "reloading TLS files"),
   TOKENS(every(1000).orChange(), "exchanging token revocations"),
-  TOKEN_FILE(every(1000), "noticing changed tokens"),
+  TOKEN_FILE(every(1000), "noticing changed tokens and revocations"),
   WAITING_RIGHTS(every(500), "rechecking the rights of waiting calls"),
   HANGUPS(wokenBy("a waiting call", 50), "finding clients that have hung up"),
   BLOCKED_BATCHES(wokenBy("a batch", 50), "relieving blocked batches"),

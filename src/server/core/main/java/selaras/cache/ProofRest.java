@@ -2,7 +2,6 @@ package selaras.cache;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -16,7 +15,7 @@ final class ProofRest {
   private final LongSupplier nanos;
 
   /** Ends the rest; null if there is none. */
-  private final AtomicReference<Supplier<CompletableFuture<Void>>> resume = new AtomicReference<>();
+  private volatile Supplier<CompletableFuture<Void>> resume;
 
   private volatile CompletableFuture<Void> renewed = CompletableFuture.completedFuture(null);
   private volatile long calledAt;
@@ -31,22 +30,26 @@ final class ProofRest {
   }
 
   /** Begins or continues a rest, unless the cache is in use. Returns whether it rests. */
-  boolean update(boolean hasCopies, Supplier<CompletableFuture<Void>> renewal) {
+  synchronized boolean update(boolean hasCopies, Supplier<CompletableFuture<Void>> renewal) {
     boolean rests = !hasCopies && nanos.getAsLong() - calledAt >= unusedNanos;
-    resume.set(rests ? renewal : null);
+    resume = rests ? renewal : null;
     return rests;
   }
 
   boolean isResting() {
-    return resume.get() != null;
+    return resume != null;
   }
 
   /** Ends a rest. The future completes when the proof is renewed, or that has taken too long. */
   CompletableFuture<Void> end() {
     calledAt = nanos.getAsLong();
-    Supplier<CompletableFuture<Void>> renewal = isResting() ? resume.getAndSet(null) : null;
-    if (renewal != null) {
-      renewed = renewal.get();
+    return isResting() ? resume() : renewed;
+  }
+
+  private synchronized CompletableFuture<Void> resume() {
+    if (isResting()) {
+      renewed = resume.get(); // only hands the heartbeat to another thread
+      resume = null;
     }
     return renewed;
   }

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import selaras.async.Background;
 import selaras.async.Lull;
 import selaras.async.Task;
@@ -116,7 +117,7 @@ public final class Housekeeper implements AutoCloseable {
    * store is unavailable.
    *
    * @param rounds for how many rounds the resting partitions take their turns
-   * @return whether a partition is active, and so may have a deadline
+   * @return whether a partition is active or being deleted, and so may have a deadline
    */
   boolean sweep(int rounds) {
     all = Gaps.allowed().read("catalog", () -> Polling.get(maintenance::partitions)).orElse(all);
@@ -127,12 +128,13 @@ public final class Housekeeper implements AutoCloseable {
         mine.stream().filter(it -> active.contains(it) || hasTurn(it, rounds)).toList();
     round = (round + rounds) % ROUNDS_AT_REST;
     Set<String> busy = new HashSet<>();
+    var isDeleting = new AtomicBoolean();
     Sweep.steps(
         () ->
             Sweep.each(
                 Polling.get(() -> maintenance.skim(due)), partition -> sweep(partition, busy)),
-        () -> maintenance.finishDeletions(owners::isOwnedHere));
-    return !active.isEmpty();
+        () -> isDeleting.set(maintenance.finishDeletions(owners::isOwnedHere)));
+    return !active.isEmpty() || isDeleting.get();
   }
 
   private boolean hasTurn(Partition resting, int rounds) {

@@ -38,6 +38,7 @@ public interface QueueMaintenance {
    *
    * @param mine whether the caller owns a partition; it finishes the deletions of queues whose
    *     first partition it owns
+   * @return whether any of them was being deleted, by whichever node
    */
-  void finishDeletions(Predicate<Partition> mine);
+  boolean finishDeletions(Predicate<Partition> mine);
 }

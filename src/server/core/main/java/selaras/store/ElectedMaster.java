@@ -46,7 +46,10 @@ public interface ElectedMaster<E extends ElectedMaster.EpochRecord> {
    */
   boolean awaitStored(E serving, long counter, Duration maxWait);
 
-  /** Returns whether the latest probes show the master with a majority. Never blocks. */
+  /**
+   * Returns whether the latest probes show the master with a majority, and no link in doubt. Never
+   * blocks.
+   */
   boolean hasMajority(E serving);
 
   /** Returns the clock against which the master's is checked. */

@@ -104,7 +104,7 @@ public class Node implements ServletContextListener {
     parts.leaseExpirer.start();
     parts.seriesStarter.start();
     parts.lockMirror.start(parts.settings.mirrorInterval);
-    parts.store.startChecks();
+    parts.store.startChecks(parts::mayRest);
     parts.startDeletingLibraries();
     parts.ownDisk.ifPresent(OwnDiskWatch::start);
     parts.disks.start();

@@ -18,6 +18,7 @@ import selaras.access.redis.RedisTokenBoard;
 import selaras.cluster.NodeId;
 import selaras.damage.Damages;
 import selaras.damage.Mutilation;
+import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.RedisStore;
 import selaras.testing.neighbour.RealRedis;
@@ -67,6 +68,18 @@ final class TokenSyncIT {
 
     assertThat(two.tokens.find("leaked")).isEmpty();
     assertThat(one.sync.pendingMembers()).isEmpty();
+  }
+
+  @Test
+  void revocation_thatHasNotReachedRedis_isNews() throws IOException {
+    Node one = start("one", LEAKED);
+    one.sync.exchange();
+    assertThat(one.sync.hasNews()).isFalse();
+    redis.kill();
+
+    assertThatThrownBy(() -> one.sync.revoke(FOREVER))
+        .isInstanceOf(StoreUnavailableException.class);
+    assertThat(one.sync.hasNews()).isTrue();
   }
 
   @Test

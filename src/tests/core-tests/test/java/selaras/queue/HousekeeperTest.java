@@ -41,8 +41,9 @@ class HousekeeperTest {
     }
 
     @Override
-    public void finishDeletions(Predicate<Partition> mine) {
+    public boolean finishDeletions(Predicate<Partition> mine) {
       finished = partitions().stream().filter(mine).toList();
+      return false;
     }
   }
 
@@ -147,6 +148,26 @@ class HousekeeperTest {
     }
   }
 
+  @Test
+  void sweep_whileARestingQueueIsBeingDeleted_hasADeadline() {
+    Backlog deleted =
+        new Backlog() {
+          @Override
+          public List<Partition> active(List<Partition> partitions) {
+            return List.of();
+          }
+
+          @Override
+          public boolean finishDeletions(Predicate<Partition> mine) {
+            return true;
+          }
+        };
+    LiveNodes nodes = new BothAlive();
+    try (var housekeeper = new Housekeeper(deleted, new PartitionOwners(ONE, nodes), nodes)) {
+      assertThat(housekeeper.sweep(1)).isTrue();
+    }
+  }
+
   private static void sweep(QueueMaintenance leases, NodeId self) {
     PartitionOwners owners = new PartitionOwners(self, new BothAlive());
     try (Housekeeper housekeeper = new Housekeeper(leases, owners, new BothAlive())) {
@@ -168,8 +189,9 @@ class HousekeeperTest {
     Backlog leases =
         new Backlog() {
           @Override
-          public void finishDeletions(Predicate<Partition> mine) {
+          public boolean finishDeletions(Predicate<Partition> mine) {
             sweeps.countDown();
+            return false;
           }
         };
 

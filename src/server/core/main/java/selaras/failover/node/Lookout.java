@@ -133,6 +133,10 @@ final class Lookout implements AutoCloseable {
         : answer.withClockAhead(clock.aheadMillis(server));
   }
 
+  boolean isAnyLinkSilent() {
+    return watches.values().stream().anyMatch(ServerWatch::isLinkSilent);
+  }
+
   void probeSoon() {
     watches.values().forEach(ServerWatch::probeSoon);
   }

@@ -303,7 +303,8 @@ public final class NodeFailover
 
   @Override
   public boolean hasMajority(MasterRecord serving) {
-    return MajorityProof.isFollowed(situation(serving));
+    // the rules recognize a replica that is cut off only by the writes that it misses
+    return MajorityProof.isFollowed(situation(serving)) && !lookout.isAnyLinkSilent();
   }
 
   @Override

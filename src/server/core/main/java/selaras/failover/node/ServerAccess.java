@@ -51,8 +51,10 @@ public interface ServerAccess {
 
   /**
    * @param clockMillis the time of the server since 1970
+   * @param isLinkSilent whether it is a replica whose link seems up, but has not even carried the
+   *     heartbeats of the subscriptions
    */
-  record Reading(ServerState state, long clockMillis) {}
+  record Reading(ServerState state, long clockMillis, boolean isLinkSilent) {}
 
   /** A connection that steers. */
   interface Hold extends AutoCloseable {

@@ -46,6 +46,7 @@ final class ServerWatch implements AutoCloseable {
   /** When the open question was asked; in the far future if there is none. */
   private volatile long waitingSince = Long.MAX_VALUE;
 
+  private volatile boolean isLinkSilent;
   private ServerAccess.Probe probe;
   private int failures;
   private long failingSince;
@@ -79,6 +80,10 @@ final class ServerWatch implements AutoCloseable {
   /** Returns whether the server is late with a reply, so that its latest state is outdated. */
   boolean isOverdue() {
     return lookout.now() - waitingSince > ServerAccess.timeoutWithin(silence).toNanos();
+  }
+
+  boolean isLinkSilent() {
+    return isLinkSilent;
   }
 
   private void run() {
@@ -126,6 +131,7 @@ final class ServerWatch implements AutoCloseable {
         lookout.probeSoon();
       }
       failures = 0;
+      isLinkSilent = reading.isLinkSilent();
       return Optional.of(new Sighting.Answered(reading.state(), floor, askedAt, lookout.now(), 0));
     } catch (ServerAccess.UnreachableException e) {
       return Optional.of(failed(e.getMessage(), e.absence(), askedAt));
@@ -152,6 +158,7 @@ final class ServerWatch implements AutoCloseable {
 
   private Sighting failed(String problem, Absence absence, long askedAt) {
     disconnect();
+    isLinkSilent = false;
     if (failures++ == 0) {
       failingSince = askedAt;
     }

@@ -37,6 +37,9 @@ final class RedisProbe implements ServerAccess.Probe {
   /** For so many whole seconds after the one of a slow sync, a disk counts as slow. */
   private static final int SLOW_SYNC_SECONDS = 2;
 
+  /** Redis subtracts whole seconds, so 1 may be an instant. */
+  private static final int SILENT_LINK_SECONDS = 2;
+
   /** The settings with which a server syncs each change before it confirms it. */
   private static final List<Map.Entry<String, String>> SETTINGS =
       List.of(
@@ -133,7 +136,10 @@ final class RedisProbe implements ServerAccess.Probe {
                 number(stored.get(3)),
                 copyGuard.check(connection, Objects.toString(settings.get(CopyGuard.SETTING), ""))),
             origin(info, settings, stored, hasMarker));
-    return new ServerAccess.Reading(state, info.number("server_time_usec") / 1000);
+    return new ServerAccess.Reading(
+        state,
+        info.number("server_time_usec") / 1000,
+        info.number("master_last_io_seconds_ago") >= SILENT_LINK_SECONDS);
   }
 
   @Override

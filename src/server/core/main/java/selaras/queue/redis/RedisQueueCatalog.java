@@ -490,10 +490,11 @@ public final class RedisQueueCatalog implements QueueCatalog {
   }
 
   /** Finishes deletions of queues whose first partition matches. */
-  void finishDeletions(Predicate<Partition> mine) {
-    Sweep.each(
-        cache.beingDeleted().stream().filter(queue -> mine.test(new Partition(queue, 0))).toList(),
-        deletions::finish);
+  boolean finishDeletions(Predicate<Partition> mine) {
+    List<String> queues =
+        cache.beingDeleted().stream().filter(queue -> mine.test(new Partition(queue, 0))).toList();
+    Sweep.each(queues, deletions::finish);
+    return !queues.isEmpty();
   }
 
   @Override

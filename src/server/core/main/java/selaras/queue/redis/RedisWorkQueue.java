@@ -505,8 +505,8 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   }
 
   @Override
-  public void finishDeletions(Predicate<Partition> mine) {
-    catalog.finishDeletions(mine);
+  public boolean finishDeletions(Predicate<Partition> mine) {
+    return catalog.finishDeletions(mine);
   }
 
   @Override

@@ -70,6 +70,7 @@ final class DataLossWatch implements AutoCloseable {
   private UUID reportId = UUID.randomUUID();
 
   private long nextLogNanos = System.nanoTime();
+  private List<Count> checked = List.of();
   private List<String> reported = List.of();
   private String reportsServer = "";
   private volatile List<StoreWarning> warnings = List.of();
@@ -89,14 +90,21 @@ final class DataLossWatch implements AutoCloseable {
   }
 
   /**
-   * @param countsTrips false if only the reports are to be read
+   * An elected master loses no trips, so then only the reports are read.
+   *
+   * @param mayRest whether to save the write of a check that follows no new trip. The warning about
+   *     a later loss then names a longer period
    */
   void start(
-      Servers servers, RedisScripts scripts, Lull lull, Duration interval, boolean countsTrips) {
+      Servers servers,
+      RedisScripts scripts,
+      Lull lull,
+      Duration interval,
+      BooleanSupplier mayRest) {
     BooleanSupplier check =
         () -> {
-          if (countsTrips) {
-            checkTrips(servers, scripts);
+          if (!servers.isElected()) {
+            checkTrips(servers, scripts, mayRest.getAsBoolean());
           }
           updateWarning(servers, scripts);
           return !unreported.isEmpty();
@@ -143,15 +151,20 @@ final class DataLossWatch implements AutoCloseable {
     return lostTrips.sum();
   }
 
-  private void checkTrips(Servers servers, RedisScripts scripts) {
+  private void checkTrips(Servers servers, RedisScripts scripts, boolean mayRest) {
     save();
+    List<Count> all = trips.counts();
+    boolean onlyReads = mayRest && all.equals(checked);
+    checked = all;
     Map<String, List<Count>> newest = new HashMap<>();
-    trips.counts().stream()
+    all.stream()
         .collect(groupingBy(Count::shard))
         .forEach(
             (shard, counts) ->
                 unlessUnavailable(
-                    () -> keepNewest(newest, checkShard(servers, scripts, counts), counts)));
+                    () ->
+                        keepNewest(
+                            newest, checkShard(servers, scripts, counts, onlyReads), counts)));
   }
 
   private void updateWarning(Servers servers, RedisScripts scripts) {
@@ -166,15 +179,18 @@ final class DataLossWatch implements AutoCloseable {
   }
 
   /** Returns the address of the master that has the shard. */
-  private String checkShard(Servers servers, RedisScripts scripts, List<Count> counts) {
+  private String checkShard(
+      Servers servers, RedisScripts scripts, List<Count> counts, boolean onlyReads) {
     ScriptCall check =
         TripCounter.withKeys(CHECK, counts.getFirst().shard())
             .with("intact", node + "/intact")
+            .with("only_reads", onlyReads)
             .data("now", System.currentTimeMillis())
             .data("counters", counts, count -> TripCounter.nameOf(node, count))
             .data("acknowledged", counts, Count::number);
-    List<Long> found =
-        ((List<?>) scripts.runAndWait(check)).stream().map(Long.class::cast).toList();
+    Object reply =
+        onlyReads ? Polling.get(() -> scripts.runAndWait(check)) : scripts.runAndWait(check);
+    List<Long> found = ((List<?>) reply).stream().map(Long.class::cast).toList();
     String server = servers.serverFor(check.keys()).address().toString();
     trips
         .compare(counts, found.subList(1, found.size()), found.getFirst())

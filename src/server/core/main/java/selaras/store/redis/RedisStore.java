@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -102,8 +103,15 @@ public final class RedisStore implements Store, AutoCloseable {
 
   /** Starts to check the servers at an interval. Until then there are no {@link #warnings}. */
   public void startChecks() {
-    watch.start();
-    losses.start(servers, scripts, lull, settings.refresh(), !isElected());
+    startChecks(() -> false);
+  }
+
+  /**
+   * @param mayRest whether a {@link #lull} may begin
+   */
+  public void startChecks(BooleanSupplier mayRest) {
+    watch.start(mayRest);
+    losses.start(servers, scripts, lull, settings.refresh(), mayRest);
   }
 
   /** Returns what lets tasks sleep while nothing changes in Redis. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
@@ -49,6 +50,7 @@ final class RedisWatch implements AutoCloseable {
   private volatile List<MasterUsage> usage = List.of();
   private volatile Supplier<List<StoreWarning>> others = List::of;
 
+  private volatile BooleanSupplier mayRest = () -> false;
   private volatile Runnable usageListener = () -> {};
   private List<StoreWarning> logged = List.of();
 
@@ -59,7 +61,8 @@ final class RedisWatch implements AutoCloseable {
     this.settings = settings;
   }
 
-  void start() {
+  void start(BooleanSupplier mayRest) {
+    this.mayRest = mayRest;
     background.repeat(Task.REDIS_CHECK, Duration.ZERO, settings.refresh(), this::check);
   }
 
@@ -130,7 +133,7 @@ final class RedisWatch implements AutoCloseable {
 
   private void observe(Collection<ServerInfo> replies, int masters, long askedAt) {
     List<String> marks = replies.stream().flatMap(it -> it.changeMark().stream()).toList();
-    if (marks.isEmpty() || marks.size() < masters) {
+    if (marks.isEmpty() || marks.size() < masters || !mayRest.getAsBoolean()) {
       lull.end();
     } else {
       lull.observe(marks, askedAt);

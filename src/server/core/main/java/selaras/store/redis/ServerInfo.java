@@ -22,6 +22,15 @@ public record ServerInfo(Map<String, String> fields) {
    */
   private static final long SILENCE_MAX = 5;
 
+  /** Otherwise changes may be missing from the append-only file. */
+  private static final Map<String, String> FILE_IS_CURRENT =
+      Map.of(
+          "aof_last_write_status", "ok",
+          "aof_last_bgrewrite_status", "ok",
+          "aof_rewrite_in_progress", "0",
+          "aof_rewrite_scheduled", "0",
+          "aof_buffer_length", "0");
+
   public static ServerInfo parse(String text) {
     return parse(text.replace("\r", ""), "\n", ":");
   }
@@ -62,7 +71,9 @@ public record ServerInfo(Map<String, String> fields) {
   Optional<String> changeMark() {
     String file = text("run_id").orElse("") + " " + number("aof_rewrites");
     return text("aof_current_size")
-        .filter(any -> is("aof_last_write_status", "ok") && is("aof_rewrite_in_progress", "0"))
+        .filter(
+            any ->
+                FILE_IS_CURRENT.entrySet().stream().allMatch(it -> is(it.getKey(), it.getValue())))
         .map(size -> file + " " + size);
   }
 

@@ -178,15 +178,28 @@ final class NodeFailoverIT {
     return Polling.get(() -> third.store().call(redis -> redis.exists(key)));
   }
 
+  private boolean pollWrites() {
+    try (Jedis direct = new Jedis(master.redis().uri())) {
+      String counter = direct.hget(RedisStore.POSITION_KEY, "counter");
+      assertThat(poll("polled")).isFalse();
+      return !direct.hget(RedisStore.POSITION_KEY, "counter").equals(counter);
+    }
+  }
+
+  /** These nodes have no subscriptions, so nothing crosses the links, as if they were cut. */
+  @Test
+  void poll_whileTheLinksOfTheReplicasAreSilent_writesAgainToTestThem() {
+    for (int time = 0; time < 3; time++) { // news and the last note explain only two
+      Eventually.holds("a poll writes nothing", () -> !pollWrites());
+      Eventually.holds("a poll writes", this::pollWrites);
+    }
+  }
+
   @Test
   void poll_withTheSameAnswer_writesNothingButNewsNeedAMajority() {
     assertThat(poll("unchanged")).isFalse();
     assertThat(poll("polled")).isFalse();
-    try (Jedis direct = new Jedis(master.redis().uri())) {
-      String counter = direct.hget(RedisStore.POSITION_KEY, "counter");
-      assertThat(poll("polled")).isFalse();
-      assertThat(direct.hget(RedisStore.POSITION_KEY, "counter")).isEqualTo(counter);
-    }
+    Eventually.holds("a poll writes nothing", () -> !pollWrites());
     second.redis().pause();
     third.redis().pause();
     try {

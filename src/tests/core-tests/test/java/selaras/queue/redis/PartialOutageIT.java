@@ -173,8 +173,8 @@ class PartialOutageIT {
           }
 
           @Override
-          public void finishDeletions(Predicate<Partition> mine) {
-            node.work.finishDeletions(mine);
+          public boolean finishDeletions(Predicate<Partition> mine) {
+            return node.work.finishDeletions(mine);
           }
         };
     var self = new NodeId("node-1");

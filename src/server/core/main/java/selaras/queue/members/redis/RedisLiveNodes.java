@@ -35,9 +35,11 @@ public final class RedisLiveNodes implements LiveNodes {
   private final NodeId self;
   private final RedisStore store;
   private final ScriptCall heartbeat;
+  private final Duration silence;
   private final BooleanSupplier isInMemory;
   private volatile Heartbeats latest;
   private volatile Heartbeats previous = Heartbeats.of(List.of());
+  private volatile long previousEnds = System.nanoTime();
   private volatile boolean announced;
   private volatile boolean gone;
 
@@ -51,6 +53,7 @@ public final class RedisLiveNodes implements LiveNodes {
    */
   public RedisLiveNodes(
       NodeId self, RedisStore store, Duration silence, BooleanSupplier isInMemory) {
+    this.silence = silence;
     this.isInMemory = isInMemory;
     this.self = self;
     this.store = store;
@@ -74,8 +77,10 @@ public final class RedisLiveNodes implements LiveNodes {
     }
     Heartbeats found = Heartbeats.of(reply.subList(1, reply.size()));
     // a new master knows no node until its next heartbeat, so the previous list counts once more
-    Heartbeats next = reply.getFirst().equals(0L) ? found.plus(previous) : found;
+    boolean isForgotten = reply.getFirst().equals(0L) && System.nanoTime() - previousEnds < 0;
+    Heartbeats next = isForgotten ? found.plus(previous) : found;
     previous = found;
+    previousEnds = System.nanoTime() + silence.toNanos();
     boolean hasChanged = !next.alive().equals(latest.alive());
     latest = next;
     if (hasChanged) {
