@@ -17,7 +17,9 @@ installed() { # NAME NODE ARGUMENT...: replaces this shell with bin/selaras
     "$HOME_DIR/$1.release/bin/selaras" "${@:3}"
 }
 
-installed_up() { # NAME ARCHIVE: with PREPARE=yes, it first creates the class archive, which takes a minute or two
+installed_up() { installed_init "$@"; installed_start "$1"; } # NAME ARCHIVE
+
+installed_init() { # NAME ARCHIVE: with PREPARE=yes, it also creates the class archive, which takes a minute or two
   local home=$HOME_DIR/$1
   mkdir "$home.release"
   tar xzf "$2" -C "$home.release" --strip-components 1
@@ -25,7 +27,6 @@ installed_up() { # NAME ARCHIVE: with PREPARE=yes, it first creates the class ar
     --https-port $((HTTP_PORT + HTTPS_SHIFT)) --raft-port "$RAFT_PORT" --redis-port "$REDIS_PORT" >"$home.log" 2>&1 ||
     fail "$(<"$home.log")"
   [ "${PREPARE:-}" != yes ] || (installed "$1" 1 prepare >&2) || fail "the class archive of $1 was not created"
-  installed_start "$1"
 }
 
 installed_start() { # NAME
