@@ -58,6 +58,7 @@ fail() { say "error: $*" >&2; exit 1; }
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 ROOT=${HERE%/*}
 . "$HERE/node/java.sh"
+. "$HERE/node/modules.sh"
 . "$HERE/node/bundled-redis.sh"
 . "$HERE/node/redis-settings.sh"
 . "$HERE/node/redis-files.sh"

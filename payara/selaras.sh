@@ -31,6 +31,7 @@ HOME_DIR=$(dirname "$(dirname "$SELF")")
 HERE=$HOME_DIR/payara           # also in a checkout, where this file itself is in payara/
 . "$HERE/node/java.sh"
 . "$HERE/node/settings.sh"
+. "$HERE/node/modules.sh"
 . "$HERE/node/server.sh"
 . "$HERE/node/class-archive.sh"
 . "$HERE/node/recording.sh"

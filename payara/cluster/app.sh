@@ -42,8 +42,10 @@ has_payara() { [ "$1" = "$(cat "$APP/payara.sum" 2>/dev/null)" ]; } # CHECKSUM
 # unpack_payara JAR CHECKSUM: the unpacked server starts faster than the one jar, and its classes can be archived
 unpack_payara() {
   rm -rf "$APP.new" && mkdir "$APP.new"
-  "$JAVA" -jar "$1" --outputlauncher --rootdir "$APP.new" --disablephonehome \
+  "$JAVA" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "$1" --outputlauncher --rootdir "$APP.new" --disablephonehome \
     >"$APP.new/unpack.log" 2>&1 || fail "cannot unpack Payara Micro, see $APP.new/unpack.log"
+  create_trimmed_launcher "$APP.new" "$HERE" >>"$APP.new/unpack.log" 2>&1 ||
+    fail "cannot prepare Payara Micro, see $APP.new/unpack.log"
   say "$2" >"$APP.new/payara.sum"
   if [ -e "$APP/redis-server" ]; then cp -p "$APP/redis-server" "$APP.new/"; fi
   rm -rf "$APP" && mv "$APP.new" "$APP"

@@ -6,6 +6,7 @@ say() { printf '%s\n' "$*"; }
 fail() { say "error: $*" >&2; exit 1; }
 # Maven may run on an older Java than the server needs.
 . payara/node/java.sh
+. payara/node/modules.sh
 find_java
 version=$1
 payara=target/run/payara-micro.jar server=target/run/server release=target/release/selaras-$version
@@ -54,6 +55,7 @@ rm -rf target/release
 mkdir -p "$release/payara" "$release/licenses"
 unpack_server
 cp -Rp $server "$release/server"
+create_trimmed_launcher "$release/server" "$PWD/payara"
 unpack_application
 copy_scripts
 copy_clients

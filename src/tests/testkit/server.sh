@@ -12,7 +12,7 @@ war=$(echo "$1"/war-*/selaras)
 SELARAS_LIBRARIES=$(cat "${war%/*}/libraries")
 export SELARAS_SERVER=$1 SELARAS_WAR=$war SELARAS_LIBRARIES
 # shellcheck source=/dev/null # these are checked with payara/selaras.sh
-for file in java server class-archive; do . "$HERE/node/$file.sh"; done
+for file in java modules server class-archive; do . "$HERE/node/$file.sh"; done
 
 say() { printf '%s\n' "$*"; }
 log() { say "$*"; }
@@ -20,8 +20,8 @@ log() { say "$*"; }
 home=$2/server jar=$3 JAVA=$JAVA_HOME/bin/java
 shift 3
 choose_class_archive
-choose_server_options
+choose_server_options launch-micro.jar
 rm -rf "$home" && mkdir -p "$home"
 cp -R "$SERVER/config" "$SERVER/docroot" "$SERVER/lib" "$home"
 cd "$SERVER"
-exec "$JAVA" "${SERVER_OPTIONS[@]}" "@$OPTIONS" -cp "$(class_path)${jar:+:$jar}" "$@" --rootdir "$home" --nocluster
+exec "$JAVA" "${SERVER_OPTIONS[@]}" "@$OPTIONS" -cp "$(class_path):$(unused_class_path)${jar:+:$jar}" "$@" --rootdir "$home" --nocluster
